@@ -32,10 +32,10 @@ fn has_line(text: &str, command: &str, arguments: &[&str]) -> bool {
 /// its position. `None` for a Kafka setting or a condition's fact, which `spec` does not list.
 fn argument_of(spec: &Spec, before: &[Token], key: Option<&str>) -> Option<&'static Arg> {
     match key {
-        Some(key) => spec.keys.iter().find(|arg| arg.name == key),
+        Some(key) => spec.named.iter().find(|arg| arg.name == key),
         None => {
             let index = before.iter().filter(|word| word.key.is_none()).count();
-            spec.words.get(index).or(spec.words.last().filter(|arg| arg.presence == Presence::Repeated))
+            spec.positional.get(index).or(spec.positional.last().filter(|arg| arg.presence == Presence::Repeated))
         }
     }
 }

@@ -67,7 +67,7 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
         all.extend(setting.map_or(&[][..], |setting| tools::choices(setting.kind)).iter().map(ToString::to_string));
         return all;
     }
-    for name in spec.keys.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
+    for name in spec.named.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
         if !before.iter().any(|word| word.key.as_deref() == Some(name)) {
             all.push(format!("{name}="));
         }

@@ -20,7 +20,7 @@ use super::value::Kind;
 /// A command's usage line, such as `crash PROCESS` or `run until SUBJECT fact=… [max=…]`
 pub fn usage(spec: &Spec) -> String {
     let mut usage = spec.name.to_string();
-    for arg in spec.words {
+    for arg in spec.positional {
         let name = arg.name.to_ascii_uppercase();
         let _ = match arg.presence {
             Presence::Required => write!(usage, " {name}"),
@@ -28,7 +28,7 @@ pub fn usage(spec: &Spec) -> String {
             Presence::Repeated => write!(usage, " {name}…"),
         };
     }
-    for arg in spec.keys {
+    for arg in spec.named {
         let _ = match arg.presence {
             Presence::Required => write!(usage, " {}=…", arg.name),
             Presence::Optional | Presence::Repeated => write!(usage, " [{}=…]", arg.name),
@@ -77,12 +77,12 @@ fn write_command(out: &mut String, spec: &Spec) {
     out.push('\n');
     // A positional argument without help text gets a bullet only if its name in the usage line does not say what is
     // allowed.
-    let words = spec.words.iter().filter(|arg| {
+    let words = spec.positional.iter().filter(|arg| {
         !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Side | Kind::Entity | Kind::Focus)
     });
     let words = words.map(|arg| argument_bullet(&arg.name.to_ascii_uppercase(), arg));
     let mut notes: String =
-        words.chain(spec.keys.iter().map(|arg| argument_bullet(&format!("{}=", arg.name), arg))).collect();
+        words.chain(spec.named.iter().map(|arg| argument_bullet(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
         Extra::Settings(lists) => {
             // Keep the scopes whose list of settings is one of the command's. Lists are compared by their names.

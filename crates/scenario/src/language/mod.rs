@@ -15,6 +15,7 @@ pub mod group;
 mod kafka_tool;
 pub mod lesson;
 pub mod limits;
+pub mod menu;
 mod parse;
 pub(crate) mod racks;
 pub mod raft;

@@ -145,7 +145,7 @@ fn unknown_command(words: &[Token], at: SourceLocation) -> StoryError {
 /// Matches a line's tokens to the command's arguments.
 fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
     let spec = args.command;
-    let mut positional = spec.words.iter().peekable();
+    let mut positional = spec.positional.iter().peekable();
     let last_positional = words.iter().rposition(|word| word.key.is_none());
     for (index, word) in words.iter().enumerate() {
         // In `bandwidth b1 b2 10MB/s`, the last word belongs to the argument that follows the repeated one.
@@ -155,7 +155,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
         let at = SourceLocation::new(number, word.column);
         let text_at = SourceLocation::new(number, word.text_column);
         let (arg, at) = match &word.key {
-            Some(key) => match spec.keys.iter().find(|arg| arg.name == key) {
+            Some(key) => match spec.named.iter().find(|arg| arg.name == key) {
                 Some(arg) => (arg, text_at),
                 None => {
                     read_extra(args, key, word, at, text_at)?;
@@ -180,11 +180,11 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
         args.values.push((arg.name, value, at));
     }
     let missing =
-        spec.words.iter().chain(spec.keys).find(|arg| arg.presence != Presence::Optional && !args.has(arg.name));
+        spec.positional.iter().chain(spec.named).find(|arg| arg.presence != Presence::Optional && !args.has(arg.name));
     if let Some(arg) = missing {
         let end = words.last().map_or(args.at, |word| SourceLocation::new(number, word.column));
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
-        let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.presence == Presence::Required);
+        let by_key = spec.named.iter().any(|key| key.name == arg.name && arg.presence == Presence::Required);
         let what = format!("{}{} is required: {}", arg.name, if by_key { "=…" } else { "" }, arg.kind.describe());
         return Err(StoryError::new(Code::MissingArgument, end, after, what));
     }
@@ -227,7 +227,7 @@ fn read_extra(
         extra => extra.has_setting(key),
     };
     if !known {
-        let mut all: Vec<_> = spec.keys.iter().map(|arg| arg.name).collect();
+        let mut all: Vec<_> = spec.named.iter().map(|arg| arg.name).collect();
         spec.extra.registries().iter().for_each(|settings| all.extend(settings.iter().map(|setting| setting.name)));
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),

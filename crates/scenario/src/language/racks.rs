@@ -29,7 +29,7 @@ pub(crate) fn strip_prefix(text: &str) -> Option<&str> {
 
 /// Whether the command's first argument may be a rack.
 pub(crate) fn is_accepted_by(spec: &Spec) -> bool {
-    match spec.words.first().map(|arg| arg.kind) {
+    match spec.positional.first().map(|arg| arg.kind) {
         Some(Kind::Broker | Kind::Server | Kind::Process | Kind::Links | Kind::Side) => spec.group != Group::Clients,
         kind => kind == Some(Kind::Focus),
     }
@@ -50,7 +50,7 @@ pub(super) fn expand(
     let mut expansion = Expansion { argument_lists: vec![Vec::new()], racks: Vec::new() };
     for word in words {
         let lists = &mut expansion.argument_lists;
-        if spec.words.first().is_some_and(|arg| arg.kind == Kind::Subject) && word.key.as_deref() == Some("rack") {
+        if spec.positional.first().is_some_and(|arg| arg.kind == Kind::Subject) && word.key.as_deref() == Some("rack") {
             let expected = "a rack has no facts; name one of its brokers";
             return Err(StoryError::new(
                 Code::UnknownSubject,
@@ -64,7 +64,7 @@ pub(super) fn expand(
             continue;
         }
         // The kind of the command's first argument decides what a rack stands for, in whichever word it is.
-        let (arg, text) = (spec.words[0], word.whole());
+        let (arg, text) = (spec.positional[0], word.whole());
         let mut resolver =
             Resolver { declared, at: SourceLocation::new(line, word.column), racks: &mut expansion.racks };
         let mut names = match arg.kind {

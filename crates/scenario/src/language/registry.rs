@@ -71,10 +71,10 @@ mod tests {
     fn names_are_distinct_and_arguments_stand_in_order() {
         for (place, spec) in COMMANDS.iter().enumerate() {
             assert!(COMMANDS[..place].iter().all(|other| other.name != spec.name), "{}", spec.name);
-            let optional = spec.words.iter().skip_while(|arg| arg.presence != Presence::Optional);
+            let optional = spec.positional.iter().skip_while(|arg| arg.presence != Presence::Optional);
             assert!(optional.clone().all(|arg| arg.presence != Presence::Required), "{}", spec.name);
             // The parser can tell where a repeated argument ends only if at most one required word follows it.
-            let after_repeated = spec.words.iter().skip_while(|arg| arg.presence != Presence::Repeated).skip(1);
+            let after_repeated = spec.positional.iter().skip_while(|arg| arg.presence != Presence::Repeated).skip(1);
             assert!(
                 matches!(Vec::from_iter(after_repeated.map(|arg| arg.presence))[..], [] | [Presence::Required]),
                 "{}",

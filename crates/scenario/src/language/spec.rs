@@ -11,41 +11,9 @@ use super::command::{Command, Group, Lab};
 use super::condition::Condition;
 use super::declared::Declarations;
 use super::error::{SourceLocation, StoryError};
+use super::menu::Menu;
 use super::refusable;
 use super::value::{Kind, LinksName, NodeName, PartitionName, Value};
-
-/// The kind of object whose menu offers a command.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MenuTarget {
-    /// A member of a quorum.
-    Controller,
-    Broker,
-    Rack,
-    Connection,
-    Partition,
-    Topic,
-    Producer,
-    Consumer,
-    Group,
-    Cluster,
-}
-
-impl MenuTarget {
-    pub fn name(self) -> &'static str {
-        match self {
-            MenuTarget::Controller => "controller",
-            MenuTarget::Broker => "broker",
-            MenuTarget::Rack => "rack",
-            MenuTarget::Connection => "connection",
-            MenuTarget::Partition => "partition",
-            MenuTarget::Topic => "topic",
-            MenuTarget::Producer => "producer",
-            MenuTarget::Consumer => "consumer",
-            MenuTarget::Group => "group",
-            MenuTarget::Cluster => "cluster",
-        }
-    }
-}
 
 /// The definition of one argument.
 #[derive(Clone, Copy, Debug)]
@@ -64,7 +32,7 @@ pub enum Presence {
     Repeated,
 }
 
-/// The `key=value` arguments that a command takes besides those in `Spec::keys`.
+/// The `key=value` arguments that a command takes besides those in `Spec::named`.
 #[derive(Clone, Copy, Debug)]
 pub enum Extra {
     Nothing,
@@ -108,16 +76,14 @@ pub struct Spec {
     pub name: &'static str,
     /// The chapter of the manual, which also says whether the command changes the cluster.
     pub group: Group,
-    /// Positional arguments.
-    pub words: &'static [Arg],
-    /// `key=value` arguments.
-    pub keys: &'static [Arg],
+    pub positional: &'static [Arg],
+    /// The `key=value` arguments.
+    pub named: &'static [Arg],
     pub extra: Extra,
     pub help: &'static str,
     /// A line that uses it. The manual shows it and a test parses it.
     pub example: &'static str,
-    /// Where menus offer it, and under which label.
-    pub menu: &'static [(MenuTarget, &'static str)],
+    pub menu: Menu,
     /// Whether the lab, which runs stories on a real Kafka, runs, skips or refuses the command.
     pub lab: Lab,
     /// Turns the parsed arguments into a command, and declares the names that the line introduces.
@@ -147,7 +113,7 @@ pub struct Args<'a> {
     /// Where the command begins.
     pub at: SourceLocation,
     pub command: &'static Spec,
-    /// The arguments of `Spec::words` and `Spec::keys` that have not been taken yet: name, value and location.
+    /// The arguments of `Spec::positional` and `Spec::named` that have not been taken yet: name, value and location.
     pub(super) values: Vec<(&'static str, Value, SourceLocation)>,
     /// The settings, facts or plan entries (see `Extra`): key, value, the key's location and the value's location.
     pub extra: Vec<(String, String, SourceLocation, SourceLocation)>,

@@ -42,7 +42,7 @@ enum Expected {
 /// Every key that the command takes, with what its value is expected to be.
 fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
     let mut keys = Vec::new();
-    for arg in spec.keys {
+    for arg in spec.named {
         keys.push((arg.name, expected_for_argument(arg.name, arg.kind)));
     }
     if racks::is_accepted_by(spec) {
@@ -90,7 +90,7 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
         let typed = if spec.name == "config cluster" { config::topic_setting_name(&typed) } else { &typed };
         keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied()
     };
-    let mut positional = spec.words.iter().peekable();
+    let mut positional = spec.positional.iter().peekable();
     let mut rest = typed.iter().peekable();
     let mut words = Vec::new();
     while let Some(mut word) = rest.next().cloned() {

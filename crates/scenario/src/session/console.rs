@@ -142,7 +142,7 @@ impl ConsoleHost for SessionHost<'_> {
         let commands = COMMANDS.iter().filter(|spec| !matches!(spec.group, Group::Questions | Group::Challenges));
         let commands = commands.map(|spec| StoryCommand {
             name: spec.name,
-            first_argument: match spec.words.first().map(|arg| arg.kind) {
+            first_argument: match spec.positional.first().map(|arg| arg.kind) {
                 Some(Kind::Broker | Kind::Server | Kind::Process) => FirstArgument::Broker,
                 Some(Kind::Topic) => FirstArgument::Topic,
                 _ => FirstArgument::Other,

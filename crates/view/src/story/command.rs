@@ -1,7 +1,7 @@
-//! Lists the commands of the story language, with their arguments and settings, for the page's menus, forms and editor.
+//! Lists the commands of the story language, with their arguments and settings, for the editor and for programs.
 //!
 //! A story is a scenario as text. Everything comes from the language's registry, its table of commands, so a new
-//! command needs no change here.
+//! command needs no change here. The fields that serde renames keep the names that they were released with.
 
 use replication::base::config::Setting;
 use scenario::language::command::Group;
@@ -25,10 +25,11 @@ pub struct CommandListing {
     pub summary: String,
     /// `crash PROCESS`
     pub usage: String,
-    /// The positional arguments, in order.
-    pub words: Vec<ArgListing>,
+    #[serde(rename = "words")]
+    pub positional: Vec<ArgListing>,
     /// The `key=value` arguments.
-    pub keys: Vec<ArgListing>,
+    #[serde(rename = "keys")]
+    pub named: Vec<ArgListing>,
     /// Kafka settings it takes as `key=value`s.
     pub settings: Vec<SettingListing>,
 }
@@ -49,10 +50,11 @@ pub struct MenuListing {
 pub struct ArgListing {
     pub name: String,
     pub kind: ArgKind,
-    /// It is required.
-    pub must: bool,
+    #[serde(rename = "must")]
+    pub is_required: bool,
     /// It accepts one or more values.
-    pub many: bool,
+    #[serde(rename = "many")]
+    pub is_repeated: bool,
     /// A description of the expected value.
     pub describe: String,
     /// Further help; may be empty.
@@ -105,8 +107,11 @@ pub fn traffic_kinds() -> Vec<String> {
 }
 
 fn listing(spec: &Spec) -> CommandListing {
-    let menus =
-        spec.menu.iter().map(|(of, label)| MenuListing { of: of.name().to_string(), label: (*label).to_string() });
+    let menus = spec
+        .menu
+        .labels
+        .iter()
+        .map(|(of, label)| MenuListing { of: of.name().to_string(), label: (*label).to_string() });
     let chapter = Group::ALL.iter().find(|(group, _)| *group == spec.group);
     CommandListing {
         name: spec.name.to_string(),
@@ -115,8 +120,8 @@ fn listing(spec: &Spec) -> CommandListing {
         help: spec.help.to_string(),
         summary: spec.help.find(". ").map_or(spec.help, |end| &spec.help[..=end]).to_string(),
         usage: scenario::language::grammar::usage(spec),
-        words: spec.words.iter().map(argument).collect(),
-        keys: spec.keys.iter().map(argument).collect(),
+        positional: spec.positional.iter().map(argument).collect(),
+        named: spec.named.iter().map(argument).collect(),
         settings: spec.extra.settings().iter().map(setting).collect(),
     }
 }
@@ -125,8 +130,8 @@ fn argument(arg: &Arg) -> ArgListing {
     ArgListing {
         name: arg.name.to_string(),
         kind: arg_kind(arg.kind),
-        must: arg.presence != Presence::Optional,
-        many: arg.presence == Presence::Repeated,
+        is_required: arg.presence != Presence::Optional,
+        is_repeated: arg.presence == Presence::Repeated,
         describe: arg.kind.describe(),
         help: arg.help.to_string(),
         choices: arg.kind.choices().iter().map(ToString::to_string).collect(),
@@ -185,9 +190,9 @@ mod tests {
         let commands = commands();
         let crash = commands.iter().find(|command| command.name == "crash").unwrap();
         assert_eq!(crash.menus[0].of, "broker");
-        assert_eq!(crash.words[0].kind, ArgKind::Server);
+        assert_eq!(crash.positional[0].kind, ArgKind::Server);
         let elect = commands.iter().find(|command| command.name == "elect").unwrap();
-        assert_eq!(elect.words[0].choices, ["preferred", "unclean"]);
+        assert_eq!(elect.positional[0].choices, ["preferred", "unclean"]);
         let config = commands.iter().find(|command| command.name == "config topic").unwrap();
         assert!(config.settings.iter().any(|setting| setting.name == "min.insync.replicas"));
     }
@@ -198,6 +203,6 @@ mod tests {
         let menus = |name: &str| commands.iter().find(|command| command.name == name).unwrap().menus.len();
         assert_eq!((menus("expect"), menus("say"), menus("cluster")), (0, 0, 0));
         let crash = commands.iter().find(|command| command.name == "crash").unwrap();
-        assert!(crash.words[0].many);
+        assert!(crash.positional[0].is_repeated);
     }
 }

@@ -76,18 +76,18 @@ pub fn random_act(
     };
     let mut form =
         Form { dice, board, command: &command.name, takes_rack: command.menus.iter().any(|menu| menu.of == "rack") };
-    // `command.words` are the positional arguments and `command.keys` those written `name=value`. `must` marks the
-    // required ones.
     let mut words = vec![command.name.clone()];
-    for arg in
-        command.words.iter().filter(|arg| arg.must || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
+    for arg in command
+        .positional
+        .iter()
+        .filter(|arg| arg.is_required || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
     {
         words.push(form.value(arg)?);
-        if arg.many && arg.kind == ArgKind::Server && form.dice.index_below(4) == 0 {
+        if arg.is_repeated && arg.kind == ArgKind::Server && form.dice.index_below(4) == 0 {
             words.push(form.value(arg)?);
         }
     }
-    for arg in command.keys.iter().filter(|arg| arg.must) {
+    for arg in command.named.iter().filter(|arg| arg.is_required) {
         words.push(format!("{}={}", arg.name, form.value(arg)?));
     }
     words.extend(form.optional_fields());

@@ -8,9 +8,8 @@ use super::arguments::{ANSWER_NAME, PARTITION_ARG, ask_controller, broker_ids, p
 use crate::language::amount::Amount;
 use crate::language::command::{Group, Lab};
 use crate::language::limits;
-use crate::language::spec::{
-    Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required, unwrap_required,
-};
+use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, optional, repeated, required, unwrap_required};
 use crate::language::value::{Kind, PartitionName};
 
 pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
@@ -34,26 +33,27 @@ const THROTTLE: Arg = optional(
 const ELECT: Spec = Spec {
     name: "elect",
     group: Group::Administration,
-    words: &[
+    positional: &[
         ELECTION,
         optional("partition", Kind::Partition, "the partition that elects a leader; default: every partition"),
     ],
-    keys: &[ANSWER_NAME],
+    named: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Asks the controller for an election, like kafka-leader-election. `preferred` elects the first replica of the \
            assignment; `unclean` elects any live replica of a partition without a leader.",
     example: "elect preferred orders-0",
-    menu: &[(MenuTarget::Partition, "Elect a leader"), (MenuTarget::Cluster, "Elect all leaders")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Elect a leader"), (MenuTarget::Cluster, "Elect all leaders")])
+        .rare_choices(&["unclean"]),
     lab: Lab::Runs,
     build: elect,
 };
 
 const ELECT_EACH: Spec = Spec {
     name: "elect each",
-    words: &[ELECTION, repeated("partition", Kind::Partition, "")],
+    positional: &[ELECTION, repeated("partition", Kind::Partition, "")],
     help: "Asks for elections in several partitions with one request, like kafka-leader-election --path-to-json-file.",
     example: "elect each preferred orders-0 orders-1",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Refuses("the lab writes no file of partitions; use one elect line for each"),
     ..ELECT
 };
@@ -72,14 +72,17 @@ fn elect(args: &mut Args<'_>) -> BuildResult {
 const REASSIGN: Spec = Spec {
     name: "reassign",
     group: Group::Administration,
-    words: &[PARTITION_ARG],
-    keys: &[REPLICAS, THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    positional: &[PARTITION_ARG],
+    named: &[REPLICAS, THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Changes which brokers hold the partition. As with kafka-reassign-partitions --execute, added replicas copy \
            the log before removed ones are deleted. With as= or throttle= it also refuses a target broker that is down, as the tool \
            does; otherwise it behaves like the Admin client, which accepts one.",
     example: "reassign orders-0 replicas=2,3",
-    menu: &[(MenuTarget::Partition, "Move to other brokers")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Move to other brokers")]).form(&[
+        prefilled("replicas", Prefill::AssignedReplicas),
+        field("throttle", "", &["100KB/s", "1MB/s", "10MB/s"]),
+    ]),
     lab: Lab::Runs,
     build: reassign,
 };
@@ -92,12 +95,12 @@ fn reassign(args: &mut Args<'_>) -> BuildResult {
 const REASSIGN_PLAN: Spec = Spec {
     name: "reassign plan",
     group: Group::Administration,
-    words: &[],
-    keys: &[THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    positional: &[],
+    named: &[THROTTLE, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Plan,
     help: "Reassigns several partitions in one request.",
     example: "reassign plan orders-0=2,3 orders-1=3,1",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: reassign_plan,
 };
@@ -110,13 +113,13 @@ fn reassign_plan(args: &mut Args<'_>) -> BuildResult {
 const REASSIGN_CANCEL: Spec = Spec {
     name: "reassign cancel",
     group: Group::Administration,
-    words: &[repeated("partition", Kind::Partition, "")],
-    keys: &[ANSWER_NAME],
+    positional: &[repeated("partition", Kind::Partition, "")],
+    named: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Cancels a running reassignment and restores the previous replicas. It works like kafka-reassign-partitions \
            --cancel --preserve-throttles.",
     example: "reassign cancel orders-0",
-    menu: &[(MenuTarget::Partition, "Cancel the move")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Cancel the move")]).rare(),
     lab: Lab::Runs,
     build: reassign_cancel,
 };
@@ -129,13 +132,13 @@ fn reassign_cancel(args: &mut Args<'_>) -> BuildResult {
 const UNREGISTER: Spec = Spec {
     name: "unregister",
     group: Group::Administration,
-    words: &[required("broker", Kind::Broker, "")],
-    keys: &[ANSWER_NAME],
+    positional: &[required("broker", Kind::Broker, "")],
+    named: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Removes the broker from the cluster's metadata. As after kafka-cluster unregister, a broker that still runs \
            has its heartbeats refused until it restarts.",
     example: "unregister b3",
-    menu: &[(MenuTarget::Broker, "Unregister")],
+    menu: Menu::of(&[(MenuTarget::Broker, "Unregister")]).rare(),
     lab: Lab::Runs,
     build: unregister,
 };

@@ -10,6 +10,7 @@ use crate::language::amount::{Amount, bytes_per_second};
 use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
+use crate::language::menu::{FormField, field};
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration};
 
@@ -23,6 +24,8 @@ pub const ANSWER_NAME: Arg = optional(
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
 pub const PARTITION_ARG: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "the line fails if a wait takes longer; default: 1min");
+/// The form field for `by=`, the latency that a fault adds.
+pub const DELAY_FIELD: FormField = field("by", "200ms", &["0ms", "20ms", "200ms", "2s"]);
 pub const RECORD_COUNT: Arg = optional(
     "count",
     count(1, limits::RECORDS_AT_ONCE),

@@ -5,9 +5,8 @@ use replication::base::id::BrokerId;
 use crate::language::amount::Amount;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::limits;
-use crate::language::spec::{
-    Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required, unwrap_required,
-};
+use crate::language::menu::{Menu, MenuTarget, field};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, optional, repeated, required, unwrap_required};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[BANDWIDTH, CAPACITY];
@@ -18,15 +17,17 @@ const BYTES_OR_OFF: Amount = Amount { least: 1, most: limits::BYTES, is_rate: fa
 const BANDWIDTH: Spec = Spec {
     name: "bandwidth",
     group: Group::Processes,
-    words: &[
+    positional: &[
         BROKERS,
         required("rate", Kind::Amount(Amount { least: 1_000, is_rate: true, ..BYTES_OR_OFF }), "bytes per second"),
     ],
-    keys: &[optional("only", Kind::Word(&["network", "disk"]), "the one device to limit; default: both")],
+    named: &[optional("only", Kind::Word(&["network", "disk"]), "the one device to limit; default: both")],
     extra: Extra::Nothing,
     help: "Limits how fast a broker's network and disk move records. Producers, replication and consumers share the rate.",
     example: "bandwidth b1 10MB/s",
-    menu: &[(MenuTarget::Broker, "Limit its bandwidth"), (MenuTarget::Rack, "Limit its bandwidth")],
+    menu: Menu::of(&[(MenuTarget::Broker, "Limit its bandwidth"), (MenuTarget::Rack, "Limit its bandwidth")])
+        .form(&[field("rate", "10MB/s", &["1MB/s", "10MB/s", "100MB/s", "off"])])
+        .rare(),
     lab: Lab::Refuses("the lab cannot limit the speed of a network or a disk"),
     build: bandwidth,
 };
@@ -41,13 +42,15 @@ fn bandwidth(args: &mut Args<'_>) -> BuildResult {
 const CAPACITY: Spec = Spec {
     name: "capacity",
     group: Group::Processes,
-    words: &[BROKERS, required("size", Kind::Amount(BYTES_OR_OFF), "the space for all its logs")],
-    keys: &[],
+    positional: &[BROKERS, required("size", Kind::Amount(BYTES_OR_OFF), "the space for all its logs")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Sets the size of a broker's disk. The first append that does not fit halts the broker, with its records intact. \
            Enlarge the disk before you start it again.",
     example: "capacity b1 100MB",
-    menu: &[(MenuTarget::Broker, "Set its disk size"), (MenuTarget::Rack, "Set its disk size")],
+    menu: Menu::of(&[(MenuTarget::Broker, "Set its disk size"), (MenuTarget::Rack, "Set its disk size")])
+        .form(&[field("size", "100MB", &["10MB", "100MB", "1GB", "off"])])
+        .rare(),
     lab: Lab::Runs,
     build: |args| Ok(Command::Capacity { brokers: brokers(args), bytes: unwrap_required(args.amount("size")) }),
 };

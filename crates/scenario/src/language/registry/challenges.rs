@@ -8,6 +8,7 @@ use crate::language::command::{Command, Group, Lab, Line};
 use crate::language::error::StoryError;
 use crate::language::lesson::{Goal, GoalKind, LessonCommand, Lines, Move, quoted_formula, quoted_lines};
 use crate::language::limits;
+use crate::language::menu::Menu;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::Kind;
 
@@ -25,16 +26,16 @@ const TEXT: Arg = required("text", Kind::Text, "");
 const CHALLENGE: Spec = Spec {
     name: "challenge",
     group: Group::Challenges,
-    words: &[
+    positional: &[
         required("task", Kind::Text, "what the player has to achieve, in one sentence"),
         optional("text", Kind::Text, "a description of the situation"),
     ],
-    keys: &[optional("shortest", Kind::Bool, "if true, `check` searches for a solution with fewer moves")],
+    named: &[optional("shortest", Kind::Bool, "if true, `check` searches for a solution with fewer moves")],
     extra: Extra::Nothing,
     help: "Makes the story a challenge. From here on, only the moves that its `move` lines allow can change the \
            cluster.",
     example: "challenge \"Make broker 2 the leader.\"",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: challenge,
 };
@@ -71,11 +72,11 @@ fn count_challenge_parts(args: &mut Args<'_>, (added_moves, added_goals): (usize
 
 const MOVE: Spec = Spec {
     name: "move",
-    words: &[
+    positional: &[
         required("line", Kind::Text, "one line that changes the cluster"),
         optional("label", Kind::Text, "the text of its button; default: the line"),
     ],
-    keys: &[optional("limit", count(1, 100), "how often it may be made; default: any number of times")],
+    named: &[optional("limit", count(1, 100), "how often it may be made; default: any number of times")],
     help: "A move that the player may make. Waiting and looking are always allowed.",
     example: "move \"crash b1\" \"Crash broker 1\" limit=1",
     build: allowed_move,
@@ -94,8 +95,8 @@ fn allowed_move(args: &mut Args<'_>) -> BuildResult {
 
 const GOAL: Spec = Spec {
     name: "goal",
-    words: &[TEXT, required("condition", Kind::Text, "")],
-    keys: &[optional("for", Kind::Duration, "how long it must have held without a break")],
+    positional: &[TEXT, required("condition", Kind::Text, "")],
+    named: &[optional("for", Kind::Duration, "how long it must have held without a break")],
     help: "A part of the goal. The challenge is solved when all parts hold at once.",
     example: "goal \"Broker 2 leads\" \"orders-0 leader=2\" for=5s",
     build: |args| {
@@ -107,7 +108,7 @@ const GOAL: Spec = Spec {
 
 const GOAL_ONCE: Spec = Spec {
     name: "goal once",
-    keys: &[],
+    named: &[],
     help: "A part of the goal that stays met once its condition has been true.",
     example: "goal once \"Broker 1 was down\" \"b1 state=down\"",
     build: |args| goal(args, GoalKind::Once),
@@ -130,8 +131,8 @@ fn goal(args: &mut Args<'_>, kind: GoalKind) -> BuildResult {
 
 const HINT: Spec = Spec {
     name: "hint",
-    words: &[TEXT],
-    keys: &[],
+    positional: &[TEXT],
+    named: &[],
     help: "A hint. The player asks for them one by one.",
     example: "hint \"Who is next in the assignment?\"",
     build: |args| {
@@ -152,7 +153,7 @@ const CLOSING: Spec = Spec {
 
 const SOLUTION: Spec = Spec {
     name: "solution",
-    words: &[required("lines", Kind::Text, "story lines, separated by `;`")],
+    positional: &[required("lines", Kind::Text, "story lines, separated by `;`")],
     help: "Moves and waits that solve the challenge. A further `solution` line continues them.",
     example: "solution \"crash b1; run 20s\"",
     build: |args| Ok(LessonCommand::Solution(moves_and_waits(args)?).into()),
@@ -193,7 +194,7 @@ const ENDING: Spec = Spec {
 const FINISH: Spec = Spec {
     name: "finish",
     group: Group::Finishing,
-    words: &[],
+    positional: &[],
     help: "Plays the challenge's ending. No move can follow.",
     example: "finish",
     lab: Lab::Refuses("the lab does not play challenges"),

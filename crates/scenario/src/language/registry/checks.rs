@@ -5,6 +5,7 @@ use simulation::invariant::CHECKS;
 
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
+use crate::language::menu::Menu;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, repeated, required};
 use crate::language::value::Kind;
 
@@ -13,12 +14,12 @@ pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, EXPECT_
 const EXPECT: Spec = Spec {
     name: "expect",
     group: Group::Checking,
-    words: &[required("subject", Kind::Subject, "")],
-    keys: &[],
+    positional: &[required("subject", Kind::Subject, "")],
+    named: &[],
     extra: Extra::Facts,
     help: "Checks a condition. If it does not hold, the story fails and shows the actual values.",
     example: "expect orders-0 leader=1 isr=1,2,3",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| Ok(Command::Expect(args.condition()?)),
 };
@@ -26,12 +27,12 @@ const EXPECT: Spec = Spec {
 const EXPECT_FINDING: Spec = Spec {
     name: "expect finding",
     group: Group::Checking,
-    words: &[repeated("invariant", Kind::Text, "the invariant's number, such as I-10")],
-    keys: &[],
+    positional: &[repeated("invariant", Kind::Text, "the invariant's number, such as I-10")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Fails unless these invariants have been violated by now. A story that switches a rule off must list every violation.",
     example: "expect finding I-10",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Skips,
     build: expect_finding,
 };
@@ -52,12 +53,12 @@ fn expect_finding(args: &mut Args<'_>) -> BuildResult {
 const EXPECT_PRINTED: Spec = Spec {
     name: "expect printed",
     group: Group::Checking,
-    words: &[repeated("line", Kind::Text, "the exact text of one line")],
-    keys: &[],
+    positional: &[repeated("line", Kind::Text, "the exact text of one line")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Fails unless the last output consists of exactly these lines; \"\" for nothing at all.",
     example: "expect printed orders:0:3 orders:1:0",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: expect_printed,
 };
@@ -82,12 +83,12 @@ const EXPECT_PRINTED_LINE: Spec = Spec {
 const TRACE_ALL: Spec = Spec {
     name: "trace all",
     group: Group::Checking,
-    words: &[],
-    keys: &[],
+    positional: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Records every step in the output, not only the notable ones.",
     example: "trace all",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Refuses("real processes do not report each step"),
     build: |_| Ok(Command::TraceAll),
 };

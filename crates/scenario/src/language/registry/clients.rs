@@ -17,7 +17,8 @@ use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::group::GroupCommand;
 use crate::language::limits;
-use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
+use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::{Kind, NodeName, Value};
 
 pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT, CLOSE];
@@ -25,12 +26,13 @@ pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, 
 const PRODUCER: Spec = Spec {
     name: "producer",
     group: Group::Clients,
-    words: &[required("name", Kind::NewClient, "")],
-    keys: &[],
+    positional: &[required("name", Kind::NewClient, "")],
+    named: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false. With a transactional.id it calls initTransactions().",
     example: "producer billing acks=1",
-    menu: &[(MenuTarget::Cluster, "Add a producer")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Add a producer")])
+        .form(&[prefilled("name", Prefill::UnusedClientName), field("acks", "", &[])]),
     lab: Lab::Runs,
     build: producer,
 };
@@ -50,12 +52,14 @@ fn producer(args: &mut Args<'_>) -> BuildResult {
 const CONSOLE_PRODUCER: Spec = Spec {
     name: "console-producer",
     group: Group::Clients,
-    words: &[required("name", Kind::NewClient, "")],
-    keys: &[],
+    positional: &[required("name", Kind::NewClient, "")],
+    named: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Starts kafka-console-producer. Its defaults are retries=3, request.timeout.ms=1500 and linger.ms=1000.",
     example: "console-producer shell",
-    menu: &[(MenuTarget::Cluster, "Add a console producer")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Add a console producer")])
+        .form(&[prefilled("name", Prefill::UnusedClientName), field("acks", "", &[])])
+        .rare(),
     lab: Lab::Runs,
     build: console_producer,
 };
@@ -73,12 +77,16 @@ fn console_producer(args: &mut Args<'_>) -> BuildResult {
 const CONSUMER: Spec = Spec {
     name: "consumer",
     group: Group::Clients,
-    words: &[required("name", Kind::NewClient, "")],
-    keys: &[],
+    positional: &[required("name", Kind::NewClient, "")],
+    named: &[],
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
     help: "Starts a Java consumer. `consume` assigns it partitions; with a group.id it can `subscribe` instead.",
     example: "consumer audit isolation.level=read_committed",
-    menu: &[(MenuTarget::Cluster, "Add a consumer")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Add a consumer")]).form(&[
+        prefilled("name", Prefill::UnusedClientName),
+        field("group.id", "", &[]),
+        field("isolation.level", "", &[]),
+    ]),
     lab: Lab::Runs,
     build: consumer,
 };
@@ -105,8 +113,11 @@ pub(super) fn configure_consumer(args: &mut Args<'_>, name: &str) -> Result<Cons
 const PRODUCE: Spec = Spec {
     name: "produce",
     group: Group::Clients,
-    words: &[required("topic", Kind::Topic, ""), optional("key", Kind::Text, "the record's key, the same as key=")],
-    keys: &[
+    positional: &[
+        required("topic", Kind::Topic, ""),
+        optional("key", Kind::Text, "the record's key, the same as key="),
+    ],
+    named: &[
         optional("key", Kind::Text, ""),
         optional("value", Kind::Text, "the record's value; default: the key's text"),
         optional("headers", Kind::Headers, ""),
@@ -132,7 +143,12 @@ const PRODUCE: Spec = Spec {
     help: "Passes records to a producer's send(). The Java client does the rest: metadata, partitioning, batching, \
            retries.",
     example: "produce orders key=order-{n} count=3 from=shop",
-    menu: &[(MenuTarget::Partition, "Produce"), (MenuTarget::Producer, "Send records")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Produce"), (MenuTarget::Producer, "Send records")]).form(&[
+        field("key", "k{n}", &[]),
+        field("count", "1", &["1", "10", "100"]),
+        field("acks", "", &[]),
+        field("size", "", &["1KB", "100KB", "500KB"]),
+    ]),
     lab: Lab::Runs,
     build: produce,
 };
@@ -160,15 +176,19 @@ fn produce(args: &mut Args<'_>) -> BuildResult {
 const RATE: Spec = Spec {
     name: "rate",
     group: Group::Clients,
-    words: &[
+    positional: &[
         required("producer", Kind::Producer, ""),
         required("per-second", count(0, limits::RATE), "records per second; 0 pauses the sending"),
     ],
-    keys: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Changes how many records per second a producer sends in a running `produce … rate=`.",
     example: "rate shop 50",
-    menu: &[(MenuTarget::Producer, "Change its rate")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Change its rate")]).form(&[field(
+        "per-second",
+        "10",
+        &["0", "1", "10", "100"],
+    )]),
     lab: Lab::Refuses("the lab's steady writer keeps its rate until it has sent count= records"),
     build: rate,
 };
@@ -181,8 +201,8 @@ fn rate(args: &mut Args<'_>) -> BuildResult {
 const CONSUME: Spec = Spec {
     name: "consume",
     group: Group::Clients,
-    words: &[PARTITION_ARG],
-    keys: &[
+    positional: &[PARTITION_ARG],
+    named: &[
         optional(
             "from",
             Kind::StartPosition,
@@ -193,7 +213,11 @@ const CONSUME: Spec = Spec {
     extra: Extra::Nothing,
     help: "Assigns a partition to a consumer, which keeps reading it.",
     example: "consume orders-0 from=earliest by=reporting",
-    menu: &[(MenuTarget::Partition, "Consume"), (MenuTarget::Consumer, "Read a partition")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Consume"), (MenuTarget::Consumer, "Read a partition")]).form(&[field(
+        "from",
+        "",
+        &["earliest", "latest", "saved"],
+    )]),
     lab: Lab::Runs,
     build: consume,
 };
@@ -228,12 +252,12 @@ fn consume(args: &mut Args<'_>) -> BuildResult {
 const COMMIT: Spec = Spec {
     name: "commit",
     group: Group::Clients,
-    words: &[optional(
+    positional: &[optional(
         "partition",
         Kind::Partition,
         "the partition to commit; a consumer with a group.id may omit it to commit all its partitions",
     )],
-    keys: &[
+    named: &[
         optional("offset", count(0, i64::MAX), "the offset to commit; default: the consumer's position"),
         optional("by", Kind::Consumer, "the consumer; default: `consumer`"),
         optional(
@@ -246,7 +270,8 @@ const COMMIT: Spec = Spec {
     help: "Saves the consumer's position. With a group.id it commits to the group, otherwise to the consumer's own \
            store. It returns at once.",
     example: "commit orders-0 by=reporting",
-    menu: &[(MenuTarget::Consumer, "Commit its offset")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Commit its offset")])
+        .form(&[prefilled("partition", Prefill::ConsumedPartition)]),
     lab: Lab::Runs,
     build: commit,
 };
@@ -332,13 +357,13 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
 const CLOSE: Spec = Spec {
     name: "close",
     group: Group::Clients,
-    words: &[required("client", Kind::Name, "a producer or a consumer")],
-    keys: &[],
+    positional: &[required("client", Kind::Name, "a producer or a consumer")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Calls close() on a client. A consumer ends once it has left its group; a producer ends once all its \
            records have an answer.",
     example: "close reporting",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: close,
 };

@@ -10,8 +10,9 @@ use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
+use crate::language::menu::{Menu, MenuTarget};
 use crate::language::raft::DeclaredQuorum;
-use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional};
 use crate::language::value::{Kind, Value};
 
 pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
@@ -19,8 +20,8 @@ pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
 const CLUSTER: Spec = Spec {
     name: "cluster",
     group: Group::SetUp,
-    words: &[],
-    keys: &[
+    positional: &[],
+    named: &[
         optional(
             "brokers",
             count(1, limits::BROKERS),
@@ -51,7 +52,7 @@ const CLUSTER: Spec = Spec {
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
     help: "Starts a cluster and waits until every broker is unfenced. A story begins with this line.",
     example: "cluster brokers=3 racks=a,b,c",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: cluster,
 };
@@ -128,13 +129,17 @@ fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
 const ADD_BROKER: Spec = Spec {
     name: "add-broker",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "the new broker's id, such as b4 or 1004; default: one above the highest")],
-    keys: &[optional("rack", Kind::Rack, "the broker's rack")],
+    positional: &[optional(
+        "id",
+        Kind::Text,
+        "the new broker's id, such as b4 or 1004; default: one above the highest",
+    )],
+    named: &[optional("rack", Kind::Rack, "the broker's rack")],
     extra: Extra::Nothing,
     help: "Starts an empty broker. It has the cluster's settings, and gets replicas only from new partitions and \
            reassignments.",
     example: "add-broker b4 rack=a",
-    menu: &[(MenuTarget::Cluster, "Add a broker")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Add a broker")]),
     lab: Lab::Refuses("the lab sets up all its brokers at the start"),
     build: add_broker,
 };

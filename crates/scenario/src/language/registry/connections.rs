@@ -2,12 +2,11 @@
 //!
 //! A connection is written `b3-b1` (both directions), `b2>b1` (one direction) or `b2>b1:fetch` (one kind of traffic).
 
-use super::arguments::{SERVERS, nodes, run_duration};
+use super::arguments::{DELAY_FIELD, SERVERS, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{
-    Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required, unwrap_required,
-};
+use crate::language::menu::{Menu, MenuTarget, Prefill, prefilled};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required, unwrap_required};
 use crate::language::value::{Kind, LinksName, NodeName};
 
 pub static COMMANDS: &[Spec] = &[ISOLATE, SPLIT, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
@@ -17,13 +16,17 @@ const LINKS: &[Arg] = &[required("connection", Kind::Links, "")];
 const ISOLATE: Spec = Spec {
     name: "isolate",
     group: Group::Connections,
-    words: SERVERS,
-    keys: &[],
+    positional: SERVERS,
+    named: &[],
     extra: Extra::Nothing,
     help: "Cuts a process off from all other brokers and controllers. Clients still reach it. If the line names a \
            rack, the isolated brokers still reach each other.",
     example: "isolate b1",
-    menu: &[(MenuTarget::Broker, "Isolate"), (MenuTarget::Rack, "Isolate"), (MenuTarget::Controller, "Isolate")],
+    menu: Menu::of(&[
+        (MenuTarget::Broker, "Isolate"),
+        (MenuTarget::Rack, "Isolate"),
+        (MenuTarget::Controller, "Isolate"),
+    ]),
     lab: Lab::Runs,
     build: isolate,
 };
@@ -44,12 +47,13 @@ fn isolate(args: &mut Args<'_>) -> BuildResult {
 const SPLIT: Spec = Spec {
     name: "split",
     group: Group::Connections,
-    words: &[required("side", Kind::Side, ""), required("other", Kind::Side, "")],
-    keys: &[],
+    positional: &[required("side", Kind::Side, ""), required("other", Kind::Side, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Cuts every connection between two groups of processes. A process that is in neither group reaches both.",
     example: "split b1,b2 b3,c1",
-    menu: &[(MenuTarget::Cluster, "Split the network")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Split the network")])
+        .form(&[prefilled("side", Prefill::FirstBroker), prefilled("other", Prefill::AllButFirstBroker)]),
     lab: Lab::Runs,
     build: split,
 };
@@ -67,13 +71,13 @@ fn split(args: &mut Args<'_>) -> BuildResult {
 const CUT: Spec = Spec {
     name: "cut",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[],
+    positional: LINKS,
+    named: &[],
     extra: Extra::Nothing,
     help: "Blocks all traffic, without telling either side. Messages wait until the cut is healed or the connection is \
            closed.",
     example: "cut b3-b1",
-    menu: &[(MenuTarget::Connection, "Cut")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Cut")]),
     lab: Lab::Runs,
     build: |args| Ok(Command::Cut(args.required_links("connection"))),
 };
@@ -81,16 +85,16 @@ const CUT: Spec = Spec {
 const HEAL: Spec = Spec {
     name: "heal",
     group: Group::Connections,
-    words: &[optional("connection", Kind::Links, "the connections to restore; default: all")],
-    keys: &[],
+    positional: &[optional("connection", Kind::Links, "the connections to restore; default: all")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Removes cuts and added latency. It undoes `cut`, `isolate`, `split` and `slow`.",
     example: "heal all",
-    menu: &[
+    menu: Menu::of(&[
         (MenuTarget::Connection, "Heal"),
         (MenuTarget::Rack, "Heal"),
         (MenuTarget::Cluster, "Heal all connections"),
-    ],
+    ]),
     lab: Lab::Runs,
     build: |args| Ok(Command::Heal(args.links("connection").unwrap_or(LinksName::All))),
 };
@@ -98,8 +102,8 @@ const HEAL: Spec = Spec {
 const SLOW: Spec = Spec {
     name: "slow",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[required(
+    positional: LINKS,
+    named: &[required(
         "by",
         Kind::Duration,
         "extra latency per message, in each direction that the line names; 0ms removes it",
@@ -107,7 +111,7 @@ const SLOW: Spec = Spec {
     extra: Extra::Nothing,
     help: "Adds latency to every message.",
     example: "slow b2>b1 by=5ms",
-    menu: &[(MenuTarget::Connection, "Slow")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Slow")]).form(&[DELAY_FIELD]),
     lab: Lab::Refuses("the lab holds or passes a message; a latency would be real time, which is not compared"),
     build: |args| Ok(Command::Slow { links: args.required_links("connection"), by: run_duration(args, "by")? }),
 };
@@ -115,8 +119,8 @@ const SLOW: Spec = Spec {
 const HOLD: Spec = Spec {
     name: "hold",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[optional(
+    positional: LINKS,
+    named: &[optional(
         "only",
         Kind::Word(&["requests"]),
         "lets responses pass: `hold b2>b1:fetch only=requests` stops b2 from fetching, while b1 still fetches from b2",
@@ -124,7 +128,7 @@ const HOLD: Spec = Spec {
     extra: Extra::Nothing,
     help: "Holds messages just before delivery. `step` lets one through, and `release` all of them.",
     example: "hold b1>c1:alter-partition",
-    menu: &[(MenuTarget::Connection, "Hold")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Hold")]).rare(),
     lab: Lab::Runs,
     build: hold,
 };
@@ -137,12 +141,12 @@ fn hold(args: &mut Args<'_>) -> BuildResult {
 const RELEASE: Spec = Spec {
     name: "release",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[],
+    positional: LINKS,
+    named: &[],
     extra: Extra::Nothing,
     help: "Delivers held messages and stops holding.",
     example: "release all",
-    menu: &[(MenuTarget::Connection, "Release")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Release")]).rare(),
     lab: Lab::Runs,
     build: |args| Ok(Command::Release(args.required_links("connection"))),
 };
@@ -150,12 +154,12 @@ const RELEASE: Spec = Spec {
 const STEP: Spec = Spec {
     name: "step",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[optional("count", count(1, 1_000), "how many messages in each direction; default: 1")],
+    positional: LINKS,
+    named: &[optional("count", count(1, 1_000), "how many messages in each direction; default: 1")],
     extra: Extra::Nothing,
     help: "Lets held messages through, one in each held direction.",
     example: "step b2>b1:fetch",
-    menu: &[(MenuTarget::Connection, "Let one through")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Let one through")]).rare(),
     lab: Lab::Runs,
     build: step,
 };
@@ -167,12 +171,12 @@ fn step(args: &mut Args<'_>) -> BuildResult {
 const LOSE: Spec = Spec {
     name: "lose",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[],
+    positional: LINKS,
+    named: &[],
     extra: Extra::Nothing,
     help: "Drops the next message and closes its connection.",
     example: "lose b1>shop",
-    menu: &[(MenuTarget::Connection, "Lose the next message")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Lose the next message")]),
     lab: Lab::Runs,
     build: |args| Ok(Command::Lose(args.required_links("connection"))),
 };
@@ -180,13 +184,13 @@ const LOSE: Spec = Spec {
 const RESET: Spec = Spec {
     name: "reset",
     group: Group::Connections,
-    words: LINKS,
-    keys: &[],
+    positional: LINKS,
+    named: &[],
     extra: Extra::Nothing,
     help: "Closes the connection and drops messages in flight. Both sides are notified, and the next message \
            reconnects.",
     example: "reset b2-b1",
-    menu: &[(MenuTarget::Connection, "Reset")],
+    menu: Menu::of(&[(MenuTarget::Connection, "Reset")]).rare(),
     lab: Lab::Runs,
     build: |args| Ok(Command::Reset(args.required_links("connection"))),
 };

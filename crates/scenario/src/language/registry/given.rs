@@ -12,7 +12,8 @@ use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required, unwrap_required};
+use crate::language::menu::{Menu, MenuTarget, Prefill, prefilled};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, optional, required, unwrap_required};
 use crate::language::value::{Kind, Value, check_new_topic};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
@@ -23,12 +24,12 @@ const LAB_CANNOT_HOLD: Lab = Lab::Refuses("the lab holds connections, not single
 const GIVEN_TOPIC: Spec = Spec {
     name: "given topic",
     group: Group::SetUp,
-    words: &[required("name", Kind::Text, "the topic's name")],
-    keys: &[],
+    positional: &[required("name", Kind::Text, "the topic's name")],
+    named: &[],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
     help: "Describes a topic that exists already. Its `given partition` lines follow, and `restore` ends the description.",
     example: "given topic payments min.insync.replicas=2",
-    menu: &[],
+    menu: Menu::NONE,
     lab: LAB_CANNOT_RESTORE,
     build: given_topic,
 };
@@ -45,8 +46,8 @@ fn given_topic(args: &mut Args<'_>) -> BuildResult {
 const GIVEN_PARTITION: Spec = Spec {
     name: "given partition",
     group: Group::SetUp,
-    words: &[required("name", Kind::Text, "the partition's name, such as payments-0; numbers may be skipped")],
-    keys: &[
+    positional: &[required("name", Kind::Text, "the partition's name, such as payments-0; numbers may be skipped")],
+    named: &[
         required("replicas", Kind::Replicas, "the assigned replicas, the preferred leader first"),
         optional("leader", Kind::Text, "the leader's broker id, or none; default: the first of the ISR"),
         optional("isr", Kind::Ids, "the in-sync replicas; default: all replicas"),
@@ -58,7 +59,7 @@ const GIVEN_PARTITION: Spec = Spec {
     extra: Extra::Nothing,
     help: "Describes a partition that exists already, like a row of kafka-topics --describe.",
     example: "given partition payments-0 leader=2 replicas=1,2,3 isr=2,3",
-    menu: &[],
+    menu: Menu::NONE,
     lab: LAB_CANNOT_RESTORE,
     build: given_partition,
 };
@@ -138,14 +139,14 @@ fn take_leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>
 const RESTORE: Spec = Spec {
     name: "restore",
     group: Group::SetUp,
-    words: &[],
-    keys: &[optional("down", Kind::Replicas, "brokers that are down, after a clean shutdown")],
+    positional: &[],
+    named: &[optional("down", Kind::Replicas, "brokers that are down, after a clean shutdown")],
     extra: Extra::Nothing,
     help: "Puts the cluster into the given state. Each partition gets three records; replicas outside the ISR and ELR \
            lack the last one. A replica that is outside the ISR although its broker is running does not fetch until \
            `release-replica`.",
     example: "restore down=3",
-    menu: &[],
+    menu: Menu::NONE,
     lab: LAB_CANNOT_RESTORE,
     build: restore,
 };
@@ -169,13 +170,15 @@ const REPLICA: &[Arg] = &[
 const HOLD_REPLICA: Spec = Spec {
     name: "hold-replica",
     group: Group::Processes,
-    words: REPLICA,
-    keys: &[],
+    positional: REPLICA,
+    named: &[],
     extra: Extra::Nothing,
     help: "Stops one follower from fetching. Its broker continues with other partitions. This models a backlog or a \
            throttle: it outlasts a restart, and ends if the replica becomes the leader.",
     example: "hold-replica b3 orders-0",
-    menu: &[(MenuTarget::Partition, "Hold a replica back")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Hold a replica back")])
+        .form(&[prefilled("broker", Prefill::FirstFollower)])
+        .rare(),
     lab: LAB_CANNOT_HOLD,
     build: |args| hold(args, true),
 };
@@ -184,7 +187,9 @@ const RELEASE_REPLICA: Spec = Spec {
     name: "release-replica",
     help: "Lets a held follower fetch again.",
     example: "release-replica b3 orders-0",
-    menu: &[(MenuTarget::Partition, "Let a replica catch up")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Let a replica catch up")])
+        .form(&[prefilled("broker", Prefill::FirstFollower)])
+        .rare(),
     build: |args| hold(args, false),
     ..HOLD_REPLICA
 };

@@ -3,7 +3,8 @@
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::group::GroupCommand;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
+use crate::language::menu::{Menu, MenuTarget, When, field};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, repeated, required};
 use crate::language::value::{Kind, partition};
 use crate::printed::Tool;
 use crate::printed::groups::{GroupsTool, Reset, ResetTo, Show};
@@ -30,12 +31,12 @@ fn take_member(args: &mut Args<'_>, key: &str) -> Result<String, StoryError> {
 const SUBSCRIBE: Spec = Spec {
     name: "subscribe",
     group: Group::Clients,
-    words: &[repeated("topic", Kind::Topic, "")],
-    keys: &[BY],
+    positional: &[repeated("topic", Kind::Topic, "")],
+    named: &[BY],
     extra: Extra::Nothing,
     help: "Joins the group and reads the assigned partitions. It replaces an earlier subscription.",
     example: "subscribe orders by=worker",
-    menu: &[(MenuTarget::Consumer, "Subscribe")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Subscribe")]).when(&[When::HasGroup]),
     lab: Lab::Runs,
     build: |args| {
         let topics = args.texts("topic");
@@ -45,22 +46,22 @@ const SUBSCRIBE: Spec = Spec {
 
 const UNSUBSCRIBE: Spec = Spec {
     name: "unsubscribe",
-    words: &[],
+    positional: &[],
     help: "Gives up its partitions and leaves the group, without a commit.",
     example: "unsubscribe by=worker",
-    menu: &[(MenuTarget::Consumer, "Leave its group")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Leave its group")]).when(&[When::ListedInGroup]),
     build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: take_member(args, "by")? })),
     ..SUBSCRIBE
 };
 
 const STOP_POLLING: Spec = Spec {
     name: "stop-polling",
-    words: &[Arg { name: "consumer", ..BY }],
-    keys: &[],
+    positional: &[Arg { name: "consumer", ..BY }],
+    named: &[],
     help: "Stops calling poll(), as a busy application would. Heartbeats continue until max.poll.interval.ms has \
            passed.",
     example: "stop-polling worker",
-    menu: &[(MenuTarget::Consumer, "Stop calling poll()")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Stop calling poll()")]).when(&[When::Polling]),
     build: |args| Ok(Command::Group(GroupCommand::Polling { by: take_member(args, "consumer")?, on: false })),
     ..SUBSCRIBE
 };
@@ -69,7 +70,7 @@ const RESUME_POLLING: Spec = Spec {
     name: "resume-polling",
     help: "The application calls poll() again.",
     example: "resume-polling worker",
-    menu: &[(MenuTarget::Consumer, "Call poll() again")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Call poll() again")]).when(&[When::NotPolling]),
     build: |args| Ok(Command::Group(GroupCommand::Polling { by: take_member(args, "consumer")?, on: true })),
     ..STOP_POLLING
 };
@@ -77,13 +78,13 @@ const RESUME_POLLING: Spec = Spec {
 const GIVEN_OFFSETS: Spec = Spec {
     name: "given offsets",
     group: Group::SetUp,
-    words: &[GROUP, repeated("offset", Kind::Text, "a partition and its committed offset, such as orders-0@2")],
-    keys: &[],
+    positional: &[GROUP, repeated("offset", Kind::Text, "a partition and its committed offset, such as orders-0@2")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Commits offsets for a group that has no members yet, and waits for the commit. If the story has a \
            `restore` line, put this after it.",
     example: "given offsets billing orders-0@2",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Refuses("the lab commits offsets only through a consumer or `groups reset-offsets`"),
     build: given_offsets,
 };
@@ -112,15 +113,15 @@ fn given_offsets(args: &mut Args<'_>) -> BuildResult {
 const LIST: Spec = Spec {
     name: "groups list",
     group: Group::Checking,
-    words: &[],
-    keys: &[
+    positional: &[],
+    named: &[
         optional("state", Kind::Bool, "adds each group's state"),
         optional("type", Kind::Bool, "adds each group's protocol"),
     ],
     extra: Extra::Nothing,
     help: "Prints what kafka-consumer-groups --list prints.",
     example: "groups list state=true",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| {
         let (state, protocol) = (args.flag("state"), args.flag("type"));
@@ -130,14 +131,14 @@ const LIST: Spec = Spec {
 
 const DESCRIBE: Spec = Spec {
     name: "groups describe",
-    words: &[optional("group", Kind::Text, "the group to describe; default: every group")],
-    keys: &[
+    positional: &[optional("group", Kind::Text, "the group to describe; default: every group")],
+    named: &[
         optional("show", Kind::Word(&["offsets", "members", "state"]), "the table to print; default: offsets"),
         optional("verbose", Kind::Bool, "adds epochs and assignments"),
     ],
     help: "Prints what kafka-consumer-groups --describe prints.",
     example: "groups describe billing show=members",
-    menu: &[(MenuTarget::Group, "Describe")],
+    menu: Menu::of(&[(MenuTarget::Group, "Describe")]),
     build: |args| {
         let show = match args.text("show").as_deref() {
             Some("members") => Show::Members,
@@ -153,11 +154,11 @@ const DESCRIBE: Spec = Spec {
 const RESET_OFFSETS: Spec = Spec {
     name: "groups reset-offsets",
     group: Group::Administration,
-    words: &[
+    positional: &[
         GROUP,
         optional("of", Kind::Text, "topics or partitions, separated by commas; default: all that have an offset"),
     ],
-    keys: &[
+    named: &[
         optional("to", Kind::Text, "the new offset: earliest, latest, current or a number"),
         optional(
             "shift-by",
@@ -174,7 +175,12 @@ const RESET_OFFSETS: Spec = Spec {
     help: "Moves the group's committed offsets. As with kafka-consumer-groups --reset-offsets, the group must have no \
            members.",
     example: "groups reset-offsets billing orders to=earliest execute=true",
-    menu: &[(MenuTarget::Group, "Reset its offsets")],
+    menu: Menu::of(&[(MenuTarget::Group, "Reset its offsets")]).when(&[When::GroupIsEmpty]).form(&[field(
+        "to",
+        "earliest",
+        &["earliest", "latest"],
+    )
+    .replaced_by(&["shift-by", "by-duration"])]),
     build: reset_offsets,
     ..LIST
 };
@@ -227,11 +233,11 @@ fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
 
 const DELETE: Spec = Spec {
     name: "groups delete",
-    words: &[GROUP],
-    keys: &[],
+    positional: &[GROUP],
+    named: &[],
     help: "Deletes a group that has no members, with its offsets. Like kafka-consumer-groups --delete, it waits for the answer.",
     example: "groups delete billing",
-    menu: &[(MenuTarget::Group, "Delete the group")],
+    menu: Menu::of(&[(MenuTarget::Group, "Delete the group")]).when(&[When::GroupIsEmpty]),
     build: |args| Ok(Command::Group(GroupCommand::Delete { group: args.required_text("group") })),
     ..RESET_OFFSETS
 };

@@ -4,6 +4,7 @@
 use super::arguments::run_duration;
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
+use crate::language::menu::Menu;
 use crate::language::sign::Focus;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, optional, repeated, required};
 use crate::language::value::{Kind, Value};
@@ -13,12 +14,12 @@ pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, SHOW_UNTIL, SHOW_FOR, PACE, 
 const BEGIN: Spec = Spec {
     name: "begin",
     group: Group::Narration,
-    words: &[],
-    keys: &[],
+    positional: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Ends the set-up. The story is shown from here, at time zero.",
     example: "begin",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: begin,
 };
@@ -34,16 +35,16 @@ fn begin(args: &mut Args<'_>) -> BuildResult {
 const SAY: Spec = Spec {
     name: "say",
     group: Group::Narration,
-    words: &[
+    positional: &[
         required("id", Kind::Name, ""),
         required("headline", Kind::Text, "what is true now, in at most 12 words"),
         optional("text", Kind::Text, "why it is so, or what to watch next"),
     ],
-    keys: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "A caption, shown until the next one.",
     example: "say elected \"Broker 2 leads now.\"",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: say,
 };
@@ -59,12 +60,12 @@ fn say(args: &mut Args<'_>) -> BuildResult {
 const FOCUS: Spec = Spec {
     name: "focus",
     group: Group::Narration,
-    words: &[repeated("target", Kind::Focus, "")],
-    keys: &[],
+    positional: &[repeated("target", Kind::Focus, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Highlights or reveals parts of the stage while the preceding caption is shown.",
     example: "focus b2 orders-0@1 isr epochs",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: focus,
 };
@@ -94,13 +95,13 @@ fn focus(args: &mut Args<'_>) -> BuildResult {
 const SHOW_UNTIL: Spec = Spec {
     name: "show until",
     group: Group::Narration,
-    words: &[required("subject", Kind::Subject, "")],
-    keys: &[],
+    positional: &[required("subject", Kind::Subject, "")],
+    named: &[],
     extra: Extra::Facts,
     help: "Keeps playing under the preceding caption until the facts hold, so that the picture matches the caption. \
            It lets no time pass itself; the lines after it do. It fails if the next caption comes first.",
     example: "show until b2.orders-0 role=leader",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| {
         require_caption(args, "show until")?;
@@ -111,13 +112,13 @@ const SHOW_UNTIL: Spec = Spec {
 const SHOW_FOR: Spec = Spec {
     name: "show for",
     group: Group::Narration,
-    words: &[required("time", Kind::Duration, "")],
-    keys: &[],
+    positional: &[required("time", Kind::Duration, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Like `show until`, but keeps playing for a length of model time. Playback can stop while a message is in \
            flight.",
     example: "show for 150us",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| {
         require_caption(args, "show for")?;
@@ -128,12 +129,12 @@ const SHOW_FOR: Spec = Spec {
 const PACE: Spec = Spec {
     name: "pace",
     group: Group::Narration,
-    words: &[required("pace", Kind::Word(&["event", "steady"]), "")],
-    keys: &[optional("per-second", Kind::Duration, "with `steady`: the model time played per second; default: 1s")],
+    positional: &[required("pace", Kind::Word(&["event", "steady"]), "")],
+    named: &[optional("per-second", Kind::Duration, "with `steady`: the model time played per second; default: 1s")],
     extra: Extra::Nothing,
     help: "How fast the page plays from here on: by events, or at a steady rate.",
     example: "pace steady per-second=5ms",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: pace,
 };
@@ -156,12 +157,12 @@ fn pace(args: &mut Args<'_>) -> BuildResult {
 const LABEL: Spec = Spec {
     name: "label",
     group: Group::Narration,
-    words: &[required("name", Kind::NewLabel, "")],
-    keys: &[],
+    positional: &[required("name", Kind::NewLabel, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Names this point in time, for `expect time at=… since=NAME`.",
     example: "label crashed",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: label,
 };

@@ -6,6 +6,7 @@ use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, quoted_formula};
 use crate::language::limits;
+use crate::language::menu::Menu;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, optional, required};
 use crate::language::value::Kind;
 
@@ -14,12 +15,12 @@ pub static COMMANDS: &[Spec] = &[ASK, ANSWER_RIGHT, ANSWER_WRONG, REVEAL];
 const ASK: Spec = Spec {
     name: "ask",
     group: Group::Questions,
-    words: &[required("id", Kind::Name, ""), required("question", Kind::Text, "")],
-    keys: &[],
+    positional: &[required("id", Kind::Name, ""), required("question", Kind::Text, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Pauses playback and asks the viewer for a prediction. The `answer` lines after it are the choices.",
     example: "ask next \"Who leads next?\"",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: ask,
 };
@@ -46,7 +47,7 @@ fn ask(args: &mut Args<'_>) -> BuildResult {
 
 const ANSWER_RIGHT: Spec = Spec {
     name: "answer right",
-    words: &[
+    positional: &[
         required("text", Kind::Text, ""),
         required("condition", Kind::Text, "what holds at `reveal` if this answer is right"),
         required("explanation", Kind::Text, "why it is right, or what would have had to be different"),
@@ -59,7 +60,7 @@ const ANSWER_RIGHT: Spec = Spec {
 
 const ANSWER_WRONG: Spec = Spec {
     name: "answer wrong",
-    keys: &[
+    named: &[
         optional(
             "replace",
             Kind::Text,
@@ -91,7 +92,7 @@ fn answer(args: &mut Args<'_>, is_right: bool) -> BuildResult {
 
 const REVEAL: Spec = Spec {
     name: "reveal",
-    words: &[],
+    positional: &[],
     help: "Ends a question. It fails unless the right answer's condition holds and no wrong answer's does.",
     example: "reveal",
     build: |args| match args.declared.lesson.answers.take() {

@@ -9,8 +9,9 @@ use super::arguments::{ANSWER_NAME, optional_request_name};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
+use crate::language::menu::{Menu, MenuTarget, When};
 use crate::language::raft::{DeclaredQuorum, QuorumCommand};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required, unwrap_required};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, optional, required, unwrap_required};
 use crate::language::value::{Kind, NodeName, Value};
 use crate::printed::Tool;
 use crate::printed::raft::Report;
@@ -105,14 +106,14 @@ fn take_controller(args: &mut Args<'_>) -> Result<NodeName, StoryError> {
 const ALIAS: Spec = Spec {
     name: "alias",
     group: Group::SetUp,
-    words: &[required("name", Kind::Name, ""), CONTROLLER],
-    keys: &[],
+    positional: &[required("name", Kind::Name, ""), CONTROLLER],
+    named: &[],
     extra: Extra::Nothing,
     help: "Names the controller that currently has a role; it keeps the name when the role moves on. You can write an \
            alias or a role wherever you can write c1. The roles are `active`, `standby1` to `standby4` (the voters \
            other than the latest leader, by id) and `longest-log`.",
     example: "alias old active",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: alias,
 };
@@ -129,12 +130,12 @@ fn alias(args: &mut Args<'_>) -> BuildResult {
 const ADD_CONTROLLER: Spec = Spec {
     name: "add-controller",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "the new controller's id, such as c4; default: one above the highest")],
-    keys: &[],
+    positional: &[optional("id", Kind::Text, "the new controller's id, such as c4; default: one above the highest")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
     example: "add-controller c4",
-    menu: &[(MenuTarget::Controller, "Start another controller")],
+    menu: Menu::of(&[(MenuTarget::Controller, "Start another controller")]).when(&[When::InDynamicQuorum]).rare(),
     lab: Lab::Runs,
     build: add_controller,
 };
@@ -164,12 +165,12 @@ fn add_controller(args: &mut Args<'_>) -> BuildResult {
 const ADD_VOTER: Spec = Spec {
     name: "add-voter",
     group: Group::Administration,
-    words: &[CONTROLLER],
-    keys: &[ANSWER_NAME],
+    positional: &[CONTROLLER],
+    named: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Promotes a caught-up observer to voter, like kafka-metadata-quorum add-controller.",
     example: "add-voter c3",
-    menu: &[(MenuTarget::Controller, "Add to the voters")],
+    menu: Menu::of(&[(MenuTarget::Controller, "Add to the voters")]).when(&[When::InDynamicQuorum, When::NotVoter]),
     lab: Lab::Runs,
     build: |args| change_voter(args, true),
 };
@@ -179,7 +180,7 @@ const REMOVE_VOTER: Spec = Spec {
     help: "Turns a voter into an observer, like kafka-metadata-quorum remove-controller. If it is the leader, it \
            resigns once the change is committed.",
     example: "remove-voter c3",
-    menu: &[(MenuTarget::Controller, "Remove from the voters")],
+    menu: Menu::of(&[(MenuTarget::Controller, "Remove from the voters")]).when(&[When::InDynamicQuorum, When::Voter]),
     build: |args| change_voter(args, false),
     ..ADD_VOTER
 };
@@ -193,13 +194,13 @@ fn change_voter(args: &mut Args<'_>, add: bool) -> BuildResult {
 const DESCRIBE_QUORUM: Spec = Spec {
     name: "describe-quorum",
     group: Group::Checking,
-    words: &[optional("report", Kind::Word(&["status", "replication"]), "the report to print; default: status")],
-    keys: &[optional("human-readable", Kind::Bool, "in the replication report, prints times as `12 ms ago`")],
+    positional: &[optional("report", Kind::Word(&["status", "replication"]), "the report to print; default: status")],
+    named: &[optional("human-readable", Kind::Bool, "in the replication report, prints times as `12 ms ago`")],
     extra: Extra::Nothing,
     help: "Prints what kafka-metadata-quorum describe prints. If separate controllers share ids with brokers, which Kafka does \
            not allow, c1 is printed as node 3001.",
     example: "describe-quorum replication",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: describe_quorum,
 };

@@ -9,6 +9,7 @@ use replication::log::record_batch::{EndTransactionMarker, TransactionResult};
 use super::arguments::{PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, answer_name, records};
 use crate::language::command::{Command, Group, Lab, ProducerSequence, RawRequest};
 use crate::language::error::{Code, StoryError};
+use crate::language::menu::Menu;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required, unwrap_required};
 use crate::language::value::Kind;
 
@@ -35,8 +36,8 @@ const TO_NODE: Arg = required("node", Kind::Broker, "the broker to ask");
 const REQUEST_PRODUCE: Spec = Spec {
     name: "request produce",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[
         optional("acks", Kind::Text, "the request's acks: 0, 1, all, or any other number; default: all"),
         optional("key", Kind::Text, ""),
         optional("value", Kind::Text, "the record's value; default: the key's text"),
@@ -59,7 +60,7 @@ const REQUEST_PRODUCE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Sends one raw Produce request to a named broker: one answer, no retry.",
     example: "request produce b1 orders-0 key=k1 acks=1",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: request_produce,
 };
@@ -94,8 +95,8 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
 const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     name: "request write-txn-markers",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[
         required("producer-id", count(0, i64::MAX), "the producer whose transaction ends"),
         optional("producer-epoch", PRODUCER_EPOCH, "the marker's producer epoch; default: 0"),
         required("result", Kind::Word(&["commit", "abort"]), ""),
@@ -110,7 +111,7 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Ends a transaction in one partition, as its coordinator would, by one raw WriteTxnMarkers request to the leader.",
     example: "request write-txn-markers b1 orders-0 producer-id=7 result=commit",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Refuses("brokers take markers from a transaction coordinator only"),
     build: request_write_txn_markers,
 };
@@ -134,8 +135,8 @@ fn request_write_txn_markers(args: &mut Args<'_>) -> BuildResult {
 const REQUEST_FETCH: Spec = Spec {
     name: "request fetch",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[
         required("offset", count(0, i64::MAX), "first offset wanted"),
         LEADER_EPOCH,
         ISOLATION,
@@ -161,7 +162,7 @@ const REQUEST_FETCH: Spec = Spec {
     extra: Extra::Nothing,
     help: "Sends one raw Fetch request to a named broker.",
     example: "request fetch b1 orders-0 offset=0",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: request_fetch,
 };
@@ -183,8 +184,8 @@ fn request_fetch(args: &mut Args<'_>) -> BuildResult {
 const REQUEST_DELETE_RECORDS: Spec = Spec {
     name: "request delete-records",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[
         optional("before", count(0, i64::MAX), "records below this offset are deleted; default: the high watermark"),
         optional("timeout", Kind::Duration, "how long the broker may wait for the other replicas; default: 30s"),
         REQUEST_NAME,
@@ -192,7 +193,7 @@ const REQUEST_DELETE_RECORDS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Sends one raw DeleteRecords request to a named broker, like kafka-delete-records.",
     example: "request delete-records b1 orders-0 before=2",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: request_delete_records,
 };
@@ -209,12 +210,12 @@ fn request_delete_records(args: &mut Args<'_>) -> BuildResult {
 const REQUEST_LIST_OFFSETS: Spec = Spec {
     name: "request list-offsets",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[required("at", Kind::OffsetSpec, ""), LEADER_EPOCH, ISOLATION, REQUEST_NAME],
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[required("at", Kind::OffsetSpec, ""), LEADER_EPOCH, ISOLATION, REQUEST_NAME],
     extra: Extra::Nothing,
     help: "Sends one raw ListOffsets request to a named broker.",
     example: "request list-offsets b1 orders-0 at=latest",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: request_list_offsets,
 };
@@ -231,8 +232,8 @@ fn request_list_offsets(args: &mut Args<'_>) -> BuildResult {
 const REQUEST_EPOCH_END: Spec = Spec {
     name: "request offset-for-leader-epoch",
     group: Group::Clients,
-    words: &[TO_NODE, PARTITION_ARG],
-    keys: &[
+    positional: &[TO_NODE, PARTITION_ARG],
+    named: &[
         required("of", count(0, i32::MAX as i64), "the leader epoch whose end is wanted"),
         LEADER_EPOCH,
         REQUEST_NAME,
@@ -240,7 +241,7 @@ const REQUEST_EPOCH_END: Spec = Spec {
     extra: Extra::Nothing,
     help: "Sends one raw OffsetForLeaderEpoch request: where does this epoch end in the leader's log?",
     example: "request offset-for-leader-epoch b1 orders-0 of=0",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: request_epoch_end,
 };

@@ -15,7 +15,8 @@ use super::clients::configure_consumer;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, required, unwrap_required};
+use crate::language::menu::{Menu, MenuTarget, field};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, required, unwrap_required};
 use crate::language::value::{Kind, NodeName};
 
 pub static COMMANDS: &[Spec] =
@@ -26,12 +27,12 @@ const SERVER: &[Arg] = &[required("process", Kind::Server, "")];
 const CONFIG_TOPIC: Spec = Spec {
     name: "config topic",
     group: Group::Administration,
-    words: &[required("topic", Kind::Topic, "")],
-    keys: &[ANSWER_NAME],
+    positional: &[required("topic", Kind::Topic, "")],
+    named: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
     help: "Changes settings of a topic. The change goes through the controller; an empty value restores the default.",
     example: "config topic orders min.insync.replicas=2",
-    menu: &[(MenuTarget::Topic, "Settings")],
+    menu: Menu::of(&[(MenuTarget::Topic, "Settings")]),
     lab: Lab::Runs,
     build: config_topic,
 };
@@ -44,13 +45,13 @@ fn config_topic(args: &mut Args<'_>) -> BuildResult {
 const CONFIG_CLUSTER: Spec = Spec {
     name: "config cluster",
     group: Group::Administration,
-    words: &[],
-    keys: &[ANSWER_NAME],
+    positional: &[],
+    named: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS, DynamicBrokerConfig::SETTINGS]),
     help: "Changes the defaults for all topics and brokers. The change goes through the controller; an empty value \
            restores Kafka's default.",
     example: "config cluster unclean.leader.election.enable=true",
-    menu: &[(MenuTarget::Cluster, "Settings")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Settings")]).rare(),
     lab: Lab::Runs,
     build: config_cluster,
 };
@@ -66,13 +67,18 @@ fn config_cluster(args: &mut Args<'_>) -> BuildResult {
 const CONFIG_BROKER: Spec = Spec {
     name: "config broker",
     group: Group::Administration,
-    words: &[required("broker", Kind::Broker, "")],
-    keys: &[ANSWER_NAME],
+    positional: &[required("broker", Kind::Broker, "")],
+    named: &[ANSWER_NAME],
     extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS]),
     help: "Changes the replication throttles of one running broker. They apply only to the replicas that a topic's settings \
            list; an empty value removes one.",
     example: "config broker b1 leader.replication.throttled.rate=1000000",
-    menu: &[(MenuTarget::Broker, "Replication throttle")],
+    menu: Menu::of(&[(MenuTarget::Broker, "Replication throttle")])
+        .form(&[
+            field("leader.replication.throttled.rate", "1000000", &["100000", "1000000", "10000000"]),
+            field("follower.replication.throttled.rate", "1000000", &["100000", "1000000", "10000000"]),
+        ])
+        .rare(),
     lab: Lab::Runs,
     build: |args| {
         let broker = unwrap_required(args.broker("broker"));
@@ -83,13 +89,13 @@ const CONFIG_BROKER: Spec = Spec {
 const CONFIG_PROCESS: Spec = Spec {
     name: "config process",
     group: Group::Administration,
-    words: SERVER,
-    keys: &[],
+    positional: SERVER,
+    named: &[],
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
     help: "Changes settings of one process. Kafka needs a restart for that; here they apply the next time they are \
            read.",
     example: "config process b1 replica.lag.time.max.ms=5000",
-    menu: &[(MenuTarget::Broker, "Settings")],
+    menu: Menu::of(&[(MenuTarget::Broker, "Settings")]).rare(),
     lab: Lab::Refuses("a real process reads its static settings when it starts"),
     build: config_process,
 };
@@ -107,12 +113,12 @@ fn config_process(args: &mut Args<'_>) -> BuildResult {
 const CONFIG_PRODUCER: Spec = Spec {
     name: "config producer",
     group: Group::Administration,
-    words: &[required("producer", Kind::Producer, "")],
-    keys: &[],
+    positional: &[required("producer", Kind::Producer, "")],
+    named: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     help: "Changes settings of a producer. Kafka needs a new producer for that; here the same one continues.",
     example: "config producer shop linger.ms=0",
-    menu: &[(MenuTarget::Producer, "Settings")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Settings")]),
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_producer,
 };
@@ -152,13 +158,13 @@ fn config_producer(args: &mut Args<'_>) -> BuildResult {
 const CONFIG_CONSUMER: Spec = Spec {
     name: "config consumer",
     group: Group::Administration,
-    words: &[required("consumer", Kind::Consumer, "")],
-    keys: &[],
+    positional: &[required("consumer", Kind::Consumer, "")],
+    named: &[],
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
     help: "Changes settings of a consumer. Kafka needs a new consumer for that; here the same one continues from its \
            position.",
     example: "config consumer reporting client.rack=b",
-    menu: &[(MenuTarget::Consumer, "Settings")],
+    menu: Menu::of(&[(MenuTarget::Consumer, "Settings")]),
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_consumer,
 };
@@ -180,15 +186,15 @@ fn config_consumer(args: &mut Args<'_>) -> BuildResult {
 const RULE: Spec = Spec {
     name: "rule",
     group: Group::Administration,
-    words: &[
+    positional: &[
         required("rule", Kind::Text, "one of Kafka's safety rules"),
         required("state", Kind::Word(&["off", "on"]), ""),
     ],
-    keys: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Switches one of Kafka's safety rules off or on in every process.",
     example: "rule old-session-ends-first off",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Skips,
     build: rule,
 };

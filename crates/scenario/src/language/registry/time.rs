@@ -2,6 +2,7 @@
 
 use super::arguments::{WAIT, run_duration};
 use crate::language::command::{Command, Group, Lab};
+use crate::language::menu::Menu;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::Kind;
 
@@ -10,12 +11,12 @@ pub static COMMANDS: &[Spec] = &[RUN, RUN_TO, RUN_UNTIL, SETTLE];
 const RUN: Spec = Spec {
     name: "run",
     group: Group::Time,
-    words: &[required("time", Kind::Duration, "")],
-    keys: &[],
+    positional: &[required("time", Kind::Duration, "")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Lets model time pass.",
     example: "run 10s",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| Ok(Command::Run(run_duration(args, "time")?)),
 };
@@ -23,12 +24,12 @@ const RUN: Spec = Spec {
 const RUN_TO: Spec = Spec {
     name: "run to",
     group: Group::Time,
-    words: &[required("time", Kind::Duration, "the time to run to, counted from `begin`")],
-    keys: &[optional("steps", count(0, i64::MAX), "take only this many of the steps due at exactly that time")],
+    positional: &[required("time", Kind::Duration, "the time to run to, counted from `begin`")],
+    named: &[optional("steps", count(0, i64::MAX), "take only this many of the steps due at exactly that time")],
     extra: Extra::Nothing,
     help: "Runs to a point in time. The page writes such lines to record when you acted.",
     example: "run to 3.2s steps=2",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Refuses("a point in model time means nothing to real processes"),
     build: run_to,
 };
@@ -40,12 +41,12 @@ fn run_to(args: &mut Args<'_>) -> BuildResult {
 const RUN_UNTIL: Spec = Spec {
     name: "run until",
     group: Group::Time,
-    words: &[required("subject", Kind::Subject, "")],
-    keys: &[WAIT],
+    positional: &[required("subject", Kind::Subject, "")],
+    named: &[WAIT],
     extra: Extra::Facts,
     help: "Runs to the first step at which all the facts hold, and fails if that takes too long.",
     example: "run until orders-0 leader=2",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: run_until,
 };
@@ -58,12 +59,12 @@ fn run_until(args: &mut Args<'_>) -> BuildResult {
 const SETTLE: Spec = Spec {
     name: "settle",
     group: Group::Time,
-    words: &[],
-    keys: &[WAIT],
+    positional: &[],
+    named: &[WAIT],
     extra: Extra::Nothing,
     help: "Runs until nothing is in progress: no client waits, brokers know all metadata, live replicas are equal.",
     example: "settle",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| Ok(Command::Settle { max: run_duration(args, "max")? }),
 };

@@ -5,7 +5,8 @@ use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
+use crate::language::menu::{Menu, MenuTarget};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, repeated, required};
 use crate::language::value::{Kind, Value};
 use crate::printed::Tool;
 use crate::printed::configs::Entities;
@@ -30,8 +31,8 @@ const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves o
 const DESCRIBE: Spec = Spec {
     name: "describe",
     group: Group::Checking,
-    words: &[optional("topic", Kind::Topic, "the topic to describe; default: every topic")],
-    keys: &[
+    positional: &[optional("topic", Kind::Topic, "the topic to describe; default: every topic")],
+    named: &[
         optional(
             "only",
             Kind::Word(&[
@@ -53,7 +54,7 @@ const DESCRIBE: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints what kafka-topics --describe prints.",
     example: "describe orders only=under-replicated-partitions",
-    menu: &[(MenuTarget::Topic, "Describe"), (MenuTarget::Cluster, "Describe every topic")],
+    menu: Menu::of(&[(MenuTarget::Topic, "Describe"), (MenuTarget::Cluster, "Describe every topic")]).rare(),
     lab: Lab::Runs,
     build: describe,
 };
@@ -70,15 +71,15 @@ fn describe(args: &mut Args<'_>) -> BuildResult {
 const DESCRIBE_CONFIGS: Spec = Spec {
     name: "describe-configs",
     group: Group::Checking,
-    words: &[
+    positional: &[
         required("type", Kind::Word(&["topics", "brokers", "broker-defaults"]), ""),
         optional("name", Kind::Text, "a topic's name or a broker's number; default: all of the type"),
     ],
-    keys: &[optional("all", Kind::Bool, "if true, also lists the modelled settings that still have their default")],
+    named: &[optional("all", Kind::Bool, "if true, also lists the modelled settings that still have their default")],
     extra: Extra::Nothing,
     help: "Prints what kafka-configs --describe prints.",
     example: "describe-configs topics orders",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: describe_configs,
 };
@@ -95,12 +96,12 @@ fn describe_configs(args: &mut Args<'_>) -> BuildResult {
 const LIST_TOPICS: Spec = Spec {
     name: "list-topics",
     group: Group::Checking,
-    words: &[],
-    keys: &[EXCLUDE_INTERNAL],
+    positional: &[],
+    named: &[EXCLUDE_INTERNAL],
     extra: Extra::Nothing,
     help: "Prints what kafka-topics --list prints.",
     example: "list-topics",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| Ok(Command::Print(Tool::ListTopics { exclude_internal: args.flag("exclude-internal") })),
 };
@@ -108,8 +109,8 @@ const LIST_TOPICS: Spec = Spec {
 const GET_OFFSETS: Spec = Spec {
     name: "get-offsets",
     group: Group::Checking,
-    words: &[optional("of", Kind::Entity, "a topic or a partition; default: every partition")],
-    keys: &[
+    positional: &[optional("of", Kind::Entity, "a topic or a partition; default: every partition")],
+    named: &[
         optional(
             "time",
             Kind::Text,
@@ -121,7 +122,7 @@ const GET_OFFSETS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints what kafka-get-offsets prints.",
     example: "get-offsets orders time=earliest",
-    menu: &[(MenuTarget::Topic, "Get its offsets"), (MenuTarget::Cluster, "Get all offsets")],
+    menu: Menu::of(&[(MenuTarget::Topic, "Get its offsets"), (MenuTarget::Cluster, "Get all offsets")]).rare(),
     lab: Lab::Runs,
     build: get_offsets,
 };
@@ -157,12 +158,12 @@ fn get_offsets(args: &mut Args<'_>) -> BuildResult {
 const LOG_DIRS: Spec = Spec {
     name: "log-dirs",
     group: Group::Checking,
-    words: &[],
-    keys: &[],
+    positional: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Prints what kafka-log-dirs --describe prints.",
     example: "log-dirs",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Skips,
     build: |_| Ok(Command::Print(Tool::LogDirs)),
 };
@@ -170,12 +171,12 @@ const LOG_DIRS: Spec = Spec {
 const REASSIGN_LIST: Spec = Spec {
     name: "reassign list",
     group: Group::Checking,
-    words: &[],
-    keys: &[],
+    positional: &[],
+    named: &[],
     extra: Extra::Nothing,
     help: "Prints what kafka-reassign-partitions --list prints.",
     example: "reassign list",
-    menu: &[(MenuTarget::Cluster, "List reassignments")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "List reassignments")]).rare(),
     lab: Lab::Runs,
     build: |_| Ok(Command::Print(Tool::ReassignmentList)),
 };
@@ -183,12 +184,12 @@ const REASSIGN_LIST: Spec = Spec {
 const REASSIGN_GENERATE: Spec = Spec {
     name: "reassign generate",
     group: Group::Checking,
-    words: &[repeated("topic", Kind::Topic, "")],
-    keys: &[required("brokers", Kind::Replicas, "the brokers to spread the replicas over")],
+    positional: &[repeated("topic", Kind::Topic, "")],
+    named: &[required("brokers", Kind::Replicas, "the brokers to spread the replicas over")],
     extra: Extra::Nothing,
     help: "Prints what kafka-reassign-partitions --generate prints: the current assignment and a proposed one.",
     example: "reassign generate orders brokers=1,2,3",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: reassign_generate,
 };
@@ -203,12 +204,12 @@ fn reassign_generate(args: &mut Args<'_>) -> BuildResult {
 const REASSIGN_VERIFY: Spec = Spec {
     name: "reassign verify",
     group: Group::Checking,
-    words: &[optional(
+    positional: &[optional(
         "partition",
         Kind::Partition,
         "instead of a plan: checks this partition against the target of its running move, or else its current replicas",
     )],
-    keys: &[optional(
+    named: &[optional(
         "preserve-throttles",
         Kind::Bool,
         "whether the throttles stay after the reassignment has finished; default: false",
@@ -217,7 +218,7 @@ const REASSIGN_VERIFY: Spec = Spec {
     help: "Reports on a plan, and clears its throttles if no reassignment is running. It works like \
            kafka-reassign-partitions --verify.",
     example: "reassign verify orders-0=2,3",
-    menu: &[(MenuTarget::Partition, "Verify the move")],
+    menu: Menu::of(&[(MenuTarget::Partition, "Verify the move")]),
     lab: Lab::Runs,
     build: reassign_verify,
 };
@@ -240,8 +241,8 @@ fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
 const PRINT: Spec = Spec {
     name: "print",
     group: Group::Checking,
-    words: &[required("name", Kind::Name, "a producer, a consumer, or a request named with as=")],
-    keys: &[
+    positional: &[required("name", Kind::Name, "a producer, a consumer, or a request named with as=")],
+    named: &[
         optional("print.timestamp", Kind::Bool, "prints each record's timestamp; default: false"),
         optional("print.partition", Kind::Bool, "prints each record's partition; default: false"),
         optional("print.offset", Kind::Bool, "prints each record's offset; default: false"),
@@ -255,7 +256,8 @@ const PRINT: Spec = Spec {
     help: "Prints the output so far of Kafka's matching tool: kafka-console-producer for a producer, \
            kafka-console-consumer for a consumer, or the admin tool for a named request.",
     example: "print reporting print.key=true",
-    menu: &[(MenuTarget::Producer, "Show in the console"), (MenuTarget::Consumer, "Show in the console")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Show in the console"), (MenuTarget::Consumer, "Show in the console")])
+        .rare(),
     lab: Lab::Runs,
     build: print,
 };

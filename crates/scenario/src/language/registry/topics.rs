@@ -15,7 +15,8 @@ use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids};
 use crate::language::command::{Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
+use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
+use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::{Kind, Value};
 
 pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS, DELETE_TOPIC];
@@ -23,8 +24,8 @@ pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS, DELETE_TOPIC];
 const TOPIC: Spec = Spec {
     name: "topic",
     group: Group::SetUp,
-    words: &[required("name", Kind::NewTopic, "")],
-    keys: &[
+    positional: &[required("name", Kind::NewTopic, "")],
+    named: &[
         optional("assignment", Kind::Assignment, ""),
         optional("partitions", count(1, limits::PARTITIONS), "the number of partitions; default: num.partitions"),
         optional(
@@ -38,7 +39,12 @@ const TOPIC: Spec = Spec {
     help: "Creates a topic with its partitions and replicas. Before `begin` it waits until the cluster has settled; \
            after `begin` it returns at once.",
     example: "topic payments assignment=1,2,3/2,3,1 min.insync.replicas=2",
-    menu: &[(MenuTarget::Cluster, "Create a topic")],
+    menu: Menu::of(&[(MenuTarget::Cluster, "Create a topic")]).form(&[
+        prefilled("name", Prefill::UnusedTopicName),
+        field("partitions", "1", &["1", "2", "3", "6"]).replaced_by(&["assignment"]),
+        prefilled("replication-factor", Prefill::ReplicationFactor).replaced_by(&["assignment"]),
+        prefilled("min.insync.replicas", Prefill::MinInsyncReplicas),
+    ]),
     lab: Lab::Runs,
     build: topic,
 };
@@ -97,11 +103,11 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
 const CREATE_PARTITIONS: Spec = Spec {
     name: "create-partitions",
     group: Group::Administration,
-    words: &[
+    positional: &[
         required("topic", Kind::Topic, ""),
         required("count", count(1, limits::PARTITIONS), "the number of partitions afterwards"),
     ],
-    keys: &[
+    named: &[
         optional(
             "assignment",
             Kind::Assignment,
@@ -112,7 +118,7 @@ const CREATE_PARTITIONS: Spec = Spec {
     extra: Extra::Nothing,
     help: "Raises the number of partitions. As with kafka-topics --alter --partitions, records stay where they are.",
     example: "create-partitions orders 4",
-    menu: &[(MenuTarget::Topic, "Add partitions")],
+    menu: Menu::of(&[(MenuTarget::Topic, "Add partitions")]).form(&[prefilled("count", Prefill::MorePartitions)]),
     lab: Lab::Runs,
     build: create_partitions,
 };
@@ -141,13 +147,13 @@ fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<()
 const DELETE_TOPIC: Spec = Spec {
     name: "delete-topic",
     group: Group::Administration,
-    words: &[required("topic", Kind::Topic, "")],
-    keys: &[ANSWER_NAME],
+    positional: &[required("topic", Kind::Topic, "")],
+    named: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Deletes the topic with its records and settings. As after kafka-topics --delete, its name can be used again \
            at once.",
     example: "delete-topic orders",
-    menu: &[(MenuTarget::Topic, "Delete the topic")],
+    menu: Menu::of(&[(MenuTarget::Topic, "Delete the topic")]).rare(),
     lab: Lab::Runs,
     build: delete_topic,
 };

@@ -5,7 +5,8 @@ use replication::message::txn::TxnCall;
 use super::arguments::{PARTITION_ARG, answer_name};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
+use crate::language::menu::{Menu, MenuTarget, When};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::txn::TxnCommand;
 use crate::language::value::Kind;
 use crate::printed::Tool;
@@ -34,12 +35,14 @@ const ANSWER_NAME: Arg = optional("as", Kind::Name, "names the answer for `expec
 const BEGIN: Spec = Spec {
     name: "transaction begin",
     group: Group::Clients,
-    words: &[required("producer", Kind::Producer, "a producer with a transactional.id")],
-    keys: &[],
+    positional: &[required("producer", Kind::Producer, "a producer with a transactional.id")],
+    named: &[],
     extra: Extra::Nothing,
     help: "Calls beginTransaction(). A producer's calls run in order, each when the one before has returned; the story does not wait for them.",
     example: "transaction begin payments",
-    menu: &[(MenuTarget::Producer, "Begin a transaction")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Begin a transaction")])
+        .when(&[When::ReadyForTransaction])
+        .button(MenuTarget::Producer, &[]),
     lab: Lab::Runs,
     build: |args| call(args, TxnCall::Begin),
 };
@@ -48,7 +51,9 @@ const COMMIT: Spec = Spec {
     name: "transaction commit",
     help: "Calls commitTransaction(). It returns when the decision is replicated in __transaction_state; the markers follow.",
     example: "transaction commit payments",
-    menu: &[(MenuTarget::Producer, "Commit its transaction")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Commit its transaction")])
+        .when(&[When::InTransaction])
+        .button(MenuTarget::Producer, &[]),
     build: |args| call(args, TxnCall::Commit),
     ..BEGIN
 };
@@ -57,7 +62,9 @@ const ABORT: Spec = Spec {
     name: "transaction abort",
     help: "Calls abortTransaction(). Records that were sent stay in the log; those still in the producer fail.",
     example: "transaction abort payments",
-    menu: &[(MenuTarget::Producer, "Abort its transaction")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Abort its transaction")])
+        .when(&[When::CanAbort])
+        .button(MenuTarget::Producer, &[]),
     build: |args| call(args, TxnCall::Abort),
     ..BEGIN
 };
@@ -66,18 +73,18 @@ const INIT: Spec = Spec {
     name: "transaction init",
     help: "Repeats initTransactions() after it has timed out. A producer makes the first call when it starts.",
     example: "transaction init payments",
-    menu: &[],
+    menu: Menu::NONE,
     build: |args| call(args, TxnCall::Init),
     ..BEGIN
 };
 
 const OFFSETS: Spec = Spec {
     name: "transaction offsets",
-    keys: &[OF_CONSUMER],
+    named: &[OF_CONSUMER],
     help: "Calls sendOffsetsToTransaction() with a consumer's current positions. They become its group's committed \
            offsets if the transaction commits.",
     example: "transaction offsets payments of=reporting",
-    menu: &[],
+    menu: Menu::NONE,
     build: |args| {
         Ok(Command::Txn(TxnCommand::Offsets {
             producer: take_transactional_producer(args)?,
@@ -89,11 +96,13 @@ const OFFSETS: Spec = Spec {
 
 const COPY: Spec = Spec {
     name: "transaction copy",
-    keys: &[OF_CONSUMER, required("to", Kind::Topic, "")],
+    named: &[OF_CONSUMER, required("to", Kind::Topic, "")],
     help: "Begins a read-process-write transaction. It writes to a topic the records that a consumer has read since \
            its group's last commit, and adds the consumer's positions to the transaction. Commit or abort it next.",
     example: "transaction copy payments of=reporting to=orders",
-    menu: &[(MenuTarget::Producer, "Copy a consumer's records in a transaction")],
+    menu: Menu::of(&[(MenuTarget::Producer, "Copy a consumer's records in a transaction")])
+        .when(&[When::ReadyForTransaction, When::ClusterHasGroups])
+        .rare(),
     build: |args| {
         let (consumer, to) = (args.required_text("of"), args.required_text("to"));
         Ok(Command::Txn(TxnCommand::Copy { producer: take_transactional_producer(args)?, consumer, to }))
@@ -125,8 +134,8 @@ fn take_transactional_producer(args: &mut Args<'_>) -> Result<String, StoryError
 const LIST: Spec = Spec {
     name: "kafka-transactions list",
     group: Group::Checking,
-    words: &[],
-    keys: &[optional(
+    positional: &[],
+    named: &[optional(
         "duration-filter",
         Kind::Duration,
         "lists only ids whose last transaction began more than this long ago",
@@ -134,7 +143,7 @@ const LIST: Spec = Spec {
     extra: Extra::Nothing,
     help: "Prints every transactional.id with its coordinator and state.",
     example: "kafka-transactions list",
-    menu: &[],
+    menu: Menu::NONE,
     lab: Lab::Runs,
     build: |args| {
         print(Query::List { longer_than_ms: args.duration("duration-filter").map(|micros| (micros / 1_000) as i64) })
@@ -143,8 +152,8 @@ const LIST: Spec = Spec {
 
 const DESCRIBE: Spec = Spec {
     name: "kafka-transactions describe",
-    words: &[TRANSACTIONAL_ID],
-    keys: &[],
+    positional: &[TRANSACTIONAL_ID],
+    named: &[],
     help: "Prints what the coordinator knows of a transactional.id.",
     example: "kafka-transactions describe pay",
     build: |args| print(Query::Describe(args.required_text("transactional-id"))),
@@ -153,8 +162,8 @@ const DESCRIBE: Spec = Spec {
 
 const DESCRIBE_PRODUCERS: Spec = Spec {
     name: "kafka-transactions describe-producers",
-    words: &[PARTITION_ARG],
-    keys: &[ON_BROKER],
+    positional: &[PARTITION_ARG],
+    named: &[ON_BROKER],
     help: "Prints the producers that a partition remembers, and where their open transactions start.",
     example: "kafka-transactions describe-producers orders-0",
     build: |args| {
@@ -168,7 +177,7 @@ const DESCRIBE_PRODUCERS: Spec = Spec {
 
 const FIND_HANGING: Spec = Spec {
     name: "kafka-transactions find-hanging",
-    keys: &[
+    named: &[
         optional("topic", Kind::Topic, "the topic to search; required unless broker= is given"),
         optional("partition", count(0, u16::MAX as i64), "only this partition of the topic"),
         optional("broker", Kind::Broker, "searches the replicas on this broker; default: each partition's leader"),
@@ -194,8 +203,8 @@ const FIND_HANGING: Spec = Spec {
 const ABORT_HANGING: Spec = Spec {
     name: "kafka-transactions abort",
     group: Group::Administration,
-    words: &[PARTITION_ARG],
-    keys: &[required("start-offset", count(0, i64::MAX), "where the transaction starts"), ANSWER_NAME],
+    positional: &[PARTITION_ARG],
+    named: &[required("start-offset", count(0, i64::MAX), "where the transaction starts"), ANSWER_NAME],
     help: "Writes an abort marker for a hanging transaction into one partition, without its coordinator.",
     example: "kafka-transactions abort orders-0 start-offset=3",
     build: |args| {
@@ -207,8 +216,8 @@ const ABORT_HANGING: Spec = Spec {
 
 const FORCE_TERMINATE: Spec = Spec {
     name: "kafka-transactions force-terminate",
-    words: &[TRANSACTIONAL_ID],
-    keys: &[ANSWER_NAME],
+    positional: &[TRANSACTIONAL_ID],
+    named: &[ANSWER_NAME],
     help: "Makes the coordinator abort the ongoing transaction and fence its producer, like forceTerminateTransaction.",
     example: "kafka-transactions force-terminate pay",
     build: |args| {
