@@ -90,8 +90,8 @@ function insideCrate(ranks, imports) {
 function insideWeb() {
   const layerOf = (file) => file.slice('web/src/'.length).split('/')[0];
   return webImports.flatMap(({ from, to, at }) => {
-    // A page of the docs or a Fluent file that is imported as text belongs to no layer.
-    if (/\.(md|ftl)\?raw$/.test(to)) return [];
+    // A page of the docs, a Fluent file or a story that is imported as text belongs to no layer.
+    if (/\.(md|ftl|story)\?raw$/.test(to)) return [];
     const layer = layerOf(from);
     const problem = to.startsWith('web/engine/')
       ? layer !== 'engine' && `${layer} must not use the glue; web/src/engine does`

@@ -31,15 +31,8 @@ const times = [
   'lagEnds',
 ];
 
-/**
- * The lines that the stage's buttons make as the first act of free play. web/test/unit/first_acts.test.ts checks them.
- */
-const FIRST_ACTS = [
-  ...Object.entries({ all: 'producer', 1: 'producer-acks-1', 0: 'producer-acks-0' }).map(
-    ([acks, from]) => `produce orders value=OrderPlaced partition=0 acks=${acks} from=${from}`,
-  ),
-  ...[1, 2, 3].map((id) => `crash b${id}`),
-];
+/** What the stage's *Send* button asks for at first, but for acks. web/test/unit/first_acts.test.ts checks it. */
+const FIRST_RECORD = { topic: 'orders', partition: '0', key: '', value: 'OrderPlaced' };
 /** µs after `begin` at which they are done: half a second on the screen. */
 const FIRST_ACT_AT = 50_000;
 /** Within this many µs everything that follows from one of them is over. */
@@ -52,9 +45,9 @@ export function* record(engine) {
   const cards = storyCards(engine);
   yield ['all.stories', packed(cards)];
   const stories = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
-  const freePlay = readFileSync(new URL('../../web/src/model/free_play.story', import.meta.url), 'utf8');
+  const freePlay = readFileSync(new URL('../../crates/scenario/free_play/start.story', import.meta.url), 'utf8');
   yield ['free_play.reel', packed(reelOf(engine, stories[0], null, freePlay, everyPosition))];
-  yield ['free_play.acts', packed(FIRST_ACTS.map((line) => recordedAct(engine, freePlay, line)))];
+  yield ['free_play.acts', packed(firstActs(engine, freePlay).map((act) => recordedAct(engine, freePlay, act)))];
   for (const [i, listing] of stories.entries()) {
     const reel = reelOf(engine, listing, stories[i + 1] ?? null);
     yield [`${listing.name}.reel`, packed(reel)];
@@ -81,12 +74,29 @@ function reelOf(engine, listing, next, text = engine.storyText(listing.name), po
   return reel;
 }
 
-function recordedAct(engine, story, line) {
+/** The likeliest first acts of free play: *Send* with each acks, and the button of each broker. */
+function firstActs(engine, story) {
+  const session = engine.open(story);
+  const { position } = session.timeline(0).begin;
+  const answered = (request) => [request, session.actionLines(position, request)];
+  const wait = answered({ kind: 'wait-until', micros: FIRST_ACT_AT });
+  const sends = ['all', '1', '0'].map((acks) => {
+    const records = { ...FIRST_RECORD, acks, headers: '', count: '', rate: '', size: '' };
+    const send = answered({ kind: 'produce', records, losesAnswer: false });
+    return { line: send[1], requests: [wait, send] };
+  });
+  const buttons = session.board(position, wholeBoard([])).brokers.flatMap(({ controls }) => controls);
+  session.free();
+  return [...sends, ...buttons.map(({ line }) => ({ line, requests: [wait] }))];
+}
+
+function recordedAct(engine, story, { line, requests }) {
+  const [[, wait]] = requests;
   const session = engine.open(story);
   const time = session.timeline(0).begin.time + FIRST_ACT_AT;
   const at = { position: session.positionAt(time).position, time };
   const start = { ...frameAt(session, at.position, session.timeline(0).partitions), narration: null };
-  const end = session.act(at.position, `run to ${FIRST_ACT_AT}us\n${line}`);
+  const end = session.act(at.position, `${wait}\n${line}`);
   const ahead = session.fork();
   ahead.extendBy(FIRST_ACT_HORIZON);
   const lastMoment = Math.max(end.time, ahead.timeline(0).moments.at(-3));
@@ -101,7 +111,7 @@ function recordedAct(engine, story, line) {
   );
   const byHand = session.userActsText();
   session.free();
-  return { line, at, end, reel: { ...reel, byHand, text: reel.text.slice(story.length) } };
+  return { line, requests, at, end, reel: { ...reel, byHand, text: reel.text.slice(story.length) } };
 }
 
 function frameAt(session, position, partitions) {

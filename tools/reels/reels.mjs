@@ -22,7 +22,7 @@ export async function reels(engineFolder) {
   const inputs = [
     ...readdirSync(here),
     '../../crates/scenario/stories.json',
-    '../../web/src/model/free_play.story',
+    '../../crates/scenario/free_play/start.story',
     '../../web/src/text/formatter.ts',
     '../../web/src/text/functions.ts',
   ].map((file) => readFileSync(join(here, file)));

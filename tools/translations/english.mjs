@@ -12,10 +12,7 @@ const read = (file) => readFileSync(join(root, file), 'utf8');
 export function stories() {
   const cards = JSON.parse(read('crates/scenario/stories.json')).flatMap(({ stories }) => stories);
   // Free play has a second caption for when it starts again with fewer partitions.
-  // A long caption is written as a sum of strings.
-  const stageControls = read('web/src/model/stage_controls.ts').replace(/' \+\s+'/g, '');
-  const restarted = stageControls.match(/(?<=')"[A-Z].*"(?=')/g);
-  const freePlay = [read('web/src/model/free_play.story'), ...restarted.map((words) => `say free-play ${words}`)];
+  const freePlay = ['start.story', 'restarted_caption.txt'].map((file) => read(`crates/scenario/free_play/${file}`));
   return [
     ...captions('free_play', freePlay.join('\n')),
     ...shippedStories().flatMap(({ listing: { name, title, summary, group }, text }) => {

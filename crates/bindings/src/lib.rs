@@ -7,6 +7,7 @@
 //! Each `JsValue` in an export's signature names its TypeScript type, with `unchecked_return_type` or
 //! `unchecked_param_type`. Those types are generated from the Rust types of `view` and `explain`.
 
+mod action;
 mod compare;
 mod console;
 mod editing;

@@ -6,9 +6,14 @@ use view::board::viewport::Viewport;
 use wasm_bindgen::{JsError, JsValue};
 
 pub fn viewport(object: JsValue) -> Result<Viewport, JsError> {
+    read("viewport", object)
+}
+
+/// `what` names the object in the error.
+pub fn read<T: DeserializeOwned>(what: &str, object: JsValue) -> Result<T, JsError> {
     serde_wasm_bindgen::from_value(object).map_err(|error| {
         let reason = js_sys::Error::from(JsValue::from(error)).message();
-        JsError::new(&format!("the viewport is malformed: {reason}"))
+        JsError::new(&format!("the {what} is malformed: {reason}"))
     })
 }
 

@@ -10,6 +10,7 @@ pub mod challenge;
 pub mod checking;
 pub mod editing;
 pub mod facts;
+pub mod free_play;
 pub mod language;
 mod raw_request;
 pub mod rebuild;

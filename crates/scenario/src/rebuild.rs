@@ -67,7 +67,7 @@ pub fn without_expectations(text: &str) -> String {
 }
 
 /// The lines of a story without its recorded output.
-fn script_lines(text: &str) -> Vec<String> {
+pub(crate) fn script_lines(text: &str) -> Vec<String> {
     text_lines(split_recorded(text).0).into_iter().map(String::from).collect()
 }
 
@@ -79,7 +79,7 @@ enum Edit {
 }
 
 /// Parses each line; `None` for a blank line or a comment.
-fn parse_lines(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
+pub(crate) fn parse_lines(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
     let mut declared = Declarations::default();
     (1..).zip(written).map(|(number, text)| line(number, text, &mut declared)).collect()
 }
@@ -163,7 +163,7 @@ fn unknown_owner(owner: &str) -> StoryError {
 }
 
 /// A line with another value of a key, or without it where the value is empty.
-fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
+pub(crate) fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
     let words = tokens(1, text)?;
     let letters: Vec<char> = text.chars().collect();
     let index_of = |column: u32| column as usize - 1;

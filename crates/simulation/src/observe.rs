@@ -6,6 +6,7 @@
 //!
 //! - `moment Kind("name", weight, "label") in partition if condition;` puts it on the time line. The first that applies counts;
 //!   without the brackets it reuses another entry's kind. Only steps with a moment appear in the page's log and in `run`.
+//!   Any number of `Cue`s may follow the label. They tell playback how to pace and group moments of this kind.
 //! - `trace Always text;` is its line in a story's output; `trace Detail text;` appears only in a full trace.
 //! - `page "kind";` hands its fields to the page under that kind, which then needs a sentence in the Fluent catalog.
 //!   With `page custom;` the view builds the page's event itself; with `page none;` the page does not show it.
@@ -43,14 +44,40 @@ use crate::names::{self, Label, committer, print_bytes, print_duration};
 use crate::network::{Condition, Path};
 use crate::queries::Role;
 
+/// What playback must know about a kind of moment, besides its weight.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cue {
+    /// A message's arrival causes it, so playback slows down for that message's flight.
+    Arrival,
+    /// It follows a message to or from a controller, which free play does not slow.
+    Quorum,
+    /// A client retries after it. Playback shows the whole loop as one moment.
+    StartsRetries,
+    /// It is part of its partition's retry loop, if one is under way.
+    Retry,
+    EndsRetries,
+}
+
+impl Cue {
+    pub fn name(self) -> &'static str {
+        match self {
+            Cue::Arrival => "arrival",
+            Cue::Quorum => "quorum",
+            Cue::StartsRetries => "starts-retries",
+            Cue::Retry => "retry",
+            Cue::EndsRetries => "ends-retries",
+        }
+    }
+}
+
 events! {
     with cluster;
 
     // Moments that belong to no event but to a step as a whole. `track` assigns them.
-    step_moment Acknowledged("acknowledged", 6, "acknowledged");
-    step_moment Refused("refused", 8, "failed");
-    step_moment ConsumerRead("consumer-read", 4, "records read");
-    step_moment ConnectionLost("connection-lost", 3, "connection lost");
+    step_moment Acknowledged("acknowledged", 6, "acknowledged", Arrival, EndsRetries);
+    step_moment Refused("refused", 8, "failed", EndsRetries);
+    step_moment ConsumerRead("consumer-read", 4, "records read", Arrival);
+    step_moment ConnectionLost("connection-lost", 3, "connection lost", StartsRetries, Retry);
     step_moment Acted("acted", 10, "act");
     step_moment Violation("finding", 10, "rule broken");
     ---
@@ -67,8 +94,8 @@ events! {
         /// The replica's high watermark after the append.
         high_watermark: Offset,
     } => {
-        moment Appended("appended", 6, "appended") in partition if *as_leader;
-        moment Pulled("pulled", 5, "records copied") in partition;
+        moment Appended("appended", 6, "appended", Arrival) in partition if *as_leader;
+        moment Pulled("pulled", 5, "records copied", Arrival) in partition;
         trace Always {
             let verb = if *as_leader { "appends" } else { "copies" };
             let offsets = match next_offset.0 - 1 {
@@ -149,7 +176,7 @@ events! {
 
     /// The end of a log moved back.
     Truncated { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
-        moment Truncated("truncated", 9, "log truncated") in partition;
+        moment Truncated("truncated", 9, "log truncated", Arrival) in partition;
         trace Always format!("{broker} truncates {}: leo {from} → {to}", partition.label(cluster));
         page "truncated";
         rule &TRUNCATES_AT_DIVERGENCE;
@@ -161,7 +188,7 @@ events! {
     }
 
     HighWatermarkMoved { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset, is_leader: bool } => {
-        moment HighWatermarkMoved("high-watermark-moved", 7, "high watermark moved") in partition if *is_leader;
+        moment HighWatermarkMoved("high-watermark-moved", 7, "high watermark moved", Arrival) in partition if *is_leader;
         moment HighWatermarkLearnt("high-watermark-learnt", 2, "follower's high watermark moved") in partition;
         trace Always {
             let whose = if *is_leader { "leader" } else { "follower" };
@@ -225,7 +252,7 @@ events! {
         knew: Offset,
         asked_for: Offset,
     } => {
-        moment Fetched("fetched", 4, "follower's position updated") in partition;
+        moment Fetched("fetched", 4, "follower's position updated", Arrival) in partition;
         trace Always format!("{leader} hears that {follower} is at {asked_for} of {} (knew {knew})", partition.label(cluster));
         page custom;
         rule &FETCH_REPORTS_PROGRESS;
@@ -292,7 +319,7 @@ events! {
         acks: Acks,
         attempt: u32,
     } => {
-        moment ProduceSent("produce-sent", 4, "records sent") in partition;
+        moment ProduceSent("produce-sent", 4, "records sent", Retry) in partition;
         trace Always format!(
             "{} sends {} of {} to {to}",
             client.label(cluster),
@@ -314,7 +341,7 @@ events! {
         base_offset: Offset,
         error: ErrorCode,
     } => {
-        moment ProduceRefused("produce-refused", 7, "produce refused") in partition if error.is_error();
+        moment ProduceRefused("produce-refused", 7, "produce refused", Arrival, StartsRetries, Retry) in partition if error.is_error();
         trace Always format!(
             "{broker} answers the produce of {} to {}: {}",
             client.label(cluster),
@@ -335,7 +362,7 @@ events! {
         /// The offset of the first copy.
         base_offset: Offset,
     } => {
-        moment DuplicateRecognised("duplicate-recognised", 7, "duplicate recognised") in partition;
+        moment DuplicateRecognised("duplicate-recognised", 7, "duplicate recognised", Arrival) in partition;
         trace Always {
             let sequences = match base_sequence == last_sequence {
                 true => base_sequence.to_string(),
@@ -430,7 +457,7 @@ events! {
         /// The new leader may lack committed records.
         unclean: bool,
     } => {
-        moment LeaderChanged("leader-changed", 9, "leader changed") in partition;
+        moment LeaderChanged("leader-changed", 9, "leader changed", EndsRetries) in partition;
         trace Always {
             let how = if *unclean { ", unclean" } else { "" };
             format!(
@@ -567,7 +594,7 @@ events! {
     // The controller quorum.
     /// A controller took up a role in the quorum.
     QuorumRoleChanged { controller: NodeId, role: Arc<str>, epoch: LeaderEpoch } => {
-        moment QuorumRoleChanged("quorum-role-changed", 6, "role in the quorum changed");
+        moment QuorumRoleChanged("quorum-role-changed", 6, "role in the quorum changed", Quorum);
         trace Always format!("{} is {role} in quorum epoch {epoch}", controller.label(cluster));
         page "quorum-role-changed";
         rule &QUORUM_ROLES;
@@ -579,7 +606,7 @@ events! {
 
     /// A controller granted or refused a vote or a pre-vote.
     VoteAnswered { voter: NodeId, candidate: NodeId, epoch: LeaderEpoch, pre_vote: bool, verdict: Arc<str> } => {
-        moment VoteAnswered("vote-answered", 5, "vote answered");
+        moment VoteAnswered("vote-answered", 5, "vote answered", Arrival, Quorum);
         trace Always {
             let asked = if *pre_vote { "pre-vote" } else { "vote" };
             format!("{} answers the {asked} of {} in epoch {epoch}: {verdict}", voter.label(cluster), candidate.label(cluster))
@@ -595,7 +622,7 @@ events! {
 
     /// The leader of the quorum began to act as the controller.
     ControllerActivated { controller: NodeId, epoch: LeaderEpoch } => {
-        moment ControllerActivated("controller-activated", 9, "controller became active");
+        moment ControllerActivated("controller-activated", 9, "controller became active", Arrival, Quorum);
         trace Always format!("{} is the active controller in epoch {epoch}", controller.label(cluster));
         page "controller-activated";
         rule &ACTIVATES;
@@ -607,7 +634,7 @@ events! {
 
     /// Records other than NoOp reached the log of a controller.
     MetadataAppended { controller: NodeId, from: Offset, to: Offset, as_leader: bool } => {
-        moment MetadataAppended("metadata-appended", 4, "metadata appended");
+        moment MetadataAppended("metadata-appended", 4, "metadata appended", Arrival, Quorum);
         trace Always format!("{} {} metadata: leo {from} → {to}", controller.label(cluster), if *as_leader { "appends" } else { "copies" });
         page "metadata-appended";
         rule &MAJORITY_COMMITS;
@@ -615,7 +642,7 @@ events! {
 
     /// Records other than NoOp were committed.
     MetadataCommitted { controller: NodeId, to: Offset } => {
-        moment MetadataCommitted("metadata-committed", 5, "metadata committed");
+        moment MetadataCommitted("metadata-committed", 5, "metadata committed", Quorum);
         trace Always format!("{} commits metadata: hw {to}", controller.label(cluster));
         page "metadata-committed";
         rule &MAJORITY_COMMITS;
@@ -628,7 +655,7 @@ events! {
 
     /// A controller or broker cut its copy of the metadata log.
     MetadataTruncated { node: NodeId, from: Offset, to: Offset } => {
-        moment MetadataTruncated("metadata-truncated", 8, "metadata log truncated");
+        moment MetadataTruncated("metadata-truncated", 8, "metadata log truncated", Arrival, Quorum);
         trace Always format!("{} truncates metadata: leo {from} → {to}", node.label(cluster));
         page "metadata-truncated";
         rule &METADATA_DIVERGES;
@@ -652,7 +679,7 @@ events! {
 
     /// A broker learnt who leads the quorum.
     ControllerFound { broker: BrokerId, controller: NodeId } => {
-        moment ControllerFound("controller-found", 3, "controller found");
+        moment ControllerFound("controller-found", 3, "controller found", Quorum);
         trace Always format!("{broker} learns that {} leads the quorum", controller.label(cluster));
         page "controller-found";
         rule &FINDS_CONTROLLER;

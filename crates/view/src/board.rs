@@ -7,6 +7,7 @@
 
 pub mod backlog;
 mod capacity;
+mod control;
 mod group;
 pub mod health;
 pub mod message;
@@ -24,6 +25,7 @@ use replication::log::record::Record;
 use serde::Serialize;
 
 pub use capacity::*;
+pub use control::*;
 pub use group::*;
 pub use rack::*;
 pub use raft::*;
@@ -70,6 +72,9 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub splits: Option<Vec<SplitView>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub free_play: Option<FreePlayView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -81,6 +86,7 @@ pub struct ControllerView {
     pub active: bool,
     /// The end offset of its metadata log.
     pub metadata_offset: i64,
+    pub controls: Vec<Control>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -121,6 +127,11 @@ pub struct BrokerView {
     pub last_heartbeat: Option<i64>,
     /// When its session expires unless another heartbeat arrives. None if it has no session.
     pub session_ends: Option<i64>,
+    /// Present, and true, if it has a session that cannot end now, because no controller could fence it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub session_suspended: Option<bool>,
+    pub controls: Vec<Control>,
     /// Present if its network or disk has a rate.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -288,6 +299,22 @@ pub struct ReplicaView {
     pub behind_since: Option<i64>,
     /// For a lagging ISR member: the time after which the leader's next check removes it.
     pub lag_ends: Option<i64>,
+    /// Present, and true, if it has `lag_ends` but cannot be removed, because the quorum has no majority.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub removal_blocked: Option<bool>,
+    /// Present, and true, if the controller has added it to the ISR or removed it, and the leader has not heard yet.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub leader_unaware: Option<bool>,
+    /// Present, and true, for an ISR member that is behind, but that the leader's high watermark does not wait for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub ignored_by_leader: Option<bool>,
+    /// A follower's last epoch, if its log diverges from the acting leader's, or that leader does not have the epoch.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub diverging_epoch: Option<i32>,
     /// On a leader: the open transaction that holds back its last stable offset.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -405,6 +432,10 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub transaction: Option<TransactionView>,
+    /// Present if it is transactional.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub controls: Option<Vec<Control>>,
     /// The results of its newest records, and of older ones that are marked. Oldest first.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -573,6 +604,11 @@ pub struct ParkedPartView {
     pub partition: String,
     /// A fetch waits for a record at this offset; a produce for the high watermark to reach it.
     pub offset: i64,
+    /// Present, and true, for the fetch of a follower that is down or no longer has the replica. The leader holds it
+    /// until it expires, but nobody waits for the answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub abandoned: Option<bool>,
 }
 
 /// A network fault in one direction between two processes.

@@ -10,6 +10,7 @@
 //! | module | subject |
 //! | --- | --- |
 //! | `board` | the cluster at one position |
+//! | `action` | what the user can do there, as story lines |
 //! | `event` | what one step changed, and what followed an act |
 //! | `ledger` | what became of each record |
 //! | `timeline` | the whole run: moments, lanes, captions and acts |
@@ -17,6 +18,7 @@
 //! | `story` | what needs no run: the shipped stories, commands, settings and the editor's help |
 //! | `session` | an open run, with its console, lessons and tool output |
 
+pub mod action;
 pub mod board;
 pub mod event;
 mod internal;

@@ -29,6 +29,7 @@ use scenario::story::Story;
 use simulation::act::Act;
 use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
+use crate::action::{self, Action, MenuView, Target};
 use crate::board::Board;
 use crate::board::metric::{MetricView, metrics};
 use crate::board::read::{add_capacity, add_racks, add_splits, board, remove_closed_clients};
@@ -180,10 +181,26 @@ impl SessionView {
         add_capacity(&mut board, world, forecast.as_deref(), self.clock);
         add_racks(&mut board);
         add_splits(&mut board, &self.session);
+        action::add_controls(&mut board, &self.session);
         if viewport.records > 0 {
             annotate(&mut board, self.session.history(), self.clock);
         }
         board
+    }
+
+    /// The menu of a target at the current position.
+    pub fn menu(&self, target: &Target) -> MenuView {
+        action::menu(&self.session, self.clock, target)
+    }
+
+    /// The story lines that carry out an action at the current position, if any can.
+    pub fn action_lines(&self, action: &Action) -> Option<String> {
+        action::action_lines(&self.session, self.clock, action)
+    }
+
+    /// The text of free play with one partition fewer than at the current position.
+    pub fn free_play_without_last_partition(&self) -> Option<String> {
+        action::without_last_partition(&self.session, self.clock)
     }
 
     /// Seeks to the last position whose time is not after `time`, and returns it.
@@ -437,6 +454,16 @@ impl SessionView {
     /// The user's acts as story lines. Opening the story with them reproduces this run.
     pub fn user_acts_text(&mut self) -> String {
         self.session.user_actions()
+    }
+
+    /// The user's acts up to a position, followed by `lines` as if they had been run there. They are not run, so this
+    /// can describe an act on which the engine panics.
+    pub fn user_acts_text_with(&self, position: u64, lines: &str) -> Result<String, StoryError> {
+        // A harmless act in their place yields the `run to` line that leads to the position.
+        const PLACEHOLDER: &str = "label tried-here";
+        let mut copy = self.session.clone();
+        copy.act(position, PLACEHOLDER).map_err(|error| story_error(&error))?;
+        Ok(format!("{}{lines}", copy.user_actions().trim_end().trim_end_matches(PLACEHOLDER)))
     }
 
     /// Up to `limit` messages that are in flight at the position `from`, or are sent between it and the position `to`.

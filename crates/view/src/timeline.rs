@@ -50,6 +50,10 @@ pub struct MomentKindView {
     pub name: String,
     /// Importance, from 1 (least) to 10.
     pub weight: u32,
+    /// How playback paces and groups it; see `simulation::observe::Cue`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "('arrival' | 'quorum' | 'starts-retries' | 'retry' | 'ends-retries')[]"))]
+    pub cues: Option<Vec<&'static str>>,
 }
 
 /// A violation of an invariant.

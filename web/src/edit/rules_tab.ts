@@ -14,7 +14,8 @@ export function createRulesTab(store: Store, redraw: () => void) {
   function ruleItem({ name, says: statement, without: effectIfOff, source, since }: RuleListing): TemplateResult {
     const isOn = !store.state.shownRun?.board.rulesOff.includes(name);
     const toggle = () => {
-      lastToggle = { rule: name, error: store.act(`rule ${name} ${isOn ? 'off' : 'on'}`) };
+      const line = store.linesOf({ kind: 'switch-rule', name, isOn: !isOn }) ?? '';
+      lastToggle = { rule: name, error: store.act(line) };
       redraw();
     };
     return html`<li class=${isOn ? '' : 'off'}>

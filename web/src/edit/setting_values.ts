@@ -1,8 +1,7 @@
-// Reads the current values of settings, and turns a new value into a story line. A setting's owner is a topic or a
-// process. A `ConfigView` lists what is set explicitly for one owner, named in its field `of`.
+// Reads the current values of settings. A setting's owner is a topic or a process.
+// A `ConfigView` lists what is set explicitly for one owner, named in its field `of`.
 
 import type { ConfigListing, ConfigScope, ConfigView } from '../engine/view';
-import { quoted } from '../text/story_line';
 
 /** The owner that stands for the whole cluster: the default for all topics, or all brokers together. */
 const CLUSTER = '';
@@ -37,18 +36,6 @@ export function effectiveValues(views: readonly ConfigView[], setting: ConfigLis
 /** True even if the value that was set equals the default. */
 export function isSetExplicitly(views: readonly ConfigView[], setting: ConfigListing, owner: string): boolean {
   return explicitValues(views, setting, owner).some((value) => value !== undefined);
-}
-
-/**
- * The story line that changes the setting mid-run; null if only a rerun can change it. An empty value restores the
- * default.
- */
-export function configLine({ scope, name }: ConfigListing, owner: string, value: string): string | null {
-  const change = `${name}=${value === '' ? '' : quoted(value)}`;
-  if (owner === CLUSTER) return scope === 'topic' ? `config cluster ${change}` : null;
-  if (name === 'broker.rack') return null;
-  const isProcess = scope === 'broker' || scope === 'controller';
-  return `config ${isProcess ? 'process' : scope} ${owner} ${change}`;
 }
 
 /** Whose line at the top of the story declares the setting: the owner's, but for a controller the `cluster` line. */

@@ -16,7 +16,7 @@ import { appliedNote, defaultLabel, ownerName, rangeLabel } from '../text/edit';
 import { settingWords as words } from '../text/labels/setting';
 import { setLanguage } from '../text/language';
 import { matchesQuery, searchField } from './search';
-import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
+import { effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
@@ -161,8 +161,8 @@ export function createSettingsTab(
 
   /** Unlike Kafka, the model can also change some static settings while it runs. A second button offers that. */
   function applyButtons(row: Row, value: string): TemplateResult {
-    const { setting, owner } = row;
-    const canChangeMidRun = configLine(setting, owner, value) !== null;
+    const { setting } = row;
+    const canChangeMidRun = configLine(row, value) !== null;
     const offersApplyFromHere = !setting.dynamic && canChangeMidRun;
     return html`<button type="submit" class="primary">${setting.dynamic ? words.apply : words.applyAndRerun}</button>
       ${
@@ -188,8 +188,13 @@ export function createSettingsTab(
     return wasJustSent ? lastSent?.value : undefined;
   }
 
+  /** The story line that changes the setting mid-run; null if only a rerun can change it. */
+  function configLine({ setting: { scope, name }, owner }: Row, value: string): string | null {
+    return store.linesOf({ kind: 'configure', scope, owner, name, value });
+  }
+
   function applyNow(row: Row, value: string): void {
-    const line = configLine(row.setting, row.owner, value) ?? '';
+    const line = configLine(row, value) ?? '';
     if (row.setting.dynamic) row.lastSent = { value, line };
     const error = store.act(line);
     showResult(row, error && { error }, appliedNote(row.setting.name, value));

@@ -3,7 +3,16 @@
 
 import { createDeltaReader } from './delta';
 import type { Answer, LogLine, Narration } from './explain';
-import type { Board, Lanes, MomentKindView, Place, StoryListing, TimedEvent, TimelinePart } from './view';
+import type {
+  ActionRequest,
+  Board,
+  Lanes,
+  MomentKindView,
+  Place,
+  StoryListing,
+  TimedEvent,
+  TimelinePart,
+} from './view';
 
 export interface Reel {
   /** The version of the engine that recorded it. */
@@ -28,6 +37,8 @@ export interface Reel {
 /** A recording of what follows if this story line is the user's first act. A `Place` is a position with its time. */
 export interface PrecomputedAct {
   line: string;
+  /** The requests that lead to this act, each with the engine's story lines for it. */
+  requests: [ActionRequest, string][];
   /** Where the line starts to run, and where it ends. */
   at: Place;
   end: Place;

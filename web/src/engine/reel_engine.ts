@@ -5,7 +5,7 @@ import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type
 import type { LogLine } from './explain';
 import type { PrecomputedAct, Reel, ReelFrame } from './reel';
 import { lastWhere } from './sorted';
-import type { Board, StoryListing } from './view';
+import type { ActionRequest, Board, StoryListing } from './view';
 import type { Viewport } from './viewport';
 
 /**
@@ -30,6 +30,12 @@ export function hostForReel(reel: Reel, stories: StoryListing[], requests: Requi
 
 const needsEngineError = () => new Error('This is not on the reel; it needs the engine.');
 
+function isSameRequest(a: ActionRequest, b: ActionRequest): boolean {
+  // With a list of keys, `stringify` writes them in that order.
+  const keys = Object.keys({ ...a, ...('records' in a && a.records) });
+  return JSON.stringify(a, keys) === JSON.stringify(b, keys);
+}
+
 /** `Session` documents the methods. `finishAct` replaces `reel` by the one that contains the act. */
 export function sessionForReel(reel: Reel) {
   const frameAtOrBefore = (position: number) => lastWhere(reel.frames, (frame) => frame.position <= position);
@@ -45,6 +51,8 @@ export function sessionForReel(reel: Reel) {
     hasPosition: (position) => frameAtOrBefore(position)?.position === position,
     validUntil: (position) => frameAtOrBefore(position)?.validUntil ?? Number.POSITIVE_INFINITY,
     placeOfPrecomputedAct: (line) => reel.precomputedActs?.find((act) => act.line === line)?.at ?? null,
+    actionLines: (_position, request) =>
+      reel.precomputedActs?.flatMap((act) => act.requests).find(([known]) => isSameRequest(known, request))?.[1],
     latestEvents,
     narration: (position) => frameAtOrBefore(position)?.content().narration ?? null,
     timeline: () => reel.timeline,

@@ -5,12 +5,15 @@ import type { Caption, MomentKindView, Place, TimelinePart } from './view';
 
 /** The engine sends a moment as its position, its time, the index of its kind, and the index of its partition or -1. */
 const NUMBERS_PER_MOMENT = 4;
+const NO_CUES: Moment['cues'] = [];
 
 /** A step worth showing. A `Place` is a position with its time. */
 export interface Moment extends Place {
   kind: string;
   /** Importance, from 1 to 10. */
   weight: number;
+  /** How playback paces and groups it. */
+  cues: Readonly<Required<MomentKindView>['cues']>;
   partition: string | null;
 }
 
@@ -55,8 +58,8 @@ function unpackMoments({ moments, partitions }: TimelinePart, kinds: readonly Mo
   const all: Moment[] = [];
   for (let i = 0; i < moments.length; i += NUMBERS_PER_MOMENT) {
     const [position = 0, time = 0, kindIndex = 0, partitionIndex = -1] = moments.slice(i, i + NUMBERS_PER_MOMENT);
-    const { name, weight } = kinds[kindIndex] as MomentKindView;
-    all.push({ position, time, kind: name, weight, partition: partitions[partitionIndex] ?? null });
+    const { name, weight, cues = NO_CUES } = kinds[kindIndex] as MomentKindView;
+    all.push({ position, time, kind: name, weight, cues, partition: partitions[partitionIndex] ?? null });
   }
   return all;
 }

@@ -32,13 +32,13 @@ racks?: Array<RackView>,
 /**
  * The splits whose cuts are all still in force.
  */
-splits?: Array<SplitView>, };
+splits?: Array<SplitView>, freePlay?: FreePlayView, };
 
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
  * The end offset of its metadata log.
  */
-metadataOffset: number, };
+metadataOffset: number, controls: Array<Control>, };
 
 export type QuorumView = { state: 'active' | 'electing' | 'no-majority', voters: number, 
 /**
@@ -114,11 +114,35 @@ isolated: boolean,
 /**
  * The acts on the whole rack that are possible now.
  */
-controls: Array<RackControl>, };
+controls: Array<Control>, };
 
 export type RackState = "up" | "partly-down" | "down";
 
-export type RackControl = { command: 'crash' | 'start' | 'isolate' | 'heal', line: string, };
+export type Control = { 
+/**
+ * The command's name, such as `crash`, by which the page labels the button.
+ */
+command: string, line: string, };
+
+export type FreePlayView = { 
+/**
+ * Empty if the board is paginated.
+ */
+topics: Array<TopicControls>, links: Array<LinkControls>, 
+/**
+ * A follower may fall behind, which takes longer to show than a failure.
+ */
+mayLag: boolean, };
+
+export type TopicControls = { topic: string, steppers: Array<Stepper>, };
+
+export type Stepper = { name: StepperKind, value: number, decrease: StepperAction | null, increase: StepperAction | null, };
+
+export type StepperKind = "partitions" | "copies" | "minIsr";
+
+export type StepperAction = { "kind": "act", line: string, } | { "kind": "remove-partition" };
+
+export type LinkControls = { follower: number, leader: number, slow: string, cut: string, heal: string, };
 
 export type SplitView = { sides: [Array<string>, Array<string>], 
 /**
@@ -192,7 +216,11 @@ coordinator: number | null, loading: boolean, members: Array<MemberView>, offset
 /**
  * The sum of the lags that are known.
  */
-lag: number | null, };
+lag: number | null, 
+/**
+ * The story lines that add a member. None if there is no topic to read.
+ */
+addMember: string | null, };
 
 export type MemberView = { node: string, 
 /**
@@ -281,6 +309,10 @@ lastHeartbeat: number | null,
  * When its session expires unless another heartbeat arrives. None if it has no session.
  */
 sessionEnds: number | null, 
+/**
+ * Present, and true, if it has a session that cannot end now, because no controller could fence it.
+ */
+sessionSuspended?: boolean, controls: Array<Control>, 
 /**
  * Present if its network or disk has a rate.
  */
@@ -434,6 +466,22 @@ behindSince: number | null,
  */
 lagEnds: number | null, 
 /**
+ * Present, and true, if it has `lag_ends` but cannot be removed, because the quorum has no majority.
+ */
+removalBlocked?: boolean, 
+/**
+ * Present, and true, if the controller has added it to the ISR or removed it, and the leader has not heard yet.
+ */
+leaderUnaware?: boolean, 
+/**
+ * Present, and true, for an ISR member that is behind, but that the leader's high watermark does not wait for.
+ */
+ignoredByLeader?: boolean, 
+/**
+ * A follower's last epoch, if its log diverges from the acting leader's, or that leader does not have the epoch.
+ */
+divergingEpoch?: number, 
+/**
  * On a leader: the open transaction that holds back its last stable offset.
  */
 holder?: HolderView, 
@@ -566,6 +614,10 @@ inFlight: number,
  */
 state?: ProcessState, transaction?: TransactionView, 
 /**
+ * Present if it is transactional.
+ */
+controls?: Array<Control>, 
+/**
  * The results of its newest records, and of older ones that are marked. Oldest first.
  */
 told?: Array<SentRecordView>, 
@@ -675,7 +727,12 @@ export type ParkedPartView = { partition: string,
 /**
  * A fetch waits for a record at this offset; a produce for the high watermark to reach it.
  */
-offset: number, };
+offset: number, 
+/**
+ * Present, and true, for the fetch of a follower that is down or no longer has the replica. The leader holds it
+ * until it expires, but nobody waits for the answer.
+ */
+abandoned?: boolean, };
 
 export type LinkView = { from: string, to: string, 
 /**
@@ -968,7 +1025,11 @@ export type MomentKindView = { name: string,
 /**
  * Importance, from 1 (least) to 10.
  */
-weight: number, };
+weight: number, 
+/**
+ * How playback paces and groups it; see `simulation::observe::Cue`.
+ */
+cues?: ('arrival' | 'quorum' | 'starts-retries' | 'retry' | 'ends-retries')[], };
 
 export type FindingMark = { position: number, time: number, invariant: string, statement: string, partition: string, };
 
@@ -1095,6 +1156,123 @@ byHand: boolean,
  */
 printed?: string, };
 
+export type MenuRequest = { "kind": "cluster" } | { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "several", nodes: Array<string>, } | { "kind": "rack", name: string, } | { "kind": "partition", name: string, } | { "kind": "replica", partition: string, broker: number, } | { "kind": "record", partition: string, broker: number, } | { "kind": "producer", node: string, } | { "kind": "consumer", node: string, } | { "kind": "group", name: string, } | { "kind": "connection" } & Connection | { "kind": "message" } | { "kind": "parked" };
+
+export type Connection = { from: string, 
+/**
+ * None stands for all connections of `from`, which cannot be narrowed.
+ */
+to: string | null, 
+/**
+ * Both if absent.
+ */
+direction?: ConnectionDirection, 
+/**
+ * One of the kinds of traffic, such as `fetch`. All traffic if absent or empty.
+ */
+traffic?: string, };
+
+export type ConnectionDirection = "both" | "there" | "back";
+
+export type MenuView = { sections: Array<MenuSection>, 
+/**
+ * For a process: its name, and the processes that it can have a connection to.
+ */
+node: string | null, peers: Array<string>, 
+/**
+ * The lines that add a consumer to the group, or for the cluster to its newest group or a new one.
+ */
+addMember: string | null, 
+/**
+ * The lines that add a transactional producer and begin its transaction. Only the cluster has them.
+ */
+addTransactionalProducer: string | null, };
+
+export type MenuSection = { 
+/**
+ * Such as `broker` or `topic`, or `several`. A controller has a `broker` section for the commands that it shares
+ * with brokers, and a `controller` section.
+ */
+kind: string, 
+/**
+ * Such as `b1` or `orders`.
+ */
+name: string, entries: Array<MenuEntry>, };
+
+export type MenuEntry = { 
+/**
+ * Identifies the pair of command and subject.
+ */
+key: string, label: string, 
+/**
+ * The value that this entry stands for, where each value of an argument has its own entry: `preferred`.
+ */
+choice: string, help: string, 
+/**
+ * The first sentence of the help.
+ */
+summary: string, 
+/**
+ * It is kept under *More actions*.
+ */
+isRare: boolean, 
+/**
+ * If the command applies to only some of several selected processes, this lists those. Otherwise it is empty.
+ */
+applicableNodes: Array<string>, template: LineTemplate, fields: Array<FormFieldView>, 
+/**
+ * The story line with the fields' initial values.
+ */
+line: string, };
+
+export type FormFieldView = { name: string, help: string, 
+/**
+ * All valid values, if they are a fixed set.
+ */
+choices: Array<string>, 
+/**
+ * Values to offer as buttons.
+ */
+presets: Array<string>, initial: string, 
+/**
+ * Kafka's default for a setting, which applies while the field is empty.
+ */
+fallback: string, isOptional: boolean, 
+/**
+ * It is shown at once; the other fields are collapsed.
+ */
+isCommon: boolean, 
+/**
+ * It is left empty once one of these fields is filled in.
+ */
+replacedBy: Array<string>, };
+
+export type LineTemplate = { command: string, 
+/**
+ * Pairs of an argument's name and its value. A repeated argument has a pair for each value.
+ */
+fixedValues: Array<[string, string]>, };
+
+export type ActionRequest = { "kind": "produce", records: RecordsToSend, losesAnswer: boolean, } | { "kind": "wait-until", micros: number, } | { "kind": "slow-connection", from: string, to: string, millis: number, } | { "kind": "switch-rule", name: string, isOn: boolean, } | { "kind": "configure", scope: ConfigScope, owner: string, name: string, value: string, } | { "kind": "run-tool", command: string, topic: string | null, option: string, } | { "kind": "print-client", client: string, option: string, };
+
+export type RecordsToSend = { topic: string, 
+/**
+ * The partition's number. If it is empty or `auto`, the partitioner chooses.
+ */
+partition: string, key: string, value: string, acks: string, headers: string, 
+/**
+ * Empty means one.
+ */
+count: string, 
+/**
+ * Records per second. Empty means all at once.
+ */
+rate: string, 
+/**
+ * The size of each value, such as `500KB`. May be empty.
+ */
+size: string, };
+
 export type CommandListing = { 
 /**
  * The command's first words, such as `crash` or `config topic`.
@@ -1115,11 +1293,7 @@ summary: string,
 /**
  * `crash PROCESS`
  */
-usage: string, 
-/**
- * The positional arguments, in order.
- */
-words: Array<ArgListing>, 
+usage: string, words: Array<ArgListing>, 
 /**
  * The `key=value` arguments.
  */
@@ -1135,11 +1309,7 @@ export type MenuListing = {
  */
 of: string, label: string, };
 
-export type ArgListing = { name: string, kind: ArgKind, 
-/**
- * It is required.
- */
-must: boolean, 
+export type ArgListing = { name: string, kind: ArgKind, must: boolean, 
 /**
  * It accepts one or more values.
  */

@@ -4,20 +4,12 @@
 // intent is a UI action.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { isRare } from '../model/menu_rules';
-import { addMemberLines, addTransactionalProducerLines } from '../model/new_clients';
+import type { MenuEntry, MenuSection } from '../engine/view';
 import { initialConsole, type OpenConsole } from '../model/run/console';
 import type { ConfigOwner, Intent, Send } from '../model/store/intent';
 import { isServer } from '../model/store/presenter';
-import type { OpenMenu, ShownRun, State } from '../model/store/state';
-import {
-  CONNECTION_FIELDS,
-  type Menu,
-  type MenuEntry,
-  menuOf,
-  runsWithoutForm,
-  storyLineOf,
-} from '../model/subjects/menu';
+import type { OpenMenu, ShownMenu, ShownRun, State } from '../model/store/state';
+import { CONNECTION_FIELDS, runsWithoutForm } from '../model/subjects/form_values';
 import { type MenuTarget, nodeOf } from '../model/subjects/target';
 import { labelFor } from '../text/label_file';
 import { menuWords as words } from '../text/labels/menu';
@@ -64,7 +56,7 @@ export function menuDialog(state: State, send: Send): TemplateResult {
   return html`<dialog class="menu" aria-labelledby="menu-title"
     ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
     @cancel=${onCancel} @close=${close} @toggle=${onToggle} @keydown=${moveAmongEntries} @click=${closeIfOnBackdrop}>
-    ${open === null || run === null ? nothing : menuContent(state, run, open, send)}
+    ${open === null || !run?.menu ? nothing : menuContent(state, run, open, run.menu, send)}
   </dialog>`;
 }
 
@@ -89,45 +81,47 @@ function moveAmongEntries(event: KeyboardEvent): void {
   visible.at(to % visible.length)?.focus();
 }
 
-function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, send: Send): TemplateResult {
-  const menu = menuOf({ board: shownRun.board, ...shownRun.timeline }, state.commands, open.target, state.formValues);
-  const formEntry = menu.sections.flatMap(({ entries }) => entries).find(({ key }) => key === open.formKey);
+function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, menu: ShownMenu, send: Send) {
+  const formEntry = menu.form?.entry;
   return html`<div class="menu-head">
       ${formEntry && iconButton('backwards', words.back, () => send({ kind: 'menu-form', key: null }))}
       <h2 id="menu-title">${formEntry ? entryLabel(formEntry) : menuTitle(open.target, menu)}</h2>
       ${closeButton(() => send({ kind: 'menu', target: null }))}
     </div>
-    ${formEntry ? entryForm(state, formEntry, send) : entryList(state, shownRun, open, menu, send)}`;
+    ${menu.form ? entryForm(state, menu.form, send) : entryList(state, shownRun, open, menu, send)}`;
 }
 
-function menuTitle(target: MenuTarget, { sections: [firstSection] }: Menu): string {
+function menuTitle(target: MenuTarget, { sections: [firstSection] }: ShownMenu): string {
   if (target.kind === 'cluster') return pageWords.cluster;
   if (target.kind === 'connection') return connectionTitle(target.from, target.to);
   if (target.kind === 'several') return nodeTitle(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
   if ('node' in target) return nodeTitle(target.node);
-  return firstSection === undefined ? words.actions : nodeTitle(firstSection.subject.name);
+  return firstSection === undefined ? words.actions : nodeTitle(firstSection.name);
 }
 
-function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu, menu: Menu, send: Send) {
-  const { sections, connections } = menu;
+function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu, menu: ShownMenu, send: Send) {
+  const { sections, node, peers } = menu;
+  // The last one stands for all its connections.
+  const connections =
+    node === null ? [] : [...peers, null].map((to) => ({ kind: 'connection', from: node, to }) as const);
   // The first section needs no heading, because the menu's title names it.
   const rows = ({ rare }: { rare: boolean }) =>
-    sections.flatMap(({ subject, entries }, i) => {
-      const matching = entries.filter(({ command, choice }) => isRare(command.name, choice) === rare);
-      const heading = matching.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.kind, subject.name)}</h3>`] : [];
-      return [...heading, ...matching.map((entry) => commandRow(entry, send))];
+    sections.flatMap((section, i) => {
+      const matching = section.entries.filter(({ isRare }) => isRare === rare);
+      const heading = matching.length > 0 && i > 0 ? [html`<h3>${sectionTitle(section.kind, section.name)}</h3>`] : [];
+      return [...heading, ...matching.map((entry) => commandRow(entry, intentOf(entry, section, shownRun), send))];
     });
   const rareRows = rows({ rare: true });
   if (isServer(target)) rareRows.push(row(Object.values(words.selectMore), { kind: 'select-more' }, send));
-  const connectionButton = (target: Menu['connections'][number]) =>
+  const connectionButton = (target: (typeof connections)[number]) =>
     button(peerLabel(target.to), () => send({ kind: 'menu', target }), 'entry short');
   const filter =
     target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing;
   return html`${filter}
     ${errorNote(error)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
-    ${rows({ rare: false })}${clusterAndGroupRows(shownRun, target, send)}
+    ${rows({ rare: false })}${clusterAndGroupRows(shownRun, menu, target, send)}
     ${rareRows.length === 0 ? nothing : collapsible(words.moreActions, rareRows)}
     ${
       connections.length === 0
@@ -142,8 +136,7 @@ function row([label, help = '']: readonly string[], intent: Intent, send: Send, 
 }
 
 /** The row of one command. If it runs at once but has options, a second button opens its form. */
-function commandRow(entry: MenuEntry, send: Send): TemplateResult {
-  const intent = intentOf(entry);
+function commandRow(entry: MenuEntry, intent: Intent, send: Send): TemplateResult {
   const runsAtOnce = intent.kind === 'act';
   const restriction =
     entry.applicableNodes.length === 0 ? '' : ` (${words.appliesOnlyTo({ nodes: entry.applicableNodes })})`;
@@ -152,17 +145,14 @@ function commandRow(entry: MenuEntry, send: Send): TemplateResult {
     aria-label=${words.optionsOf({ action: entry.label })}
     title=${words.options}
     @click=${() => send({ kind: 'menu-form', key: entry.key })}>${icon('options')}</button>`;
-  const help = labelFor(words.electionHelp, entry.choice) ?? entry.command.summary;
+  const help = labelFor(words.electionHelp, entry.choice) ?? entry.summary;
   return row([label, help], intent, send, runsAtOnce && entry.fields.length > 0 ? optionsButton : nothing);
 }
 
-/**
- * Console tools, settings and producing open their own panels. Other entries run at once or open a form. Controllers
- * are named `c…`.
- */
-function intentOf(entry: MenuEntry): Intent {
-  const command = entry.command.name;
-  const { kind, name } = entry.subject;
+/** Console tools, settings and producing open their own panels. Other entries run at once or open a form. */
+function intentOf(entry: MenuEntry, { kind, name }: MenuSection, { board }: ShownRun): Intent {
+  const { command } = entry.template;
+  const isController = board.controllers.some(({ node }) => node === name);
   const inConsole = (view: Partial<OpenConsole>): Intent => ({ kind: 'console', view: { ...initialConsole, ...view } });
   const inSettings = (scope: ConfigOwner['scope']): Intent => ({
     kind: 'edit',
@@ -173,31 +163,26 @@ function intentOf(entry: MenuEntry): Intent {
   if (tool) return inConsole({ tool, topic: kind === 'topic' ? name : null });
   if (isClient && command === 'print') return inConsole({ tool: kind, client: name });
   if (isClient && command === `config ${kind}`) return inSettings(kind);
-  if (command === 'config process') return inSettings(name.startsWith('c') ? 'controller' : 'broker');
+  if (command === 'config process') return inSettings(isController ? 'controller' : 'broker');
   if (command === 'config topic' || command === 'config cluster') return inSettings('topic');
   if (command === 'produce' && kind === 'partition') return { kind: 'produce-to', partition: name };
-  return runsWithoutForm(entry) ? { kind: 'act', line: storyLineOf(entry, {}) } : { kind: 'menu-form', key: entry.key };
+  return runsWithoutForm(entry) ? { kind: 'act', line: entry.line } : { kind: 'menu-form', key: entry.key };
 }
 
 /** Entries that are not single commands of the engine: adding clients, and choosing the controller quorum. */
-function clusterAndGroupRows(shownRun: ShownRun, target: MenuTarget, send: Send): unknown {
-  if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;
-  const { groups = [], controllers, quorum } = shownRun.board;
-  const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
-  const line = addMemberLines(shownRun, group);
-  const addMember = line === null ? nothing : row(Object.values(words.addMember), { kind: 'act', line }, send);
-  if (target.kind === 'group') return addMember;
+function clusterAndGroupRows({ board }: ShownRun, menu: ShownMenu, target: MenuTarget, send: Send): unknown {
+  const { controllers, quorum } = board;
+  const actRow = (texts: Record<string, string>, line: string | null) =>
+    line === null ? nothing : row(Object.values(texts), { kind: 'act', line }, send);
+  const addMember = actRow(words.addMember, menu.addMember);
+  if (target.kind !== 'cluster') return addMember;
   const combined = quorum?.members.some(({ broker }) => broker !== null) ?? false;
   const current = words.quorum({ count: controllers.length, combined });
   const choose = (label: string) => {
     const chosen = QUORUMS.find((quorum) => words.quorum(quorum) === label);
     if (chosen && label !== current) send({ kind: 'controllers', ...chosen });
   };
-  const addProducer = row(
-    Object.values(words.addTransactionalProducer),
-    { kind: 'act', line: addTransactionalProducerLines(shownRun) },
-    send,
-  );
+  const addProducer = actRow(words.addTransactionalProducer, menu.addTransactionalProducer);
   return html`${addMember}${addProducer}
     ${choiceField(words.controllersLabel, asOptions(QUORUMS.map(words.quorum)), [current], choose)}`;
 }

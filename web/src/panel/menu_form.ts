@@ -1,18 +1,11 @@
-// The form of a menu entry that takes arguments. It builds one line of a story and runs it as an act. If the engine
-// rejects the line, the form shows the error and keeps what was entered.
+// The form of a menu entry that takes arguments. It shows the story line of its values, and runs it as an act. If the
+// engine rejects the line, the form shows the error and keeps what was entered.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { StoryError } from '../engine/view';
+import type { FormFieldView, MenuEntry, StoryError } from '../engine/view';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import {
-  type Field,
-  fieldValue,
-  formValueKey,
-  type MenuEntry,
-  runsWithoutForm,
-  storyLineOf,
-} from '../model/subjects/menu';
+import { fieldValue, formValueKey, runsWithoutForm } from '../model/subjects/form_values';
 import { menuWords as words } from '../text/labels/menu';
 import { asSentence, fieldLabel } from '../text/menu';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './controls';
@@ -23,14 +16,17 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
   return error ? html`<p class="error" role="alert">${asSentence(error.reason)}</p>` : nothing;
 }
 
-export function entryForm(state: State, entry: MenuEntry, send: Send): TemplateResult {
-  const line = storyLineOf(entry, state.formValues);
+export function entryForm(
+  state: State,
+  { entry, line }: { entry: MenuEntry; line: string },
+  send: Send,
+): TemplateResult {
   // Uncommon fields are collapsed, unless the entry could run without a form: then the user came for exactly those
   // fields.
   const collapsedFields = runsWithoutForm(entry) ? [] : entry.fields.filter(({ isCommon }) => !isCommon);
-  const drawField = (field: Field) => formField(state, entry, field, send);
+  const drawField = (field: FormFieldView) => formField(state, entry, field, send);
   return html`<form @submit=${preventingDefault(() => send({ kind: 'act', line }))} autocomplete="off">
-    <p class="quiet" title=${entry.command.help}>${withCode(entry.command.summary)}</p>
+    <p class="quiet" title=${entry.help}>${withCode(entry.summary)}</p>
     ${entry.fields.filter((field) => !collapsedFields.includes(field)).map(drawField)}
     ${collapsedFields.length === 0 ? nothing : collapsible(words.options, collapsedFields.map(drawField))}
     <div class="menu-foot">
@@ -41,10 +37,15 @@ export function entryForm(state: State, entry: MenuEntry, send: Send): TemplateR
   </form>`;
 }
 
-function formField({ formValues, shownRun }: State, entry: MenuEntry, field: Field, send: Send): TemplateResult {
+function formField(
+  { formValues, shownRun }: State,
+  entry: MenuEntry,
+  field: FormFieldView,
+  send: Send,
+): TemplateResult {
   const value = fieldValue(formValues, entry, field);
   const setValue = (value: string) => send({ kind: 'menu-input', key: formValueKey(entry.key, field.name), value });
-  const label = fieldLabel(entry.command.name, field.name);
+  const label = fieldLabel(entry.template.command, field.name);
   const offersValues = field.choices.length + field.presets.length > 0;
   const hasDefault = field.fallback !== '';
   const needsHelp = !field.isCommon || !offersValues || hasDefault;

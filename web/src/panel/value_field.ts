@@ -2,12 +2,17 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Field } from '../model/subjects/menu';
 import { menuWords } from '../text/labels/menu';
 import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 
-export interface ValueField extends Pick<Field, 'choices' | 'presets' | 'fallback'> {
+export interface ValueField {
   label: string;
+  /** All valid values, if they are a fixed set. */
+  choices: readonly string[];
+  /** Values to offer as buttons. */
+  presets: readonly string[];
+  /** The value that applies while the field is empty. */
+  fallback: string;
   /** Whether the field may be left empty. If so, pressing the chosen button again clears it. */
   isOptional?: boolean;
 }

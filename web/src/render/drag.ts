@@ -55,7 +55,7 @@ export function slowConnectionsByDragging(root: HTMLElement, store: Store, canAc
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.latency > 0) {
       ignoreNextClick(root);
-      if (canAct()) store.send({ kind: 'act', line: `slow ${drag.from}-${drag.to} by=${drag.latency}ms` });
+      if (canAct()) store.send({ kind: 'slow-connection', from: drag.from, to: drag.to, millis: drag.latency });
     }
     end();
   });

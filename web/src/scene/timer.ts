@@ -14,16 +14,15 @@ export const remainingShare = ({ since, until }: Countdown, time: number): numbe
 const VISIBLE_AFTER = { session: 1 / 3, lag: 0.05 };
 
 /** Null while the broker's heartbeats arrive, or while no controller could end its session. */
-export function sessionCountdown({ time, controllers, quorum }: Board, broker: BrokerView): Countdown | null {
-  const { state, fenced, lastHeartbeat: since, sessionEnds: until } = broker;
-  const hasController = quorum?.state !== 'no-majority' && controllers.some(({ state }) => state === 'running');
-  if (fenced || since === null || until === null || !hasController) return null;
+export function sessionCountdown({ time }: Board, broker: BrokerView): Countdown | null {
+  const { state, fenced, lastHeartbeat: since, sessionEnds: until, sessionSuspended } = broker;
+  if (fenced || since === null || until === null || sessionSuspended) return null;
   const isSilent = state === 'down' || state === 'paused' || time - since > (until - since) * VISIBLE_AFTER.session;
   return isSilent ? { since, until } : null;
 }
 
 /** Counts down to `lagEnds`, when ISR removal is due. Null if the lag is brief or the quorum has no majority. */
-export function lagCountdown({ time, quorum }: Board, { caughtUpAt: since, lagEnds: until }: ReplicaView) {
-  if (quorum?.state === 'no-majority' || since === null || until === null) return null;
+export function lagCountdown({ time }: Board, { caughtUpAt: since, lagEnds: until, removalBlocked }: ReplicaView) {
+  if (removalBlocked || since === null || until === null) return null;
   return time - since > (until - since) * VISIBLE_AFTER.lag ? { since, until } : null;
 }

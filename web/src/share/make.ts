@@ -19,8 +19,10 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
     const content = linkContentOf(run, store);
     if (content === null || failedCall === null) return content;
     // The call either ran a story line, which is appended to the user's acts (`byHand`), or played until a time.
-    if ('line' in failedCall)
-      return { ...content, at: { ...content.at, caption: null }, byHand: userActsTextWith(run, failedCall) };
+    if ('line' in failedCall) {
+      const byHand = run.session.userActsTextWith(failedCall.position, failedCall.line);
+      return { ...content, at: { ...content.at, caption: null }, byHand };
+    }
     const time = Math.min(MAX_TIME_MICROS, Math.floor(failedCall.until) - run.timeline.begin.time);
     return { ...content, at: { time, back: 0, caption: null } };
   });
@@ -52,14 +54,4 @@ function linkContentOf(run: Run, { state, engine }: Store): LinkContent | null {
     diskLayer,
     ...(whatIf?.change && typeof whatIf.time === 'number' && { whatIf: { change: whatIf.change, time: whatIf.time } }),
   };
-}
-
-/** The user's acts, followed by a line that cannot be run because the engine panics on it. */
-function userActsTextWith(run: Run, { position, line }: { position: number; line: string }): string {
-  const fork = run.session.fork();
-  // Run a harmless line instead, to get the `run to` line that leads to the position.
-  fork.act(position, 'label tried-here');
-  const lines = fork.userActsText().split('\n');
-  fork.free();
-  return [...lines.slice(0, -1), line].join('\n');
 }

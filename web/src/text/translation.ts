@@ -89,6 +89,7 @@ export function translatedEngine(engine: Engine): Engine {
     translateResult<Ask[]>(prototype, 'predictionQuestions', (predictions) =>
       predictions.map((prediction) => withTranslatedFields(prediction, QUESTION_FIELDS, prediction.question)),
     );
+    translateResult<object>(prototype, 'menu', (menu) => withTranslatedFields(menu, LISTING_FIELDS, ''));
     translateResult<Challenge | null>(prototype, 'challenge', (challenge) =>
       challenge ? withTranslatedFields(challenge, CHALLENGE_FIELDS, challenge.title) : challenge,
     );

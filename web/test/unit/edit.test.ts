@@ -1,9 +1,9 @@
-// Tests the logic of the settings tab: which values are in effect, and the story line that changes one.
+// Tests the logic of the settings tab: which values are in effect, and whose line declares one.
 // A setting's owner is the topic or process that it is set for.
 
 import { describe, expect, it } from 'vitest';
 import { matchesQuery } from '../../src/edit/search';
-import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from '../../src/edit/setting_values';
+import { effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from '../../src/edit/setting_values';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { rangeLabel } from '../../src/text/edit';
 
@@ -80,20 +80,6 @@ describe('the value of a setting', () => {
 });
 
 describe('a new value', () => {
-  // Each row: setting, owner, new value (empty restores the default), and the line, or null if no line can change it.
-  it.each([
-    [minIsr, 'orders', '2', 'config topic orders min.insync.replicas=2'],
-    [minIsr, 'orders', '', 'config topic orders min.insync.replicas='],
-    [minIsr, CLUSTER, '2', 'config cluster min.insync.replicas=2'],
-    [lag, 'b2', '5000', 'config process b2 replica.lag.time.max.ms=5000'],
-    [lag, CLUSTER, '5000', null],
-    [rack, 'b2', 'x', null],
-    [setting('producer', 'acks', 'all'), 'app', '1', 'config producer app acks=1'],
-    [setting('consumer', 'client.rack', ''), 'r', 'a b', 'config consumer r client.rack="a b"'],
-  ])('becomes a story line, if it can change while running: %#', (listing, owner, value, line) => {
-    expect(configLine(listing, owner, value)).toBe(line);
-  });
-
   it('of a controller is written on the story setup’s `cluster` line, unlike that of a broker', () => {
     expect(setupLineOwner(setting('controller', 'num.partitions', '1'), 'c1')).toBe(CLUSTER);
     expect(setupLineOwner(lag, 'b2')).toBe('b2');

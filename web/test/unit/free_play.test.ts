@@ -6,7 +6,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { type Engine, hostWithoutRestart } from '../../src/engine/engine';
 import { FREE_PLAY, frameDelayMs } from '../../src/model/playback/free_play';
-import { connectionLines, topicSteppers } from '../../src/model/stage_controls';
 import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
 import { Store } from '../../src/model/store/store';
@@ -109,13 +108,14 @@ it('undoes and redoes a control that runs several lines with one press', () => {
   // The commands of the user's acts, which the engine marks `byHand`.
   const userCommands = () => onScreen().timeline.acts.flatMap(({ byHand, command }) => (byHand ? command : []));
   const addReplica = () => {
-    const [, replicaStepper] = topicSteppers(onScreen().board, 'orders');
+    const replicaStepper = onScreen().board.freePlay?.topics[0]?.steppers[1];
     return replicaStepper?.increase as Intent;
   };
+  const link = onScreen().board.freePlay?.links.find(({ follower, leader }) => follower === 3 && leader === 1);
   // Each is a function, because a stepper's intent depends on the board at the time of the press.
   const presses: (() => Intent)[] = [
-    () => ({ kind: 'act', line: connectionLines('b3-b1').cut }),
-    () => ({ kind: 'act', line: connectionLines('b3-b1').heal }),
+    () => ({ kind: 'act', line: link?.cut ?? '' }),
+    () => ({ kind: 'act', line: link?.heal ?? '' }),
     () => ({ kind: 'send-record', partition: 'orders-0', losesAnswer: true }),
     addReplica,
   ];
@@ -140,7 +140,7 @@ it('undoes and redoes a control that runs several lines with one press', () => {
 
 it('has its consumer read the partitions that are added, also after removing one has restarted the run', () => {
   const { store, onScreen } = openFreePlay();
-  const partitionStepper = () => topicSteppers(onScreen().board, 'orders')[0];
+  const partitionStepper = () => onScreen().board.freePlay?.topics[0]?.steppers[0];
   const play = () => {
     store.send({ kind: 'play', direction: 'forwards' });
     playFor(15_000);

@@ -266,18 +266,16 @@ describe('a countdown on the stage', () => {
     expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
   });
 
-  it('leaves out the parked fetch of a follower that is down', () => {
-    const brokers = [boards.broker(1), boards.broker(2, { state: 'down' }), boards.broker(3)];
+  it('leaves out a parked fetch that its follower has abandoned', () => {
+    const parked = boards.start.parked.map((request) =>
+      request.from === 'b2'
+        ? { ...request, parts: request.parts.map((part) => ({ ...part, abandoned: true })) }
+        : request,
+    );
     const descriptions = (board: Board) => scene(board).waits.map(({ description }) => description);
     expect(descriptions(boards.start).join()).toMatch(/from broker 2/i);
-    expect(descriptions({ ...boards.start, brokers }).join()).not.toMatch(/from broker 2/i);
-  });
-
-  it('leaves out the parked fetch of a follower whose replica has been moved away', () => {
-    const partitions = boards.start.partitions.map((partition) => ({ ...partition, assigned: [1, 3] }));
-    const descriptions = scene({ ...boards.start, partitions }).waits.map(({ description }) => description);
-    expect(descriptions.join()).toMatch(/from broker 3/i);
-    expect(descriptions.join()).not.toMatch(/from broker 2/i);
+    expect(descriptions({ ...boards.start, parked }).join()).toMatch(/from broker 3/i);
+    expect(descriptions({ ...boards.start, parked }).join()).not.toMatch(/from broker 2/i);
   });
 
   it('shows the session of a silent broker, until it is fenced', () => {
@@ -404,9 +402,9 @@ describe('the facts that captions state', () => {
   });
 
   it('do not call a follower joining once the ISR lists it', () => {
-    expect(drawnLog(withReplica(boards.start, 3, { membership: 'joining' }), 3)?.roleDetails).toContain(
-      'leader unaware',
-    );
+    expect(
+      drawnLog(withReplica(boards.start, 3, { membership: 'joining', leaderUnaware: true }), 3)?.roleDetails,
+    ).toContain('leader unaware');
   });
 
   it('tell a cut of one direction from a cut of both', () => {

@@ -307,9 +307,7 @@ describe('acting', () => {
     store.send({ kind: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
     store.send({ kind: 'produce' });
     runFrames();
-    expect(store.storyText).toContain(
-      'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
-    );
+    expect(store.storyText).toContain('produce orders.placed ord-7 x y 0 1');
     store.send({ kind: 'details', open: true });
     expect(store.state.shownRun?.log.map(({ message }) => message)).toEqual(['It is acted.', 'It is acknowledged.']);
     expect(store.state.draft.key).toBe('ord-8');

@@ -8,7 +8,6 @@ import { leftOut } from '../../src/text/left_out';
 import { storyTitle } from '../../src/text/page';
 import { formatDuration, offsetRange } from '../../src/text/phrases';
 import { problemText } from '../../src/text/problem';
-import { produceLine } from '../../src/text/story_line';
 
 const sources: Record<string, string> = import.meta.glob('../../src/{text,panel}/*.ts', {
   query: '?raw',
@@ -112,46 +111,6 @@ describe('glossary terms', () => {
     texts.push(...(inspectorSource.match(/(?<=field\(&")[^"]+/g) ?? []));
     const found = new Set(texts.flatMap((text) => markTerms(text).flatMap(({ term }) => term ?? [])));
     expect(allTerms.filter((term) => !found.has(term))).toEqual([]);
-  });
-});
-
-describe('the story line for the Produce form', () => {
-  it.each([
-    [
-      { topic: 't', key: 'k1', value: 'v1', partition: 'auto', acks: '1', from: null } as const,
-      'produce t key=k1 value=v1 acks=1',
-    ],
-    [
-      { topic: 't', key: '', value: 'a "b" \\', partition: 0, acks: 'all', from: 'web' } as const,
-      'produce t value="a \\"b\\" \\\\" partition=0 acks=all from=web',
-    ],
-    [
-      { topic: 't', key: 'x # y', value: '', partition: 1, acks: '0', from: null } as const,
-      'produce t key="x # y" value="" partition=1 acks=0',
-    ],
-  ])('%j', (draft, line) => {
-    expect(produceLine({ headers: '', count: '', rate: '', ...draft })).toBe(line);
-  });
-
-  it.each([
-    // A key that ends in a number counts up from it. An invalid count is passed on, for the engine to refuse.
-    [{ key: 'ord-0099', count: '3' }, 'produce t key="ord-{n}" first=99 digits=4 value=v count=3 acks=1'],
-    [{ key: 'k', count: '3', rate: '50' }, 'produce t key=k value=v count=3 rate=50 acks=1'],
-    [{ key: 'k1', rate: '5' }, 'produce t key=k1 value=v count=1 rate=5 acks=1'],
-    [{ key: 'k1', headers: 'source:a b' }, 'produce t key=k1 value=v headers="source:a b" acks=1'],
-    [{ key: 'k1', count: 'many' }, 'produce t key="k{n}" first=1 value=v count=many acks=1'],
-  ])('with a count, a rate or headers: %j', (change, line) => {
-    const draft = {
-      topic: 't',
-      value: 'v',
-      partition: 'auto',
-      acks: '1',
-      headers: '',
-      count: '',
-      rate: '',
-      from: null,
-    } as const;
-    expect(produceLine({ ...draft, ...change })).toBe(line);
   });
 });
 

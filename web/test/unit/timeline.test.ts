@@ -27,8 +27,8 @@ function part(moments: number[], overrides: Partial<TimelinePart> = {}): Timelin
 describe('a time line', () => {
   it('unpacks the numbers of a moment into names', () => {
     expect(mergeTimeline(null, part([3, 100, 0, 1, 5, 200, 1, -1]), 0, kinds).moments).toEqual([
-      { position: 3, time: 100, kind: 'appended', weight: 6, partition: 't-1' },
-      { position: 5, time: 200, kind: 'acted', weight: 10, partition: null },
+      { position: 3, time: 100, kind: 'appended', weight: 6, cues: [], partition: 't-1' },
+      { position: 5, time: 200, kind: 'acted', weight: 10, cues: [], partition: null },
     ]);
   });
 

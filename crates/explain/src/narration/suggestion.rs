@@ -220,10 +220,7 @@ fn suggest_send(
     acks: &'static str,
     goal: &dyn Fn(&World, &Step, RecordId) -> bool,
 ) -> Option<Suggestion> {
-    // The producer that the page's Send button uses. One without a `state` is running.
-    let mut usable = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
-    let from = usable.clone().find(|producer| producer.acks == acks).or_else(|| usable.next());
-    let from = from.map_or(String::new(), |producer| format!(" from={}", producer.node));
+    let from = view::action::producer_for(&situation.board, acks).map_or(String::new(), |node| format!(" from={node}"));
     let world = world_after(
         situation,
         &format!("produce {} value=v partition={} acks={acks}{from}", partition.topic, partition.partition),

@@ -8,7 +8,7 @@ use view::event::Event;
 use view::ledger::LedgerCounts;
 use view::session::SessionView;
 
-const FREE_PLAY: &str = include_str!("../../../../web/src/model/free_play.story");
+const FREE_PLAY: &str = scenario::free_play::STORY;
 const NO_HARM: &str = "No record is lost or stored twice.";
 
 thread_local!(static CATALOG: Catalog = Catalog::english());

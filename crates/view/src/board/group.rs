@@ -22,6 +22,8 @@ pub struct GroupView {
     pub offsets: Vec<GroupOffsetView>,
     /// The sum of the lags that are known.
     pub lag: Option<i64>,
+    /// The story lines that add a member. None if there is no topic to read.
+    pub add_member: Option<String>,
 }
 
 /// A consumer that is configured with the group's id. Its positions are in its `ConsumerView`.

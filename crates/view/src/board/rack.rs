@@ -1,9 +1,8 @@
 //! Racks and network splits on the board, the snapshot of the cluster that the page draws.
-//!
-//! A story line is a command of the scenario language, and an act is what it does to the cluster. A `RackControl`
-//! offers one act to the user, with the line that performs it.
 
 use serde::Serialize;
+
+use super::Control;
 
 /// The brokers that have the same `broker.rack`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -18,7 +17,7 @@ pub struct RackView {
     /// Its brokers are cut off from all other brokers.
     pub isolated: bool,
     /// The acts on the whole rack that are possible now.
-    pub controls: Vec<RackControl>,
+    pub controls: Vec<Control>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,15 +27,6 @@ pub enum RackState {
     Up,
     PartlyDown,
     Down,
-}
-
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct RackControl {
-    #[cfg_attr(test, ts(type = "'crash' | 'start' | 'isolate' | 'heal'"))]
-    pub command: &'static str,
-    pub line: String,
 }
 
 /// Two groups of processes that cannot reach each other.

@@ -6,6 +6,7 @@
 
 mod capacity;
 mod closed;
+mod derived;
 mod group;
 mod rack;
 mod raft;
@@ -73,10 +74,12 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         raw_clients: None,
         racks: None,
         splits: None,
+        free_play: None,
     };
     if cluster.has_groups() {
         group::add_groups(cluster, &mut board);
     }
+    derived::add_derived_facts(&mut board);
     for message in board.messages.iter_mut().filter(|it| it.held && it.kind == MessageKind::FetchAnswer) {
         let has_new_epoch = |part: &MessagePartView| reader.epoch_began(truth, &part.partition) > Some(message.sent_at);
         message.outdated = message.parts.iter().any(has_new_epoch).then_some(true);
@@ -108,6 +111,7 @@ impl BoardReader<'_> {
                     .raft
                     .as_ref()
                     .map_or(slot.disk.metadata_log.len() as i64, |disk| disk.log.end_offset()),
+                controls: Vec::new(),
             })
             .collect()
     }
@@ -150,6 +154,8 @@ impl BoardReader<'_> {
             slow_disk: slot.slow_disk.0 as i64,
             last_heartbeat: session.map(|(last_heartbeat, _)| self.clock.time(last_heartbeat)),
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
+            session_suspended: None,
+            controls: Vec::new(),
             bandwidth: None,
             disk: None,
             ended: None,
@@ -264,6 +270,10 @@ impl BoardReader<'_> {
             flushed: log.recovery_point().0,
             all_flushed: log.recovery_point() >= log.log_end_offset(),
             diverges_at,
+            removal_blocked: None,
+            leader_unaware: None,
+            ignored_by_leader: None,
+            diverging_epoch: None,
             cut: None,
             log_bytes: None,
             backlog: None,
@@ -403,6 +413,7 @@ impl BoardReader<'_> {
                 acknowledged: 0,
                 failed: 0,
                 waiting: 0,
+                controls: None,
                 told: None,
                 latency: None,
                 state: client_state(slot),
@@ -484,6 +495,7 @@ impl BoardReader<'_> {
                         .map(|waiting| ParkedPartView {
                             partition: name::partition(self.image, waiting.answer.partition),
                             offset: waiting.required_offset.0,
+                            abandoned: None,
                         })
                         .collect(),
                 });
@@ -504,6 +516,7 @@ impl BoardReader<'_> {
                         .map(|asked| ParkedPartView {
                             partition: name::partition(self.image, asked.partition),
                             offset: asked.fetch_offset.0,
+                            abandoned: None,
                         })
                         .collect(),
                 });

@@ -118,12 +118,17 @@ fn listing(spec: &Spec) -> CommandListing {
         chapter: chapter.map_or("", |(_, title)| title).to_string(),
         menus: menus.collect(),
         help: spec.help.to_string(),
-        summary: spec.help.find(". ").map_or(spec.help, |end| &spec.help[..=end]).to_string(),
+        summary: summary(spec).to_string(),
         usage: scenario::language::grammar::usage(spec),
         positional: spec.positional.iter().map(argument).collect(),
         named: spec.named.iter().map(argument).collect(),
         settings: spec.extra.settings().iter().map(setting).collect(),
     }
+}
+
+/// The first sentence of the help.
+pub(crate) fn summary(spec: &Spec) -> &'static str {
+    spec.help.find(". ").map_or(spec.help, |end| &spec.help[..=end])
 }
 
 fn argument(arg: &Arg) -> ArgListing {
@@ -138,7 +143,7 @@ fn argument(arg: &Arg) -> ArgListing {
     }
 }
 
-fn arg_kind(kind: Kind) -> ArgKind {
+pub(crate) fn arg_kind(kind: Kind) -> ArgKind {
     match kind {
         Kind::Broker => ArgKind::Broker,
         Kind::Server | Kind::Process => ArgKind::Server,

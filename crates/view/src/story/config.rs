@@ -7,14 +7,14 @@ use replication::base::config::{
     BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, Kind, ProcessConfig, ProducerConfig, Setting,
     TopicConfig,
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use simulation::cluster::{Cluster, Slot};
 use tools::choices;
 
 use crate::name;
 
 /// The kind of resource that a setting applies to.
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ConfigScope {

@@ -21,7 +21,11 @@ use crate::timeline::{ActView, Caption, FindingMark, MomentKindView, Place, Time
 pub fn moment_kinds() -> Vec<MomentKindView> {
     MomentKind::ALL
         .iter()
-        .map(|kind| MomentKindView { name: kind.name().to_string(), weight: u32::from(kind.weight()) })
+        .map(|kind| MomentKindView {
+            name: kind.name().to_string(),
+            weight: u32::from(kind.weight()),
+            cues: (!kind.cues().is_empty()).then(|| kind.cues().iter().map(|cue| cue.name()).collect()),
+        })
         .collect()
 }
 

@@ -1,8 +1,10 @@
 //! The integration tests of this crate as one program, so that the linker runs once and not for each file.
 
+mod actions;
 mod board;
 mod capacity;
 mod completeness;
+mod derived_facts;
 mod editing;
 mod event_log;
 mod json;

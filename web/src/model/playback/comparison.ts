@@ -56,6 +56,7 @@ export class Comparison {
       ...placeAtTime(time),
       kind: 'stop',
       weight: ALWAYS_SHOWN_WEIGHT,
+      cues: [],
       partition: null,
     });
     const moments = [...original.moments, ...changed.moments]

@@ -3,22 +3,18 @@
 // playback schedule, which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or
 // `skip` through a wait.
 
+import text from '../../../../crates/scenario/free_play/start.story?raw';
 import type { Timeline } from '../../engine/timeline';
 import type { Board, Place, ReplicaView } from '../../engine/view';
-import text from '../free_play.story?raw';
 import type { MomentGroup } from './grouping';
-import { ARRIVAL_KINDS } from './pacing';
 import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export const FREE_PLAY: string = text;
-export const FREE_PLAY_TOPIC = 'orders';
 /** The name of its reel, the recording that plays before the engine has loaded. */
 export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
-/** Free play slows each connection between brokers by about this much. */
-export const CONNECTION_DELAY_MICROS = 180_000;
 /** A follower with a longer delay than this counts as slow. */
 export const USUAL_DELAY_MICROS = 200_000;
 
@@ -38,7 +34,6 @@ const skipWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 300
 const CRASH_WINDOW_MS = 2400;
 const SPEED_UP_WHILE_RECORDS_QUEUE = 6;
 /** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
-const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
 
 /**
@@ -49,7 +44,7 @@ export function freePlaySchedule(begin: Place, end: Place, groups: readonly Mome
   const schedule = new ScheduleBuilder(begin);
   const playTo = (to: Place, minWallMs = 0, maxPosition?: number) =>
     schedule.add('play', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
-  groups.forEach(({ place, kind }, index) => {
+  groups.forEach(({ place, kind, cues }, index) => {
     // On the way to the group only the time is known. Playback looks up the position, between `position` and
     // `maxPosition`.
     const { position, time } = schedule.end;
@@ -58,10 +53,10 @@ export function freePlaySchedule(begin: Place, end: Place, groups: readonly Mome
     if (waitMicros > LONG_WAIT.aboveMicros) {
       playTo({ position, time: time + LONG_WAIT.keptBeforeMicros }, 0, maxPosition);
       // Skipping ends before the arriving message's flight, or else 1 µs before the moment.
-      const skipEnd = place.time - (ARRIVAL_KINDS.has(kind) ? LONG_WAIT.flightMicros : 1);
+      const skipEnd = place.time - (cues.includes('arrival') ? LONG_WAIT.flightMicros : 1);
       schedule.add('skip', { position, time: skipEnd }, skipWallMs(waitMicros), maxPosition);
     }
-    if (QUORUM_MOMENT.test(kind)) {
+    if (cues.includes('quorum')) {
       playTo({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
       playTo(place, QUORUM_FLIGHT.wallMs);
     } else {
@@ -102,27 +97,8 @@ export function frameDelayMs({ messages, producers, partitions }: Board): number
   return messages.some(({ kind }) => kind.startsWith('fetch')) ? DELAY_WITH_FETCHES_MS : DELAY_WITH_RINGS_MS;
 }
 
-/** After these commands a follower may fall behind, although no connection is broken. */
-const DELAYING_COMMANDS = ['slow', 'slow-disk', 'hold-replica'];
-
 /**
  * How far free play is computed ahead: past a broker's 9 s session, and if a follower may lag, past the 45 s until it
  * leaves the ISR.
  */
-export function lookAheadMicros({ links }: Board, { acts }: Timeline): number {
-  const mayLag =
-    links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYING_COMMANDS.includes(command));
-  return mayLag ? 50_000_000 : 12_000_000;
-}
-
-/**
- * A consumer without a group reads only what it is assigned. These lines assign new partitions to free play's consumer.
- */
-export function linesToReadNewPartitions(timeline: Timeline, board: Board, topic: string): string {
-  if (topic !== FREE_PLAY_TOPIC || !isFreePlay(timeline)) return '';
-  // A consumer has a `state` only while it is down or paused.
-  const consumer = board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
-  const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
-  const unread = board.partitions.filter((partition) => partition.topic === topic && isUnread(partition.name));
-  return unread.map(({ name }) => `consume ${name}\n`).join('');
-}
+export const lookAheadMicros = ({ freePlay }: Board): number => (freePlay?.mayLag ? 50_000_000 : 12_000_000);

@@ -9,12 +9,10 @@ import type { ActView, Caption, Place } from '../../engine/view';
 import { userActsAfter } from '../run/branch';
 import { isInternal } from '../subjects/partition_name';
 
-export interface MomentGroup {
+/** It has the kind, weight and cues of its most important moment. */
+export interface MomentGroup extends Pick<Moment, 'kind' | 'weight' | 'cues'> {
   /** Where it is shown: at its last moment, or for a retry loop at the first. */
   place: Place;
-  /** The kind of its most important moment. */
-  kind: string;
-  weight: number;
   count: number;
   /** The time from its first moment to its last. */
   durationMicros: number;
@@ -37,9 +35,6 @@ const MAX_PARTITIONS_IN_FOCUS = 8;
 const GROUP_SPAN_MICROS = 1000;
 /** Attempts up to this far apart are one retry loop. A client backs off for up to 1.2 s. */
 const MAX_RETRY_GAP_MICROS = 2_000_000;
-const STARTS_RETRY_LOOP = new Set(['produce-refused', 'connection-lost']);
-const CONTINUES_RETRY_LOOP = new Set([...STARTS_RETRY_LOOP, 'produce-sent']);
-const ENDS_RETRY_LOOP = new Set(['acknowledged', 'refused', 'leader-changed']);
 
 /** The last result for each time line. It is cached because a long run takes tens of milliseconds to group. */
 const cache = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
@@ -84,20 +79,20 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
     const stepMoments = moments.slice(next, countUpTo(moments, (moments[next] as Moment).position));
     next += stepMoments.length;
     const mostImportant = stepMoments.reduce((a, b) => (b.weight > a.weight ? b : a));
-    const { position, time, kind, weight, partition } = mostImportant;
-    for (const each of stepMoments) if (ENDS_RETRY_LOOP.has(each.kind)) retryLoopByPartition.delete(each.partition);
+    const { position, time, kind, cues, partition } = mostImportant;
+    for (const each of stepMoments) if (each.cues.includes('ends-retries')) retryLoopByPartition.delete(each.partition);
 
-    const loop = CONTINUES_RETRY_LOOP.has(kind) ? retryLoopByPartition.get(partition) : undefined;
+    const loop = cues.includes('retry') ? retryLoopByPartition.get(partition) : undefined;
     const isRetry = loop !== undefined && time - (loop.startTime + loop.group.durationMicros) <= MAX_RETRY_GAP_MICROS;
     const latestOfKind = latestByKind.get(kind);
     const isRepetition = latestOfKind !== undefined && time - latestOfKind.startTime <= GROUP_SPAN_MICROS;
     const repeatedSeries = isRepetition ? latestOfKind : undefined;
     let target = isRetry ? loop : repeatedSeries;
     if (target === undefined) {
-      target = { group: emptyGroup({ position, time }, kind, weight), startTime: time };
+      target = { group: emptyGroup({ position, time }, mostImportant), startTime: time };
       series.push(target);
       latestByKind.set(kind, target);
-      if (STARTS_RETRY_LOOP.has(kind)) retryLoopByPartition.set(partition, target);
+      if (cues.includes('starts-retries')) retryLoopByPartition.set(partition, target);
     }
     if (!isRetry) target.group.place = { position, time };
     target.group.count += stepMoments.length;
@@ -107,15 +102,17 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   return series.map(({ group }) => group).sort((a, b) => a.place.position - b.place.position);
 }
 
-function emptyGroup(place: Place, kind: string, weight: number): MomentGroup {
-  return { place, kind, weight, count: 0, durationMicros: 0, captionCount: 0 };
+function emptyGroup(place: Place, { kind, weight, cues }: Pick<Moment, 'kind' | 'weight' | 'cues'>): MomentGroup {
+  return { place, kind, weight, cues, count: 0, durationMicros: 0, captionCount: 0 };
 }
+
+const CAPTION_ONLY = { kind: 'caption', weight: 0, cues: [] };
 
 /** Counts each caption in the group at which playback pauses for it. Where there is no group, an empty one is added. */
 function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): MomentGroup[] {
   for (const stop of captions.map(captionStop).filter(({ position }) => position >= begin.position)) {
     const index = firstIndexWhere(groups, ({ place }) => place.position >= stop.position);
-    if (groups[index]?.place.position !== stop.position) groups.splice(index, 0, emptyGroup(stop, 'caption', 0));
+    if (groups[index]?.place.position !== stop.position) groups.splice(index, 0, emptyGroup(stop, CAPTION_ONLY));
     (groups[index] as MomentGroup).captionCount += 1;
   }
   return groups;

@@ -38,23 +38,6 @@ const FLIGHT_WALL_MS = 2200;
 /** An idle round is what follows a timer when nothing happens: an answer and the next request. */
 export const IDLE_ROUND_MICROS = 2 * FLIGHT_MICROS;
 
-/** The kinds of moment caused by a message's arrival. Playback slows down to show that message's flight. */
-export const ARRIVAL_KINDS: ReadonlySet<string> = new Set([
-  'appended',
-  'pulled',
-  'fetched',
-  'high-watermark-moved',
-  'acknowledged',
-  'consumer-read',
-  'produce-refused',
-  'duplicate-recognised',
-  'truncated',
-  'vote-answered',
-  'metadata-appended',
-  'metadata-truncated',
-  'controller-activated',
-]);
-
 export function eventSchedule(timeline: Timeline, end: Place, groups: readonly MomentGroup[]): PlaybackSchedule {
   const isDense = findDenseGroups(groups);
   const captionByStop = new Map(timeline.captions.map((caption) => [captionStop(caption).position, caption]));
@@ -69,7 +52,7 @@ export function eventSchedule(timeline: Timeline, end: Place, groups: readonly M
       if (pauses || isLastDense) schedule.add('play', group.place, (spanMicros / SECOND) * DENSE.wallMsPerSecond);
       if (pauses) schedule.hold(group, holdMs);
     } else if (spanMicros > 0) {
-      if (ARRIVAL_KINDS.has(group.kind)) playToArrival(schedule, group.place);
+      if (group.cues.includes('arrival')) playToArrival(schedule, group.place);
       else playTo(schedule, group.place, MIN_GROUP_WALL_MS - holdMs);
       schedule.hold(group, holdMs);
     } else schedule.hold(group, Math.max(holdMs, MIN_GROUP_WALL_MS));

@@ -250,7 +250,7 @@ export class Player {
     const { pace } = this.presenter.state;
     if (pace.kind === 'steady') return extendAtSteadyPace(run, pace.rate) ? 'found' : 'nothing';
     if (!isFreePlay) return searchNextMoment(run, this.presenter.partitionInView());
-    const missingMicros = Math.ceil(time + lookAheadMicros(board, run.timeline) - run.timeline.end.time);
+    const missingMicros = Math.ceil(time + lookAheadMicros(board) - run.timeline.end.time);
     if (missingMicros > 0) run.extendBy(missingMicros);
     this.presenter.visitedPlace = { position, time };
     return run.timeline.end.time > time ? 'found' : 'nothing';

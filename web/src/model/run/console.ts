@@ -6,8 +6,6 @@ import { isStoryError, type Session } from '../../engine/engine';
 import type { Printed } from '../../engine/explain';
 import type { ActView, Board } from '../../engine/view';
 import type { Tool } from '../../text/console';
-import { quoted } from '../../text/story_line';
-import { topicsOf } from '../subjects/partition_name';
 import { nodesOf } from '../subjects/target';
 
 export interface OpenConsole {
@@ -37,9 +35,9 @@ export function consoleOutputOf(
   acts: readonly ActView[],
 ): Printed[] {
   const pastActs = acts.filter(({ position }) => position <= board.position);
-  const line = printingLine(openConsole, board, pastActs);
+  const line = printingLine(openConsole, session, board, pastActs);
   try {
-    return line === null ? [] : session.printAt(board.position, line);
+    return line === undefined ? [] : session.printAt(board.position, line);
   } catch (error) {
     if (isStoryError(error)) return [];
     throw error;
@@ -47,33 +45,16 @@ export function consoleOutputOf(
 }
 
 /**
- * The story line that prints the tool's output; null if there is none. For '' the engine prints all commands run so
+ * The story line that prints the tool's output, if there is one. For '' the engine prints all commands run so
  * far.
  */
-function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActView[]): string | null {
-  const joinWords = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
-  const clientName = client ?? clientsOf(board, tool)[0];
-  switch (tool) {
-    case 'describe':
-    case 'get-offsets':
-      return joinWords(tool, topic === null ? null : quoted(topic), option);
-    case 'reassign verify':
-      return hasReassigned(acts) ? tool : null;
-    case 'reassign generate': {
-      const topics = topic === null ? topicsOf(board.partitions.map(({ name }) => name)) : [topic];
-      const brokers = board.brokers.map(({ id }) => id).join(',');
-      return topics.length === 0 ? null : joinWords(tool, topics.map(quoted).join(' '), `brokers=${brokers}`);
-    }
-    case 'producer':
-    case 'consumer':
-      return clientName === undefined ? null : joinWords('print', clientName, option);
-    case 'typed':
-      return null;
-    case 'ran':
-      return '';
-    default:
-      return joinWords(tool, option);
-  }
+function printingLine({ tool, topic, client, option }: OpenConsole, session: Session, board: Board, acts: ActView[]) {
+  if (tool === 'ran') return '';
+  if (tool === 'typed' || (tool === 'reassign verify' && !hasReassigned(acts))) return undefined;
+  if (tool !== 'producer' && tool !== 'consumer')
+    return session.actionLines(board.position, { kind: 'run-tool', command: tool, topic, option });
+  const name = client ?? clientsOf(board, tool)[0];
+  return name && session.actionLines(board.position, { kind: 'print-client', client: name, option });
 }
 
 /** Whether there is a reassignment for `reassign verify` to check. The engine finds its plan in these acts. */

@@ -4,9 +4,8 @@
 // holds the run and the page's state.
 
 import { isStoryError } from '../../engine/engine';
-import type { Place, StoryError } from '../../engine/view';
+import type { ActionRequest, Place, StoryError } from '../../engine/view';
 import { failedLineNotice } from '../../text/problem';
-import { linesToReadNewPartitions } from '../playback/free_play';
 import { PAUSED } from '../playback/player';
 import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
 import type { Destination } from '../run/branches';
@@ -15,7 +14,7 @@ import { openingPlace } from '../run/opening_place';
 import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun } from '../run/slices';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
-import { type Draft, lineOfDraft, nextKey, producerFor, singleRecordDraft } from '../subjects/draft';
+import { type Draft, nextKey, produceRequest, singleRecordDraft } from '../subjects/draft';
 import type { ShownRun } from './state';
 import { engineLists, StorePart } from './store_part';
 
@@ -33,27 +32,27 @@ export class Actions extends StorePart {
    */
   sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
     const partition = board.partitions.find((partition) => partition.name === partitionName);
-    if (partition === undefined) return;
-    const draft = singleRecordDraft(this.presenter.state.draft, partition);
-    const producer = producerFor(board, draft.acks);
-    const canLoseAnswer = partition.leader !== null && producer !== null;
-    this.produce(draft, losesAnswer && canLoseAnswer ? `lose b${partition.leader}>${producer}\n` : '');
+    if (partition !== undefined) this.produce(singleRecordDraft(this.presenter.state.draft, partition), losesAnswer);
   }
 
   /**
-   * Sends the content of the produce form (`draft`) and plays what follows. `linesBefore` run first. An error opens the
-   * form.
+   * Sends the content of the produce form (`draft`) and plays what follows. An error opens the form.
    */
-  produce(draft: Draft, linesBefore = ''): void {
+  produce(draft: Draft, losesAnswer = false): void {
     const { shownRun, draft: typedDraft } = this.presenter.state;
     if (shownRun === null || draft.topic === '') return;
-    const consumeLines = linesToReadNewPartitions(shownRun.timeline, shownRun.board, draft.topic);
-    const error = this.act(consumeLines + linesBefore + lineOfDraft(shownRun.board, draft));
+    const error = this.act(this.linesOf(produceRequest(draft, losesAnswer)) ?? '');
     if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
     else {
       this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
       this.player.play('forwards');
     }
+  }
+
+  /** The story lines that carry out a request at the position on screen, if any can. */
+  linesOf(request: ActionRequest): string | undefined {
+    const { run, shownRun } = this.presenter;
+    return run && shownRun ? run.session.actionLines(shownRun.position, request) : undefined;
   }
 
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
@@ -77,9 +76,9 @@ export class Actions extends StorePart {
   *#runOnCopy(line: string): Computation<ActResult> {
     const { run, shownRun } = this.presenter;
     if (run === null || shownRun === null) return { error: null };
-    const waitUntil = timeToAdvanceTo(shownRun);
+    const micros = timeToAdvanceTo(shownRun);
     try {
-      const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
+      const lines = micros === undefined ? line : `${this.linesOf({ kind: 'wait-until', micros })}\n${line}`;
       const played = yield* run.tryAct(shownRun.position, lines);
       // Yielding 100 % ends the slice, so that `#applyToRun` gets its own. If the user cancels in between, the copy is
       // freed.
@@ -112,7 +111,7 @@ export class Actions extends StorePart {
     const { menu } = this.presenter.state;
     this.presenter.set({ menu: null });
     this.actInSlices(line, (error) => {
-      if (error !== null) return this.presenter.set({ menu: menu && { ...menu, error } });
+      if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error } });
       this.presenter.set({ menu: null, tab: 'happened', isAddingToSelection: false });
       this.player.play('forwards');
     });

@@ -4,7 +4,7 @@
 
 import type { EngineHost } from '../../engine/engine';
 import type { Place } from '../../engine/view';
-import { lineOfDraft, singleRecordDraft } from '../subjects/draft';
+import { produceRequest, singleRecordDraft } from '../subjects/draft';
 import type { Intent } from './intent';
 import type { Presenter } from './presenter';
 import { engineLists } from './store_part';
@@ -18,7 +18,8 @@ const BETTER_WITH_ENGINE: Kinds = ['select', 'ask', 'pace', 'idle-messages'];
 /** The intents that a reel can serve at any position. */
 const SERVED_BY_REEL: Kinds = [...PLAYBACK, ...DISPLAY, ...DIALOGS, ...BETTER_WITH_ENGINE, 'stop-computing'];
 
-const isAct = ({ kind }: Intent) => kind === 'act' || kind === 'send-record' || kind === 'produce';
+const ACTS: Kinds = ['act', 'send-record', 'produce', 'slow-connection'];
+const isAct = ({ kind }: Intent) => ACTS.includes(kind);
 
 export class Handover {
   #queue: Intent[] = [];
@@ -34,11 +35,12 @@ export class Handover {
   placeOfPrecomputedAct(intent: Intent): Place | null {
     const { run, host, shownRun, state } = this.presenter;
     if (host.reel === undefined || shownRun === null || this.#queue.some(isAct)) return null;
-    const placeOf = (line: string) => run?.session.placeOfPrecomputedAct?.(line) ?? null;
+    const placeOf = (line = '') => run?.session.placeOfPrecomputedAct?.(line) ?? null;
     if (intent.kind === 'act') return placeOf(intent.line);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
     const partition = shownRun.board.partitions.find(({ name }) => name === intent.partition);
-    return partition ? placeOf(lineOfDraft(shownRun.board, singleRecordDraft(state.draft, partition))) : null;
+    const request = partition && produceRequest(singleRecordDraft(state.draft, partition));
+    return request ? placeOf(run?.session.actionLines(shownRun.position, request)) : null;
   }
 
   /** The queued acts, with the changes of the produce form (`draft` intents) that they depend on. */

@@ -1,7 +1,7 @@
 // An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them
 // all. Times are model time in µs, unless their name says otherwise.
 
-import type { ConfigView, LedgerRow, Question, StoryListing } from '../../engine/view';
+import type { ActionRequest, ConfigView, LedgerRow, Question, StoryListing } from '../../engine/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
 import type { OpenConsole } from '../run/console';
@@ -70,6 +70,7 @@ export type Intent =
   | { kind: 'menu-input'; key: string; value: string }
   /** Runs a story line at the current position. */
   | { kind: 'act'; line: string }
+  | Extract<ActionRequest, { kind: 'slow-connection' }>
   /** Runs the story again with another number of controllers. */
   | { kind: 'controllers'; count: number; combined: boolean }
   | { kind: 'console'; view: OpenConsole | null }
@@ -93,8 +94,8 @@ export type Intent =
    * messages.
    */
   | { kind: 'overview' | 'internals'; isOn: boolean }
-  /** Starts free play from its beginning, or a variant of it. */
-  | { kind: 'free-play'; text?: string }
+  /** Starts free play from its beginning: as it is shipped, or with one partition fewer than it has now. */
+  | { kind: 'free-play' | 'remove-partition' }
   /** With `losesAnswer`, the network drops the leader's response. */
   | { kind: 'send-record'; partition: string; losesAnswer?: boolean }
   /** These three change the produce form, send its record, and open it for a partition. */

@@ -19,9 +19,10 @@ import { captionOf, suggestionAt } from '../run/narration';
 import { eventsNeeded, LOG_LINES } from '../run/recent_events';
 import type { Run } from '../run/run';
 import { acksInUse, fitDraft } from '../subjects/draft';
+import { menuRequest, valuesOf } from '../subjects/form_values';
 import { partitionInView } from '../subjects/question';
 import { nodeOf } from '../subjects/target';
-import { initialState, type ShownRun, type SidePanel, type State } from './state';
+import { initialState, type ShownMenu, type ShownRun, type SidePanel, type State } from './state';
 
 /** How many of the newest records the ledger lists. */
 const MAX_LEDGER_ROWS = 200;
@@ -150,6 +151,7 @@ export class Presenter {
       caption: narratedCaption ?? captionAt(timeline, position),
       focus,
       recentEvents,
+      menu: this.#menu(run, position),
       consoleOutput: console && consoleOutputOf(console, run.session, board, timeline.acts),
       keyPartition: draft.key === '' ? null : (run.session.partitionAt(position, draft.topic, draft.key) ?? null),
       ledger: ledger && (reusable?.ledger ?? readLedger()),
@@ -166,6 +168,15 @@ export class Presenter {
   #followStoryAcks(previousBoard: Board, board: Board): void {
     const acks = acksInUse(board);
     if (acks !== undefined && acks !== acksInUse(previousBoard)) this.set({ draft: { ...this.state.draft, acks } });
+  }
+
+  #menu({ session }: Run, position: number): ShownMenu | null {
+    const { menu: open, formValues } = this.state;
+    if (open === null) return null;
+    const menu = session.menu(position, menuRequest(open.target, formValues));
+    const entry = menu.sections.flatMap(({ entries }) => entries).find(({ key }) => key === open.formKey);
+    const form = entry && { entry, line: this.host.engine.line(entry.template, valuesOf(formValues, entry)) };
+    return { ...menu, form: form ?? null };
   }
 
   #lanes(run: Run, plan: PlaybackPlan, openPartition: string | null): DrawnLanes {

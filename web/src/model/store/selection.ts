@@ -42,7 +42,7 @@ export function openMenu(presenter: Presenter, player: Player, clicked: MenuTarg
   }
   if (playing !== null) player.pause();
   const target = targetOfClick(presenter.state, clicked);
-  presenter.set({ menu: { target, at: at ?? menu?.at ?? null, formKey: null, error: null } });
+  presenter.refresh({ menu: { target, at: at ?? menu?.at ?? null, formKey: null, error: null } });
   if (isEntity(target) && target.kind !== 'connection') select(presenter, target);
 }
 

@@ -17,6 +17,8 @@ import type {
   CommandListing,
   EventRule,
   Lanes,
+  MenuEntry,
+  MenuView,
   Question,
   RuleListing,
   StoryError,
@@ -34,7 +36,7 @@ import type { OpenConsole } from '../run/console';
 import type { LaneRows } from '../run/lanes';
 import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
-import type { FormValues } from '../subjects/menu';
+import type { FormValues } from '../subjects/form_values';
 import type { MenuTarget } from '../subjects/target';
 import type { Editing, OpenLedger, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 
@@ -69,6 +71,8 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
   recentEvents: TimedEvent[];
+  /** Null while no menu is open. */
+  menu: ShownMenu | null;
   /** What the console prints; null while it is closed. */
   consoleOutput: Printed[] | null;
   /** Null while the ledger is closed. */
@@ -77,6 +81,11 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   keyPartition: number | null;
   /** What *Next* does: play to the next stop, open the next story, or play past the end. */
   nextAction: 'step' | 'story' | 'play-past-end';
+}
+
+/** The content of the open menu. `form` is the entry whose form is shown, and the story line of what it holds. */
+export interface ShownMenu extends MenuView {
+  form: { entry: MenuEntry; line: string } | null;
 }
 
 /** A menu that is open: `target` is what was clicked, and `at` the rectangle that the menu appears beside. */

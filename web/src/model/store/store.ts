@@ -9,7 +9,7 @@
 
 import type { Engine, EngineHost } from '../../engine/engine';
 import type { Suggestion } from '../../engine/explain';
-import type { Place, StoryError } from '../../engine/view';
+import type { ActionRequest, Place, StoryError } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
 import { inLanguage, type Language } from '../../text/language';
 import type { Problem, ProblemText } from '../../text/problem';
@@ -187,6 +187,11 @@ export class Store {
     this.#withPanicRecovery(() => this.#actions.restore(work, onDone));
   }
 
+  /** The story lines that carry out a request at the position on screen, if any can. */
+  linesOf(request: ActionRequest): string | null {
+    return this.read(() => this.#actions.linesOf(request) ?? null);
+  }
+
   /** Runs a line at the current position. Returns its error, if any. */
   act(line: string): StoryError | null {
     return this.#withPanicRecovery(() => this.#actions.act(line)) ?? null;
@@ -297,11 +302,13 @@ export class Store {
     'select-more': () => this.#presenter.set({ isAddingToSelection: true, menu: null }),
     menu: ({ target, at = null }) =>
       target === null ? this.#presenter.set({ menu: null }) : openMenu(this.#presenter, this.#player, target, at),
-    'menu-form': ({ key }, { menu }) => menu && this.#presenter.set({ menu: { ...menu, formKey: key, error: null } }),
+    'menu-form': ({ key }, { menu }) =>
+      menu && this.#presenter.refresh({ menu: { ...menu, formKey: key, error: null } }),
     'menu-input': ({ key, value }, { formValues, menu }) =>
-      this.#presenter.set({ formValues: { ...formValues, [key]: value }, menu: menu && { ...menu, error: null } }),
+      this.#presenter.refresh({ formValues: { ...formValues, [key]: value }, menu: menu && { ...menu, error: null } }),
 
     act: ({ line }) => this.#actions.actAndPlay(line),
+    'slow-connection': (request) => this.#actions.actAndPlay(this.#actions.linesOf(request) ?? ''),
     controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
     'send-record': ({ partition, losesAnswer }, { shownRun }) =>
       shownRun && this.#actions.sendRecord(shownRun, partition, losesAnswer),
@@ -320,9 +327,10 @@ export class Store {
 
     story: ({ listing }) => this.#stories.open({ name: listing.name }),
     'own-story': (story) => this.#stories.open(story),
-    'free-play': ({ text = FREE_PLAY }) => {
-      this.#player.pausesAtSuggestion = true;
-      this.#stories.open({ text, isFreePlay: true });
+    'free-play': () => this.#startFreePlay(FREE_PLAY),
+    'remove-partition': (_, { shownRun }) => {
+      const text = shownRun && this.#presenter.run?.session.freePlayWithoutLastPartition(shownRun.position);
+      if (text) this.#startFreePlay(text);
     },
     'stop-computing': () => this.#stories.stop(),
     recover: () => this.#stories.startOver(),
@@ -361,6 +369,11 @@ export class Store {
     'what-if': ({ whatIf }, { playing }) =>
       this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
   };
+
+  #startFreePlay(text: string): void {
+    this.#player.pausesAtSuggestion = true;
+    this.#stories.open({ text, isFreePlay: true });
+  }
 
   #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {
     if (shouldPause) this.#player.pause();

@@ -1,13 +1,16 @@
 // The draft is the content of the produce form: the records that the user is about to send.
 
-import type { Board, PartitionView } from '../../engine/view';
-import { type ProduceFields, produceLine } from '../../text/story_line';
+import type { ActionRequest, Board, PartitionView, RecordsToSend } from '../../engine/view';
 import { userTopicsOf } from './partition_name';
 
 export type Acks = '0' | '1' | 'all';
 
-/** It has no producer (`from`), because `producerFor` chooses that when the records are sent. */
-export type Draft = Omit<ProduceFields, 'from' | 'acks'> & { acks: Acks };
+/** It names no producer, because the engine chooses one when the records are sent. */
+export interface Draft extends Omit<RecordsToSend, 'partition' | 'acks' | 'size'> {
+  partition: 'auto' | number | string;
+  acks: Acks;
+  size?: string;
+}
 
 /** Fits the draft to a run: a missing topic becomes the first topic, and a missing partition becomes `auto`. */
 export function fitDraft(draft: Draft, partitions: readonly string[]): Draft {
@@ -23,19 +26,9 @@ export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionV
   return { ...draft, topic, partition, count: '', rate: '', headers: '' };
 }
 
-export const lineOfDraft = (board: Board, draft: Draft): string =>
-  produceLine({ ...draft, from: producerFor(board, draft.acks) });
-
-/**
- * An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these
- * acks.
- */
-export function producerFor({ producers }: Board, acks: Acks): string | null {
-  // A producer has a `state` only while it is down or paused.
-  const running = producers.filter(({ state }) => state === undefined);
-  const inTransaction = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
-  const ordinary = running.filter(({ transaction }) => transaction === undefined);
-  return (inTransaction ?? ordinary.find((producer) => producer.acks === acks) ?? ordinary[0])?.node ?? null;
+/** With `losesAnswer`, the network drops the leader's response. */
+export function produceRequest({ partition, size = '', ...fields }: Draft, losesAnswer = false): ActionRequest {
+  return { kind: 'produce', records: { ...fields, partition: String(partition), size }, losesAnswer };
 }
 
 /**

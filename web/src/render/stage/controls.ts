@@ -4,7 +4,7 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { connectionLines, type Stepper, topicSteppers } from '../../model/stage_controls';
+import type { Stepper } from '../../engine/view';
 import type { Intent, Send } from '../../model/store/intent';
 import { isInternal } from '../../model/subjects/partition_name';
 import type { ArrowScene } from '../../scene/stage/arrows';
@@ -16,9 +16,10 @@ import { type RenderContext, rectStyle } from './parts';
 export function topicControls({ layout, headings }: StageScene, { frame, send }: RenderContext): unknown {
   const topic = headings.find(({ partition }) => !isInternal(partition.name))?.partition.topic;
   if (layout.topicBar === null || topic === undefined) return nothing;
+  const steppers = frame.board.freePlay?.topics.find((controls) => controls.topic === topic)?.steppers;
   return html`<div class="st-topic" role="group" aria-label=${text.topic({ name: topic })}
     ${styled(rectStyle(layout.topicBar))}>
-    ${topicSteppers(frame.board, topic).map((setting) => stepper(setting, send))}
+    ${steppers?.map((setting) => stepper(setting, send))}
   </div>`;
 }
 
@@ -33,16 +34,18 @@ function stepper({ name, value, decrease, increase }: Stepper, send: Send): Temp
   </div>`;
 }
 
-export function linkControls({ arrows }: StageScene, { send }: RenderContext): unknown {
+export function linkControls({ arrows }: StageScene, { frame, send }: RenderContext): unknown {
   const controls = ({ follower, leader, linkFault, controlsRect }: ArrowScene, index: number) => {
     // The partitions that two brokers share also share their connection, so it gets its controls once.
     const brokers = [follower.broker, leader.broker];
     const firstArrowIndex = arrows.findIndex(
       (arrow) => arrow.controlsRect && brokers.includes(arrow.follower.broker) && brokers.includes(arrow.leader.broker),
     );
-    if (controlsRect === null || firstArrowIndex !== index) return nothing;
-    const storyLines = connectionLines(`${follower.broker.node}-${leader.broker.node}`);
-    const button = (verb: keyof typeof storyLines) =>
+    const storyLines = frame.board.freePlay?.links.find(
+      (link) => link.follower === follower.broker.id && link.leader === leader.broker.id,
+    );
+    if (controlsRect === null || firstArrowIndex !== index || storyLines === undefined) return nothing;
+    const button = (verb: 'slow' | 'cut' | 'heal') =>
       html`<button type="button" data-link-verb=${verb}
         aria-label=${text.linkVerbOn({ verb: text.linkVerbs[verb], from: follower.broker.id, to: leader.broker.id })}
         @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${text.linkVerbs[verb]}</button>`;

@@ -1,7 +1,9 @@
 // Renders the heading of a rack or a network split with its buttons, for the stage and the overview.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Control } from '../../engine/view';
 import type { Divider } from '../../scene/stage/resources';
+import { labelFor } from '../../text/label_file';
 import { resourceWords as text } from '../../text/labels/resource';
 import { styled } from '../styled';
 import type { RenderContext } from './parts';
@@ -11,9 +13,11 @@ import type { RenderContext } from './parts';
  */
 export function divider(scene: Divider, positionStyle: string, { frame, send }: RenderContext): TemplateResult {
   const { rack, title, state, controls, description } = scene;
-  const button = ({ command, line }: Divider['controls'][number]) =>
-    html`<button type="button" data-verb=${command} aria-label="${text.controls[command]}: ${title}"
-      @click=${() => send({ kind: 'act', line })}>${text.controls[command]}</button>`;
+  const button = ({ command, line }: Control) => {
+    const label = labelFor(text.controls, command) ?? command;
+    return html`<button type="button" data-verb=${command} aria-label="${label}: ${title}"
+      @click=${() => send({ kind: 'act', line })}>${label}</button>`;
+  };
   const openMenu = ({ target }: Event) =>
     rack &&
     send({ kind: 'menu', target: { kind: 'rack', name: rack }, at: (target as Element).getBoundingClientRect() });

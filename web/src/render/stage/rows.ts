@@ -14,6 +14,7 @@ import { rolePieces } from '../../scene/stage/role';
 import { type HeadingScene, noTopicLabel, type RowScene, type StageScene } from '../../scene/stage/scene';
 import type { SpanScene } from '../../scene/stage/spans';
 import { recordFacts } from '../../text/board';
+import { labelFor } from '../../text/label_file';
 import { boardWords } from '../../text/labels/board';
 import { stageWords as text } from '../../text/labels/stage';
 import { styled } from '../styled';
@@ -53,9 +54,11 @@ function moreButton({ next, count }: NonNullable<StageScene['hiddenPartitions']>
 }
 
 function row(scene: RowScene, context: RenderContext): TemplateResult {
-  const { broker, card, header, panels, replicas, tiles, stateLabel, command, isHighlighted } = scene;
+  const { broker, card, header, panels, replicas, tiles, stateLabel, controls, isHighlighted } = scene;
   const entity: Entity = { kind: 'broker', id: broker.id };
-  const verb = commandButton(command, broker.node, context);
+  const buttons = commandButtons(controls, broker.node, context);
+  // The button that starts or resumes a broker needs the whole width.
+  const hasMenuButton = controls.length > 0 && broker.state !== 'down' && broker.state !== 'paused';
   const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog"
     aria-label=${text.others({ node: broker.node })} title=${text.others({ node: broker.node })}
       .interaction=${{ entity }}>…</button>`;
@@ -66,12 +69,12 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
     ?data-lit=${isHighlighted} ${styled(rectStyle(card))}>
     <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing}
       ${styled(rectStyle(header, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${command === null ? nothing : 'dialog'}
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${controls.length === 0 ? nothing : 'dialog'}
         .interaction=${{ entity }}>
         <span class="st-name">${boardWords.broker({ id: broker.id })}</span>
         <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${stateLabel}>${stateLabel}</span>
       </span>
-      <span class="st-verbs">${verb}${command === 'crash' ? menuButton : nothing}</span>
+      <span class="st-verbs">${buttons}${hasMenuButton ? menuButton : nothing}</span>
     </div>
     ${repeat(
       replicas,
@@ -89,11 +92,13 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
 export const elapsed = ({ elapsed }: StageScene): unknown =>
   elapsed ? html`<span class="st-elapsed" ${styled(rectStyle(elapsed.rect))}>${elapsed.label}</span>` : nothing;
 
-export function commandButton(command: RowScene['command'], node: string, { send }: RenderContext): unknown {
-  if (command === null) return nothing;
-  return html`<button type="button" class="st-verb" data-verb=${command}
-    aria-label=${text.verbOn({ verb: text.verbs[command], node })}
-    @click=${() => send({ kind: 'act', line: `${command} ${node}` })}>${text.verbs[command]}</button>`;
+export function commandButtons(controls: RowScene['controls'], node: string, { send }: RenderContext): unknown {
+  return controls.map(({ command, line }) => {
+    const label = labelFor(text.verbs, command) ?? command;
+    return html`<button type="button" class="st-verb" data-verb=${command}
+      aria-label=${text.verbOn({ verb: label, node })}
+      @click=${() => send({ kind: 'act', line })}>${label}</button>`;
+  });
 }
 
 const cellText = ({ name, fontSize, offset }: CellName & { offset: number }) =>

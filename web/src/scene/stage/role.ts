@@ -39,16 +39,12 @@ export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   return hasMissedEpoch ? text.shortRoles.leaderInOldEpoch : (labelFor(text.shortRoles, replica.standing) ?? role);
 }
 
-function membershipDetails({ partition, replica, broker: { fenced } }: PlacedReplica): string[] {
-  const { inElr, named: isNamedLeader, counts: isAwaitedByLeader, role, membership, broker } = replica;
+function membershipDetails({ replica }: PlacedReplica): string[] {
+  const { inElr, named: isNamedLeader, role, membership, leaderUnaware } = replica;
   if (inElr) return [text.eligible];
   if (isNamedLeader) return [];
   if (membership === 'in' && role === 'offline') return [text.stillInIsr];
-  // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer
-  // arrives.
-  if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
-  // The controller has removed a fenced follower from the ISR, but the leader waits for it until the news arrives.
-  if (membership === 'out' && fenced && isAwaitedByLeader) return [text.membership.out, text.leaderUnaware];
+  if (leaderUnaware) return [membership === 'joining' ? text.joined : text.membership[membership], text.leaderUnaware];
   return [text.membership[membership]];
 }
 
@@ -56,15 +52,11 @@ function membershipDetails({ partition, replica, broker: { fenced } }: PlacedRep
  * How a follower differs from its leader: its log ends in a diverging epoch, or a safety rule is off and the leader
  * ignores it.
  */
-function disagreementDetails({ frame, partition, replica }: PlacedReplica): (string | false)[] {
-  const leader = partition.replicas.find(({ standing }) => standing === 'leads');
-  const lastEpoch = replica.epochs.at(-1)?.epoch;
-  if (leader === undefined || lastEpoch === undefined || replica.role !== 'follower') return [];
-  const diverges = replica.divergesAt !== null || !leader.epochs.some(({ epoch }) => epoch === lastEpoch);
-  const isIgnored = replica.membership === 'in' && replica.behind > 0 && !replica.counts;
+function disagreementDetails({ frame, replica }: PlacedReplica): (string | false)[] {
+  const { divergingEpoch, ignoredByLeader = false } = replica;
   return [
-    diverges && isCaptionAbout(frame, 'epochs') && text.lastEpoch({ epoch: lastEpoch }),
-    isIgnored && frame.board.rulesOff.length > 0 && text.notAwaited,
+    divergingEpoch !== undefined && isCaptionAbout(frame, 'epochs') && text.lastEpoch({ epoch: divergingEpoch }),
+    ignoredByLeader && frame.board.rulesOff.length > 0 && text.notAwaited,
   ];
 }
 

@@ -4,7 +4,7 @@
 // is the text that explains the picture. `wordings` are alternative texts, longest first. `em` is the font size in px.
 
 import { captionStop } from '../../engine/timeline';
-import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
+import type { BrokerView, Control, PartitionView } from '../../engine/view';
 import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
 import { shortPartitionName } from '../../text/board';
 import { boardWords } from '../../text/labels/board';
@@ -40,8 +40,8 @@ export interface RowScene extends RowPlace {
   stateLabel: string;
   /** The row lacks the height for a line between the name and the button, so only screen readers get `stateLabel`. */
   hidesState: boolean;
-  /** The story command that the broker's button runs, such as `crash`; null if there is no button. */
-  command: keyof typeof text.verbs | null;
+  /** The broker's buttons; empty where the user may only watch. */
+  controls: readonly Control[];
   isHighlighted: boolean;
   /** One for each column; null where the broker has no replica of that partition. */
   replicas: (PanelScene | null)[];
@@ -196,11 +196,6 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
 export const noTopicLabel = ({ state, ended }: BrokerView): string =>
   state === 'down' && ended !== 'disk-lost' ? text.filesStay : text.noTopic;
 
-export function commandFor(state: ProcessState): RowScene['command'] {
-  if (state === 'down') return 'start';
-  return state === 'paused' ? 'resume' : 'crash';
-}
-
 /**
  * The text and the button in a broker's header. `canAct` is false where the user may only watch, so there is no button.
  */
@@ -232,7 +227,7 @@ function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: Stag
   return {
     stateLabel: wordings.find((label) => fitsInHeader(label, rect, canAct, layout)) ?? wordings.at(-1) ?? '',
     hidesState: layout.shape === 'narrow' && canAct && rect.height < minHeightForState,
-    command: canAct ? commandFor(broker.state) : null,
+    controls: canAct ? broker.controls : [],
     isHighlighted: isHighlighted(frame, broker.node),
   };
 }

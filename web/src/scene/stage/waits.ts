@@ -70,12 +70,9 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
   const { board } = frame;
   const { em, shape } = layout;
   const { partition, broker, replica, grid } = panel;
-  // A leader holds a fetch until it expires. It is drawn only while a running replica waits for the answer.
-  const running = board.brokers.filter(({ id, state }) => state !== 'down' && partition.assigned.includes(id));
   const requests = board.parked.flatMap((parked) => {
-    const isDrawn =
-      parked.kind === 'fetch' ? running.some(({ node }) => node === parked.from) : parked.kind === 'produce';
     const part = parked.parts.find((part) => part.partition === partition.name);
+    const isDrawn = parked.kind !== 'consumer-fetch' && !part?.abandoned;
     return part && parked.broker === broker.id && isDrawn ? { ...parked, ...part } : [];
   });
   const fetches = requests.filter(({ kind }) => kind === 'fetch');

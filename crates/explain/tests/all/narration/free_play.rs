@@ -6,7 +6,7 @@ use view::session::SessionView;
 
 use super::{ENGLISH, english, narration_at};
 
-const FREE_PLAY: &str = include_str!("../../../../../web/src/model/free_play.story");
+const FREE_PLAY: &str = scenario::free_play::STORY;
 
 /// Plays free play as a user would. A caption is written as `headline | text`.
 struct User {

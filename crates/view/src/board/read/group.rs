@@ -42,6 +42,7 @@ fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
     }
     let offsets: Vec<_> = partitions.iter().map(|partition| offset(cluster, summary, partition)).collect();
     GroupView {
+        add_member: None,
         name: summary.name.to_string(),
         protocol: summary.protocol.name(),
         state: summary.state.map(|state| state.name()),

@@ -8,7 +8,7 @@ use scenario::language::command::Command;
 use scenario::language::token::in_quotes;
 use scenario::session::Session;
 
-use crate::board::{Board, LinkState, ProcessState, RackControl, RackState, RackView, SplitView};
+use crate::board::{Board, Control, LinkState, ProcessState, RackState, RackView, SplitView};
 use crate::timeline::act;
 
 pub fn add_racks(board: &mut Board) {
@@ -76,7 +76,7 @@ fn rack(board: &Board, name: &String) -> RackView {
 
 fn offer(rack: &mut RackView, command: &'static str, is_possible: bool) {
     if is_possible {
-        rack.controls.push(RackControl { command, line: format!("{command} {}", rack.target) });
+        rack.controls.push(Control { command, line: format!("{command} {}", rack.target) });
     }
 }
 

@@ -9,6 +9,7 @@ import { isSelected } from '../../../scene/frame';
 import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
+import { labelFor } from '../../../text/label_file';
 import { groupWords } from '../../../text/labels/group';
 import { transactionWords } from '../../../text/labels/transaction';
 import { styled } from '../../styled';
@@ -50,12 +51,12 @@ export function marks(scene: ExtendedScene, { send }: RenderContext): unknown {
 
 export function transactionButtons({ buttons }: ExtendedScene, { send }: RenderContext): unknown {
   return buttons.map(
-    ({ node, verbs, rect }) =>
-      html`<div class="st-buttons" ${styled(rectStyle(rect))}>${verbs.map((verb) => {
-        const label = transactionWords.buttons[verb];
+    ({ node, controls, rect }) =>
+      html`<div class="st-buttons" ${styled(rectStyle(rect))}>${controls.map(({ command, line }) => {
+        const label = labelFor(transactionWords.buttons, command.replace('transaction ', '')) ?? command;
         return html`<button type="button" class="st-verb"
           aria-label=${transactionWords.buttonLabel({ verb: label, node })}
-          @click=${() => send({ kind: 'act', line: `transaction ${verb} ${node}` })}>${label}</button>`;
+          @click=${() => send({ kind: 'act', line })}>${label}</button>`;
       })}</div>`,
   );
 }

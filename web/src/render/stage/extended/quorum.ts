@@ -13,7 +13,7 @@ import { quorumWords as text } from '../../../text/labels/quorum';
 import { stageWords } from '../../../text/labels/stage';
 import { styled } from '../../styled';
 import { type RenderContext, rectStyle } from '../parts';
-import { commandButton } from '../rows';
+import { commandButtons } from '../rows';
 import { arrow } from '../traffic';
 
 const HIGH_WATERMARK_GAP_PX = 2;
@@ -56,7 +56,7 @@ function voter(scene: VoterScene, context: RenderContext): TemplateResult {
         <span class="st-name">${scene.name}</span>
         <span class="st-voter-role" ?data-warns=${scene.isWarning}>${scene.role}</span>
       </span>
-      ${commandButton(scene.command, node, context)}
+      ${commandButtons(scene.controls, node, context)}
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}

@@ -1,25 +1,18 @@
 // Places the clients of a stage with groups or transactions: members in their group's card, and buttons at each
 // transactional producer. `em` is the font size in px, and `body` the area of the brokers' rows.
 
-import type { Board, TransactionView } from '../../../engine/view';
+import type { Board, Control } from '../../../engine/view';
 import { boardWords } from '../../../text/labels/board';
 import { transactionWords as text } from '../../../text/labels/transaction';
 import { bottom, type Rect } from '../../geometry';
 import { type Client, type ClientsContext, type ClientsScene, clientsScene } from '../clients';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
-type Verb = keyof typeof text.buttons;
-
 export interface ExtendedClients extends ClientsScene {
   groups: GroupScene[];
-  buttons: { node: string; verbs: readonly Verb[]; rect: Rect }[];
+  buttons: { node: string; controls: readonly Control[]; rect: Rect }[];
 }
 
-const VERBS_BY_STATE: Partial<Record<NonNullable<TransactionView['state']>, readonly Verb[]>> = {
-  ready: ['begin'],
-  'in-transaction': ['commit', 'abort'],
-  'abortable-error': ['abort'],
-};
 /** In em: the height of a producer's buttons. */
 const BUTTONS_HEIGHT = 3.4;
 /** In em: what the groups leave for each of up to two consumers outside them. */
@@ -34,7 +27,7 @@ export function extendedClients(context: ClientsContext): ExtendedClients {
   const consumers = board.consumers.filter(({ node }) => !members.includes(node));
   const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * CONSUMER_HEIGHT * em);
   const groupsBottom = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
-  const withButtons = shape === 'wide' && frame.canAct ? board.producers.filter(({ transaction }) => transaction) : [];
+  const withButtons = shape === 'wide' && frame.canAct ? board.producers.filter(({ controls }) => controls) : [];
   const height = BUTTONS_HEIGHT * em;
   const withoutMembers = { ...context, frame: { ...frame, board: { ...board, consumers } } };
   const adjusted = { ...withoutMembers, groupsBottom, buttonsHeight: withButtons.length * height };
@@ -48,10 +41,9 @@ export function extendedClients(context: ClientsContext): ExtendedClients {
   const clients = base.clients.map((client) => {
     if (client.kind !== 'producer') return client;
     const rect = { ...client.rect, y: client.rect.y + buttons.length * height };
-    const transaction = withButtons.find(({ node }) => node === client.node)?.transaction;
-    const verbs = (transaction?.state && VERBS_BY_STATE[transaction.state]) ?? [];
-    if (transaction && (buttons.length + 1) * height <= freeHeight)
-      buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height } });
+    const controls = withButtons.find(({ node }) => node === client.node)?.controls;
+    if (controls && (buttons.length + 1) * height <= freeHeight)
+      buttons.push({ node: client.node, controls, rect: { ...rect, y: bottom(rect), height } });
     return { ...client, rect };
   });
   return { ...base, clients: [...clients, ...groups.flatMap((group) => group.members)], groups, buttons };

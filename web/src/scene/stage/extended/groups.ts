@@ -2,7 +2,6 @@
 // and below them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Board, GroupView, Question } from '../../../engine/view';
-import { addMemberLines } from '../../../model/new_clients';
 import { groupLagLabel, groupStateLabel, memberLines } from '../../../text/group_stage';
 import { groupWords as text } from '../../../text/labels/group';
 import type { Frame } from '../../frame';
@@ -96,7 +95,7 @@ function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: num
     return { ...member, rect, recordLines: consumer ? arrangeRecords(readRecords(consumer, partitions), space) : [] };
   });
   const membersBottom = bottom(head) + members.length * memberHeight;
-  const lines = frame.canAct && membersBottom + buttonHeight <= bottom(column) ? addMemberLines(frame, group) : null;
+  const lines = frame.canAct && membersBottom + buttonHeight <= bottom(column) ? group.addMember : null;
   const addButton = lines === null ? null : { rect: slot(membersBottom, buttonHeight), lines };
   const card = { ...column, height: membersBottom - column.y + (addButton ? buttonHeight : 0) };
   return { card, head, members, addButton };

@@ -13,7 +13,7 @@ import { bottom, clamp, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
 import { epochColorOf, type RecordState, recordState } from '../../replica';
 import { HEADING_HEIGHT, type Shape, smallFontSize } from '../layout';
-import { commandFor, type RowScene, type StageScene } from '../scene';
+import type { RowScene, StageScene } from '../scene';
 import { isAnyCaptionAbout, isHighlighted } from '../subjects';
 
 export interface BatchScene {
@@ -41,7 +41,7 @@ export interface VoterScene {
   isWarning: boolean;
   epochColor: number;
   isHighlighted: boolean;
-  command: RowScene['command'];
+  controls: RowScene['controls'];
   batches: BatchScene[];
   /** The flag of its high watermark is drawn after this cell. */
   lastCommittedCell: Rect | null;
@@ -173,7 +173,7 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
     isWarning: !isWorking && member.follows === null,
     epochColor: quorumEpochColor(member.epoch),
     isHighlighted: isHighlighted(frame, node),
-    command: hasButton ? commandFor(controller.state) : null,
+    controls: hasButton ? controller.controls : [],
     batches,
     lastCommittedCell: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
     note: hasNote ? note : null,

@@ -1,0 +1,55 @@
+//! Free play: the story in which the user does all the acting, and its variants with another topic layout.
+
+use itertools::Itertools;
+
+use crate::language::command::Command;
+use crate::language::error::StoryError;
+use crate::rebuild::{parse_lines, script_lines, with_key};
+use crate::session::Session;
+
+pub const STORY: &str = include_str!("../free_play/start.story");
+const RESTARTED_CAPTION: &str = include_str!("../free_play/restarted_caption.txt");
+/// The topic, the consumer and the number of brokers that the story begins with.
+pub const TOPIC: &str = "orders";
+pub const CONSUMER: &str = "consumer";
+const BROKERS: i32 = 3;
+
+/// Free play is recognised by the id of its first caption, which survives links and changed settings.
+pub fn is_free_play(session: &Session) -> bool {
+    session.captions().first().is_some_and(|caption| caption.id == "free-play")
+}
+
+/// Gives a connection, or all those of a broker, about the delay that the story sets between brokers.
+pub fn delay_line(connection: &str) -> String {
+    format!("slow {connection} by=180000us")
+}
+
+/// The story with these replicas for each partition of its topic, and as many brokers as they need. Its caption says
+/// why the run has started again.
+pub fn restarted(assignment: &[Vec<i32>], min_insync_replicas: i32) -> Result<String, StoryError> {
+    let brokers = assignment.iter().flatten().fold(BROKERS, |highest, id| highest.max(*id));
+    let assignment = assignment.iter().map(|replicas| replicas.iter().join(",")).join("/");
+    let mut added_delays = (BROKERS + 1..=brokers).map(|id| delay_line(&format!("b{id}")));
+    let written = script_lines(STORY);
+    let mut lines = Vec::new();
+    for (text, line) in written.iter().zip(parse_lines(&written)?) {
+        let edited = match line.as_ref().map(|line| &line.command) {
+            Some(Command::Cluster(_)) => with_key(text, "brokers", &brokers.to_string())?,
+            // Its only request to the controller creates the topic.
+            Some(Command::Admin(_)) => {
+                let text = with_key(text, "assignment", &assignment)?;
+                with_key(&text, "min.insync.replicas", &min_insync_replicas.to_string())?
+            }
+            Some(Command::Produce(_)) => with_key(text, "partition", "0")?,
+            // The delays of the added brokers go before the first of the others, which then override them.
+            Some(Command::Slow { .. }) => {
+                lines.extend(&mut added_delays);
+                text.clone()
+            }
+            Some(Command::Say { .. }) => RESTARTED_CAPTION.trim_end().to_string(),
+            _ => text.clone(),
+        };
+        lines.push(edited);
+    }
+    Ok(lines.join("\n") + "\n")
+}

@@ -1,0 +1,171 @@
+//! The controls of free play, the story in which the user does all the acting. Each does what an operator would have to
+//! do with Kafka.
+
+use replication::base::set::Set;
+use scenario::free_play::{self, CONSUMER, TOPIC, delay_line};
+use scenario::language::command::Command;
+use scenario::session::Session;
+
+use super::{Context, is_internal, join, plain_board};
+use crate::board::{
+    Board, FreePlayView, LinkControls, LinkState, PartitionView, Stepper, StepperAction, StepperKind, TopicControls,
+};
+use crate::time::Clock;
+use crate::timeline::act::main_command;
+
+const MAX_PARTITIONS: usize = 12;
+/// The stage shows no more brokers than this.
+const MAX_REPLICAS: usize = 8;
+
+pub fn controls(context: Context<'_>) -> FreePlayView {
+    let board = context.board;
+    // A paginated board lacks some partitions, and gets no steppers.
+    let partitions = if board.topics.is_empty() { &board.partitions[..] } else { &[] };
+    let by_topic = partitions.chunk_by(|one, other| one.topic == other.topic);
+    FreePlayView {
+        topics: by_topic.filter_map(|partitions| topic_controls(board, partitions)).collect(),
+        links: link_controls(board),
+        may_lag: may_lag(context),
+    }
+}
+
+pub fn client_delay_line(client: &str) -> String {
+    format!("slow {client} by=80ms")
+}
+
+/// A consumer without a group reads only what it is assigned. These lines assign it the new partitions of `topic`.
+pub fn read_new_partitions(context: Context<'_>, topic: &str) -> Vec<String> {
+    let board = context.board;
+    let running = board.consumers.iter().find(|consumer| consumer.node == CONSUMER && consumer.state.is_none());
+    let Some(consumer) = running.filter(|_| topic == TOPIC && context.is_free_play()) else { return Vec::new() };
+    let is_unread = |partition: &&PartitionView| {
+        partition.topic == topic && consumer.partitions.iter().all(|position| position.partition != partition.name)
+    };
+    board.partitions.iter().filter(is_unread).map(|partition| format!("consume {}", partition.name)).collect()
+}
+
+/// Kafka cannot remove a partition, so free play starts again without it. This is that story, with the replicas and the
+/// minimum ISR of the session's current position. `None` if its topic has fewer than two partitions there.
+pub fn without_last_partition(session: &Session, clock: Clock) -> Option<String> {
+    let board = plain_board(session, clock, None);
+    let mut partitions = Vec::from_iter(board.partitions.iter().filter(|partition| partition.topic == TOPIC));
+    partitions.pop();
+    let min_insync_replicas = partitions.first()?.min_insync_replicas;
+    free_play::restarted(&Vec::from_iter(partitions.into_iter().map(target_replicas)), min_insync_replicas).ok()
+}
+
+/// Whether a follower can fall behind: a connection is broken, or the user has slowed something down.
+fn may_lag(Context { session, board }: Context<'_>) -> bool {
+    let since_begin = session.begin().position..board.position;
+    let mut acts = session.acts().filter(|act| since_begin.contains(&act.from.position));
+    board.links.iter().any(|link| link.state != LinkState::Slow)
+        || acts.any(|act| {
+            let command = main_command(&act.line);
+            matches!(command, Command::Slow { .. } | Command::SlowDisk { .. } | Command::HoldReplica { .. })
+        })
+}
+
+/// One set for each direction between two brokers that share a partition, because either may come to lead it.
+fn link_controls(board: &Board) -> Vec<LinkControls> {
+    let mut pairs = Set::new();
+    for partition in &board.partitions {
+        for follower in &partition.assigned {
+            for leader in partition.assigned.iter().filter(|leader| *leader != follower) {
+                pairs.insert((*follower, *leader));
+            }
+        }
+    }
+    let controls = |&(follower, leader): &(i32, i32)| {
+        let connection = format!("b{follower}-b{leader}");
+        LinkControls {
+            follower,
+            leader,
+            slow: format!("slow {connection} by=1s"),
+            cut: format!("cut {connection}"),
+            // Healing also ends free play's own delay, which is then set again.
+            heal: format!("heal {connection}\n{}", delay_line(&connection)),
+        }
+    };
+    pairs.iter().map(controls).collect()
+}
+
+/// The steppers of the topic that has these partitions. `None` for an internal topic.
+fn topic_controls(board: &Board, partitions: &[PartitionView]) -> Option<TopicControls> {
+    let last = partitions.last().filter(|last| !is_internal(&last.topic))?;
+    let topic = &last.topic;
+    let mut replicas = target_replicas(last);
+    let replica_count = replicas.len();
+    // Kafka never asks for more replicas in sync than there are. Source: Partition.effectiveMinIsr.
+    let min_isr = replica_count.min(last.min_insync_replicas as usize);
+    // The new partition's replicas are rotated by one, so that another broker leads it.
+    replicas.rotate_left(1);
+
+    let act = |line: String| Some(StepperAction::Act { line });
+    let set_partitions = |count: usize| match count > partitions.len() {
+        true => act(format!("create-partitions {topic} {count} assignment={}", join(&replicas, ","))),
+        false => (topic == TOPIC).then_some(StepperAction::RemovePartition),
+    };
+    let set_replicas = |count: usize| match count > replica_count {
+        true => act(add_replica(board, partitions, count)),
+        false => act(reassign(partitions, |partition| shortened_assignment(partition, count))),
+    };
+    let set_min_isr = |count: usize| act(format!("config topic {topic} min.insync.replicas={count}"));
+    let steppers = vec![
+        stepper(StepperKind::Partitions, partitions.len(), MAX_PARTITIONS, &set_partitions),
+        stepper(StepperKind::Copies, replica_count, MAX_REPLICAS, &set_replicas),
+        stepper(StepperKind::MinIsr, min_isr, replica_count, &set_min_isr),
+    ];
+    Some(TopicControls { topic: topic.clone(), steppers })
+}
+
+/// `set` gives the action that leads to another value.
+fn stepper(name: StepperKind, value: usize, max: usize, set: &dyn Fn(usize) -> Option<StepperAction>) -> Stepper {
+    Stepper {
+        name,
+        value: value as u32,
+        decrease: if value > 1 { set(value - 1) } else { None },
+        increase: if value < max { set(value + 1) } else { None },
+    }
+}
+
+/// The replicas that a partition will have once its reassignment is over.
+fn target_replicas(partition: &PartitionView) -> Vec<i32> {
+    partition.replicas.iter().filter(|replica| !replica.removing).map(|replica| replica.broker).collect()
+}
+
+fn reassign(partitions: &[PartitionView], replicas_of: impl Fn(&PartitionView) -> Vec<i32>) -> String {
+    let plan = partitions.iter().map(|partition| format!("{}={}", partition.name, join(replicas_of(partition), ",")));
+    format!("reassign plan {}", join(plan, " "))
+}
+
+/// The assignment with `count` replicas, in their old order. It keeps the leader first, and then those in sync.
+fn shortened_assignment(partition: &PartitionView, count: usize) -> Vec<i32> {
+    let mut replicas = target_replicas(partition);
+    while replicas.len() > count {
+        let worth =
+            |index: &usize| (partition.leader == Some(replicas[*index]), partition.isr.contains(&replicas[*index]));
+        // Of equals, the last one goes.
+        let least = (0..replicas.len()).rev().min_by_key(worth).unwrap_or_default();
+        replicas.remove(least);
+    }
+    replicas
+}
+
+/// A broker holds at most one replica of a partition, so more replicas than brokers need another broker.
+fn add_replica(board: &Board, partitions: &[PartitionView], count: usize) -> String {
+    let mut ids = Vec::from_iter(board.brokers.iter().map(|broker| broker.id));
+    let mut lines = Vec::new();
+    if count > ids.len() {
+        let new = ids.iter().max().map_or(1, |highest| highest + 1);
+        lines.push(format!("add-broker b{new}"));
+        lines.extend(ids.iter().map(|id| delay_line(&format!("b{new}-b{id}"))));
+        lines.push(format!("run until b{new} state=running"));
+        ids.push(new);
+    }
+    lines.push(reassign(partitions, |partition| {
+        let present = target_replicas(partition);
+        let others = ids.iter().filter(|id| !present.contains(id));
+        present.iter().chain(others).take(count).copied().collect()
+    }));
+    lines.join("\n")
+}

@@ -1,0 +1,75 @@
+//! The requests of the page's controls that are neither menu entries nor buttons on the board, and their story lines.
+
+use scenario::session::Session;
+use serde::Deserialize;
+
+use super::line::{named, quoted};
+use super::produce::{self, RecordsToSend};
+use super::{Context, join, plain_board};
+use crate::story::config::ConfigScope;
+use crate::time::Clock;
+
+#[derive(Deserialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "ActionRequest"))]
+pub enum Action {
+    /// With `loses_answer`, the network drops the leader's response.
+    Produce { records: RecordsToSend, loses_answer: bool },
+    /// Lets time pass until this many µs after the story's `begin`.
+    WaitUntil { micros: u64 },
+    /// Adds latency to the connection between two processes.
+    SlowConnection { from: String, to: String, millis: u32 },
+    /// Switches one of Kafka's safety rules on or off.
+    SwitchRule { name: String, is_on: bool },
+    /// Changes a setting in the middle of the run. An empty `owner` is the cluster, and an empty `value` the default.
+    Configure { scope: ConfigScope, owner: String, name: String, value: String },
+    /// Runs a command that prints, with an `option` such as `time=earliest`. Without a topic it covers all.
+    RunTool { command: String, topic: Option<String>, option: String },
+    /// Prints what the console producer or consumer would print for a client.
+    PrintClient { client: String, option: String },
+}
+
+/// The story lines that carry out an action at the session's current position. `None` if no line can: a rack and the
+/// settings of all brokers together change only when the story runs again.
+pub fn action_lines(session: &Session, clock: Clock, action: &Action) -> Option<String> {
+    let words = |words: &[&str]| join(words.iter().filter(|word| !word.is_empty()), " ");
+    Some(match action {
+        Action::Produce { records, loses_answer } => {
+            let board = plain_board(session, clock, Some(&records.partition_name()));
+            produce::lines(Context { session, board: &board }, records, *loses_answer)
+        }
+        Action::WaitUntil { micros } => format!("run to {micros}us"),
+        Action::SlowConnection { from, to, millis } => format!("slow {from}-{to} by={millis}ms"),
+        Action::SwitchRule { name, is_on } => words(&["rule", name, if *is_on { "on" } else { "off" }]),
+        Action::Configure { scope, owner, name, value } => {
+            let change = if value.is_empty() { format!("{name}=") } else { named(name, value) };
+            words(&[config_command(*scope, owner, name)?, owner, &change])
+        }
+        Action::RunTool { command, topic, option } if command == "reassign generate" => {
+            let board = plain_board(session, clock, None);
+            let topics =
+                topic.clone().map_or_else(|| Context { session, board: &board }.topic_names(), |one| vec![one]);
+            if topics.is_empty() {
+                return None;
+            }
+            let brokers = named("brokers", &join(board.brokers.iter().map(|broker| broker.id), ","));
+            words(&[command, &join(topics.iter().map(|topic| quoted(topic)), " "), &brokers, option])
+        }
+        Action::RunTool { command, topic, option } => {
+            let topic = topic.as_deref().filter(|_| matches!(command.as_str(), "describe" | "get-offsets"));
+            words(&[command, &topic.map(quoted).unwrap_or_default(), option])
+        }
+        Action::PrintClient { client, option } => words(&["print", client, option]),
+    })
+}
+
+fn config_command(scope: ConfigScope, owner: &str, setting: &str) -> Option<&'static str> {
+    match scope {
+        ConfigScope::Topic if owner.is_empty() => Some("config cluster"),
+        _ if owner.is_empty() || setting == "broker.rack" => None,
+        ConfigScope::Topic => Some("config topic"),
+        ConfigScope::Broker | ConfigScope::Controller => Some("config process"),
+        ConfigScope::Producer => Some("config producer"),
+        ConfigScope::Consumer => Some("config consumer"),
+    }
+}

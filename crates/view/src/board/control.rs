@@ -1,0 +1,74 @@
+//! The buttons of the stage. Each has the story lines that it runs; `action` fills them in.
+
+use serde::Serialize;
+
+/// A button that runs one command.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Control {
+    /// The command's name, such as `crash`, by which the page labels the button.
+    pub command: &'static str,
+    pub line: String,
+}
+
+/// What only free play has on its stage.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FreePlayView {
+    /// Empty if the board is paginated.
+    pub topics: Vec<TopicControls>,
+    pub links: Vec<LinkControls>,
+    /// A follower may fall behind, which takes longer to show than a failure.
+    pub may_lag: bool,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct TopicControls {
+    pub topic: String,
+    pub steppers: Vec<Stepper>,
+}
+
+/// A number with − and + buttons. At a limit, a button has no action.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Stepper {
+    pub name: StepperKind,
+    pub value: u32,
+    pub decrease: Option<StepperAction>,
+    pub increase: Option<StepperAction>,
+}
+
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum StepperKind {
+    Partitions,
+    /// The replication factor.
+    Copies,
+    /// The effective minimum ISR.
+    MinIsr,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum StepperAction {
+    Act {
+        line: String,
+    },
+    /// No story line can do this: see `action::without_last_partition`.
+    RemovePartition,
+}
+
+/// The lines of the buttons at the arrow from a follower to the broker that it fetches from.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LinkControls {
+    pub follower: i32,
+    pub leader: i32,
+    pub slow: String,
+    pub cut: String,
+    pub heal: String,
+}
