@@ -161,12 +161,13 @@ function oneRun(camera: RunCamera): Subject {
 function twoRuns(engine: Engine, storyCamera: RunCamera, change: string): Subject {
   const { run, storyTitle } = storyCamera;
   const report = compare(engine, run.session.text(), change);
-  const comparison = new Comparison(engine, report, isFreePlay(run.timeline), () => {});
+  const comparison = new Comparison(engine, report, isFreePlay(run.timeline));
   // The comparison's pictures are derived from the page's state, which a shot fills.
   storyCamera.shot(openingPlace(run));
   const end = placeAtTime(comparison.end);
+  const shown = { compared: comparison, time: comparison.end, playing: null, partition: report.partition };
   return {
-    camera: comparisonCamera(comparison, storyCamera.state, storyTitle),
+    camera: comparisonCamera(shown, storyCamera.state, storyTitle),
     defaults: { at: end, from: placeAtTime(0), to: end },
     resolve: (typed) => placeAtTime(resolvePlace(comparison.runs[0], typed).time),
   };

@@ -6,9 +6,8 @@ import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { WhatIf, WhatIfSetting, WhatIfSide } from '../engine/explain';
-import type { Comparison } from '../model/playback/comparison';
 import type { Intent, Send } from '../model/store/intent';
-import type { State } from '../model/store/state';
+import type { ShownComparison, State } from '../model/store/state';
 import { isInternal } from '../model/subjects/partition_name';
 import { asOptions, button, collapsible, dropDown, iconButton } from '../panel/controls';
 import type { Icon } from '../panel/icon';
@@ -51,11 +50,11 @@ export function changeList({ settings, problem }: WhatIf, state: State, send: Se
 }
 
 /** Both runs with their outcomes, above one time bar. The panel draws a stage into each `.what-if-stage`. */
-export function comparisonView(comparison: Comparison, send: Send): TemplateResult {
+export function comparisonView(comparison: ShownComparison, send: Send): TemplateResult {
   return html`${guard([comparison.partition], () => bothRuns(comparison, send))}${timeBar(comparison, send)}`;
 }
 
-function bothRuns({ report, runs, partition }: Comparison, send: Send): TemplateResult {
+function bothRuns({ compared: { report, runs }, partition }: ShownComparison, send: Send): TemplateResult {
   const partitions = runs[0].timeline.partitions.filter((name) => !isInternal(name) || name === partition);
   const openPartition = (partition: string) => send({ kind: 'open-partition', partition });
   return html`<div class="what-if-title">
@@ -97,8 +96,8 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = 
  * The slider counts ms of playback, into which `wallMsAtTime` converts model time. A tick shows where the runs first
  * differ.
  */
-function timeBar(comparison: Comparison, send: Send): TemplateResult {
-  const { time, playing, schedule, report } = comparison;
+function timeBar({ compared, time, playing }: ShownComparison, send: Send): TemplateResult {
+  const { schedule, report } = compared;
   const { differenceTime } = report;
   const control = (name: Icon, label: string, intent: Intent, className = '') =>
     iconButton(name, label, () => send(intent), `control ${className}`);
@@ -120,12 +119,12 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
     <div class="what-if-track">
       <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText}
         max=${Math.ceil(schedule.durationMs)}
-        .value=${live(String(Math.ceil(comparison.wallMsAtTime(time))))} @input=${scrub} @keydown=${stepByArrowKey} />
+        .value=${live(String(Math.ceil(compared.wallMsAtTime(time))))} @input=${scrub} @keydown=${stepByArrowKey} />
       ${
         differenceTime === null
           ? nothing
           : html`<span class="what-if-mark"
-            ${styled(`left:${(100 * comparison.wallMsAtTime(differenceTime)) / schedule.durationMs}%`)}></span>`
+            ${styled(`left:${(100 * compared.wallMsAtTime(differenceTime)) / schedule.durationMs}%`)}></span>`
       }
     </div>
     <output class="clock" aria-live="off">${timeText}</output>
@@ -133,7 +132,7 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
       differenceTime === null
         ? nothing
         : html`<button type="button" class="way what-if-difference"
-          @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`
+          @click=${() => send({ kind: 'first-difference' })}>${words.firstDifference}</button>`
     }
     ${closeButton(send)}
   </div>`;

@@ -50,11 +50,11 @@ export class SharedRun {
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
     this.textTimes = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
-    const { comparison } = store;
+    const { comparison } = store.state;
     // A comparison has a time line of its own. Otherwise pictures end where the time bar does, though free play is
     // computed further.
     this.pictureTimes = comparison
-      ? { begin: 0, end: comparison.end, now: comparison.time, captionStart: 0 }
+      ? { begin: 0, end: comparison.compared.end, now: comparison.time, captionStart: 0 }
       : { ...this.textTimes, end: Math.max(onScreen.end.time, now) };
     this.place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
@@ -64,10 +64,10 @@ export class SharedRun {
    * instead.
    */
   withCamera<T>(work: (camera: Camera) => T): { result?: T; error?: string } {
-    const { comparison, engine } = this.store;
+    const { engine } = this.store;
     const outcome = this.store.read((run, state) => {
-      this.#camera ??= comparison
-        ? comparisonCamera(comparison, state, this.title)
+      this.#camera ??= state.comparison
+        ? comparisonCamera(state.comparison, state, this.title)
         : new RunCamera(engine, run.fork(), this.title, state);
       try {
         return { result: work(this.#camera) };
@@ -89,14 +89,16 @@ export class SharedRun {
    * fallback.
    */
   embedContent() {
-    const { comparison, state, storyText } = this.store;
+    const { state, storyText } = this.store;
+    const { comparison } = state;
     const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);
     const picture = shots ? renderPicture(shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg : '';
     const content = { story: storyText ?? '', picture };
     if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
-    const at = comparison.time < comparison.end ? `${comparison.time}us` : null;
-    return { ...content, at, whatIf: state.whatIf?.change, description: say(comparison.report.headline) };
+    const { compared, time } = comparison;
+    const at = time < compared.end ? `${time}us` : null;
+    return { ...content, at, whatIf: state.whatIf?.change, description: say(compared.report.headline) };
   }
 
   /** The moment's caption, or else the last event before it. */

@@ -116,6 +116,8 @@ export type Intent =
   | { kind: 'rule'; rule: { name: string; at: ScreenRect } | null }
   /** Compares the run with one that has a changed setting; null closes the comparison. */
   | { kind: 'what-if'; whatIf: WhatIfRequest | null }
+  /** In a comparison, jumps to where the two runs first differ. */
+  | { kind: 'first-difference' }
   /** Opens the dialog for settings, rules and story text; null closes it. */
   | { kind: 'edit'; editing: Editing | null }
   /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */

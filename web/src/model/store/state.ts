@@ -9,6 +9,7 @@ import type {
   Narration,
   Printed,
   Suggestion,
+  WhatIf,
 } from '../../engine/explain';
 import type {
   ActView,
@@ -26,6 +27,7 @@ import type {
   TimedEvent,
 } from '../../engine/view';
 import type { LazyPart, Problem } from '../../text/problem';
+import type { Comparison } from '../playback/comparison';
 import type { MomentGroup } from '../playback/grouping';
 import type { Pace } from '../playback/pacing';
 import type { IdleNotice } from '../playback/play_past_end';
@@ -86,6 +88,14 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
 /** The content of the open menu. `form` is the entry whose form is shown, and the story line of what it holds. */
 export interface ShownMenu extends MenuView {
   form: { entry: MenuEntry; line: string } | null;
+}
+
+/** Two runs side by side, at one model time (µs). Both stages show `partition`. */
+export interface ShownComparison {
+  compared: Comparison;
+  time: number;
+  playing: Direction | null;
+  partition: string | null;
 }
 
 /** A menu that is open: `target` is what was clicked, and `at` the rectangle that the menu appears beside. */
@@ -175,6 +185,9 @@ export class State {
   pasted: PastedContent | null = null;
   /** Set while the run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
+  /** The engine's answer to `whatIf`, and the two runs if it names a valid change. */
+  whatIfResult: WhatIf | null = null;
+  comparison: ShownComparison | null = null;
   shareOpen = false;
   /** The open dialog for editing the settings or the story's text. Null if it is closed. */
   editing: Editing | null = null;

@@ -4,6 +4,7 @@
 // - The player moves through the run.
 // - Branches are the versions of the run that the user can return to, such as the one before an undo.
 // - The slice runner splits a long computation into slices, between which the page can draw.
+// - The comparer plays two runs side by side, and then takes the intents that move in time.
 // - The handover queues the intents that a reel cannot serve, until the engine has loaded and takes over.
 // While a reel stands in for the engine, `host.reel` is defined. After a panic the run is rebuilt.
 
@@ -13,7 +14,6 @@ import type { ActionRequest, Place, StoryError } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
 import { inLanguage, type Language } from '../../text/language';
 import type { Problem, ProblemText } from '../../text/problem';
-import type { Comparison } from '../playback/comparison';
 import { FREE_PLAY } from '../playback/free_play';
 import { adjacentMoment, previousStop } from '../playback/playback_plan';
 import { Player } from '../playback/player';
@@ -26,6 +26,7 @@ import { hasWork, type SavedWork } from '../saved/saved_work';
 import { noStorage } from '../saved/tab_storage';
 import { sameEntity } from '../subjects/entity';
 import { Actions } from './actions';
+import type { Comparer } from './comparer';
 import { type Download, downloadWithNotices } from './downloads';
 import { Handover } from './handover';
 import type { Intent } from './intent';
@@ -37,11 +38,6 @@ import { StoryOpener, type StoryRequest } from './story_opener';
 
 export class Store {
   readonly download: Download;
-  /**
-   * Set while two runs are shown side by side. Play, pause, step and similar intents then go to it instead of the
-   * player.
-   */
-  comparison: Comparison | null = null;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
   /** False in an embed, which must not use the storage of the site around it. */
@@ -56,6 +52,7 @@ export class Store {
   readonly #links: LinkOpener;
   readonly #actions: Actions;
   readonly #handover: Handover;
+  #comparer: Comparer | null = null;
   /** A branch belongs to the host that it was started on, so every host used so far is watched for restarts. */
   readonly #stopWatchingByHost = new Map<EngineHost, () => void>();
 
@@ -215,12 +212,19 @@ export class Store {
     this.#withPanicRecovery(() => work(this.#presenter, this.#player));
   }
 
+  /** Comparisons are a separate download. Until it has arrived, `state.whatIf` only records the request. */
+  enableComparisons(Part: typeof Comparer): void {
+    this.#withPanicRecovery(() => {
+      this.#comparer ??= new Part(this.#presenter);
+    });
+  }
+
   send(intent: Intent): void {
     inLanguage(this.language, () => this.#send(intent));
   }
 
   #send(intent: Intent): void {
-    if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
+    if (this.#comparer?.handle(intent) || this.intercept?.(intent)) return;
     const { problem } = this.state;
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
     const precomputedActPlace = this.#handover.placeOfPrecomputedAct(intent);
@@ -266,6 +270,7 @@ export class Store {
     this.#sliceRunner.stop();
     for (const stopWatching of this.#stopWatchingByHost.values()) stopWatching();
     this.#player.cancel();
+    this.#comparer?.free();
     this.#branches.free();
   }
 
@@ -368,6 +373,8 @@ export class Store {
     share: ({ open }, { playing }) => this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
     'what-if': ({ whatIf }, { playing }) =>
       this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
+    // The comparer takes this while there is a comparison.
+    'first-difference': () => {},
   };
 
   #startFreePlay(text: string): void {
@@ -450,7 +457,11 @@ export class Store {
   /** Runs `work` with one redraw at its end. If the engine panics, restarts it, reports that and returns undefined. */
   #withPanicRecovery<T>(work: () => T, host = this.#presenter.host): T | undefined {
     try {
-      const result = this.#presenter.batch(work);
+      const result = this.#presenter.batch(() => {
+        const result = work();
+        if (!this.#presenter.isClosed) this.#comparer?.follow();
+        return result;
+      });
       this.#takeOverIfDue();
       return result;
     } catch (error) {

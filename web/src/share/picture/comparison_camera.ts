@@ -3,22 +3,28 @@
 // panes at one time.
 
 import { emptyViewport } from '../../engine/viewport';
-import { type Comparison, placeAtTime } from '../../model/playback/comparison';
-import type { ShownRun, State } from '../../model/store/state';
+import { placeAtTime } from '../../model/playback/comparison';
+import type { ShownComparison, ShownRun, State } from '../../model/store/state';
 import { frameOf } from '../../scene/frame';
 import { pictureWords } from '../../text/labels/picture';
 import { say } from '../../text/messages';
 import { type Camera, frameWithRecords } from './camera';
 
-export function comparisonCamera(comparison: Comparison, pageState: State, storyTitle: string): Camera {
-  const { headline, summary, differenceTime } = comparison.report;
-  const sides = comparison.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
+export function comparisonCamera(
+  { compared, partition }: ShownComparison,
+  pageState: State,
+  storyTitle: string,
+): Camera {
+  const { headline, summary, differenceTime } = compared.report;
+  const sides = compared.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
   // The selection and the playback of the single run do not apply to a comparison.
   const clearedFields = { selected: null, skipNotice: null, isOpenedAtSetup: false };
-  const state: State = { ...pageState, ...clearedFields, openPartition: comparison.partition };
+  const state: State = { ...pageState, ...clearedFields, openPartition: partition };
   const paneAt = (time: number, side: (typeof sides)[number], animates: boolean) => {
-    const sideAtTime = () =>
-      comparison.shownRunAt(sides.indexOf(side), time, side.viewport, state.shownRun as ShownRun);
+    const sideAtTime = () => ({
+      ...(state.shownRun as ShownRun),
+      ...compared.sideAt(sides.indexOf(side), time, side.viewport, partition),
+    });
     const frame = { ...frameWithRecords(side, () => frameOf(state, sideAtTime())), animates };
     const label = {
       headline: say(side.label),
@@ -29,7 +35,7 @@ export function comparisonCamera(comparison: Comparison, pageState: State, story
   };
   return {
     interval: (from, to) => ({ from: placeAtTime(from), to: placeAtTime(to) }),
-    planUpTo: () => comparison,
+    planUpTo: () => compared,
     positionOf: ({ time }) => time,
     // The two ends of the interval, and the first difference between the runs if it lies between them.
     stills({ from, to }) {

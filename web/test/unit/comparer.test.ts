@@ -1,0 +1,63 @@
+// A comparison of two runs is part of the state, and intents alone open, move and close it.
+
+import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { hostWithoutRestart } from '../../src/engine/engine';
+import { Comparer } from '../../src/model/store/comparer';
+import { Store } from '../../src/model/store/store';
+import { loadMessages } from '../../src/text/messages';
+import { playFor } from '../fixtures/animation_frames';
+// @ts-expect-error: a script without types.
+import { startEngine } from '../fixtures/engine_in_node.mjs';
+
+const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3\nsettle\nbegin\nproduce t k1 acks=1\nrun 2s\n';
+
+let store: Store;
+beforeAll(loadMessages);
+afterEach(() => store.close());
+
+function compare(change: string | null, host = hostWithoutRestart(startEngine())) {
+  store = new Store(host, () => {});
+  store.open({ text: STORY });
+  store.send({ kind: 'what-if', whatIf: { change, time: null } });
+  store.enableComparisons(Comparer);
+}
+
+it('only lists the changes until one is chosen', () => {
+  compare(null);
+  expect(store.state.whatIfResult?.settings.map(({ name }) => name)).toContain('acks');
+  expect(store.state.comparison).toBeNull();
+});
+
+it('plays both runs, leaves the original where it is, and keeps the paused time for a link', () => {
+  compare('acks=all');
+  const { shownRun, comparison: atEnd } = store.state;
+  expect(atEnd?.time).toBe(atEnd?.compared.end);
+  store.send({ kind: 'play', direction: 'forwards' });
+  playFor(1500);
+  expect(store.state.comparison?.playing).toBe('forwards');
+  expect(store.state.whatIf?.time).toBe(atEnd?.time);
+  store.send({ kind: 'first-difference' });
+  const time = atEnd?.compared.report.differenceTime;
+  expect(store.state).toMatchObject({ comparison: { time, playing: null }, whatIf: { time }, playing: null });
+  expect(store.state.shownRun).toBe(shownRun);
+});
+
+it('frees its runs when it is closed, and when another story opens', () => {
+  for (const intent of [{ kind: 'what-if', whatIf: null }, { kind: 'free-play' }] as const) {
+    compare('acks=all');
+    const free = vi.spyOn(store.state.comparison?.compared ?? { free() {} }, 'free');
+    store.send(intent);
+    expect(free).toHaveBeenCalledOnce();
+    expect(store.state).toMatchObject({ whatIf: null, whatIfResult: null, comparison: null });
+  }
+});
+
+it('closes if the engine panics, and does not try again', () => {
+  const whatIf = vi.fn(() => {
+    throw new WebAssembly.RuntimeError('unreachable');
+  });
+  compare('acks=all', { ...hostWithoutRestart({ ...startEngine(), whatIf }), isPanic: () => true });
+  store.refresh();
+  expect(store.state).toMatchObject({ whatIf: null, problem: { kind: 'engine-stopped' } });
+  expect(whatIf).toHaveBeenCalledOnce();
+});
