@@ -1,7 +1,8 @@
 // Encodes the difference between two values so that it gzips well. web/src/engine/delta.ts decodes it.
 //
-// An object becomes its changed fields, each encoded in turn, or `[value]` if its shape changed. An array of unchanged
-// length becomes its changed indexes, `{ "3": change }`; any other `[[removed indexes], ...added items]`.
+// An object becomes its changed fields, each encoded in turn, with the names of removed ones under `-`; or `[value]` if
+// its `kind` changed. An array of unchanged length becomes its changed indexes, `{ "3": change }`; any other
+// `[[removed indexes], ...added items]`.
 //
 // An added item is `[slot, change]`, relative to the last item in that slot, or else literal, and then takes the next
 // slot. An added array is `[array]`.
@@ -41,14 +42,16 @@ export function change(before, now, clock, slots) {
   if (Array.isArray(before) && Array.isArray(now)) return changeOfArray(before, now, clock, slots);
   if (!isObject(before)) return encodeLiteral(now, clock);
   if (!isObject(now)) return now === null || typeof now !== 'object' ? now : [encodeLiteral(now, clock)];
-  if (!same(Object.keys(before), Object.keys(now)) || before.kind !== now.kind) return [encodeLiteral(now, clock)];
+  if (before.kind !== now.kind) return [encodeLiteral(now, clock)];
   const changed = Object.keys(now).filter((name) => !same(before[name], now[name]));
-  return Object.fromEntries(
+  const removed = Object.keys(before).filter((name) => !(name in now));
+  const fields = Object.fromEntries(
     changed.map((name) => [
       name,
       relativeTime(name, now[name], clock) ?? change(before[name], now[name], clock, slots),
     ]),
   );
+  return removed.length > 0 ? { ...fields, '-': removed } : fields;
 }
 
 function changeOfArray(before, now, clock, slots) {

@@ -27,7 +27,9 @@ export function createDeltaReader(timeFields: readonly string[]) {
     }
     // A delta that is an object holds a further delta for each changed field or array index of the old value.
     const changed = (Array.isArray(before) ? [...before] : { ...before }) as Fields;
-    for (const [key, keyDelta] of Object.entries(delta))
+    const { '-': removedFields = [], ...deltas } = delta;
+    for (const name of removedFields as string[]) delete changed[name];
+    for (const [key, keyDelta] of Object.entries(deltas))
       changed[key] = absoluteTime(key, keyDelta) ?? apply(changed[key] as Value, keyDelta);
     return changed;
   }
