@@ -9,5 +9,5 @@ export function correctionsSince(version: string): Correction[] {
   const rows = [...manual.matchAll(/^\| (\d[\d.]*) \| (.+) \| (.+) \| (.+) \|\r?$/gm)];
   return rows
     .filter(([, since = '']) => since.localeCompare(version, 'en', { numeric: true }) > 0)
-    .map(([, , runs = '', kafka = '', change = '']) => ({ runs, text: `${kafka} ${change}` }));
+    .map(([, , runs = '', kafka = '', change = '']) => ({ runs: `Runs with ${runs}`, text: `${kafka} ${change}` }));
 }

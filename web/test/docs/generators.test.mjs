@@ -96,7 +96,7 @@ for (const [name, generator] of Object.entries(generators).filter(([, { nested }
     const failingLines = (await check(file)).problems.map(({ line }) => lines[line - 1] ?? '');
     const passing = TRIED_ATTRIBUTES.filter((one) => !failingLines.some((line) => line.includes(` ${one} `)));
 
-    const playing = await visit(output, { ...generator, tolerated: /\.story|There is no/ }, async (page, address) => {
+    const playing = await visit(output, { ...generator, tolerated: /\.story|_two\.reel/ }, async (page, address) => {
       // The event does not bubble, but it can be captured.
       await page.addInitScript(() =>
         addEventListener(
