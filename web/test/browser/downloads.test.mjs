@@ -234,7 +234,7 @@ async function withoutUncaughtErrors(work) {
 const stepOf = await tour();
 const packed = 'highwater-playground.wasm.xz';
 const plain = 'highwater-playground.wasm';
-/** Other pages, their files and the licences. All stories' reels are loaded alike, so one test below stands for them. */
+/** Other pages, their files and the licences. All stories' reels load alike, so one test below stands for them. */
 const notOfThePage = /\.html$|^LICENSES\.txt$|^gallery\.|^stories$|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
