@@ -69,6 +69,14 @@ impl Session {
         &self.runner.captions
     }
 
+    /// The layers that the latest `draw` line up to this position names. `None` if there is no such line.
+    pub fn layers_at(&self, position: Position) -> Option<&[String]> {
+        self.runner.executed.iter().rev().find_map(|executed| match &executed.line.command {
+            Command::Draw(layers) if executed.from.position <= position => Some(&layers[..]),
+            _ => None,
+        })
+    }
+
     pub fn questions(&self) -> &[Question] {
         &self.runner.questions
     }

@@ -12,6 +12,7 @@ mod group;
 pub mod health;
 pub mod message;
 pub mod metric;
+mod outcome;
 mod rack;
 mod raft;
 pub mod read;
@@ -75,6 +76,10 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub free_play: Option<FreePlayView>,
+    /// The layers that the story's latest `draw` line names. Absent if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional, type = "Array<LayerName>"))]
+    pub layers: Option<Vec<String>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -207,6 +212,15 @@ pub struct PartitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub lost: Option<Vec<LostRecordView>>,
+    /// The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
+    /// that a leader has reached. Present only if the partition is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub committed: Option<i64>,
+    /// The latest batch that a broker has refused, until a leader appends another one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub refused: Option<RefusalView>,
     #[serde(skip)]
     #[cfg_attr(test, ts(skip))]
     pub(crate) is_open: bool,
@@ -440,6 +454,10 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub told: Option<Vec<SentRecordView>>,
+    /// Absent if it has sent too many batches to count them for each board.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub tally: Option<Tally>,
     /// The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
     /// cluster has a bandwidth limit or a throttle.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -182,6 +182,7 @@ impl SessionView {
         add_racks(&mut board);
         add_splits(&mut board, &self.session);
         action::add_controls(&mut board, &self.session);
+        board.layers = self.session.layers_at(position).map(<[String]>::to_vec);
         if viewport.records > 0 {
             annotate(&mut board, self.session.history(), self.clock);
         }

@@ -69,6 +69,9 @@ fn declarations() -> String {
         RawClientView,
         ReadView,
         LostRecordView,
+        Safety,
+        Tally,
+        RefusalView,
         HeaderView,
         ProducerView,
         ConsumerView,
@@ -167,6 +170,8 @@ fn declarations() -> String {
     );
     let signs = scenario::language::sign::Sign::ALL.map(|(_, name)| format!("{name:?}"));
     text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));
+    let layers = Vec::from_iter(scenario::language::layer::LAYERS.iter().map(|name| format!("{name:?}")));
+    text.push_str(&format!("\nexport type LayerName = {};\n", layers.join(" | ")));
     text + &events(&config) + &moment_labels()
 }
 

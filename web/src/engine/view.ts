@@ -32,7 +32,11 @@ racks?: Array<RackView>,
 /**
  * The splits whose cuts are all still in force.
  */
-splits?: Array<SplitView>, freePlay?: FreePlayView, };
+splits?: Array<SplitView>, freePlay?: FreePlayView, 
+/**
+ * The layers that the story's latest `draw` line names. Absent if there is none.
+ */
+layers?: Array<LayerName>, };
 
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
@@ -392,7 +396,16 @@ replicas: Array<ReplicaView>,
 /**
  * The last few lost records, by offset. Present only if the partition is open.
  */
-lost?: Array<LostRecordView>, };
+lost?: Array<LostRecordView>, 
+/**
+ * The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
+ * that a leader has reached. Present only if the partition is open.
+ */
+committed?: number, 
+/**
+ * The latest batch that a broker has refused, until a leader appends another one.
+ */
+refused?: RefusalView, };
 
 export type ReplicaRole = "leader" | "follower" | "offline";
 
@@ -574,7 +587,19 @@ offset: number | null,
 /**
  * Kafka's name of the error, if the send failed.
  */
-error: string | null, mark: RecordMark | null, };
+error: string | null, mark: RecordMark | null, 
+/**
+ * Absent unless a log has it or had it, or the producer has reported success.
+ */
+safety?: Safety, 
+/**
+ * The partition and the broker of its latest attempt.
+ */
+partition?: string, sentTo?: number, 
+/**
+ * Kafka's name of the error in the latest response, while the record is not acknowledged.
+ */
+refusal?: string, };
 
 export type RawClientView = { node: string, told: Array<SentRecordView>, 
 /**
@@ -589,6 +614,24 @@ export type LostRecordView = { name: string,
  * Its former offset, which another record may have by now.
  */
 offset: number, };
+
+export type Safety = "safe" | "atRisk" | "lost";
+
+export type Tally = { safe: number, atRisk: number, lost: number, };
+
+export type RefusalView = { broker: number, 
+/**
+ * The name of its first record.
+ */
+name: string, 
+/**
+ * Kafka's name of the error.
+ */
+error: string, 
+/**
+ * How many times it was sent.
+ */
+attempts: number, };
 
 export type HeaderView = { key: string, value: string, };
 
@@ -621,6 +664,10 @@ controls?: Array<Control>,
  * The results of its newest records, and of older ones that are marked. Oldest first.
  */
 told?: Array<SentRecordView>, 
+/**
+ * Absent if it has sent too many batches to count them for each board.
+ */
+tally?: Tally, 
 /**
  * The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
  * cluster has a bandwidth limit or a throttle.
@@ -1562,6 +1609,8 @@ failed: boolean, };
 export type GoalState = "holds" | "open" | "broken";
 
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
+
+export type LayerName = "log" | "offsets" | "roles" | "followers" | "fetches" | "high-watermark" | "isr" | "producer" | "consumer" | "controller" | "epochs" | "disks" | "all";
 
 export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: FetchProgress, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
 /**

@@ -4,7 +4,7 @@ import { fnv1aHash } from './hash';
 import releasedHashes from './released_hashes.json';
 
 /** Commands that describe or check a run without changing it. */
-const NARRATION = new Set(['say', 'focus', 'show', 'pace', 'expect', 'ask', 'answer', 'reveal']);
+const NARRATION = new Set(['say', 'focus', 'draw', 'show', 'pace', 'expect', 'ask', 'answer', 'reveal']);
 
 /** A word of a story line. Double quotes hold blanks together. */
 const WORD = /(?:"(?:\\.|[^"\\])*"|[^\s"])+/g;

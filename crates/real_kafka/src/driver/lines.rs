@@ -187,6 +187,7 @@ impl Driver<'_> {
             Command::Begin
             | Command::Say { .. }
             | Command::Focus(_)
+            | Command::Draw(_)
             | Command::ShowUntil(_)
             | Command::ShowFor(_)
             | Command::Pace(_)

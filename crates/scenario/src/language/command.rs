@@ -252,6 +252,8 @@ pub enum Command {
     },
     /// Highlights parts of the stage while the preceding caption is shown.
     Focus(Focus),
+    /// The layers of the stage that are drawn from here on, by their names in `layer::LAYERS`.
+    Draw(Vec<String>),
     /// The page's playback for the preceding caption stops where this first holds.
     ShowUntil(Arc<Condition>),
     /// The page's playback for the preceding caption stops this many µs after this line.

@@ -56,6 +56,7 @@ pub fn page() -> String {
         COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| write_command(&mut out, spec));
     }
     write_signs(&mut out);
+    out.push_str(include_str!("layers.md"));
     write_facts(&mut out);
     write_settings(&mut out);
     write_rules(&mut out);
@@ -162,11 +163,15 @@ fn write_signs(out: &mut String) {
             Sign::Fetches => "highlights the followers' fetch arrows",
             Sign::HighWatermark => "highlights the leader's high watermark",
             Sign::Isr => "highlights the ISR",
-            Sign::Followers => "highlights the followers' roles",
+            Sign::Followers => {
+                "highlights the followers' roles; together with `high-watermark`, shows each follower's own"
+            }
             Sign::Producer => "highlights the producer, if there is only one",
             Sign::Consumer => "highlights the consumer, if there is only one",
-            Sign::Controller => "shows the controller; of a quorum, its cards throughout the story",
-            Sign::Epochs => "shows the leader epoch",
+            Sign::Controller => {
+                "keeps the controller's card on a narrow stage, and those of a quorum on any, throughout the story"
+            }
+            Sign::Epochs => "shows each replica's leader epoch, and a band with those of its records",
             Sign::Racks => "shows each broker's rack",
             Sign::Disks => "shows how far each log is flushed",
             Sign::Preferred => "marks the preferred leader",

@@ -13,6 +13,7 @@ pub mod formula;
 pub mod grammar;
 pub mod group;
 mod kafka_tool;
+pub mod layer;
 pub mod lesson;
 pub mod limits;
 pub mod menu;

@@ -85,6 +85,8 @@ impl Runner {
                 }
                 Ok(())
             }
+            // The view reads it from the executed lines.
+            Command::Draw(_) => Ok(()),
             Command::Pace(pace) => {
                 self.paces.push((self.mark(), *pace));
                 Ok(())

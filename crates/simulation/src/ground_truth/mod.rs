@@ -117,6 +117,8 @@ pub struct BatchTruth {
     pub sent_to: Option<BrokerId>,
     /// With acks=0: the last broker that silently refused the batch.
     pub rejected_by: Option<Rejection>,
+    /// The error in the latest response that its producer got for it. `None` if that response had no error.
+    pub refusal: Option<Refusal>,
     /// This batch came in a raw request and is a copy of an earlier one: it has the same sequence numbers, so the
     /// leader returned that batch's offset and wrote nothing.
     pub is_deduplicated_raw_batch: bool,
@@ -135,6 +137,14 @@ pub struct Rejection {
     pub broker: BrokerId,
     /// Whether it was the leader according to its own metadata.
     pub led: bool,
+}
+
+/// A producer received an error for a batch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Refusal {
+    pub broker: BrokerId,
+    pub error: ErrorCode,
+    pub step: u64,
 }
 
 /// What one process sent to another. Simplified: only record batches are counted, not the requests and responses around

@@ -58,6 +58,7 @@ impl Sender {
             attempts: 0,
             sent_to: None,
             rejected_by: None,
+            refusal: None,
             is_deduplicated_raw_batch: false,
             result: None,
             append: None,

@@ -17,6 +17,7 @@ use replication::base::offset::Offset;
 use replication::base::timer::Timer;
 use replication::base::why::Why;
 use replication::broker::quota::Side;
+use replication::client::producer::Producer;
 use replication::input::Input;
 use replication::log::disk::Disk;
 use replication::log::log::Log;
@@ -32,7 +33,9 @@ use replication::quorum::image::MetadataImage;
 
 pub(crate) use self::recovery::end_if_recovered;
 use crate::cluster::{End, Observer, StepTime};
-use crate::ground_truth::{Election, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Rejection};
+use crate::ground_truth::{
+    Election, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Refusal, Rejection,
+};
 use crate::queries::{Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
 
 /// By-products of the last step, and buffers that are reused from step to step.
@@ -129,7 +132,10 @@ impl Observer for Recorder<'_> {
                     Input::Command(Command::Assign { partition, .. }) => {
                         self.truth.assigned.insert((client, *partition));
                     }
-                    Input::Message(envelope) => self.on_raw_response(when, client, envelope),
+                    Input::Message(envelope) => match node {
+                        Node::Producer(producer) => self.on_produce_response(when, producer, envelope),
+                        _ => self.on_raw_response(when, client, envelope),
+                    },
                     _ => {}
                 }
             }
@@ -528,6 +534,24 @@ impl Recorder<'_> {
         if matches!(node, Node::Admin(_)) {
             let firsts = produce.batches.iter().map(|(partition, batch)| (*partition, batch.records[0].id));
             self.truth.raw.insert((client, envelope.correlation), firsts.collect());
+        }
+    }
+
+    /// Records which batches a response refuses, before the producer handles it.
+    fn on_produce_response(&mut self, when: &StepTime, producer: &Producer, envelope: &Envelope) {
+        let Body::Response(Response::Produce(answer)) = &envelope.body else { return };
+        let Some(broker) = envelope.connection.to.broker() else { return };
+        // A broker answers the requests of a connection in order.
+        let answered = producer.in_flight().filter(|(to, ..)| *to == broker).min_by_key(|(_, since, _)| *since);
+        for batch in answered.into_iter().flat_map(|(.., batches)| batches) {
+            let error = answer.partitions.iter().find(|it| it.partition == batch.partition).map(|it| it.error);
+            let refusal = error.filter(|it| it.is_error()).map(|error| Refusal { broker, error, step: when.step });
+            // A first attempt that succeeds, which is the common case, has nothing to record or clear.
+            if (refusal.is_some() || batch.attempts > 0)
+                && let Some(tracked) = batch.records().first().and_then(|record| self.truth.batch_mut(record.id))
+            {
+                tracked.refusal = refusal;
+            }
         }
     }
 

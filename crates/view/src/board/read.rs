@@ -75,6 +75,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         racks: None,
         splits: None,
         free_play: None,
+        layers: None,
     };
     if cluster.has_groups() {
         group::add_groups(cluster, &mut board);
@@ -196,6 +197,8 @@ impl BoardReader<'_> {
                 name: name::partition(self.image, *id),
                 row: *row,
                 lost: None,
+                committed: None,
+                refused: None,
                 is_open: *open,
                 topic: image.topic_name(id.topic).map(ToString::to_string).unwrap_or_default(),
                 partition: id.partition,
@@ -415,6 +418,7 @@ impl BoardReader<'_> {
                 waiting: 0,
                 controls: None,
                 told: None,
+                tally: None,
                 latency: None,
                 state: client_state(slot),
                 transaction: config.transactional_id.as_deref().map(|id| txn::transaction(self.cluster, client, id)),

@@ -58,6 +58,55 @@ pub struct SentRecordView {
     /// Kafka's name of the error, if the send failed.
     pub error: Option<String>,
     pub mark: Option<RecordMark>,
+    /// Absent unless a log has it or had it, or the producer has reported success.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub safety: Option<Safety>,
+    /// The partition and the broker of its latest attempt.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub partition: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub sent_to: Option<i32>,
+    /// Kafka's name of the error in the latest response, while the record is not acknowledged.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub refusal: Option<&'static str>,
+}
+
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum Safety {
+    /// It is committed.
+    Safe,
+    /// It is not committed, although a log has it or the producer has reported success.
+    AtRisk,
+    Lost,
+}
+
+/// A producer's records, counted by their `Safety`.
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Tally {
+    pub safe: u32,
+    pub at_risk: u32,
+    pub lost: u32,
+}
+
+/// A batch that a broker has answered with an error, and that no log has.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct RefusalView {
+    pub broker: i32,
+    /// The name of its first record.
+    pub name: String,
+    /// Kafka's name of the error.
+    pub error: &'static str,
+    /// How many times it was sent.
+    pub attempts: u32,
 }
 
 /// A record that a consumer has read, or missed.

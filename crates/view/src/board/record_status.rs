@@ -46,6 +46,7 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
         let marked = reader.marked_batches(sender);
         if let Some(view) = board.producers.iter_mut().find(|it| cluster.client_named(&it.node) == Some(*client)) {
             view.told = Some(reader.sent_records(*client, sender, &marked));
+            view.tally = (sender.batches.len() <= SEARCHED_BATCHES).then(|| outcome::tally(&reader.ledger, sender));
         } else if cluster
             .slot(NodeId::Client(*client))
             .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
@@ -82,6 +83,8 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
                 record.mark = reader.mark_in(log, record.id, record.diverges || partition.leader.is_none());
             }
         }
+        partition.committed = outcome::committed(world, &reader.ledger, id);
+        partition.refused = outcome::latest_refusal(world, &reader.names, id);
         let lost = lost_records(&lost, id);
         let view =
             |(record, offset, _): &LostRecord| LostRecordView { name: reader.names.of(*record), offset: offset.0 };
@@ -275,6 +278,12 @@ impl<'a> StatusReader<'a> {
                 },
                 attempts: batch.map_or(0, |batch| batch.attempts),
                 mark: batch.and_then(|batch| self.mark(batch)),
+                safety: batch.and_then(|batch| outcome::safety(&self.ledger, batch)),
+                partition: batch
+                    .and_then(|batch| batch.partition)
+                    .map(|partition| name::partition(self.world.cluster.metadata(), partition)),
+                sent_to: batch.and_then(|batch| batch.sent_to).map(|broker| broker.0),
+                refusal: batch.and_then(outcome::refusal).map(|refusal| refusal.error.name()),
             })
         };
         numbers.into_iter().rev().filter_map(view).collect()

@@ -10,6 +10,7 @@ mod event_log;
 mod json;
 mod ledger;
 mod message_trace;
+mod outcome;
 mod producers;
 mod queries;
 mod racks;

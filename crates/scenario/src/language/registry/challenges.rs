@@ -183,8 +183,9 @@ const ENDING: Spec = Spec {
     example: "ending \"crash b1; run 20s\"",
     build: |args| {
         count_challenge_parts(args, NO_MOVE_OR_GOAL)?;
-        let is_allowed =
-            |line: &Line| acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_));
+        let is_allowed = |line: &Line| {
+            acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_) | Command::Draw(_))
+        };
         let allowed = "an ending changes the cluster, waits, and has `say` and `focus` lines";
         Ok(LessonCommand::Ending(quoted_lines(args, "lines", is_allowed, allowed)?).into())
     },

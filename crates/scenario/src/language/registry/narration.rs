@@ -4,12 +4,13 @@
 use super::arguments::run_duration;
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
+use crate::language::layer::LAYERS;
 use crate::language::menu::Menu;
 use crate::language::sign::Focus;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, optional, repeated, required};
 use crate::language::value::{Kind, Value};
 
-pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, SHOW_UNTIL, SHOW_FOR, PACE, LABEL];
+pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, DRAW, SHOW_UNTIL, SHOW_FOR, PACE, LABEL];
 
 const BEGIN: Spec = Spec {
     name: "begin",
@@ -91,6 +92,19 @@ fn focus(args: &mut Args<'_>) -> BuildResult {
     }
     Ok(Command::Focus(focus))
 }
+
+const DRAW: Spec = Spec {
+    name: "draw",
+    group: Group::Narration,
+    positional: &[repeated("layer", Kind::Word(LAYERS), "")],
+    named: &[],
+    extra: Extra::Nothing,
+    help: "Chooses the layers that the stage draws from here on, so that a lesson can build its picture step by step.",
+    example: "draw offsets producer",
+    menu: Menu::NONE,
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Draw(std::iter::from_fn(|| args.text("layer")).collect())),
+};
 
 const SHOW_UNTIL: Spec = Spec {
     name: "show until",

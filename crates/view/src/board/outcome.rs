@@ -1,0 +1,73 @@
+//! The outcomes that the stage draws largest: how far a partition is committed, how safe a producer's records are, and
+//! which batch has bounced off a broker.
+
+use replication::base::id::TopicPartition;
+use simulation::ground_truth::{BatchTruth, Outcome, Refusal, Sender, appends};
+use simulation::ledger::{Fate, Ledger};
+use simulation::world::World;
+
+use crate::board::{RefusalView, Safety, Tally};
+use crate::ledger::record_name::Names;
+
+/// A refusal is looked for among this many of each client's newest batches.
+const RECENT_BATCHES: usize = 8;
+
+/// See `PartitionView::committed`.
+pub fn committed(world: &World, ledger: &Ledger<'_>, partition: TopicPartition) -> Option<i64> {
+    match ledger.acting_leader(partition) {
+        Some((_, leader)) => Some(leader.high_watermark.0),
+        None => world.truth.partitions.get(&partition).map(|truth| truth.true_high_watermark.0),
+    }
+}
+
+pub fn safety(ledger: &Ledger<'_>, batch: &BatchTruth) -> Option<Safety> {
+    match ledger.fate(batch) {
+        Fate::Committed => Some(Safety::Safe),
+        // A record stays committed while there is no leader, and while a new leader's high watermark catches up.
+        Fate::Uncommitted | Fate::Undecided if batch.committed.is_some() => Some(Safety::Safe),
+        Fate::Uncommitted | Fate::Undecided => Some(Safety::AtRisk),
+        Fate::Waiting => (batch.append.is_some() || ledger.is_acknowledged(batch)).then_some(Safety::AtRisk),
+        Fate::NotStored => None,
+        Fate::Lost => Some(Safety::Lost),
+    }
+}
+
+pub fn tally(ledger: &Ledger<'_>, sender: &Sender) -> Tally {
+    let mut tally = Tally::default();
+    for batch in sender.batches.range(0..sender.batches.len()) {
+        match safety(ledger, &batch) {
+            Some(Safety::Safe) => tally.safe += batch.records,
+            Some(Safety::AtRisk) => tally.at_risk += batch.records,
+            Some(Safety::Lost) => tally.lost += batch.records,
+            None => {}
+        }
+    }
+    tally
+}
+
+/// The error in the latest response for a batch, of a producer or of a raw request.
+pub fn refusal(batch: &BatchTruth) -> Option<Refusal> {
+    match batch.result.map(|result| (result.outcome, result.step)) {
+        Some((Outcome::Refused(error), step)) => Some(Refusal { broker: batch.sent_to?, error, step }),
+        Some((Outcome::Acknowledged { .. }, _)) => None,
+        _ => batch.refusal,
+    }
+}
+
+/// See `PartitionView::refused`.
+pub fn latest_refusal(world: &World, names: &Names<'_>, partition: TopicPartition) -> Option<RefusalView> {
+    let recent = world.truth.senders.values().flat_map(|sender| {
+        let count = sender.batches.len();
+        sender.batches.range(count.saturating_sub(RECENT_BATCHES)..count)
+    });
+    let batches = Vec::from_iter(recent.filter(|batch| batch.partition == Some(partition)));
+    let last_append = batches.iter().flat_map(|batch| appends(batch)).map(|append| append.step).max();
+    let refused = batches.iter().filter(|batch| batch.append.is_none()).filter_map(|it| Some((it, refusal(it)?)));
+    let (batch, refusal) = refused.max_by_key(|(_, refusal)| refusal.step)?;
+    (last_append < Some(refusal.step)).then(|| RefusalView {
+        broker: refusal.broker.0,
+        name: names.of(batch.first),
+        error: refusal.error.name(),
+        attempts: batch.attempts,
+    })
+}

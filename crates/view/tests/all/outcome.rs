@@ -1,0 +1,56 @@
+//! What the stage draws largest: the committed offset, a producer's tally and a refused record. Also its layers.
+
+use view::board::viewport::Viewport;
+use view::board::{Board, Tally};
+use view::session::SessionView;
+
+const CLUSTER: &str = "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\n";
+
+fn board_at(view: &mut SessionView, position: u64) -> Board {
+    view.board(position, &Viewport { open_partitions: vec!["orders-0".into()], ..Viewport::default() })
+}
+
+fn after(lines: &str) -> Board {
+    let mut view = SessionView::open(&format!("{CLUSTER}{lines}")).unwrap();
+    let end = view.timeline(0).end.position;
+    board_at(&mut view, end)
+}
+
+#[test]
+fn an_acks_1_record_is_at_risk_until_it_is_lost_and_committed_records_stay_safe_without_a_leader() {
+    let written = "producer shop acks=1\nproduce orders a count=2 from=shop\nsettle\n\
+                   hold b2>b1:fetch\nhold b3>b1:fetch\nrun 1s\nproduce orders b from=shop\nrun until shop acknowledged=3\n";
+    for (ending, at_risk, lost) in [("", 1, 0), ("crash b1\nrun 1s", 1, 0), ("crash b1\nrelease all\nsettle", 0, 1)] {
+        let board = after(&format!("{written}{ending}"));
+        assert_eq!(board.producers[0].tally, Some(Tally { safe: 2, at_risk, lost }), "{ending}");
+        assert_eq!(board.partitions[0].committed, Some(2), "{ending}");
+    }
+}
+
+#[test]
+fn a_refused_record_stays_between_its_tries_and_goes_once_it_is_appended() {
+    let refused = "producer shop\nproduce orders a from=shop\nsettle\nstop b2 b3\nrun 10s\n\
+                   produce orders b from=shop\nrun 5s\n";
+    let board = after(refused);
+    let refusal = board.partitions[0].refused.as_ref().unwrap();
+    assert_eq!((refusal.broker, refusal.name.as_str(), refusal.error), (1, "b", "NOT_ENOUGH_REPLICAS"));
+    // retry.backoff.ms is 100 ms and doubles up to 1 s, each with a jitter of 20 %.
+    assert!((7..=10).contains(&refusal.attempts), "{refusal:?}");
+    assert_eq!(board.producers[0].tally, Some(Tally { safe: 1, at_risk: 0, lost: 0 }));
+
+    let board = after(&format!("{refused}start b2\nrun until shop acknowledged=2 max=30s"));
+    assert_eq!(board.partitions[0].refused, None);
+    assert_eq!(board.producers[0].told.as_ref().unwrap()[1].refusal, None);
+}
+
+#[test]
+fn a_draw_line_holds_until_the_next() {
+    let story = "begin\nsay all \"All.\"\nrun 1s\nsay log \"A log.\"\ndraw log\nrun 1s\nsay same \"A log.\"\nrun 1s\n\
+                 draw followers Offsets\nsay copies \"Copies.\"\nrun 1s";
+    let mut view = SessionView::open(&format!("{CLUSTER}{story}")).unwrap();
+    let captions = view.timeline(0).captions;
+    let layers = captions.iter().map(|caption| board_at(&mut view, caption.position).layers.map(|it| it.join(" ")));
+    let expected = [None, Some("log"), Some("log"), Some("followers offsets")];
+    assert_eq!(Vec::from_iter(layers), expected.map(|names| names.map(String::from)));
+    assert!(SessionView::open(&format!("{CLUSTER}draw water")).is_err());
+}
