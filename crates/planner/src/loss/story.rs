@@ -112,10 +112,7 @@ impl<'a> Writer<'a> {
                     }
                 };
                 lines.iter().try_for_each(|line| self.run_and_write(line))?;
-                self.say(
-                    &format!("Broker {id} is connected again."),
-                    "Its process has run all the time, so its log is as it was.",
-                )
+                self.say(&format!("Broker {id} is connected again."), "Its process has run all the time.")
             }
             Event::Send => self.write_send(),
             Event::Delay(time) => {
@@ -161,7 +158,8 @@ impl<'a> Writer<'a> {
         self.write_expect(&partition, "leader=none", &["leader", "isr"])?;
         if let Some(loss) = self.loss().filter(|_| !self.has_narrated_loss) {
             self.has_narrated_loss = true;
-            return self.say("The acknowledged record is lost.", &describe_cause(&loss.cause));
+            let text = format!("{} {}", describe_cause(&loss.cause), self.record_location());
+            return self.say("The acknowledged record is lost.", &text);
         }
         let Some(registration) = self.runner.history.world().cluster.registration(self.case.partition) else {
             return Ok(());
@@ -293,7 +291,7 @@ fn describe_cause(cause: &Cause) -> String {
             format!("ISR and ELR were empty, so the last known leader, broker {}, was elected without it.", leader.0)
         }
         Cause::Unflushed { brokers, elected } => {
-            format!("It was only in the page cache of {} when the power failed.{}", named(brokers), then(elected))
+            format!("It was not flushed to disk on {} when the power failed.{}", named(brokers), then(elected))
         }
         Cause::DiskLost { brokers, elected } => {
             format!("It went with the disk of {}.{}", named(brokers), then(elected))

@@ -6,6 +6,9 @@
 
 use planner::loss::FaultKind::{self, Crash, Isolate, LoseDisk, PowerLoss};
 use planner::loss::{LossOutcome, LossReport, LossRequest, LossSearch, LossSource};
+use replication::base::id::{BrokerId, RecordId};
+use replication::log::log::Log;
+use scenario::runner::Runner;
 use scenario::story::Story;
 use simulation::ledger::{Fate, Ledger};
 
@@ -35,11 +38,67 @@ fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     };
     assert_eq!((lines_of(&FaultKind::ALL), lines_of(&request.allow)), (faults.len(), faults.len()), "{text}");
     assert!(played.contains(" lost="), "{text}");
+    assert_captions_are_true(&mut runner, &text);
     let (world, track) = (runner.history.world(), runner.history.track());
     let ledger = Ledger::new(world, track);
     let mut newest = world.truth.senders.values().filter_map(|sender| sender.batches.iter().next_back());
     assert!(newest.any(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost), "{text}");
     Some(faults.len())
+}
+
+/// Compares what each caption says about the record, the leader and the ISR with the state at its place.
+#[track_caller]
+fn assert_captions_are_true(runner: &mut Runner, story: &str) {
+    let produce = story.lines().rfind(|line| line.starts_with("produce ")).unwrap();
+    let value = |key| produce.split(' ').find_map(|word| word.strip_prefix(key)).unwrap();
+    let end = runner.history.world().clone();
+    let id =
+        end.cluster.partition_named(produce.split(' ').nth(1).unwrap(), value("partition=").parse().unwrap()).unwrap();
+    let producer = end.cluster.client_named(value("from=")).unwrap();
+    let record = RecordId { producer, n: end.truth.senders[&producer].records.len() as u32 - 1 };
+    let numbers = |text: &str| Vec::from_iter(text.split([' ', ',', ';']).filter_map(|word| word.parse::<i32>().ok()));
+    for caption in runner.captions.clone() {
+        let cluster = runner.history.world_at(caption.at.position).cluster;
+        let has_record =
+            |log: &Log| log.batches_from(log.log_start_offset()).any(|it| it.records.iter().any(|it| it.id == record));
+        let holders =
+            Vec::from_iter(cluster.logs(id).iter().filter(|(_, log)| has_record(log)).map(|(broker, _)| broker.0));
+        let (metadata, text) = (cluster.registration(id).unwrap(), format!("{} {}", caption.headline, caption.text));
+        for sentence in text.split_terminator(". ").map(|it| it.trim_end_matches('.')) {
+            let named = numbers(sentence);
+            let is_true = match sentence {
+                "The record is in no log" => holders.is_empty(),
+                "The partition has no leader" => metadata.leader.is_none(),
+                _ if sentence.starts_with("The record is in the log") => named == holders,
+                _ if sentence.starts_with("The ISR is") => {
+                    named.iter().eq(metadata.isr.iter().chain(&metadata.elr).map(|it| &it.0))
+                }
+                _ if sentence.ends_with("leads now") || sentence.ends_with("still leads") => {
+                    metadata.leader == Some(BrokerId(named[0]))
+                }
+                _ if sentence.ends_with("without it") || sentence.ends_with("did not have it") => {
+                    !holders.contains(&named[0])
+                }
+                // Whoever is said to have been the only one leaves no other copy.
+                _ if sentence.contains(" only ") && !named.is_empty() && !sentence.contains("acks") => {
+                    holders.iter().all(|it| named.contains(it))
+                }
+                _ => true,
+            };
+            assert!(is_true, "{sentence}; the record is on {holders:?}\n{story}");
+        }
+    }
+}
+
+#[test]
+fn the_captions_are_true_with_one_to_three_copies() {
+    for (assignment, min_isr) in [("1", 1), ("1,2", 1), ("1,2", 2), ("1,2,3", 1)] {
+        for (acks, kind) in [("1", PowerLoss), ("all", PowerLoss), ("all", LoseDisk)] {
+            let topic = format!("topic orders assignment={assignment} min.insync.replicas={min_isr}");
+            let set_up = format!("cluster brokers=3\n{topic}\nproducer shop acks={acks}");
+            assert!(fewest(&set_up, 3, &[Crash, kind]).is_some(), "{set_up}");
+        }
+    }
 }
 
 /// The fewest faults that lose a record after this set-up, trying at most `faults` of the allowed kinds.
