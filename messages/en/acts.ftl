@@ -17,9 +17,9 @@ narration-crash-text = { COUNT($nodes) ->
 } broker.session.timeout.ms after the last heartbeat.
 narration-stop = You stopped { NODE($nodes) }: controlled shutdown.
 narration-stop-text = { COUNT($nodes) ->
-    [1] The controller moves leaderships away before it goes.
-   *[other] The controller moves leaderships away before they go.
-} Watch how briefly the partitions are without a leader.
+    [1] Before it goes, it asks the controller to move its leaderships to other copies in sync.
+   *[other] Before they go, they ask the controller to move their leaderships to other copies in sync.
+}
 narration-start = You started { NODE($nodes) }.
 narration-start-text = { COUNT($nodes) ->
     [1] It registers with the controller, and copies what its replicas lack. Then it may join their ISRs.
@@ -120,6 +120,7 @@ narration-produce-text = { $acks ->
     [1] The leader answers as soon as it has written it. Watch the answer leave before a follower has asked.
    *[all] The answer waits until every in-sync replica has it. Watch the followers ask, and the high watermark follow.
 }
+narration-produce-unreplicated = { $topic } has no followers, so the leader answers as soon as it has written a record.
 narration-rate = { $every ->
     [none] The application of { $node } sends nothing more for now.
    *[other] The application of { $node } now sends a record every { DURATION($every) }.
@@ -148,9 +149,11 @@ narration-topic = { $done ->
    *[false] You asked for a new topic, { $topic }.
 }
 narration-topic-text = { $done ->
-    [true] Brokers learn of it from the metadata log, and followers begin to fetch.
-   *[false] If the controller accepts it, brokers learn of it from the metadata log and followers begin to fetch.
+    [true] Brokers learn of it from the metadata log, and create their replicas.
+   *[false] If the controller accepts it, brokers learn of it from the metadata log and create their replicas.
 }
+narration-on-fenced = It has replicas on { broker-list } too: a broker that is fenced but still registered counts, and
+    is used when there are too few others.
 narration-add-partitions = { $done ->
     [true] The topic { $topic } has { $count } partitions now.
    *[false] You asked for { $count } partitions of { $topic }.
@@ -187,13 +190,17 @@ narration-config = { $done ->
     [true] for { $topic }.
    *[false] for the whole cluster.
 }
-narration-min-isr-text = With fewer copies in sync than that, acks=all is refused and the high watermark stands still.
+narration-min-isr-text = With fewer copies in sync than that, acks=all is refused and the high watermark stands still. A
+    partition with fewer replicas needs all of them.
 narration-config-text = Each broker applies it when it has fetched the new metadata.
 narration-move = You asked to move { $name } to { broker-list }.
 narration-move-several = You asked to move { $count } partitions.
 narration-move-text = Added replicas copy the log first; removed ones go when those are in the ISR.
 narration-moved = The replicas of { $name } are on { broker-list } now.
 narration-moved-text = The move is complete. The first of them is the preferred leader.
+narration-not-moved = The replicas of { $name } were on { broker-list } already.
+narration-not-moved-text = Nothing was moved.
+narration-log-dirs-ignored = The plan's log_dirs are not modelled: every broker has one disk here.
 narration-cancel-move = You asked to cancel the move of { $name }.
 narration-cancel-several = You asked to cancel the moves of { $count } partitions.
 narration-cancel-move-text = Added replicas go; the partition keeps those it had before.
@@ -295,6 +302,11 @@ narration-txn-open-text = { $held ->
     [none] Send records, then commit or abort them together.
    *[other] Its records are copied like any others, but { narration-readers-wait }.
 }
+narration-txn-superseded = The coordinator has ended the transaction of { $node }, which does not know yet.
+narration-txn-superseded-text = { $timed_out ->
+    [true] It timed out (transaction.timeout.ms), and is aborted.
+   *[false] A time-out or another producer with its transactional.id has raised the epoch.
+} The producer can no longer commit it.
 narration-txn-failed = The transaction of { $node } has failed.
 narration-txn-failed-text = It cannot be committed.
 narration-txn-ending = { $node } ends its transaction.

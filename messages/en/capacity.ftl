@@ -94,8 +94,9 @@ ask-backlog = { $partition ->
 }
 ask-reassignment = Is { $partition } being moved, and what does the move wait for?
 asked-still-moving = Why has the move of { $partition } not finished?
-ask-disk = What is the state of broker { $broker }'s disk?
+ask-disk = How full is the disk of broker { $broker }, and why?
 ask-retention = What does retention delete from { $partition }?
+ask-throttle = Does a throttle limit broker { $broker } in { $partition }, and if not, why?
 why-backlog = Broker { $broker } still has to copy { $bytes } of { $partition }.
 why-catches-up = { $is_written ->
     [true] It copies { $rate } while the leader's log grows by { $written }, so it catches up in about { DURATION($ends_in) }.
@@ -116,6 +117,25 @@ why-throttle-counts-in-sync = { $in_sync ->
 why-throttle-is-shared = { $out_of_sync ->
     [one] It shares the rate with { $out_of_sync } other replica that is catching up.
    *[other] It shares the rate with { $out_of_sync } other replicas that are catching up.
+}
+why-copies-from = Broker { $broker } copies { $partition } from broker { $leader }. Each has a throttle of its own,
+    which needs a rate on the broker and its replica in a list of the topic.
+why-throttle-not-set = Broker { $broker } has no { $side }.replication.throttled.rate, and its replica is not in
+    { $side }.replication.throttled.replicas.
+why-throttle-without-rate = The replica on broker { $broker } is in { $side }.replication.throttled.replicas, but that
+    does nothing: the broker has no { $side }.replication.throttled.rate.
+why-throttle-not-listed = Broker { $broker } has a { $side }.replication.throttled.rate of { $limit }, but that does
+    nothing here: its replica of { $partition } is not in the topic's { $side }.replication.throttled.replicas.
+why-throttle-spares-in-sync = { $is_leader ->
+    [true] The leader throttle of broker { $broker } ({ $limit }) does not hold this follower back, because it is in the
+        ISR.
+   *[false] The follower throttle of broker { $broker } ({ $limit }) does not hold it back, because its last fetch
+        reached the high watermark.
+}
+why-throttle-applies = The { $side }.replication.throttled.rate of broker { $broker } ({ $limit }) applies. Its average
+    over the quota window is { $measured }, { $is_exceeded ->
+    [true] so the copying pauses.
+   *[false] so the next fetch passes, however large it is.
 }
 why-transfer = { $api ->
     [Fetch] A Fetch response from { NODE($from) } to { NODE($to) } is being transferred:
@@ -150,6 +170,15 @@ why-disk-use = { $has_deleted ->
 }
 why-halted = Broker { $broker } halted because an append did not fit on its disk. Its records are intact. If it is started without
     more space, it halts again at the next append that does not fit.
+why-log-size = The log of { $partition } has { $bytes }.
+why-kept-without-limit = Its topic has no limit on size (retention.bytes=-1), and Kafka deletes nothing to make room.
+why-kept-below-limit = That is not above retention.bytes ({ $limit }), which takes no account of the disk's size.
+why-kept-in-whole-segments = That is above retention.bytes ({ $limit }), but retention deletes only whole segments, of
+    up to { $segment } (segment.bytes), and only while at least the limit remains.
+why-kept-until-check = That is above retention.bytes ({ $limit }), but retention deletes only committed records, and
+    only at its check every { DURATION($every) } (log.retention.check.interval.ms).
+why-limit-per-partition = retention.bytes ({ $limit }) counts for each partition, so it lets the { $partitions }
+    partitions of { $topic } on broker { $broker } keep { $total } together.
 why-recovering = Broker { $broker } did not stop cleanly, so it scans { $total } of its logs before it serves anything. { $left } are
     left, which takes { DURATION($ends_in) } at the { $rate } of its disk. Until then its port is closed, and it does not ask to be unfenced.
 why-segments-deleted = { $by_size ->
@@ -216,6 +245,10 @@ narration-rack-replicas = { $partitions ->
     [one] { $partitions } partition has no replica outside { broker-list }.
    *[other] { $partitions } partitions have no replica outside { broker-list }.
 }
+narration-rack-too-few = { $inside } of the { $replicas } replicas of { $partition } { $inside ->
+    [one] is
+   *[other] are
+} on { broker-list }. That leaves fewer than the { $needed } that acks=all needs (min.insync.replicas).
 narration-split = You split the network: { NODE($side) } on one side, { NODE($other) } on the other.
 narration-split-text = Nothing passes between the two sides. A process that is on neither side reaches both.
 narration-split-controller = { COUNT($brokers) ->
@@ -229,11 +262,18 @@ narration-halted = { COUNT($brokers) ->
     [1] Broker { $brokers } has halted: its disk is full.
    *[other] Brokers { AND($brokers) } have halted: their disks are full.
 }
-narration-halted-text = The records on disk are intact. Other replicas hold the same data, so disks of the same size fill up too.
+narration-halted-text = The records on disk are intact.
+narration-halted-others = Other replicas copy the same records, so disks of the same size can fill up too.
 narration-recovering = Broker { $broker } is recovering its logs.
 narration-recovering-why = It did not stop cleanly, so it scans { $size } at { $rate }. Until then it serves nothing.
-narration-copying = Broker { $broker } is still copying { $partition }, limited by { $limit }.
-narration-not-catching-up = Broker { $broker } is not catching up with { $partition }: it is limited by { $limit }.
+narration-copying = { COUNT($brokers) ->
+    [1] Broker { $brokers } is
+   *[other] Brokers { AND($brokers) } are
+} still copying { $partition }, limited by { $limit }.
+narration-not-catching-up = { COUNT($brokers) ->
+    [1] Broker { $brokers } is
+   *[other] Brokers { AND($brokers) } are
+} not catching up with { $partition }, limited by { $limit }.
 narration-transfer = Records from { NODE($from) } to { NODE($to) } are limited by { $limit }.
 narration-retention-deleted = { $by_size ->
     [true] Retention has deleted the oldest records of { $partition } (retention.bytes).

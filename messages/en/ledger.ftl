@@ -24,7 +24,7 @@ loss-unclean-election = Broker { $leader }, which was not in the ISR and did not
    *[false] nobody in the ISR was alive, and the topic allows that.
 }
 loss-last-known-leader = ISR and ELR were empty, and the last known leader, broker { $leader }, was elected in epoch { $epoch }, without it.
-loss-unflushed = { CAPITALIZE(broker-list) } lost power while it was in the page cache only.
+loss-unflushed = { CAPITALIZE(broker-list) } lost power before flushing it to disk.
 loss-disk-lost = { COUNT($brokers) ->
     [1] { CAPITALIZE(broker-list) } lost its disk.
    *[other] { CAPITALIZE(broker-list) } lost their disks.

@@ -10,6 +10,10 @@ narration-error-detail = { $error }: { $detail }
 
 narration-leaderless = Nobody leads. Nothing can be written or read.
 narration-leaderless-why = No available copy is known to have every safe record.
+narration-single-copies = { $partitions ->
+    [one] { $partitions } partition has its only replica on { broker-list }, so no other broker can lead it.
+   *[other] { $partitions } partitions have their only replica on { broker-list }, so no other broker can lead them.
+}
 narration-awaited = { COUNT($brokers) ->
     [0] The controller waits for a copy that may lead.
    *[other] The controller waits for broker { JOIN($brokers, separator: " or ") }.
@@ -31,8 +35,14 @@ narration-elected = Broker { $broker } leads now.
 narration-elected-unclean = It was not in sync: this is an unclean election, and whatever it lacks is lost.
 narration-elected-last-known = No copy was known to be complete, so the last leader was elected. Whatever it lacks is lost.
 narration-elected-preferred = It is the preferred leader, the first of the assignment.
-narration-turn-to-it = Followers, producers and consumers turn to it.
-narration-nothing-lost = It has every record that was safe, so nothing is lost. Followers and clients turn to it.
+narration-turn-to-it = { $has_followers ->
+    [true] Followers, producers and consumers turn to it.
+   *[false] Producers and consumers turn to it.
+}
+narration-nothing-lost = It has every record that was safe, so nothing is lost. { $has_followers ->
+    [true] Followers and clients turn to it.
+   *[false] Clients turn to it.
+}
 
 ## Who is in sync
 
@@ -78,6 +88,10 @@ narration-tail-gone = { $alone ->
 ## The user's record. Its $name is its key, or a letter.
 
 narration-sets-out = Your record is on its way to the leader.
+narration-not-written-yet = The leader does not have your record yet.
+narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which does not lead.
+narration-waits-for-former-leader = The producer waits until broker { $broker } answers or the connection closes, for up
+    to { DURATION($timeout) } (request.timeout.ms). Only then can it try the leader.
 narration-waits-for = { $acks ->
     [0] With acks=0 the producer waits for nobody.
     [1] With acks=1 the producer waits for the leader.
@@ -127,6 +141,19 @@ narration-duplicate = { $count ->
 }
 narration-duplicate-why = The producer got no acknowledgement and sent it again. It is not idempotent, so the leader cannot tell a
     retry from a new record.
+narration-duplicated = { $records ->
+    [1] { $count ->
+        [2] Record { $name } is in { $partition } twice.
+       *[other] Record { $name } is in { $partition } { $count } times.
+    }
+   *[other] { narration-lost-count } records of { $partition } are duplicated.
+}
+narration-duplicated-why = { $producer } got no acknowledgement and retried. It is not idempotent, so the leader cannot
+    tell a retry from a new record.
+narration-overtaken = The order in { $partition } has changed: record { $name } is behind { $later }, which was sent
+    later.
+narration-overtaken-why = A later batch was written first. { $producer } is not idempotent, so the leader does not check
+    the order.
 narration-refused = Refused: too few copies are in sync.
 narration-refused-why = acks=all needs { $needed } (min.insync.replicas). Nothing was written; the producer keeps trying.
 narration-send-failed = Your record was refused.
@@ -136,7 +163,10 @@ narration-no-leader-for-record = No leader is there to take your record.
 narration-keeps-trying = The producer keeps it, and tries again until a leader answers.
 narration-sent-once = With acks={ $acks } the producer does not send it again.
 narration-undecided = What becomes of record { $name } is not decided yet.
-narration-undecided-why = It survives only if the next leader has it.
+narration-undecided-why = { $has_result ->
+    [true] It survives only if the next leader has it.
+   *[false] It survives if the next leader has it, or if the producer sends it again.
+}
 narration-safe-now = Record { $name }, which was under way, is safe now.
 narration-not-safe-yet = Record { $name } is not safe yet.
 narration-still-has-it = The producer still has your record, and tries again.
@@ -196,6 +226,8 @@ narration-change-send-failed = A send of { $node } failed with { error-explained
 narration-change-produce-refused = Broker { $other } refused records of { $node } for { $partitions } with { error-explained }
 narration-change-request-refused = A request was answered with { error-explained }
 narration-change-call-failed = A call of { $node } failed with { $error }.
+narration-change-txn-timed-out = Broker { $other } aborted the transaction of { $why }: it was open for longer than
+    transaction.timeout.ms.
 narration-change-proposal-refused = The controller refused the ISR that { NODE($node) } proposed for { $partitions } with
     { error-explained }
 narration-change-left-isr = { CAPITAL_NODE($node) } left the ISR of { $partitions }: { narration-departure }.

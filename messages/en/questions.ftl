@@ -6,6 +6,13 @@ ask-record = Is { $record } committed, and why?
 ask-readable = May { $consumer } read { $record }, and why?
 ask-acknowledgement = What was its producer told, and why?
 ask-loss = Is it lost, or where is it stored?
+ask-duplicate = Why is this record in the log more than once?
+ask-order = Why is this record out of order?
+ask-latency = Where did the time of this write go?
+ask-slowest-write = Where did the time of the slowest recent write of { $producer } go?
+ask-writes = Does { $partition } accept writes, and why?
+ask-placement = Why are the replicas of { $partition } on these brokers?
+ask-replica-placement = Does broker { $broker } have a replica of { $partition }, and why?
 ask-high-watermark = { $partition ->
     [none] Why is the high watermark where it is?
    *[other] Why is the high watermark of { $partition } where it is?
@@ -53,6 +60,15 @@ asked-told = What was the producer told about { $record }?
 asked-fate = What became of { $record }?
 asked-where-record = Where is { $record }?
 asked-this-record = this record
+asked-duplicate = { $count ->
+    [2] Why is { $record } in the log twice?
+   *[other] Why is { $record } in the log { $count } times?
+}
+asked-order = Why is { $record } out of order?
+asked-writes-refused = Why do writes to { $partition } not succeed?
+asked-replica = Why does broker { $broker } have a replica of { $partition }?
+asked-no-replica = Why does broker { $broker } have no replica of { $partition }?
+asked-negative-lag = Why is the lag of group { $group } in { $partition } negative?
 asked-high-watermark = { $broker ->
     [none] Why is the high watermark { $high_watermark }?
    *[other] Why is broker { $broker }'s high watermark { $high_watermark }?

@@ -17,6 +17,10 @@ why-record-readable = { CAPITALIZE($record) } is below the high watermark, { $hi
     [none] { $consumer } has no position yet.
    *[other] { $consumer } is at { $position }.
 }
+why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark, { $high_watermark }, so
+    it is committed.
+why-reads-from-follower = { $consumer } reads { $partition } from broker { $broker }, a follower, which serves only
+    records below its own high watermark, { $high_watermark }.
 why-consumer-has-read = { $consumer } has read offset { $offset }. Its position is { $position }.
 why-consumer-passed-over = { $consumer } has not read offset { $offset }, and will not: its position is { $position }, beyond it.
 why-not-assigned = { $consumer } does not read { $partition }: it is not assigned to it.
@@ -110,6 +114,8 @@ why-request-not-arrived = { $api } from { NODE($from) } to { NODE($to) } was sen
 why-response-not-arrived = The answer to { $api }, from { NODE($from) } to { NODE($to) }, was sent { DURATION($ago) } ago and has not arrived.
 why-on-its-way = { $api } from { NODE($from) } to { NODE($to) } is on its way and arrives in { DURATION($arrives_in) }.
 why-asked = { CAPITAL_NODE($from) } sent { $api } to { NODE($to) } { DURATION($ago) } ago. There is no answer yet.
+why-received = { CAPITAL_NODE($to) } read { $api } from { NODE($from) } { DURATION($ago) } ago, and has not answered it
+    yet.
 why-waits-in-socket = { $api } has arrived and waits in the socket of { NODE($node) }, unread.
 why-behind = { $before ->
     [one] { $api } is queued behind { $before } message on the same connection.
@@ -276,8 +282,11 @@ why-shutdown-waits = { COUNT($brokers) ->
 why-session-ends = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The controller
     checks every { DURATION($every) }, then fences it and takes it out of its ISRs.
 why-next-heartbeat = Broker { $broker } sends its next heartbeat in { DURATION($ends_in) }.
-why-old-session = The previous process of broker { $broker } is still registered and its session may still be alive, so the new
-    one is refused for another { DURATION($ends_in) }.
+why-next-registration = This process of broker { $broker } is not registered, so it sends no heartbeats. It sends
+    BrokerRegistration in { DURATION($ends_in) }.
+why-old-session = The previous process of broker { $broker } is still registered, and its session lasts another
+    { DURATION($ends_in) } (broker.session.timeout.ms). Until then the controller answers the new one with
+    DUPLICATE_BROKER_REGISTRATION.
 why-needs-own-registration = It is unfenced when it has read its own registration, at { $registration_offset } of the metadata
     log. It is at { $metadata_offset }.
 why-metadata-behind = { $records ->
@@ -289,6 +298,14 @@ why-metadata-up-to-date = Broker { $broker } has applied all metadata, up to { $
 ## Clients
 
 why-producer-has = { $producer } has { $waiting } waiting and { $in_flight } sent without an answer.
+why-requests-behind = { $requests ->
+    [one] One more request of { $producer } waits behind the oldest.
+   *[other] { $requests } more requests of { $producer } wait behind the oldest.
+} Broker { $broker } answers the requests of a connection one at a time, in order.
+why-requests-open = { $requests ->
+    [one] { $node } has { $requests } request without an answer.
+   *[other] { $node } has { $requests } requests without an answer.
+}
 why-consumer-assigned = { $consumer } reads { n-partitions }.
 why-send-waits-for-metadata = { $behind ->
     [0] send() of { $producer } waits for metadata of { $topic }.
@@ -299,6 +316,12 @@ why-batch-queued = { $attempts ->
     [0] The producer's queue holds { n-records } for { $partition }.
     [1] The producer's queue holds { n-records } for { $partition }, requeued once after a failure.
    *[other] The producer's queue holds { n-records } for { $partition }, requeued { $attempts } times after a failure.
+}
+why-batches-queued = The producer's queue holds { n-records } for { $partition }, in { $batches } batches.
+    { $attempts ->
+    [0] The oldest goes first.
+    [1] The oldest goes first, and was requeued once after a failure.
+   *[other] The oldest goes first, and was requeued { $attempts } times after a failure.
 }
 why-batch-behind-another = { $numbered ->
     [true] Its sequence number follows that of an earlier batch of { $partition }, which has to complete first.
@@ -365,6 +388,18 @@ why-marker-of-old-coordinator = The marker came from an earlier coordinator than
 
 why-group-lag = Group { $group } has committed offset { $committed } of { $partition }, and the high watermark is
     { $high_watermark }. The lag is the difference, { $lag }.
+why-group-lag-of-deleted = The log of { $partition } begins at { $log_start_offset }, so the lag counts { n-records }
+    that nobody can read any more. A consumer that resumes goes where auto.offset.reset says.
+why-group-ahead-of-high-watermark = The leader's log of { $partition } ends at { $log_end_offset }, so it reaches that
+    offset. The lag is negative until the high watermark does too.
+why-group-beyond-log-end = The leader's log of { $partition } ends at { $log_end_offset }, before that offset. The
+    coordinator stores any offset that is committed, and does not lower it when a log gets shorter.
+why-group-log-shrank = { $by_power_loss ->
+    [true] Broker { $broker } lost power { DURATION($ago) } ago, and with it what was not flushed:
+   *[false] Broker { $broker } lost its disk { DURATION($ago) } ago:
+} its log of { $partition } went back from { $from } to { $to }.
+why-group-shorter-leader = Broker { $broker } was elected leader of { $partition } { DURATION($ago) } ago, from outside
+    the ISR and the ELR. Its log ended at { $start }.
 why-group-lag-without-leader = Group { $group } has committed offset { $committed } of { $partition }. Without a leader its lag is not known.
 why-group-lag-without-offset = Group { $group } has committed no offset of { $partition }, so tools show no lag.
 why-group-only-markers = Only transaction markers lie between the two. No application sees them: a commit of the last record’s
@@ -500,3 +535,68 @@ why-quorum-answer-waits = { CAPITAL_NODE($node) } holds its answer to { $api } u
     { $offset }. The high watermark is { $high_watermark }.
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller.
     Its fetches of the metadata log have yet to find the new one.
+
+## Duplicates and order
+
+why-duplicated = The leader's log of { $partition } has it at offsets { AND($offsets) }: it was sent again after it had
+    been written.
+why-overtaken = It is at offset { $offset } of { $partition }, behind { $later }, which { $producer } sent later.
+why-in-place = The leader's log of { $partition } has it once, at offset { $offset }, in the order in which it was sent.
+why-attempt-refused = { DURATION($ago) } ago, { $producer } got an error for it from broker { $broker }.
+    { error-explained }
+why-attempt-timed-out = { DURATION($ago) } ago, { $producer } gave up waiting for broker { $broker }
+    (request.timeout.ms). It could not know whether the record was written.
+why-attempt-broker-down = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker }, which had
+    gone down, before an answer came. It could not know whether the record was written.
+why-attempt-disconnected = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker } before an
+    answer came. It could not know whether the record was written.
+why-not-idempotent = { $producer } is not idempotent, so a leader cannot tell a retry from a new record.
+    enable.idempotence=true, which needs acks=all, prevents that.
+why-order-not-kept = { $producer } is not idempotent, so a leader writes its batches as they arrive, and it has
+    max.in.flight.requests.per.connection={ $max_in_flight }. enable.idempotence=true, which needs acks=all, keeps the
+    order.
+why-sequence-not-checked = { $producer } is idempotent, but the sequence number did not stop the batch. That takes a new
+    producer epoch, a leader without that producer's state, or a rule that is switched off.
+
+## Where the time of a write went
+
+why-took = { $producer } had its result for { $record } in { $partition } { DURATION($total) } after send().
+why-spent-in-producer = It spent { DURATION($micros) } in the producer, unsent.
+why-spent-until-append = { $attempts ->
+    [1] It spent { DURATION($micros) } sent, but not yet written by a leader.
+   *[other] It spent { DURATION($micros) } in { $attempts } attempts to have it written.
+}
+why-spent-replicating = It was written, and waited { DURATION($micros) } to be committed (acks=all).
+why-spent-until-answer = From then on, the result took { DURATION($micros) }.
+why-meanwhile = That is the longest part. This was the state { DURATION($after) } after send():
+
+## Refused writes, and where replicas are
+
+why-writes-accepted = Broker { $broker } accepts writes to { $partition }: its ISR ({ $isr }) has { n-members }, and
+    acks=all needs { $min_insync_replicas }.
+why-writes-refused = Broker { $broker } refuses acks=all with NOT_ENOUGH_REPLICAS: the ISR of { $partition } ({ $isr })
+    has { n-members }, and needs { $min_insync_replicas } (min.insync.replicas). It accepts acks=1 and acks=0, but
+    commits nothing.
+why-assigned = { $partition } is assigned to { broker-list }.
+why-reassigned = A reassignment named the brokers { DURATION($ago) } ago.
+why-assigned-by-hand = The request that created the partition named its brokers, so the controller did not choose them.
+why-placed-by-controller = { $has_racks ->
+    [true] The controller chose them when it created the partition: it takes the racks in turn, and the brokers of each,
+        from a random start.
+   *[false] The controller chose them when it created the partition: it takes the registered brokers in turn, from a
+        random start.
+} Load and disk space play no part.
+why-assigned-before-run = No request of this run chose them, so it is not known who did.
+why-replicas-stay = Kafka never moves a replica by itself, even when a broker fails or is added. That takes a
+    reassignment.
+why-on-fenced-broker = Broker { $broker } is fenced but still registered. Such a broker keeps its replicas, and gets new
+    ones when there are too few others.
+why-only-replica = The only replica of { $partition } is on broker { $broker } (replication factor 1), so no other
+    broker can take over.
+why-shared-rack = { COUNT($brokers) } of the { $replicas } replicas of { $partition } are in rack { $rack }, on
+    { broker-list }, and fail with it.
+why-min-isr-capped = min.insync.replicas={ $configured } counts as { $replicas } here: it is capped at the number of
+    replicas of { $partition }.
+why-no-spare-replica = With min.insync.replicas={ $configured } and a replication factor of { $replicas },
+    { $partition } needs every replica in sync.
+why-as-above = The cause is given above.

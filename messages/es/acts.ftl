@@ -18,8 +18,11 @@ narration-crash = Tumbaste { NODE($nodes) }.
 narration-crash-text = No se avisa a nadie. El controlador excluye a un broker cuando acaba su sesión, broker.session.timeout.ms después del último latido.
 # en: 5f1b1b57
 narration-stop = Detuviste { NODE($nodes) }: apagado controlado.
-# en: 8e226034
-narration-stop-text = El controlador mueve los liderazgos antes del apagado. Fíjate en lo poco que las particiones quedan sin líder.
+# en: 986da02b
+narration-stop-text = { COUNT($nodes) ->
+    [1] Antes de irse, pide al controlador que pase sus liderazgos a otras copias sincronizadas.
+   *[other] Antes de irse, piden al controlador que pase sus liderazgos a otras copias sincronizadas.
+}
 # en: a0156e54
 narration-start = Iniciaste { NODE($nodes) }.
 # en: 1727e0ca
@@ -154,6 +157,9 @@ narration-produce-text = { $acks ->
     [1] El líder responde en cuanto lo escribe. Mira cómo sale la respuesta antes de que lo pida un seguidor.
    *[all] La respuesta espera a que lo tengan todas las réplicas sincronizadas. Mira cómo piden los seguidores y avanza el high watermark.
 }
+# en: 3d9e82b4
+narration-produce-unreplicated = { $topic } no tiene seguidores, así que el líder responde en cuanto ha escrito un
+    registro.
 # en: 090a3b76
 narration-rate = { $every ->
     [none] La aplicación de { $node } no envía nada más por ahora.
@@ -191,11 +197,14 @@ narration-topic = { $done ->
     [true] Creaste el topic { $topic }.
    *[false] Pediste un topic nuevo, { $topic }.
 }
-# en: 4df3b21d
+# en: bf0ada2d
 narration-topic-text = { $done ->
-    [true] Los brokers se enteran por el log de metadatos, y los seguidores empiezan a hacer fetch.
-   *[false] Si el controlador lo acepta, los brokers se enteran por el log de metadatos y los seguidores empiezan a hacer fetch.
+    [true] Los brokers se enteran por el log de metadatos, y crean sus réplicas.
+   *[false] Si el controlador lo acepta, los brokers se enteran por el log de metadatos y crean sus réplicas.
 }
+# en: 9d43d2aa
+narration-on-fenced = También tiene réplicas en { broker-list }: un broker excluido que sigue registrado cuenta, y se
+    usa cuando no hay bastantes más.
 # en: ed8e3515
 narration-add-partitions = { $done ->
     [true] El topic { $topic } tiene ahora { $count } particiones.
@@ -242,8 +251,9 @@ narration-config = { $done ->
     [true] para { $topic }.
    *[false] para todo el clúster.
 }
-# en: d9b8c87d
-narration-min-isr-text = Con menos copias al día, acks=all se rechaza y el high watermark se detiene.
+# en: ddb13899
+narration-min-isr-text = Con menos copias sincronizadas, se rechaza acks=all y el high watermark no avanza. Una
+    partición con menos réplicas las necesita todas.
 # en: defde732
 narration-config-text = Cada broker lo aplica cuando recibe los nuevos metadatos.
 # en: 784d52c9
@@ -256,6 +266,12 @@ narration-move-text = Las réplicas añadidas copian primero el log; las retirad
 narration-moved = Las réplicas de { $name } están ahora en { broker-list }.
 # en: 836b4e02
 narration-moved-text = El traslado terminó. La primera es el líder preferido.
+# en: 7d1e9bb3
+narration-not-moved = Las réplicas de { $name } ya estaban en { broker-list }.
+# en: de9c3c19
+narration-not-moved-text = No se trasladó nada.
+# en: 67172dd9
+narration-log-dirs-ignored = Los log_dirs del plan no están modelados: aquí cada broker tiene un solo disco.
 # en: 4a7d2e06
 narration-cancel-move = Pediste cancelar el traslado de { $name }.
 # en: 576057f6
@@ -386,6 +402,13 @@ narration-txn-open-text = { $held ->
     [none] Envía registros y luego confírmalos o abórtalos juntos.
    *[other] Sus registros se copian como los demás, pero { narration-readers-wait }.
 }
+# en: bfc466f8
+narration-txn-superseded = El coordinador ha terminado la transacción de { $node }, que aún no lo sabe.
+# en: db74dd13
+narration-txn-superseded-text = { $timed_out ->
+    [true] Agotó su tiempo (transaction.timeout.ms), y se aborta.
+   *[false] Un tiempo agotado u otro productor con su transactional.id ha subido la época.
+} El productor ya no puede confirmarla.
 # en: f9e65c59
 narration-txn-failed = La transacción de { $node } falló.
 # en: 218bc2ce

@@ -122,10 +122,12 @@ ask-backlog = { $partition ->
 ask-reassignment = ¿Se está trasladando { $partition }, y a qué espera el traslado?
 # en: 75344d6d
 asked-still-moving = ¿Por qué no ha terminado el traslado de { $partition }?
-# en: dd7e975a
-ask-disk = ¿En qué estado está el disco del broker { $broker }?
+# en: cd7cb8c4
+ask-disk = ¿Cómo de lleno está el disco del broker { $broker }, y por qué?
 # en: e0039364
 ask-retention = ¿Qué borra la retención de { $partition }?
+# en: 0775b0c8
+ask-throttle = ¿Frena un límite al broker { $broker } en { $partition }? Si no, ¿por qué?
 # en: 15f34e47
 why-backlog = El broker { $broker } aún debe copiar { $bytes } de { $partition }.
 # en: cf7a4879
@@ -155,6 +157,30 @@ why-throttle-counts-in-sync = { $in_sync ->
 why-throttle-is-shared = { $out_of_sync ->
     [1] Comparte la velocidad con { $out_of_sync } réplica más que se está poniendo al día.
    *[other] Comparte la velocidad con otras { $out_of_sync } réplicas que se están poniendo al día.
+}
+# en: 07b0a1b4
+why-copies-from = El broker { $broker } copia { $partition } del broker { $leader }. Cada uno tiene su propio límite,
+    que necesita una velocidad en el broker y su réplica en una lista del topic.
+# en: e2701785
+why-throttle-not-set = El broker { $broker } no tiene { $side }.replication.throttled.rate, y su réplica no está en
+    { $side }.replication.throttled.replicas.
+# en: 2cca2e8e
+why-throttle-without-rate = La réplica del broker { $broker } está en { $side }.replication.throttled.replicas, pero eso
+    no hace nada: el broker no tiene { $side }.replication.throttled.rate.
+# en: a69c7262
+why-throttle-not-listed = El broker { $broker } tiene un { $side }.replication.throttled.rate de { $limit }, pero aquí
+    no hace nada: su réplica de { $partition } no está en { $side }.replication.throttled.replicas del topic.
+# en: 84ff0bb7
+why-throttle-spares-in-sync = { $is_leader ->
+    [true] El límite de líder del broker { $broker } ({ $limit }) no frena a este seguidor, porque está en el ISR.
+   *[false] El límite de seguidor del broker { $broker } ({ $limit }) no lo frena, porque su último fetch alcanzó el
+        high watermark.
+}
+# en: 2559052f
+why-throttle-applies = Se aplica { $side }.replication.throttled.rate del broker { $broker } ({ $limit }). Su media en
+    la ventana de la cuota es { $measured }, { $is_exceeded ->
+    [true] así que la copia se detiene.
+   *[false] así que el próximo fetch pasa, por grande que sea.
 }
 # en: 5c3c80d6
 why-transfer = { $api ->
@@ -193,6 +219,22 @@ why-disk-use = { $has_deleted ->
 }
 # en: 29cc5ee0
 why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. Si arranca sin más espacio, volverá a pararse con la próxima escritura que no quepa.
+# en: aed8bb47
+why-log-size = El log de { $partition } ocupa { $bytes }.
+# en: 2c7e040e
+why-kept-without-limit = Su topic no tiene límite de tamaño (retention.bytes=-1), y Kafka no borra nada para hacer
+    sitio.
+# en: 319dc812
+why-kept-below-limit = No supera retention.bytes ({ $limit }), que no tiene en cuenta el tamaño del disco.
+# en: 7e3c73f7
+why-kept-in-whole-segments = Supera retention.bytes ({ $limit }), pero la retención solo borra segmentos enteros, de
+    hasta { $segment } (segment.bytes), y solo mientras quede al menos el límite.
+# en: b45ffab6
+why-kept-until-check = Supera retention.bytes ({ $limit }), pero la retención solo borra registros confirmados, y solo
+    en su comprobación cada { DURATION($every) } (log.retention.check.interval.ms).
+# en: ed827cde
+why-limit-per-partition = retention.bytes ({ $limit }) cuenta para cada partición, así que deja que las { $partitions }
+    particiones de { $topic } en el broker { $broker } conserven { $total } en total.
 # en: ba8ab84e
 why-recovering = El broker { $broker } no se apagó limpiamente, así que revisa { $total } de sus logs antes de atender a nadie. Faltan { $left }, lo que lleva { DURATION($ends_in) } a los { $rate } de su disco. Hasta entonces su puerto está cerrado, y no pide ser readmitido.
 # en: 09af2866
@@ -272,6 +314,11 @@ narration-rack-replicas = { $partitions ->
     [1] { $partitions } partición solo tiene réplicas en { broker-list }.
    *[other] { $partitions } particiones solo tienen réplicas en { broker-list }.
 }
+# en: bbfc72d8
+narration-rack-too-few = { $inside } de las { $replicas } réplicas de { $partition } { $inside ->
+    [one] está
+   *[other] están
+} en { broker-list }. Quedan menos de las { $needed } que necesita acks=all (min.insync.replicas).
 # en: c8eec53c
 narration-split = Dividiste la red: { NODE($side) } a un lado, { NODE($other) } al otro.
 # en: ad1409e1
@@ -287,16 +334,25 @@ narration-halted = { COUNT($brokers) ->
     [1] El broker { $brokers } se paró en seco: su disco está lleno.
    *[other] Los brokers { AND($brokers) } se pararon en seco: sus discos están llenos.
 }
-# en: d828979f
-narration-halted-text = Los registros del disco están intactos. Las demás réplicas tienen los mismos datos, así que los discos del mismo tamaño también se llenan.
+# en: e3182c06
+narration-halted-text = Los registros del disco están intactos.
+# en: b6d9d66c
+narration-halted-others = Otras réplicas copian los mismos registros, así que los discos del mismo tamaño también pueden
+    llenarse.
 # en: 7b0813bf
 narration-recovering = El broker { $broker } está recuperando sus logs.
 # en: e7b797c7
 narration-recovering-why = No se apagó limpiamente, así que revisa { $size } a { $rate }. Hasta entonces no atiende a nadie.
-# en: 72bd06e1
-narration-copying = El broker { $broker } sigue copiando { $partition }, limitado por { $limit }.
-# en: d71e1b5c
-narration-not-catching-up = El broker { $broker } no se pone al día en { $partition }: está limitado por { $limit }.
+# en: 84d03418
+narration-copying = { COUNT($brokers) ->
+    [1] El broker { $brokers } sigue
+   *[other] Los brokers { AND($brokers) } siguen
+} copiando { $partition }; el cuello de botella es { $limit }.
+# en: 6f4c47e3
+narration-not-catching-up = { COUNT($brokers) ->
+    [1] El broker { $brokers } no se pone
+   *[other] Los brokers { AND($brokers) } no se ponen
+} al día en { $partition }; el cuello de botella es { $limit }.
 # en: ba706722
 narration-transfer = Los registros desde { NODE($from) } hacia { NODE($to) } están limitados por { $limit }.
 # en: 59d9c003

@@ -29,8 +29,8 @@ loss-unclean-election = El broker { $leader }, que no estaba en el ISR y no lo t
 }
 # en: 913989ef
 loss-last-known-leader = ISR y ELR estaban vacíos, y el último líder conocido, el broker { $leader }, fue elegido en la época { $epoch }, sin él.
-# en: aee872f6
-loss-unflushed = Hubo un corte de luz en { broker-list } cuando solo estaba en la caché de páginas.
+# en: 78f48d4c
+loss-unflushed = Hubo un corte de luz en { broker-list } antes de volcarlo a disco.
 # en: 294063a0
 loss-disk-lost = { COUNT($brokers) ->
     [1] { CAPITALIZE(broker-list) } perdió su disco.

@@ -12,6 +12,13 @@ narration-error-detail = { $error }: { $detail }
 narration-leaderless = Nadie lidera. No se puede escribir ni leer.
 # en: a74358c6
 narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
+# en: ff438c58
+narration-single-copies = { $partitions ->
+    [one] { $partitions } partición tiene su única réplica en { broker-list }, así que ningún otro broker puede
+        liderarla.
+   *[other] { $partitions } particiones tienen su única réplica en { broker-list }, así que ningún otro broker puede
+        liderarlas.
+}
 # en: 8040d94f
 narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
@@ -44,10 +51,16 @@ narration-elected-unclean = No estaba al día: es una elección no limpia, y lo 
 narration-elected-last-known = De ninguna copia se sabía que estuviera completa, así que se eligió al último líder. Lo que le falte se pierde.
 # en: dd76c6cf
 narration-elected-preferred = Es el líder preferido, el primero de la asignación.
-# en: 4c4ab175
-narration-turn-to-it = Seguidores, productores y consumidores acuden a él.
-# en: b4ae9a0b
-narration-nothing-lost = Tiene todo lo que estaba a salvo, así que no se pierde nada. Seguidores y clientes acuden a él.
+# en: d798e91d
+narration-turn-to-it = { $has_followers ->
+    [true] Seguidores, productores y consumidores acuden a él.
+   *[false] Productores y consumidores acuden a él.
+}
+# en: 944e1839
+narration-nothing-lost = Tiene todos los registros que estaban a salvo, así que no se pierde nada. { $has_followers ->
+    [true] Seguidores y clientes acuden a él.
+   *[false] Los clientes acuden a él.
+}
 # en: 79846543
 narration-brokers-are = { COUNT($brokers) ->
     [1] El broker { $brokers } está
@@ -104,6 +117,13 @@ narration-tail-gone = { $alone ->
 }
 # en: eb56cda6
 narration-sets-out = Tu registro va camino del líder.
+# en: 9209b670
+narration-not-written-yet = El líder aún no tiene tu registro.
+# en: aa863dbc
+narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
+# en: 92863011
+narration-waits-for-former-leader = El productor espera a que el broker { $broker } responda o se cierre la conexión,
+    durante un máximo de { DURATION($timeout) } (request.timeout.ms). Solo entonces puede probar con el líder.
 # en: 310243fe
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
@@ -173,6 +193,23 @@ narration-duplicate = { $count ->
 }
 # en: 38bfe8bb
 narration-duplicate-why = El productor no recibió el ack y lo reenvió. No es idempotente, así que el líder no distingue un reintento de un registro nuevo.
+# en: 9494ba88
+narration-duplicated = { $records ->
+    [1] { $count ->
+        [2] El registro { $name } está dos veces en { $partition }.
+       *[other] El registro { $name } está { $count } veces en { $partition }.
+    }
+   *[other] { narration-lost-count } registros de { $partition } están duplicados.
+}
+# en: 01ccb039
+narration-duplicated-why = { $producer } no recibió el ack y reintentó. No es idempotente, así que el líder no distingue
+    un reintento de un registro nuevo.
+# en: 08ebcec5
+narration-overtaken = El orden en { $partition } ha cambiado: el registro { $name } está detrás de { $later }, que se
+    envió después.
+# en: 731ca4ca
+narration-overtaken-why = Se escribió antes un lote posterior. { $producer } no es idempotente, así que el líder no
+    comprueba el orden.
 # en: 1bc46822
 narration-refused = Rechazado: hay muy pocas copias al día.
 # en: 0a1f3125
@@ -191,8 +228,11 @@ narration-keeps-trying = El productor lo conserva, y reintenta hasta que respond
 narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
 # en: f15ced26
 narration-undecided = Aún no se sabe qué será del registro { $name }.
-# en: d3855fce
-narration-undecided-why = Solo se conserva si el próximo líder lo tiene.
+# en: b31d1bdd
+narration-undecided-why = { $has_result ->
+    [true] Solo sobrevive si el próximo líder lo tiene.
+   *[false] Sobrevive si el próximo líder lo tiene, o si el productor lo reenvía.
+}
 # en: aa1f81a9
 narration-safe-now = El registro { $name }, que iba en camino, ya está a salvo.
 # en: e0dbad8e
@@ -266,6 +306,9 @@ narration-change-produce-refused = El broker { $other } rechazó registros de { 
 narration-change-request-refused = Se respondió a una petición con { error-explained }
 # en: 09ff0925
 narration-change-call-failed = Una llamada de { $node } falló con { $error }.
+# en: 159880c7
+narration-change-txn-timed-out = El broker { $other } abortó la transacción de { $why }: estuvo abierta más de
+    transaction.timeout.ms.
 # en: 994d7037
 narration-change-proposal-refused = El controlador rechazó el ISR que { NODE($node) } propuso para { $partitions } con { error-explained }
 # en: c5e7a8d2

@@ -6,6 +6,20 @@ ask-readable = ¿Puede { $consumer } leer { $record }, y por qué?
 ask-acknowledgement = ¿Qué se le dijo a su productor, y por qué?
 # en: 17fef3f9
 ask-loss = ¿Se perdió, o dónde está guardado?
+# en: 8f61aebc
+ask-duplicate = ¿Por qué está este registro más de una vez en el log?
+# en: d9befe00
+ask-order = ¿Por qué está este registro fuera de orden?
+# en: 7a3e2209
+ask-latency = ¿En qué se fue el tiempo de esta escritura?
+# en: 136db816
+ask-slowest-write = ¿En qué se fue el tiempo de la escritura reciente más lenta de { $producer }?
+# en: 93f6003c
+ask-writes = ¿Acepta escrituras { $partition }, y por qué?
+# en: 709f8715
+ask-placement = ¿Por qué están las réplicas de { $partition } en estos brokers?
+# en: dbcb0923
+ask-replica-placement = ¿Tiene el broker { $broker } una réplica de { $partition }, y por qué?
 # en: 448dc30d
 ask-high-watermark = { $partition ->
     [none] ¿Por qué está ahí el high watermark?
@@ -79,6 +93,21 @@ asked-fate = ¿Qué pasó con { $record }?
 asked-where-record = ¿Dónde está { $record }?
 # en: 194dcd80
 asked-this-record = este registro
+# en: 1a83d536
+asked-duplicate = { $count ->
+    [2] ¿Por qué está { $record } dos veces en el log?
+   *[other] ¿Por qué está { $record } { $count } veces en el log?
+}
+# en: 00696a59
+asked-order = ¿Por qué está { $record } fuera de orden?
+# en: 304a08f7
+asked-writes-refused = ¿Por qué no prosperan las escrituras en { $partition }?
+# en: 1354b3fc
+asked-replica = ¿Por qué tiene el broker { $broker } una réplica de { $partition }?
+# en: 4bf5b8dc
+asked-no-replica = ¿Por qué no tiene el broker { $broker } ninguna réplica de { $partition }?
+# en: 898184bf
+asked-negative-lag = ¿Por qué es negativo el lag del grupo { $group } en { $partition }?
 # en: 3145255a
 asked-high-watermark = { $broker ->
     [none] ¿Por qué el high watermark es { $high_watermark }?

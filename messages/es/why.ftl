@@ -17,6 +17,12 @@ why-record-readable = { CAPITALIZE($record) } está bajo el high watermark, { $h
     [none] { $consumer } aún no tiene posición.
    *[other] { $consumer } está en { $position }.
 }
+# en: f26a753c
+why-record-committed-at-leader = { CAPITALIZE($record) } está por debajo del high watermark del líder,
+    { $high_watermark }, así que está confirmado.
+# en: 89be71c3
+why-reads-from-follower = { $consumer } lee { $partition } del broker { $broker }, un seguidor, que solo sirve registros
+    por debajo de su propio high watermark, { $high_watermark }.
 # en: 6dae184d
 why-consumer-has-read = { $consumer } leyó el offset { $offset }. Su posición es { $position }.
 # en: b555d522
@@ -132,6 +138,9 @@ why-response-not-arrived = La respuesta a { $api }, desde { NODE($from) } hacia 
 why-on-its-way = El { $api } desde { NODE($from) } hacia { NODE($to) } va en camino y llega en { DURATION($arrives_in) }.
 # en: bd36a757
 why-asked = { CAPITAL_NODE($from) } envió un { $api } para { NODE($to) } hace { DURATION($ago) }. Aún no hay respuesta.
+# en: 16b83fad
+why-received = { CAPITAL_NODE($to) } leyó hace { DURATION($ago) } la petición { $api } que envió { NODE($from) }, y aún
+    no ha respondido.
 # en: a91ff875
 why-waits-in-socket = El { $api } llegó y espera en el socket: { NODE($node) } no lo ha leído.
 # en: 2d82f124
@@ -345,8 +354,12 @@ why-shutdown-waits = { COUNT($brokers) ->
 why-session-ends = Si no llega un latido del broker { $broker }, su sesión acaba en { DURATION($ends_in) }. El controlador revisa cada { DURATION($every) }; entonces lo excluye y lo saca de sus ISR.
 # en: 89ec619c
 why-next-heartbeat = El broker { $broker } enviará su próximo latido en { DURATION($ends_in) }.
-# en: ef08f17b
-why-old-session = El proceso anterior del broker { $broker } sigue registrado y su sesión puede seguir viva, así que el nuevo será rechazado { DURATION($ends_in) } más.
+# en: 11c6a059
+why-next-registration = Este proceso del broker { $broker } no está registrado, así que no envía latidos. Envía
+    BrokerRegistration dentro de { DURATION($ends_in) }.
+# en: 6005bca2
+why-old-session = El proceso anterior del broker { $broker } sigue registrado, y su sesión dura { DURATION($ends_in) }
+    más (broker.session.timeout.ms). Hasta entonces el controlador responde al nuevo con DUPLICATE_BROKER_REGISTRATION.
 # en: a4c92253
 why-needs-own-registration = Será readmitido cuando lea su propia alta, en el { $registration_offset } del log de metadatos. Está en { $metadata_offset }.
 # en: fe32cd1c
@@ -358,6 +371,16 @@ why-metadata-behind = { $records ->
 why-metadata-up-to-date = El broker { $broker } aplicó todos los metadatos, hasta { $metadata_offset }.
 # en: 48120088
 why-producer-has = { $producer } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
+# en: 7b7e14f6
+why-requests-behind = { $requests ->
+    [one] Otra petición de { $producer } espera detrás de la más antigua.
+   *[other] Otras { $requests } peticiones de { $producer } esperan detrás de la más antigua.
+} El broker { $broker } responde a las peticiones de una conexión de una en una, en orden.
+# en: 156dc84a
+why-requests-open = { $requests ->
+    [one] { $node } tiene { $requests } petición sin respuesta.
+   *[other] { $node } tiene { $requests } peticiones sin respuesta.
+}
 # en: 88cc75cb
 why-consumer-assigned = { $consumer } lee { n-partitions }.
 # en: ef321032
@@ -371,6 +394,13 @@ why-batch-queued = { $attempts ->
     [0] La cola del productor tiene { n-records } para { $partition }.
     [1] La cola del productor tiene { n-records } para { $partition }, de vuelta tras un fallo.
    *[other] La cola del productor tiene { n-records } para { $partition }, de vuelta tras { $attempts } fallos.
+}
+# en: fbf090eb
+why-batches-queued = La cola del productor contiene { n-records } para { $partition }, en { $batches } lotes.
+    { $attempts ->
+    [0] El más antiguo sale primero.
+    [1] El más antiguo sale primero, y volvió a la cola una vez tras un fallo.
+   *[other] El más antiguo sale primero, y volvió a la cola { $attempts } veces tras un fallo.
 }
 # en: 199aa793
 why-batch-behind-another = { $numbered ->
@@ -449,6 +479,24 @@ why-batch-in-old-epoch = El productor { $producer_id } escribió en la época { 
 why-marker-of-old-coordinator = El marcador vino de un coordinador anterior al que ya escribió en { $partition }, de la época { $known }. No se escribió nada.
 # en: d777fb12
 why-group-lag = El grupo { $group } confirmó el offset { $committed } de { $partition }, y el high watermark es { $high_watermark }. El lag es la diferencia, { $lag }.
+# en: 738e374b
+why-group-lag-of-deleted = El log de { $partition } empieza en { $log_start_offset }, así que el lag cuenta
+    { n-records } que ya nadie puede leer. Un consumidor que reanuda va adonde diga auto.offset.reset.
+# en: e998dbd5
+why-group-ahead-of-high-watermark = El log del líder de { $partition } termina en { $log_end_offset }, así que llega a
+    ese offset. El lag es negativo hasta que llegue también el high watermark.
+# en: dbd67f98
+why-group-beyond-log-end = El log del líder de { $partition } termina en { $log_end_offset }, antes de ese offset. El
+    coordinador guarda cualquier offset que se confirme, y no lo reduce cuando un log se acorta.
+# en: bdc59238
+why-group-log-shrank = { $by_power_loss ->
+    [true] El broker { $broker } sufrió un corte de luz hace { DURATION($ago) }, y perdió lo que no estaba volcado a
+        disco:
+   *[false] El broker { $broker } perdió su disco hace { DURATION($ago) }:
+} su log de { $partition } retrocedió de { $from } a { $to }.
+# en: 6cf69bd9
+why-group-shorter-leader = El broker { $broker } fue elegido líder de { $partition } hace { DURATION($ago) }, desde
+    fuera del ISR y del ELR. Su log terminaba en { $start }.
 # en: 32dc5e2a
 why-group-lag-without-leader = El grupo { $group } confirmó el offset { $committed } de { $partition }. Sin líder no se conoce su lag.
 # en: 1374d5b6
@@ -624,3 +672,91 @@ why-quorum-times-out = { $role ->
 why-quorum-answer-waits = { CAPITAL_NODE($node) } retiene su respuesta a { $api } hasta que el log de metadatos esté confirmado hasta { $offset }. El high watermark es { $high_watermark }.
 # en: 33eb22c0
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } aún cree que { NODE($leader) } es el controlador activo. Sus fetches del log de metadatos aún no han encontrado al nuevo.
+# en: f9cb4508
+why-duplicated = El log del líder de { $partition } lo tiene en los offsets { AND($offsets) }: se reenvió cuando ya
+    estaba escrito.
+# en: c81c40e1
+why-overtaken = Está en el offset { $offset } de { $partition }, y lo precede { $later }, que { $producer } envió
+    después.
+# en: f8eef940
+why-in-place = El log del líder de { $partition } lo tiene una vez, en el offset { $offset }, en el orden en que se
+    envió.
+# en: 8d6b1db1
+why-attempt-refused = Hace { DURATION($ago) }, { $producer } recibió por él un error del broker { $broker }.
+    { error-explained }
+# en: 7ff1772d
+why-attempt-timed-out = Hace { DURATION($ago) }, { $producer } dejó de esperar al broker { $broker }
+    (request.timeout.ms). No podía saber si el registro se había escrito.
+# en: ee988041
+why-attempt-broker-down = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker }, que había
+    caído, antes de recibir respuesta. No podía saber si el registro se había escrito.
+# en: 70dcbf67
+why-attempt-disconnected = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker } antes de
+    recibir respuesta. No podía saber si el registro se había escrito.
+# en: d14ae6bd
+why-not-idempotent = { $producer } no es idempotente, así que un líder no distingue un reintento de un registro nuevo.
+    enable.idempotence=true, que requiere acks=all, lo evita.
+# en: 5845fa31
+why-order-not-kept = { $producer } no es idempotente, así que un líder escribe sus lotes según llegan, y tiene
+    max.in.flight.requests.per.connection={ $max_in_flight }. enable.idempotence=true, que requiere acks=all, mantiene
+    el orden.
+# en: 1e826638
+why-sequence-not-checked = { $producer } es idempotente, pero el número de secuencia no detuvo el lote. Eso requiere una
+    nueva época de productor, un líder sin el estado de ese productor o una regla desactivada.
+# en: 8da150f3
+why-took = { $producer } tuvo el resultado para { $record } en { $partition } { DURATION($total) } después de send().
+# en: 2a221063
+why-spent-in-producer = Pasó { DURATION($micros) } en el productor, sin enviar.
+# en: cdaa28e2
+why-spent-until-append = { $attempts ->
+    [1] Pasó { DURATION($micros) } enviado, pero aún sin escribir por un líder.
+   *[other] Pasó { DURATION($micros) } en { $attempts } intentos de escritura.
+}
+# en: bafc5c76
+why-spent-replicating = Se escribió, y esperó { DURATION($micros) } a ser confirmado (acks=all).
+# en: 66931dd2
+why-spent-until-answer = A partir de ahí, el resultado tardó { DURATION($micros) }.
+# en: 1fc0f2a3
+why-meanwhile = Es la parte más larga. Este era el estado { DURATION($after) } después de send():
+# en: 91382321
+why-writes-accepted = El broker { $broker } acepta escrituras en { $partition }: su ISR ({ $isr }) tiene { n-members },
+    y acks=all necesita { $min_insync_replicas }.
+# en: ed543d0f
+why-writes-refused = El broker { $broker } rechaza acks=all con NOT_ENOUGH_REPLICAS: el ISR de { $partition } ({ $isr })
+    tiene { n-members }, y necesita { $min_insync_replicas } (min.insync.replicas). Acepta acks=1 y acks=0, pero no
+    confirma nada.
+# en: d19ffd37
+why-assigned = La asignación de { $partition } incluye { broker-list }.
+# en: 7e96061c
+why-reassigned = Una reasignación nombró los brokers hace { DURATION($ago) }.
+# en: c88bb998
+why-assigned-by-hand = La petición que creó la partición nombró sus brokers, así que no los eligió el controlador.
+# en: 7918e32f
+why-placed-by-controller = { $has_racks ->
+    [true] Los eligió el controlador al crear la partición: toma por turno los racks, y los brokers de cada uno, desde
+        un inicio aleatorio.
+   *[false] Los eligió el controlador al crear la partición: toma por turno los brokers registrados, desde un inicio
+        aleatorio.
+} La carga y el espacio en disco no influyen.
+# en: f3c96c98
+why-assigned-before-run = No los eligió ninguna petición de esta ejecución, así que no se sabe quién lo hizo.
+# en: ed7d71ca
+why-replicas-stay = Kafka nunca traslada una réplica por sí mismo, ni cuando un broker falla o se añade. Para eso hace
+    falta una reasignación.
+# en: 7f57630d
+why-on-fenced-broker = El broker { $broker } está excluido pero sigue registrado. Un broker así conserva sus réplicas, y
+    recibe otras nuevas cuando no hay bastantes más.
+# en: 9cca6988
+why-only-replica = La única réplica de { $partition } está en el broker { $broker } (factor de replicación 1), así que
+    ningún otro puede relevarlo.
+# en: 31640f96
+why-shared-rack = { COUNT($brokers) } de las { $replicas } réplicas de { $partition } están en el rack { $rack }, en
+    { broker-list }, y caen con él.
+# en: 02cfa5f5
+why-min-isr-capped = min.insync.replicas={ $configured } cuenta aquí como { $replicas }: se limita al número de réplicas
+    de { $partition }.
+# en: 1a9d9df1
+why-no-spare-replica = Con min.insync.replicas={ $configured } y un factor de replicación de { $replicas },
+    { $partition } necesita todas las réplicas sincronizadas.
+# en: c274e46c
+why-as-above = La causa se indica más arriba.

@@ -18,8 +18,11 @@ narration-crash = 你让 { NODE($nodes) } 崩溃了。
 narration-crash-text = 没有谁得到通知。Broker 的会话结束时，即最后一次心跳的 broker.session.timeout.ms 之后，控制器会隔离它。
 # en: 5f1b1b57
 narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
-# en: 8e226034
-narration-stop-text = 进程退出之前，控制器先把 Leader 身份移走。看看分区没有 Leader 的时间有多短。
+# en: 986da02b
+narration-stop-text = { COUNT($nodes) ->
+    [1] 退出之前，它会请求控制器把 Leader 身份移交给其他同步副本。
+   *[other] 退出之前，它们会请求控制器把 Leader 身份移交给其他同步副本。
+}
 # en: a0156e54
 narration-start = 你启动了 { NODE($nodes) }。
 # en: 1727e0ca
@@ -136,6 +139,8 @@ narration-produce-text = { $acks ->
     [1] Leader 一写入就响应。看看响应如何在 Follower 请求之前就发出。
    *[all] 每个同步副本都有了它，响应才发出。看看 Follower 如何请求，高水位如何跟上。
 }
+# en: 3d9e82b4
+narration-produce-unreplicated = { $topic } 没有 Follower，因此 Leader 写入记录后立即响应。
 # en: 090a3b76
 narration-rate = { $every ->
     [none] { $node } 的应用暂时不再发送。
@@ -173,11 +178,13 @@ narration-topic = { $done ->
     [true] 你创建了主题 { $topic }。
    *[false] 你请求创建主题 { $topic }。
 }
-# en: 4df3b21d
+# en: bf0ada2d
 narration-topic-text = { $done ->
-    [true] Broker 从元数据日志中得知它，Follower 开始拉取。
-   *[false] 如果控制器接受，Broker 会从元数据日志中得知它，Follower 随即开始拉取。
+    [true] 各 Broker 从元数据日志得知此事，并创建各自的副本。
+   *[false] 如果控制器接受，各 Broker 会从元数据日志得知此事并创建各自的副本。
 }
+# en: 9d43d2aa
+narration-on-fenced = 它在 { broker-list } 上也有副本：已被隔离但仍处于注册状态的 Broker 同样计入，并会在其他 Broker 不足时被使用。
 # en: ed8e3515
 narration-add-partitions = { $done ->
     [true] 主题 { $topic } 现在有 { $count } 个分区。
@@ -224,8 +231,8 @@ narration-config = { $done ->
     [true] ，作用于 { $topic }。
    *[false] ，作用于整个集群。
 }
-# en: d9b8c87d
-narration-min-isr-text = 同步副本少于这个数时，acks=all 被拒绝，高水位停止前进。
+# en: ddb13899
+narration-min-isr-text = 同步副本少于该值时，acks=all 会被拒绝，高水位停止推进。副本数更少的分区则需要全部副本同步。
 # en: defde732
 narration-config-text = 各 Broker 拉取到新元数据后应用它。
 # en: 784d52c9
@@ -238,6 +245,12 @@ narration-move-text = 新增的副本先复制日志；它们进入 ISR 后，�
 narration-moved = { $name } 的副本现在位于 { broker-list }。
 # en: 836b4e02
 narration-moved-text = 迁移已完成。其中第一个是首选 Leader。
+# en: 7d1e9bb3
+narration-not-moved = { $name } 的副本原本就在 { broker-list } 上。
+# en: de9c3c19
+narration-not-moved-text = 没有迁移任何内容。
+# en: 67172dd9
+narration-log-dirs-ignored = 计划中的 log_dirs 未被建模：这里每个 Broker 只有一块磁盘。
 # en: 4a7d2e06
 narration-cancel-move = 你请求取消 { $name } 的迁移。
 # en: 576057f6
@@ -368,6 +381,13 @@ narration-txn-open-text = { $held ->
     [none] 发送记录，然后一起提交或中止。
    *[other] 它的记录照常复制，但 { narration-readers-wait }。
 }
+# en: bfc466f8
+narration-txn-superseded = 协调器已结束 { $node } 的事务，而它还不知道。
+# en: db74dd13
+narration-txn-superseded-text = { $timed_out ->
+    [true] 它已超时（transaction.timeout.ms）并被中止。
+   *[false] 超时或另一个使用相同 transactional.id 的生产者提升了 epoch。
+}生产者已无法提交它。
 # en: f9e65c59
 narration-txn-failed = { $node } 的事务失败了。
 # en: 218bc2ce

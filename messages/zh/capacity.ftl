@@ -119,10 +119,12 @@ ask-backlog = { $partition ->
 ask-reassignment = { $partition } 在迁移吗？迁移在等什么？
 # en: 75344d6d
 asked-still-moving = { $partition } 的迁移为什么还没有完成？
-# en: dd7e975a
-ask-disk = Broker { $broker } 的磁盘状况如何？
+# en: cd7cb8c4
+ask-disk = Broker { $broker } 的磁盘有多满？为什么？
 # en: e0039364
 ask-retention = 保留策略会从 { $partition } 删除什么？
+# en: 0775b0c8
+ask-throttle = 限流是否限制了 { $partition } 中的 Broker { $broker }？如果没有，为什么？
 # en: 15f34e47
 why-backlog = Broker { $broker } 还要复制 { $partition } 的 { $bytes }。
 # en: cf7a4879
@@ -147,6 +149,24 @@ why-throttle = { $is_leader ->
 why-throttle-counts-in-sync = { $in_sync } 个同步 Follower 的流量不会被暂缓，但会占用同一份配额。
 # en: e808008f
 why-throttle-is-shared = 它与另外 { $out_of_sync } 个正在追赶的副本共用这个速率。
+# en: 07b0a1b4
+why-copies-from = Broker { $broker } 从 Broker { $leader } 复制 { $partition }。两者各有自己的限流，它需要 Broker 上设有限额，且其副本在主题的列表中。
+# en: e2701785
+why-throttle-not-set = Broker { $broker } 没有设置 { $side }.replication.throttled.rate，它的副本也不在 { $side }.replication.throttled.replicas 中。
+# en: 2cca2e8e
+why-throttle-without-rate = Broker { $broker } 上的副本在 { $side }.replication.throttled.replicas 中，但不起作用：该 Broker 没有设置 { $side }.replication.throttled.rate。
+# en: a69c7262
+why-throttle-not-listed = Broker { $broker } 的 { $side }.replication.throttled.rate 为 { $limit }，但在这里不起作用：它的 { $partition } 副本不在主题的 { $side }.replication.throttled.replicas 中。
+# en: 84ff0bb7
+why-throttle-spares-in-sync = { $is_leader ->
+    [true] Broker { $broker } 的 Leader 限流（{ $limit }）不会暂缓这个 Follower，因为它在 ISR 中。
+   *[false] Broker { $broker } 的 Follower 限流（{ $limit }）不会暂缓它，因为它上一次拉取已达到高水位。
+}
+# en: 2559052f
+why-throttle-applies = Broker { $broker } 的 { $side }.replication.throttled.rate（{ $limit }）生效。它在配额窗口内的平均值为 { $measured }，{ $is_exceeded ->
+    [true] 因此复制暂停。
+   *[false] 因此下一次拉取无论多大都会通过。
+}
 # en: 5c3c80d6
 why-transfer = { $api ->
     [Fetch] 从 { NODE($from) } 到 { NODE($to) } 的 Fetch 响应正在传输：
@@ -184,6 +204,18 @@ why-disk-use = { $has_deleted ->
 }
 # en: 29cc5ee0
 why-halted = Broker { $broker } 因磁盘放不下一次追加而终止。它的记录完好无损。如果不增加空间就启动，下一次追加放不下时它会再次终止。
+# en: aed8bb47
+why-log-size = { $partition } 的日志有 { $bytes }。
+# en: 2c7e040e
+why-kept-without-limit = 它的主题没有大小上限（retention.bytes=-1），而 Kafka 不会为腾出空间而删除任何内容。
+# en: 319dc812
+why-kept-below-limit = 这没有超过 retention.bytes（{ $limit }），而该设置不考虑磁盘大小。
+# en: 7e3c73f7
+why-kept-in-whole-segments = 这超过了 retention.bytes（{ $limit }），但保留策略只删除完整的日志段（每段最多 { $segment }，segment.bytes），而且删除后剩余量不得低于该上限。
+# en: b45ffab6
+why-kept-until-check = 这超过了 retention.bytes（{ $limit }），但保留策略只删除已提交的记录，而且只在每 { DURATION($every) } 一次的检查时删除（log.retention.check.interval.ms）。
+# en: ed827cde
+why-limit-per-partition = retention.bytes（{ $limit }）按分区计算，因此 Broker { $broker } 上 { $topic } 的 { $partitions } 个分区合计可保留 { $total }。
 # en: ba8ab84e
 why-recovering = Broker { $broker } 没有正常关闭，所以要先扫描 { $total } 日志才提供服务。还剩 { $left }，按磁盘的 { $rate } 需要 { DURATION($ends_in) }。在此之前它的端口关着，也不会请求解除隔离。
 # en: 09af2866
@@ -258,6 +290,8 @@ narration-rack-replicas = { $partitions ->
     [0] 每个分区在 { broker-list } 之外都有副本。
    *[other] 有 { $partitions } 个分区在 { broker-list } 之外没有副本。
 }
+# en: bbfc72d8
+narration-rack-too-few = { $partition } 的 { $replicas } 个副本中有 { $inside } 个在 { broker-list } 上。剩下的少于 acks=all 所需的 { $needed } 个（min.insync.replicas）。
 # en: c8eec53c
 narration-split = 你分割了网络：一侧是 { NODE($side) }，另一侧是 { NODE($other) }。
 # en: ad1409e1
@@ -269,16 +303,18 @@ narration-split-controller = { COUNT($brokers) ->
 }
 # en: 09a9d7a4
 narration-halted = Broker { AND($brokers) } 终止了：磁盘已满。
-# en: d828979f
-narration-halted-text = 磁盘上的记录完好无损。其他副本存着同样的数据，所以同样大小的磁盘也会写满。
+# en: e3182c06
+narration-halted-text = 磁盘上的记录完好无损。
+# en: b6d9d66c
+narration-halted-others = 其他副本会复制同样的记录，因此同样大小的磁盘也可能写满。
 # en: 7b0813bf
 narration-recovering = Broker { $broker } 正在恢复日志。
 # en: e7b797c7
 narration-recovering-why = 它没有正常关闭，所以要以 { $rate } 扫描 { $size }。完成之前它不提供任何服务。
-# en: 72bd06e1
-narration-copying = Broker { $broker } 还在复制 { $partition }，受限于 { $limit }。
-# en: d71e1b5c
-narration-not-catching-up = Broker { $broker } 在 { $partition } 中追不上：它受限于 { $limit }。
+# en: 84d03418
+narration-copying = { broker-list } 仍在复制 { $partition }，受限于{ $limit }。
+# en: 6f4c47e3
+narration-not-catching-up = { broker-list } 追不上 { $partition }，受限于{ $limit }。
 # en: ba706722
 narration-transfer = 从 { NODE($from) } 到 { NODE($to) } 的记录受限于 { $limit }。
 # en: 59d9c003

@@ -29,8 +29,8 @@ loss-unclean-election = 不在 ISR 中、也没有这条记录的 Broker { $lead
 }
 # en: 913989ef
 loss-last-known-leader = ISR 和 ELR 都为空，最后已知 Leader（Broker { $leader }）在 epoch { $epoch } 当选，却没有这条记录。
-# en: aee872f6
-loss-unflushed = 它还只在页缓存中时，{ broker-list } 断电了。
+# en: 78f48d4c
+loss-unflushed = { broker-list } 在将它刷盘之前断电了。
 # en: 294063a0
 loss-disk-lost = { broker-list } 丢失了磁盘。
 # en: 94831c97

@@ -12,6 +12,8 @@ narration-error-detail = { $error }：{ $detail }
 narration-leaderless = 没有 Leader。既不能写，也不能读。
 # en: a74358c6
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
+# en: ff438c58
+narration-single-copies = 有 { $partitions } 个分区唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
 # en: 8040d94f
 narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
@@ -41,10 +43,16 @@ narration-elected-unclean = 它没有同步：这是 Unclean 选举，它缺少�
 narration-elected-last-known = 没有哪个副本确知是完整的，所以最后一任 Leader 当选。它缺少的记录都丢失了。
 # en: dd76c6cf
 narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
-# en: 4c4ab175
-narration-turn-to-it = Follower、生产者和消费者都转向它。
-# en: b4ae9a0b
-narration-nothing-lost = 安全的记录它都有，所以没有丢失。Follower 和客户端都转向它。
+# en: d798e91d
+narration-turn-to-it = { $has_followers ->
+    [true] Follower、生产者和消费者都转向它。
+   *[false] 生产者和消费者都转向它。
+}
+# en: 944e1839
+narration-nothing-lost = 它拥有所有已安全的记录，因此没有任何丢失。{ $has_followers ->
+    [true] Follower 和客户端都转向它。
+   *[false] 客户端都转向它。
+}
 # en: 79846543
 narration-brokers-are = Broker { AND($brokers) }
 # en: 4a68154e
@@ -98,6 +106,12 @@ narration-tail-gone = { $alone ->
 }
 # en: eb56cda6
 narration-sets-out = 你的记录正发往 Leader。
+# en: 9209b670
+narration-not-written-yet = Leader 还没有你的记录。
+# en: aa863dbc
+narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
+# en: 92863011
+narration-waits-for-former-leader = 生产者会等到 Broker { $broker } 响应或连接关闭，最长 { DURATION($timeout) }（request.timeout.ms）。之后才能尝试 Leader。
 # en: 310243fe
 narration-waits-for = { $acks ->
     [0] 使用 acks=0，生产者谁也不等。
@@ -167,6 +181,20 @@ narration-duplicate = { $count ->
 }
 # en: 38bfe8bb
 narration-duplicate-why = 生产者没有得到确认，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
+# en: 9494ba88
+narration-duplicated = { $records ->
+    [1] { $count ->
+        [2] 记录 { $name } 在 { $partition } 中有两份。
+       *[other] 记录 { $name } 在 { $partition } 中有 { $count } 份。
+    }
+   *[other] { $partition } 中有 { narration-lost-count } 条记录重复了。
+}
+# en: 01ccb039
+narration-duplicated-why = { $producer } 没有收到确认，于是重试。它不是幂等的，因此 Leader 无法区分重试和新记录。
+# en: 08ebcec5
+narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排在了更晚发送的 { $later } 之后。
+# en: 731ca4ca
+narration-overtaken-why = 更晚的批次先被写入。{ $producer } 不是幂等的，因此 Leader 不检查顺序。
 # en: 1bc46822
 narration-refused = 被拒绝：同步副本太少。
 # en: 0a1f3125
@@ -185,8 +213,11 @@ narration-keeps-trying = 生产者留着它，不断重试，直到有 Leader �
 narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
 # en: f15ced26
 narration-undecided = 记录 { $name } 的结局还未确定。
-# en: d3855fce
-narration-undecided-why = 只有下一任 Leader 有它，它才会留下。
+# en: b31d1bdd
+narration-undecided-why = { $has_result ->
+    [true] 只有下一任 Leader 拥有它，它才能保留。
+   *[false] 如果下一任 Leader 拥有它，或生产者重新发送，它就能保留。
+}
 # en: aa1f81a9
 narration-safe-now = 之前在途的记录 { $name } 现在安全了。
 # en: e0dbad8e
@@ -260,6 +291,8 @@ narration-change-produce-refused = Broker { $other } 拒绝了 { $node } 发往 
 narration-change-request-refused = 一个请求得到了错误响应。{ error-explained }
 # en: 09ff0925
 narration-change-call-failed = { $node } 的一次调用因 { $error } 失败。
+# en: 159880c7
+narration-change-txn-timed-out = Broker { $other } 中止了 { $why } 的事务：它的打开时间超过了 transaction.timeout.ms。
 # en: 994d7037
 narration-change-proposal-refused = 控制器拒绝了 { NODE($node) } 为 { $partitions } 提议的 ISR。{ error-explained }
 # en: c5e7a8d2

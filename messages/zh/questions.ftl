@@ -6,6 +6,20 @@ ask-readable = { $consumer } 能否读取{ $record }？为什么？
 ask-acknowledgement = 它的生产者得到了什么答复？为什么？
 # en: 17fef3f9
 ask-loss = 它丢失了吗？还是存在哪里？
+# en: 8f61aebc
+ask-duplicate = 为什么这条记录在日志中不止一份？
+# en: d9befe00
+ask-order = 为什么这条记录的顺序乱了？
+# en: 7a3e2209
+ask-latency = 这次写入的时间花在了哪里？
+# en: 136db816
+ask-slowest-write = { $producer } 最近最慢的一次写入，时间花在了哪里？
+# en: 93f6003c
+ask-writes = { $partition } 是否接受写入？为什么？
+# en: 709f8715
+ask-placement = 为什么 { $partition } 的副本在这些 Broker 上？
+# en: dbcb0923
+ask-replica-placement = Broker { $broker } 是否有 { $partition } 的副本？为什么？
 # en: 448dc30d
 ask-high-watermark = { $partition ->
     [none] 高水位为什么在这里？
@@ -79,6 +93,21 @@ asked-fate = { $record } 的结局如何？
 asked-where-record = { $record } 在哪里？
 # en: 194dcd80
 asked-this-record = 这条记录
+# en: 1a83d536
+asked-duplicate = { $count ->
+    [2] 为什么{ $record }在日志中有两份？
+   *[other] 为什么{ $record }在日志中有 { $count } 份？
+}
+# en: 00696a59
+asked-order = 为什么{ $record }的顺序乱了？
+# en: 304a08f7
+asked-writes-refused = 为什么对 { $partition } 的写入不成功？
+# en: 1354b3fc
+asked-replica = 为什么 Broker { $broker } 有 { $partition } 的副本？
+# en: 4bf5b8dc
+asked-no-replica = 为什么 Broker { $broker } 没有 { $partition } 的副本？
+# en: 898184bf
+asked-negative-lag = 为什么消费组 { $group } 在 { $partition } 的滞后量为负？
 # en: 3145255a
 asked-high-watermark = { $broker ->
     [none] 高水位为什么是 { $high_watermark }？

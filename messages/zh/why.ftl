@@ -17,6 +17,10 @@ why-record-readable = { $record } 低于高水位 { $high_watermark }：可以�
     [none] { $consumer } 还没有消费位置。
    *[other] { $consumer } 位于 { $position }。
 }
+# en: f26a753c
+why-record-committed-at-leader = { $record } 低于 Leader 的高水位 { $high_watermark }，因此已提交。
+# en: 89be71c3
+why-reads-from-follower = { $consumer } 从 Follower Broker { $broker } 读取 { $partition }，而它只提供低于自身高水位 { $high_watermark } 的记录。
 # en: 6dae184d
 why-consumer-has-read = { $consumer } 已读取偏移量 { $offset }。它的消费位置是 { $position }。
 # en: b555d522
@@ -126,6 +130,8 @@ why-response-not-arrived = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } �
 why-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 正在途中，{ DURATION($arrives_in) } 后到达。
 # en: bd36a757
 why-asked = { CAPITAL_NODE($from) } 在 { DURATION($ago) } 前向 { NODE($to) } 发送了 { $api }。还没有响应。
+# en: 16b83fad
+why-received = { NODE($to) } 在 { DURATION($ago) } 前读取了来自 { NODE($from) } 的 { $api }，尚未响应。
 # en: a91ff875
 why-waits-in-socket = { $api } 已经到达，在 { NODE($node) } 的套接字中等待读取。
 # en: 2d82f124
@@ -332,8 +338,10 @@ why-shutdown-waits = { COUNT($brokers) ->
 why-session-ends = 如果没有 Broker { $broker } 的心跳到来，它的会话将在 { DURATION($ends_in) } 后结束。控制器每 { DURATION($every) } 检查一次，随后隔离它，并把它移出各 ISR。
 # en: 89ec619c
 why-next-heartbeat = Broker { $broker } 将在 { DURATION($ends_in) } 后发送下一次心跳。
-# en: ef08f17b
-why-old-session = Broker { $broker } 的上一个进程仍处于注册状态，其会话可能还存活，所以新进程还会被拒绝 { DURATION($ends_in) }。
+# en: 11c6a059
+why-next-registration = Broker { $broker } 的这个进程尚未注册，因此不发送心跳。它将在 { DURATION($ends_in) } 后发送 BrokerRegistration。
+# en: 6005bca2
+why-old-session = Broker { $broker } 的上一个进程仍处于注册状态，其会话还会持续 { DURATION($ends_in) }（broker.session.timeout.ms）。在此之前，控制器会以 DUPLICATE_BROKER_REGISTRATION 响应新进程。
 # en: a4c92253
 why-needs-own-registration = 它读到自己的注册记录（元数据日志的 { $registration_offset } 处）后才会解除隔离。它现在位于 { $metadata_offset }。
 # en: fe32cd1c
@@ -345,6 +353,10 @@ why-metadata-behind = { $records ->
 why-metadata-up-to-date = Broker { $broker } 已应用全部元数据，直到 { $metadata_offset }。
 # en: 48120088
 why-producer-has = { $producer } 有 { $waiting } 条在等待，{ $in_flight } 条已发出但没有响应。
+# en: 7b7e14f6
+why-requests-behind = { $producer } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
+# en: 156dc84a
+why-requests-open = { $node } 有 { $requests } 个请求尚未得到响应。
 # en: 88cc75cb
 why-consumer-assigned = { $consumer } 读取 { n-partitions }。
 # en: ef321032
@@ -356,6 +368,12 @@ why-send-waits-for-metadata = { $behind ->
 why-batch-queued = { $attempts ->
     [0] 生产者的队列中有 { n-records }要发往 { $partition }。
    *[other] 生产者的队列中有 { n-records }要发往 { $partition }，失败后已重新入队 { $attempts } 次。
+}
+# en: fbf090eb
+why-batches-queued = 生产者的队列中有 { $partition } 的 { n-records }，共 { $batches } 个批次。{ $attempts ->
+    [0] 最早的批次先发送。
+    [1] 最早的批次先发送，它曾因失败重新入队一次。
+   *[other] 最早的批次先发送，它曾因失败重新入队 { $attempts } 次。
 }
 # en: 199aa793
 why-batch-behind-another = { $numbered ->
@@ -431,6 +449,19 @@ why-batch-in-old-epoch = 生产者 { $producer_id } 以 epoch { $epoch } 写入�
 why-marker-of-old-coordinator = 这个事务标记来自较早的协调器，早于之前在 { $partition } 中写入过的那个（epoch { $known }）。没有写入任何内容。
 # en: d777fb12
 why-group-lag = 消费组 { $group } 在 { $partition } 的已提交偏移量是 { $committed }，高水位是 { $high_watermark }。滞后是两者之差：{ $lag }。
+# en: 738e374b
+why-group-lag-of-deleted = { $partition } 的日志从 { $log_start_offset } 开始，因此滞后量包含了已无法读取的 { n-records }。恢复消费的消费者将按 auto.offset.reset 定位。
+# en: e998dbd5
+why-group-ahead-of-high-watermark = { $partition } 的 Leader 日志止于 { $log_end_offset }，已达到该偏移量。在高水位也达到之前，滞后量为负。
+# en: dbd67f98
+why-group-beyond-log-end = { $partition } 的 Leader 日志止于 { $log_end_offset }，未达到该偏移量。协调器会保存提交的任何偏移量，日志变短时也不会将其调低。
+# en: bdc59238
+why-group-log-shrank = { $by_power_loss ->
+    [true] Broker { $broker } 在 { DURATION($ago) } 前断电，丢失了未刷盘的内容：
+   *[false] Broker { $broker } 在 { DURATION($ago) } 前丢失了磁盘：
+}它的 { $partition } 日志从 { $from } 回退到 { $to }。
+# en: 6cf69bd9
+why-group-shorter-leader = Broker { $broker } 在 { DURATION($ago) } 前从 ISR 和 ELR 之外当选为 { $partition } 的 Leader。当时它的日志止于 { $start }。
 # en: 32dc5e2a
 why-group-lag-without-leader = 消费组 { $group } 在 { $partition } 的已提交偏移量是 { $committed }。没有 Leader，无法知道它的滞后。
 # en: 1374d5b6
@@ -591,3 +622,69 @@ why-quorum-times-out = { $role ->
 why-quorum-answer-waits = { CAPITAL_NODE($node) } 要等元数据日志提交到 { $offset } 才响应 { $api }。高水位是 { $high_watermark }。
 # en: 33eb22c0
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。
+# en: f9cb4508
+why-duplicated = { $partition } 的 Leader 日志在偏移量 { AND($offsets) } 处都有它：它在写入之后又被重新发送。
+# en: c81c40e1
+why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { $producer } 更晚发送的{ $later }之后。
+# en: f8eef940
+why-in-place = { $partition } 的 Leader 日志中只有一份，位于偏移量 { $offset }，顺序与发送时一致。
+# en: 8d6b1db1
+why-attempt-refused = { DURATION($ago) } 前，{ $producer } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
+# en: 7ff1772d
+why-attempt-timed-out = { DURATION($ago) } 前，{ $producer } 放弃了对 Broker { $broker } 的等待（request.timeout.ms）。它无法知道记录是否已写入。
+# en: ee988041
+why-attempt-broker-down = { DURATION($ago) } 前，Broker { $broker } 宕机，{ $producer } 在收到响应前与它断开了连接。它无法知道记录是否已写入。
+# en: 70dcbf67
+why-attempt-disconnected = { DURATION($ago) } 前，{ $producer } 在收到响应前与 Broker { $broker } 断开了连接。它无法知道记录是否已写入。
+# en: d14ae6bd
+why-not-idempotent = { $producer } 不是幂等的，因此 Leader 无法区分重试和新记录。enable.idempotence=true（需要 acks=all）可以避免这种情况。
+# en: 5845fa31
+why-order-not-kept = { $producer } 不是幂等的，因此 Leader 按到达顺序写入它的批次，而它的 max.in.flight.requests.per.connection={ $max_in_flight }。enable.idempotence=true（需要 acks=all）可以保持顺序。
+# en: 1e826638
+why-sequence-not-checked = { $producer } 是幂等的，但序列号没有拦住这个批次。这需要出现新的生产者 epoch、Leader 缺少该生产者的状态，或某条规则被关闭。
+# en: 8da150f3
+why-took = { $producer } 在 send() 之后 { DURATION($total) } 得到了 { $partition } 中{ $record }的结果。
+# en: 2a221063
+why-spent-in-producer = 它在生产者中等待了 { DURATION($micros) }，尚未发出。
+# en: cdaa28e2
+why-spent-until-append = { $attempts ->
+    [1] 它发出后，有 { DURATION($micros) } 尚未被 Leader 写入。
+   *[other] 它在 { $attempts } 次写入尝试中用了 { DURATION($micros) }。
+}
+# en: bafc5c76
+why-spent-replicating = 它写入后等待提交用了 { DURATION($micros) }（acks=all）。
+# en: 66931dd2
+why-spent-until-answer = 此后又过了 { DURATION($micros) } 才得到结果。
+# en: 1fc0f2a3
+why-meanwhile = 这是最长的一段。send() 之后 { DURATION($after) } 时的状态如下：
+# en: 91382321
+why-writes-accepted = Broker { $broker } 接受对 { $partition } 的写入：其 ISR（{ $isr }）有 { n-members }，acks=all 需要 { $min_insync_replicas } 个。
+# en: ed543d0f
+why-writes-refused = Broker { $broker } 以 NOT_ENOUGH_REPLICAS 拒绝 acks=all：{ $partition } 的 ISR（{ $isr }）有 { n-members }，而需要 { $min_insync_replicas } 个（min.insync.replicas）。它接受 acks=1 和 acks=0，但不会提交任何记录。
+# en: d19ffd37
+why-assigned = { $partition } 分配在 { broker-list } 上。
+# en: 7e96061c
+why-reassigned = { DURATION($ago) } 前的一次重分配指定了这些 Broker。
+# en: c88bb998
+why-assigned-by-hand = 创建该分区的请求指定了它的 Broker，因此并非由控制器选择。
+# en: 7918e32f
+why-placed-by-controller = { $has_racks ->
+    [true] 它们是控制器在创建分区时选择的：从随机起点开始，轮流选取各机架及其中的 Broker。
+   *[false] 它们是控制器在创建分区时选择的：从随机起点开始，轮流选取已注册的 Broker。
+}负载和磁盘空间不起作用。
+# en: f3c96c98
+why-assigned-before-run = 本次运行中没有请求选择过它们，因此不知道是谁选的。
+# en: ed7d71ca
+why-replicas-stay = Kafka 从不自行迁移副本，即使有 Broker 故障或加入也是如此。这需要一次重分配。
+# en: 7f57630d
+why-on-fenced-broker = Broker { $broker } 已被隔离但仍处于注册状态。这样的 Broker 会保留其副本，其他 Broker 不足时还会分到新副本。
+# en: 9cca6988
+why-only-replica = { $partition } 唯一的副本在 Broker { $broker } 上（副本因子为 1），因此没有其他 Broker 能接替。
+# en: 31640f96
+why-shared-rack = { $partition } 的 { $replicas } 个副本中有 { COUNT($brokers) } 个在机架 { $rack }（{ broker-list }），会随该机架一起失效。
+# en: 02cfa5f5
+why-min-isr-capped = min.insync.replicas={ $configured } 在这里按 { $replicas } 计算：它以 { $partition } 的副本数为上限。
+# en: 1a9d9df1
+why-no-spare-replica = min.insync.replicas={ $configured } 且副本因子为 { $replicas }，因此 { $partition } 需要每个副本都保持同步。
+# en: c274e46c
+why-as-above = 原因见上文。

@@ -2,7 +2,7 @@
 
 use explain::Catalog;
 use explain::inspector::Selection;
-use explain::why::{Step, ask, questions_about};
+use explain::why::{Step, ask_all, questions_about};
 use scenario::language::value::{duration, print_duration};
 use scenario::story::Story;
 use view::board::Board;
@@ -38,12 +38,12 @@ pub fn run(args: &Args) -> Result<(), String> {
     let Place { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
     // The board is the cluster's state at one position. Ask for all of it, with the subject opened if it is a
-    // partition.
+    // partition. Only a subject of several words can be a record.
     let open = timeline.partitions.iter().filter(is_subject).cloned().collect();
     let board = session.board(
         position,
         &Viewport {
-            records: usize::MAX,
+            records: if args.subject.len() > 1 { usize::MAX } else { 1 },
             pagination_threshold: usize::MAX,
             open_partitions: open,
             ..Viewport::default()
@@ -63,17 +63,13 @@ pub fn run(args: &Args) -> Result<(), String> {
     };
     let catalog = Catalog::english();
     outln!("At {}, step {position}.", print_duration(time.max(0) as u64));
-    let mut answered = 0;
-    for question in questions {
-        let answer = ask(&mut session, &question);
-        if !answer.chain.is_empty() {
-            let partition = explain::why::partition_of(&question).map_or(String::new(), |name| format!("{name}: "));
-            outln!("\n{partition}{}", catalog.format(&answer.title));
-            print_chain(&catalog, &answer.chain, "  ", "  ");
-            answered += 1;
-        }
+    let answers = ask_all(&mut session, questions);
+    for (question, answer) in &answers {
+        let partition = explain::why::partition_of(question).map_or(String::new(), |name| format!("{name}: "));
+        outln!("\n{partition}{}", catalog.format(&answer.title));
+        print_chain(&catalog, &answer.chain, "  ", "  ");
     }
-    if answered == 0 {
+    if answers.is_empty() {
         outln!("There is nothing to explain about that at this moment.");
     }
     Ok(())

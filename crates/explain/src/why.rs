@@ -2,9 +2,11 @@
 
 mod cause;
 mod question;
+mod repeats;
 
 use replication::base::id::RecordId;
 use serde::Serialize;
+use simulation::cluster::Cluster;
 use view::ledger::record_name::Names;
 use view::session::SessionView;
 use view::why::{Cause, Question};
@@ -12,6 +14,7 @@ use view::why::{Cause, Question};
 use crate::{Message, records};
 
 pub use question::{SuggestedQuestion, partition_of, questions_about};
+use repeats::Repeats;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -30,24 +33,43 @@ pub struct Step {
     pub branches: Vec<Vec<Step>>,
 }
 
-/// Answers at the session's current position.
+/// Answers at the session's current position. A cause that explains several things is given in full only once.
 pub fn ask(view: &mut SessionView, question: &Question) -> Answer {
+    let Answer { title, chain } = ask_in_full(view, question);
+    Answer { title, chain: Repeats::default().shorten(chain) }
+}
+
+/// Answers for a reader of all of them: a later answer refers to causes that an earlier one gave, and is left out if
+/// it is empty or the same as an earlier one.
+pub fn ask_all(view: &mut SessionView, questions: Vec<Question>) -> Vec<(Question, Answer)> {
+    let (mut repeats, mut given, mut answers) = (Repeats::default(), Vec::new(), Vec::new());
+    for question in questions {
+        let Answer { title, chain } = ask_in_full(view, &question);
+        if !chain.is_empty() && !given.contains(&chain) {
+            given.push(chain.clone());
+            answers.push((question, Answer { title, chain: repeats.shorten(chain) }));
+        }
+    }
+    answers
+}
+
+fn ask_in_full(view: &mut SessionView, question: &Question) -> Answer {
     let chain = view.why(question);
     let history = view.session().history();
     let names = Names::new(history);
-    // The name of the record asked about.
     let own = match question {
-        Question::Acknowledgement { producer, n } | Question::Loss { producer, n } => {
-            history.world().cluster.client_named(producer).map(|producer| names.of(RecordId { producer, n: *n }))
-        }
+        Question::Acknowledgement { producer, n }
+        | Question::Loss { producer, n }
+        | Question::Duplicate { producer, n }
+        | Question::Order { producer, n }
+        | Question::Latency { producer, n: Some(n) } => Some((&**producer, *n)),
         _ => None,
     };
-    // A refusal is explained by the state at its time, and the offset may hold another record by now. So its answer
-    // names no records.
-    let is_past = matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. });
-    let names = Some(&names).filter(|_| !is_past);
-    let records = Records { names, partition: partition_of(question), own: own.filter(|name| !name.is_empty()) };
-    phrase(question, &chain, &records)
+    // Refusals and latencies are explained by the state at their time, and an offset may hold another record by now.
+    let is_past =
+        matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. } | Question::Latency { .. });
+    let run = Some((&names, &history.world().cluster));
+    phrase(question, &chain, &Records { run, is_past, partition: partition_of(question), own })
 }
 
 /// Phrases a chain of causes without a session, and so with offsets in place of names.
@@ -71,23 +93,34 @@ fn steps(chain: &[Cause], records: &Records<'_>) -> Vec<Step> {
 /// Names the records of one answer.
 #[derive(Default)]
 struct Records<'a> {
-    /// `None` if records are to be given by their offsets alone.
-    names: Option<&'a Names<'a>>,
+    /// `None` without a session.
+    run: Option<(&'a Names<'a>, &'a Cluster)>,
+    /// Whether offsets are those of an earlier state, and so stay without names.
+    is_past: bool,
     /// The question's partition.
     partition: Option<&'a String>,
-    /// The name of the record asked about, if the question identifies it by producer and number.
-    own: Option<String>,
+    /// The producer and number of the record asked about, if the question identifies it so.
+    own: Option<(&'a str, u32)>,
 }
 
 impl Records<'_> {
     /// The phrase for the record at an offset of `partition`, by default the question's.
     fn at(&self, partition: Option<&String>, offset: i64) -> Message {
-        let name = partition.or(self.partition).and_then(|partition| self.names?.at(partition, offset));
+        let partition = partition.or(self.partition).filter(|_| !self.is_past);
+        let name = partition.and_then(|partition| self.run?.0.at(partition, offset));
         records::at(name.as_slice(), offset, 1)
     }
 
-    /// The phrase for the record asked about: its name, or "this record".
+    /// The phrase for a producer's `n`th record: its name, or "this record".
+    fn sent(&self, producer: &str, n: u32) -> Message {
+        let name = self.run.and_then(|(names, cluster)| {
+            Some(names.of(RecordId { producer: cluster.client_named(producer)?, n })).filter(|name| !name.is_empty())
+        });
+        records::named(name.as_slice(), 1).unwrap_or_else(|| message!("asked-this-record"))
+    }
+
+    /// The phrase for the record asked about.
     fn own(&self) -> Message {
-        records::named(self.own.as_slice(), 1).unwrap_or_else(|| message!("asked-this-record"))
+        self.own.map_or_else(|| message!("asked-this-record"), |(producer, n)| self.sent(producer, n))
     }
 }

@@ -59,6 +59,11 @@ pub fn fuzz(seed: u64, options: &FuzzOptions) -> FuzzResult {
     }
 }
 
+/// The story of one seed, whether or not it finds anything.
+pub fn story(seed: u64, options: &FuzzOptions) -> String {
+    run_faults_and_heal(seed, options).0.story(seed, "not checked")
+}
+
 /// Runs fault plans (short random sequences of faults) until the time or the steps are used up, and then heals the
 /// cluster. A violated invariant ends the run without healing. The error says that the cluster did not settle.
 fn run_faults_and_heal(seed: u64, options: &FuzzOptions) -> (FuzzRun, Result<(), StoryError>) {

@@ -3,6 +3,7 @@
 //!
 //! Times are in µs since the `begin` line of the story (the scenario as text), which ends its set-up.
 
+pub mod misplaced;
 pub mod read;
 pub mod record_name;
 

@@ -8,10 +8,12 @@ pub mod capacity;
 mod define;
 mod fact;
 pub mod group;
+pub mod placement;
 pub mod quorum;
 pub mod read;
 pub mod transaction;
 pub mod wording;
+pub mod write;
 
 use serde::{Deserialize, Serialize};
 
@@ -117,6 +119,40 @@ pub enum Question {
     },
     /// What has retention deleted from this partition, and what does it keep?
     Retention { partition: String },
+    /// Why is a producer's n-th record in the leader's log more than once?
+    Duplicate {
+        producer: String,
+        #[serde(deserialize_with = "saturating")]
+        n: u32,
+    },
+    /// Why is a producer's n-th record behind one that was sent later?
+    Order {
+        producer: String,
+        #[serde(deserialize_with = "saturating")]
+        n: u32,
+    },
+    /// Where did the time of a producer's n-th write go? Without `n`, that of the slowest among its newest.
+    Latency {
+        producer: String,
+        #[serde(default, deserialize_with = "saturating_option", skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        n: Option<u32>,
+    },
+    /// Does this partition accept writes, and if not, why?
+    Writes { partition: String },
+    /// Why are the replicas on these brokers? With `broker`, why does that one have a replica, or none?
+    Placement {
+        partition: String,
+        #[serde(default, deserialize_with = "saturating_option", skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
+        broker: Option<i32>,
+    },
+    /// Does a replication throttle limit this follower, and if not, why?
+    Throttle {
+        partition: String,
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
 }
 
 /// One link of a chain.

@@ -15,7 +15,7 @@ export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, subj
  */
 partition: string | null, 
 /**
- * Every election, ISR change, refusal, loss and truncation since the act, the most important first.
+ * The changes since the act in order of time, followed by the records that are lost, duplicated or overtaken.
  */
 changes: Array<Sentence>, 
 /**

@@ -14,14 +14,15 @@ use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOff
 use scenario::language::txn::TxnCommand;
 use scenario::language::value::{LinksName, purpose_name};
 use simulation::act::{Act, Operation};
+use simulation::observe::MomentKind;
 use view::board;
 use view::event::consequence::Kind;
 use view::name;
 
 use super::caption::{Caption, Rank};
 use super::partition::under_min_isr_sentence;
-use super::rack;
 use super::situation::{Situation, last_operation};
+use super::{placement, rack};
 use crate::message::acks_arg;
 use crate::{Arg, Message, Subject, ToArg, amount};
 
@@ -64,6 +65,11 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         Command::Admin(admin) => of_request(situation, &admin.request, is_accepted).map(|mut caption| {
             let throttle = admin.throttle.filter(|_| caption.rank == Rank::Act);
             caption.text.extend(throttle.map(|rate| message!("narration-move-throttle", rate = amount::rate(rate))));
+            // The tool remarks on a plan that names directories.
+            let mut printed = situation.act.printed.iter().flat_map(|text| text.lines());
+            if printed.any(|line| line.starts_with('#') && line.contains("log_dirs")) {
+                caption.text.push(message!("narration-log-dirs-ignored"));
+            }
             caption
         }),
         command => of_process(situation, command)
@@ -268,10 +274,11 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
             let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
             let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
             let (topic, count, every) = (&produce.topic, produce.records.count, produce.every);
-            caption_of(
-                message!("narration-produce", topic, count, every, acks),
-                message!("narration-produce-text", acks),
-            )
+            let text = match acks != Arg::Number(0) && placement::is_unreplicated(situation, topic) {
+                true => message!("narration-produce-unreplicated", topic),
+                false => message!("narration-produce-text", acks),
+            };
+            caption_of(message!("narration-produce", topic, count, every, acks), text)
         }
         Command::Rate { every, .. } => {
             caption_of(message!("narration-rate", node, every), message!("narration-rate-text", every))
@@ -302,7 +309,10 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     Some(match request {
         Request::CreateTopics(request) => {
             let topic = &*request.topics.first()?.name;
-            caption_of(message!("narration-topic", topic, done), message!("narration-topic-text", done))
+            let mut caption =
+                caption_of(message!("narration-topic", topic, done), message!("narration-topic-text", done));
+            caption.text.extend(placement::on_fenced_brokers(situation, topic).filter(|_| done));
+            caption
         }
         Request::CreatePartitions(request) => {
             let headline = message!("narration-add-partitions", topic = &*request.topic, count = request.count, done);
@@ -361,12 +371,7 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
                         it.assigned == brokers && it.replicas.iter().all(|it| !it.adding && !it.removing)
                     });
                 match has_moved {
-                    true => Caption::new(
-                        Rank::Done,
-                        message!("narration-moved", name, brokers),
-                        message!("narration-moved-text"),
-                        &[],
-                    ),
+                    true => moved(situation, &name, &brokers),
                     false => caption_of(message!("narration-move", name, brokers), message!("narration-move-text")),
                 }
             }
@@ -378,6 +383,21 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
         },
         _ => return None,
     })
+}
+
+/// The caption of a partition that has the replicas that the act asked for.
+fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
+    let (history, act) = (situation.session.history(), situation.act);
+    let id = situation.partition(name).and_then(|partition| situation.partition_id(partition));
+    let mut since_act =
+        history.track().moments_from(act.from.position + 1).take_while(|it| it.position <= history.position());
+    // A move that had begun before may end without a change of the replicas, when its last one joins the ISR.
+    let is_change = |kind| matches!(kind, MomentKind::ReplicasChanged | MomentKind::IsrChanged);
+    let (headline, text) = match since_act.any(|it| it.partition == id && is_change(it.kind)) {
+        true => (message!("narration-moved", name, brokers), message!("narration-moved-text")),
+        false => (message!("narration-not-moved", name, brokers), message!("narration-not-moved-text")),
+    };
+    Caption::new(Rank::Done, headline, text, &[])
 }
 
 /// A phrase for each setting that a request to the controller changes.

@@ -4,10 +4,11 @@ use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use simulation::bandwidth::TransferStatus;
 use view::board::backlog::transfer_bottleneck;
-use view::board::{BacklogView, Outlook, ReplicaRole};
+use view::board::{BacklogView, Bottleneck, Outlook, PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
+use super::placement;
 use super::situation::{Situation, broker_of};
 use crate::{Message, amount, bottleneck};
 
@@ -18,12 +19,17 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let halted = situation.board.brokers.iter().filter(|it| it.halted.is_some() && since_act(Kind::Halted, it.id));
     let brokers = Vec::from_iter(halted.map(|broker| broker.id));
     if !brokers.is_empty() {
-        return Some(Caption::new(
-            Rank::Halted,
-            message!("narration-halted", brokers),
-            message!("narration-halted-text"),
-            &[],
-        ));
+        let (headline, text) = (message!("narration-halted", brokers), message!("narration-halted-text"));
+        let mut caption = Caption::new(Rank::Halted, headline, text, &[]);
+        caption.text.extend(placement::single_copies(situation, &brokers));
+        let is_shared = |replicas: &[BrokerId]| {
+            let halted = replicas.iter().filter(|it| brokers.contains(&it.0)).count();
+            halted > 0 && halted < replicas.len()
+        };
+        if placement::user_partitions(situation).iter().any(|(_, record)| is_shared(&record.replicas)) {
+            caption.text.push(message!("narration-halted-others"));
+        }
+        return Some(caption);
     }
     let mut started = situation.board.brokers.iter().filter(|it| since_act(Kind::RecoveryBegan, it.id));
     let (broker, recovery) =
@@ -33,7 +39,7 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     Some(Caption::new(Rank::Recovering, message!("narration-recovering", broker), text, &[]).waiting())
 }
 
-/// Adds sentences to the caption: what limits the follower with the largest backlog (bytes yet to copy), and what
+/// Adds sentences to the caption: what limits the followers of the first partition with a backlog, and what
 /// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt, a
 /// recovery or a loss. The sentences have no figures that change with every fetch.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
@@ -51,23 +57,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering | Rank::Lost) {
         return;
     }
-    let mut largest: Option<(_, _, &BacklogView, _)> = None;
-    for partition in situation.user_partitions() {
-        for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
-            if let Some(backlog @ BacklogView { bottleneck: Some(limit), .. }) = &replica.backlog
-                && largest.is_none_or(|(_, _, known, _)| backlog.bytes >= known.bytes)
-            {
-                largest = Some((&partition.name, replica.broker, backlog, *limit));
-            }
-        }
-    }
-    if let Some((partition, broker, backlog, limit)) = largest {
-        let limit = bottleneck::phrase(limit);
-        caption.text.push(match backlog.outlook {
-            Outlook::NotCatchingUp => message!("narration-not-catching-up", broker, partition, limit),
-            _ => message!("narration-copying", broker, partition, limit),
-        });
-    }
+    caption.text.extend(situation.user_partitions().map(backlogs).find(|all| !all.is_empty()).unwrap_or_default());
     let latest = |kind| situation.consequences.iter().rfind(|one| one.kind == kind);
     let Some(change) = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)) else { return };
     let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));
@@ -75,6 +65,29 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         Reason::Retention { by_size } => message!("narration-retention-deleted", partition, by_size),
         _ => message!("narration-follower-restarted", broker, partition),
     });
+}
+
+/// A sentence for each limit that holds back followers of a partition. It names all of them, so that it stays the same
+/// while they take turns.
+fn backlogs(partition: &PartitionView) -> Vec<Message> {
+    // The limit and whether they fall further behind, with the followers.
+    let mut groups: Vec<((Bottleneck, bool), Vec<i32>)> = Vec::new();
+    for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
+        let Some(BacklogView { bottleneck: Some(limit), outlook, .. }) = &replica.backlog else { continue };
+        let key = (*limit, *outlook == Outlook::NotCatchingUp);
+        match groups.iter_mut().find(|(known, _)| *known == key) {
+            Some((_, brokers)) => brokers.push(replica.broker),
+            None => groups.push((key, vec![replica.broker])),
+        }
+    }
+    let sentence = |((limit, falls_behind), brokers): ((Bottleneck, bool), Vec<i32>)| {
+        let (partition, limit) = (&partition.name, bottleneck::phrase(limit));
+        match falls_behind {
+            true => message!("narration-not-catching-up", brokers, partition, limit),
+            false => message!("narration-copying", brokers, partition, limit),
+        }
+    };
+    groups.into_iter().map(sentence).collect()
 }
 
 /// What limits the records that are now being transferred from one process to another, if that takes at least 50 ms.

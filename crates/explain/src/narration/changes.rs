@@ -3,11 +3,13 @@
 
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
+use replication::base::sort::sort_by_key;
 use simulation::ground_truth::LossCause;
 use simulation::ledger::Ledger;
 use view::event::consequence::{Consequence, Kind, Reason};
 use view::name;
 
+use super::misplaced;
 use super::record::last_name;
 use super::situation::Situation;
 use crate::Message;
@@ -16,7 +18,8 @@ const MAX_SENTENCES: usize = 30;
 /// A sentence names at most this many partitions, and only counts the rest.
 const MAX_NAMED_PARTITIONS: usize = 6;
 
-/// Sentences for the lost records, then for at most `MAX_SENTENCES` other changes, then one that counts the rest.
+/// Sentences for the `MAX_SENTENCES` most important changes in order of time, one that counts the rest, and then those
+/// for the records that are lost, duplicated or overtaken.
 pub fn list(situation: &Situation<'_>) -> Vec<Message> {
     // One entry for each sentence: the first change of its sort, and all partitions in which such a change happened.
     let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
@@ -37,11 +40,13 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
             None => unlisted += 1,
         }
     }
-    let mut all = losses(situation);
-    all.extend(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
+    sort_by_key(&mut groups, |(first, _)| (first.position, first.kind));
+    let mut all = Vec::from_iter(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
     if unlisted > 0 {
         all.push(message!("narration-change-more", count = unlisted));
     }
+    all.extend(losses(situation));
+    all.extend(misplaced::sentences(situation));
     all
 }
 
@@ -81,7 +86,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
     let other = change.other.map(|broker| broker.0);
     // Only some reasons set these: the lag limit in µs, and the first offset and number of removed records.
     let (mut limit, mut first, mut count) = (0, 0, 0);
-    // `why` selects a variant of the Fluent message. For a refusal it is the name of the error.
+    // `why` selects a variant of the Fluent message. It can also be the name of an error or of a transaction.
     let why = match &change.reason {
         Reason::None => "none",
         Reason::SessionEnded => "session-ended",
@@ -94,7 +99,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Reason::Available => "available",
         Reason::LastKnownLeader => "last-known-leader",
         Reason::Unclean => "unclean",
-        Reason::Error(name) => name,
+        Reason::Error(name) | Reason::Transaction(name) => name,
         Reason::Retention { by_size: true } => "size",
         Reason::Retention { by_size: false } => "time",
         Reason::Lagged(micros) => {
@@ -126,6 +131,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Kind::ProduceRefused => message!("narration-change-produce-refused", node, partitions, other, error),
         Kind::RequestRefused => message!("narration-change-request-refused", error),
         Kind::CallFailed => message!("narration-change-call-failed", node, error),
+        Kind::TransactionTimedOut => message!("narration-change-txn-timed-out", other, why),
         Kind::ProposalRefused => message!("narration-change-proposal-refused", node, partitions, error),
         Kind::LeftIsr => message!("narration-change-left-isr", node, partitions, why, limit),
         Kind::LeftElr => message!("narration-change-left-elr", node, partitions),

@@ -9,7 +9,9 @@ mod capacity;
 mod caption;
 mod changes;
 mod group;
+mod misplaced;
 mod partition;
+mod placement;
 mod rack;
 mod raft;
 mod record;
@@ -36,7 +38,7 @@ pub struct Narration {
     pub subjects: Subjects,
     /// The partition that the caption is about.
     pub partition: Option<String>,
-    /// Every election, ISR change, refusal, loss and truncation since the act, the most important first.
+    /// The changes since the act in order of time, followed by the records that are lost, duplicated or overtaken.
     pub changes: Vec<Message>,
     /// The last record that the user sent.
     pub record: Option<SentId>,
@@ -58,9 +60,11 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     // An `attempt` is a challenge in progress, which gets no suggestions.
     let urgent = suggestion::urgent(situation).filter(|_| situation.session.attempt().is_none());
     let mut caption = choose(situation, urgent.is_some());
-    // Whichever caption was chosen, these may add sentences about failed racks and about limited rates.
+    // Whichever caption was chosen, these may add sentences to it.
     rack::add_to(&mut caption, situation);
+    placement::add_to(&mut caption, situation);
     capacity::add_to(&mut caption, situation);
+    misplaced::add_to(&mut caption, situation);
     let mut headline = caption.headline;
     if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
         headline[0] = message!("narration-in-partition", partition, headline = headline[0]);

@@ -120,12 +120,14 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     // `is_new`: the batch was lost since the act.
     let mut lost = situation.losses.batches.iter();
     let has_lost = lost.any(|(batch, is_new)| *is_new || batch.partition == id && batch.committed.is_some());
+    let has_followers = partition.assigned.len() > 1;
     let text = match reason {
         Some(Reason::Unclean) => message!("narration-elected-unclean"),
         Some(Reason::LastKnownLeader) => message!("narration-elected-last-known"),
         _ if partition.under_min_isr => under_min_isr_sentence(partition),
-        _ if !is_settled || has_lost => message!("narration-turn-to-it"),
-        _ => record::progress_sentence(situation, partition).unwrap_or_else(|| message!("narration-nothing-lost")),
+        _ if !is_settled || has_lost => message!("narration-turn-to-it", has_followers),
+        _ => record::progress_sentence(situation, partition)
+            .unwrap_or_else(|| message!("narration-nothing-lost", has_followers)),
     };
     let is_preferred = reason == Some(&Reason::Preferred);
     let headline = message!("narration-elected", broker = leader.broker);

@@ -5,13 +5,15 @@
 //! caption highlights.
 
 use replication::base::id::BrokerId;
+use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{Controller, Racks};
 use scenario::language::value::NodeName;
 use view::board::{BrokerView, RackView};
 
 use super::caption::{Caption, Rank};
-use super::situation::{Situation, is_internal};
+use super::placement;
+use super::situation::Situation;
 use crate::{Arg, ToArg};
 
 fn named_racks<'a>(situation: &'a Situation<'_>) -> Vec<&'a RackView> {
@@ -64,7 +66,7 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
 }
 
 /// If the act names racks, highlights the racks on the stage. If it is also a fault, adds a sentence that says how many
-/// partitions have no replica outside the affected brokers.
+/// partitions have no replica outside the affected brokers, or else names one that has too few there.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let racks = named_racks(situation);
@@ -80,10 +82,16 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
             || racks.iter().any(|rack| rack.brokers.contains(&broker.id))
     };
     let brokers = Vec::from_iter(situation.board.brokers.iter().filter(is_hit).map(|broker| broker.id));
-    let partitions = image.partitions.iter().filter(|(id, registration)| {
-        let is_user_topic = image.topic_name(id.topic).is_some_and(|topic| !is_internal(topic));
-        is_user_topic && registration.replicas.iter().all(|replica| brokers.contains(&replica.0))
+    let outside = |record: &PartitionRegistration| record.replicas.iter().filter(|it| !brokers.contains(&it.0)).count();
+    let all = placement::user_partitions(situation);
+    let partitions = all.iter().filter(|(_, record)| outside(record) == 0).count();
+    let short = all.iter().find(|(id, record)| (outside(record) as i32) < image.effective_min_insync_replicas(*id));
+    caption.text.push(match short.filter(|_| partitions == 0) {
+        Some((id, record)) => {
+            let (partition, replicas) = (situation.partition_name(*id), record.replicas.len());
+            let (inside, needed) = (replicas - outside(record), image.effective_min_insync_replicas(*id));
+            message!("narration-rack-too-few", brokers, partition, inside, replicas, needed)
+        }
+        None => message!("narration-rack-replicas", brokers, partitions),
     });
-    let partitions = partitions.count();
-    caption.text.push(message!("narration-rack-replicas", brokers, partitions));
 }

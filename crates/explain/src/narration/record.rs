@@ -4,10 +4,12 @@
 //! `BatchTruth` is what really happened to a batch, whatever its producer knows. `is_at_risk` means that a crash of the
 //! leader now would lose the user's record.
 
-use replication::base::config::Acks;
+use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, RecordId};
+use replication::client::producer::RecordState;
 use replication::message::application::{Command as ClientCommand, SendError};
+use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
@@ -20,6 +22,7 @@ use simulation::names::send_error;
 use view::board;
 use view::board::{LinkState, PartitionView, ProcessState};
 use view::event::consequence::{Kind, Reason};
+use view::ledger::misplaced::is_numbered;
 use view::ledger::record_name::Names;
 use view::name;
 use view::session::SessionView;
@@ -255,7 +258,12 @@ fn of_fate(
     match (record.fate, record.result(), partition) {
         (Fate::Committed | Fate::Uncommitted, ..) if record.copies_at_leader > 1 => {
             let headline = message!("narration-duplicate", name, count = record.copies_at_leader);
-            caption_of(headline, message!("narration-duplicate-why"), &[])
+            let ledger = Ledger::new(situation.world(), situation.session.history().track());
+            let text = match record.batch.as_ref().is_some_and(|batch| is_numbered(&ledger, batch)) {
+                true => message!("why-sequence-not-checked", producer = record.producer),
+                false => message!("narration-duplicate-why"),
+            };
+            caption_of(headline, text, &[])
         }
         (Fate::Committed, Some(ProducerResult::Acknowledged { .. }), _)
             if record.is_resent && record.refusals(situation).is_empty() =>
@@ -275,8 +283,9 @@ fn of_fate(
         (_, Some(ProducerResult::Failed(error)), _) => {
             caption_of(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
         }
-        (Fate::Undecided, ..) => {
-            caption_of(message!("narration-undecided", name), message!("narration-undecided-why"), &[])
+        (Fate::Undecided, result, _) => {
+            let text = message!("narration-undecided-why", has_result = result.is_some());
+            caption_of(message!("narration-undecided", name), text, &[])
         }
         (_, result, Some(_)) if leader.is_none_or(|leader| situation.is_down(leader)) => {
             let text = if result.is_none() {
@@ -293,9 +302,14 @@ fn of_fate(
         (Fate::Uncommitted, _, Some(partition)) => uncommitted(situation, record, partition, is_at_risk),
         _ if !record.holders.is_empty() => {
             let headline = message!("narration-holders", brokers = record.holders, name);
-            caption_of(headline, message!("narration-not-at-leader"), &[])
+            let mut caption = caption_of(headline, message!("narration-not-at-leader"), &[]);
+            caption.text.extend(at_former_leader(situation, record, leader).map(|(_, text)| text));
+            caption
         }
         _ => {
+            if let Some((broker, text)) = at_former_leader(situation, record, leader) {
+                return caption_of(message!("narration-at-former-leader", broker), text, &[Producer]).waiting();
+            }
             let obstacle =
                 leader.and_then(|leader| Some((leader, obstacle(situation, &record.producer, leader, "client")?)));
             let producer = NodeId::Client(record.id.producer);
@@ -309,9 +323,26 @@ fn of_fate(
                 }
                 None => message!("narration-turned-away"),
             };
-            caption_of(message!("narration-sets-out"), text, &[])
+            let sent_at = situation.world().truth.record(record.id).map(|(truth, _)| truth.sent_at);
+            let is_late = sent_at.is_some_and(|at| situation.cluster().now.since(at).0 > LATE_AFTER_MICROS);
+            let headline = match is_late {
+                true => message!("narration-not-written-yet"),
+                false => message!("narration-sets-out"),
+            };
+            caption_of(headline, text, &[])
         }
     }
+}
+
+/// The broker whose answer the producer waits for, if another one leads by now, and a sentence on what ends that wait.
+fn at_former_leader(situation: &Situation<'_>, record: &SentRecord, leader: Option<i32>) -> Option<(i32, Message)> {
+    let slot = situation.cluster().slot(NodeId::Client(record.id.producer))?;
+    let (Node::Producer(producer), ProcessConfig::Producer(config)) = (slot.node()?, &slot.config.process) else {
+        return None;
+    };
+    let RecordState::InFlight { to: BrokerId(broker), .. } = producer.record_state(record.id)? else { return None };
+    let timeout = config.request_timeout.micros().0;
+    (leader? != broker).then(|| (broker, message!("narration-waits-for-former-leader", broker, timeout)))
 }
 
 /// The caption of a record that the leader has but has not committed. It names the first reason that applies.

@@ -14,7 +14,8 @@ use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ProcessState};
-use view::event::consequence::{Consequence, Kind, Losses};
+use view::event::consequence::{Consequence, Kind, Losses, misplaced_since};
+use view::ledger::misplaced::Misplaced;
 use view::name;
 use view::session::SessionView;
 
@@ -26,7 +27,7 @@ const PARTITIONS_PER_CRITERION: usize = 4;
 /// Who reads the narration, which decides whose acts are narrated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Audience {
-    /// Only the user's acts are narrated, and only until the story's next caption.
+    /// The user's acts are narrated until the story's next caption, and the story's acts if it has no captions.
     Page,
     /// The story's acts are narrated too.
     CommandLine,
@@ -44,6 +45,8 @@ pub struct Situation<'a> {
     /// The changes since the act, sorted by kind and then by position.
     pub consequences: Vec<Consequence>,
     pub losses: Losses,
+    /// The batches that have become duplicated or overtaken since the act.
+    pub misplaced: Vec<Misplaced>,
     /// The last record of the last act that produced.
     pub record: Option<SentRecord>,
     /// The board, without records and routine messages. Of a large cluster it has only the partitions that the act
@@ -85,7 +88,8 @@ impl<'a> Situation<'a> {
         // The acts are read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         let acts = narrated_acts(session, audience);
-        Some(Situation { session, act: acts.last()?, acts, processes, consequences, losses, record, board })
+        let misplaced = misplaced_since(session.history(), acts.last()?.from.position);
+        Some(Situation { misplaced, session, act: acts.last()?, acts, processes, consequences, losses, record, board })
     }
 
     pub fn world(&self) -> &'a World {
@@ -174,9 +178,9 @@ pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'
 /// The acts between the story's `begin` and the current position that this audience is told of, oldest first.
 fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
     let shown = session.begin().position..session.history().position();
-    let is_narrated = |act: &&ExecutedLine| {
-        (act.is_user_action || audience == Audience::CommandLine) && shown.contains(&act.from.position)
-    };
+    let narrates_story = audience == Audience::CommandLine || session.captions().is_empty();
+    let is_narrated =
+        |act: &&ExecutedLine| (act.is_user_action || narrates_story) && shown.contains(&act.from.position);
     let mut acts: Vec<&ExecutedLine> = session.acts().filter(is_narrated).collect();
     // The page's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
     acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {

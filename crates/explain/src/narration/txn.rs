@@ -1,9 +1,12 @@
 //! The caption that gives a transaction's state after an act (of a user or a story) on its producer.
 
+use replication::base::id::NodeId;
 use replication::message::txn::TxnCall;
+use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::txn::TxnCommand;
-use view::board::ProcessState;
+use view::board::{ProcessState, TransactionView};
+use view::event::consequence::Reason;
 
 use super::caption::{Caption, Rank};
 use super::situation::Situation;
@@ -41,6 +44,11 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
             (message!("narration-txn-exception", node, exception), message!("narration-txn-exception-text", state))
         }
         (.., "initializing") => (message!("narration-txn-init", node), message!("narration-txn-init-text")),
+        (.., "in-transaction") if is_superseded(situation, node, transaction) => {
+            let reason = Reason::Transaction(transaction.id.as_str().into());
+            let timed_out = situation.consequences.iter().any(|one| one.reason == reason);
+            (message!("narration-txn-superseded", node), message!("narration-txn-superseded-text", timed_out))
+        }
         (.., "in-transaction") => (message!("narration-txn-open", node), message!("narration-txn-open-text", held)),
         (.., "abortable-error" | "fatal-error") => {
             (message!("narration-txn-failed", node), message!("narration-txn-failed-text"))
@@ -57,4 +65,16 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         _ => (message!("narration-txn-ready", node), message!("narration-txn-ready-text")),
     };
     Some(Caption::new(Rank::Client, headline, text, &[]))
+}
+
+/// Whether the coordinator has raised the producer's epoch without its knowing, which ends its transaction.
+fn is_superseded(situation: &Situation<'_>, node: &str, transaction: &TransactionView) -> bool {
+    let cluster = situation.cluster();
+    let Some(Node::Producer(producer)) = cluster.client_named(node).and_then(|id| cluster.node(NodeId::Client(id)))
+    else {
+        return false;
+    };
+    let own = producer.transactions().and_then(|transactions| transactions.producer());
+    own.zip(transaction.coordinated.as_ref())
+        .is_some_and(|(own, stored)| stored.producer_id == own.id && stored.producer_epoch > i32::from(own.epoch))
 }

@@ -35,6 +35,7 @@ fn arg(value: &Value, records: &Records<'_>) -> Arg {
         Value::Brokers(brokers) => message!("broker-list", brokers).to_arg(),
         Value::Records(records) => message!("n-records", records).to_arg(),
         Value::Record { partition, offset } => records.at(partition.as_ref(), *offset).to_arg(),
+        Value::Sent { producer, n } => records.sent(producer, *n).to_arg(),
         Value::Ground { reason, broker } => elected_because(*reason, *broker).to_arg(),
         Value::Loss(cause) => loss::cause(cause).to_arg(),
         Value::Remedies { ways, promised } => {

@@ -4,8 +4,10 @@
 //! drawn. Something `Parked` is a request that waits at a broker for its response.
 
 use serde::Serialize;
-use view::board::{Board, GroupView, MessageView};
+use view::board::{Board, GroupView, MessageView, PartitionView, ProducerView, RecordMark, SendResult};
 use view::why::capacity::CapacityFact;
+use view::why::group::GroupFact;
+use view::why::write::WriteFact;
 use view::why::{Fact, Question};
 
 use super::Records;
@@ -60,6 +62,9 @@ pub fn partition_of(question: &Question) -> Option<&String> {
         | Question::Backlog { partition, .. }
         | Question::Reassignment { partition }
         | Question::Retention { partition }
+        | Question::Writes { partition }
+        | Question::Placement { partition, .. }
+        | Question::Throttle { partition, .. }
         | Question::Lag { partition, .. } => Some(partition),
         _ => None,
     }
@@ -96,6 +101,7 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
                 // Only the most relevant question about each replica.
                 all.push(about_replica(board, &hosted.name, *id).swap_remove(0));
             }
+            about_replicas_of(board, *id, &mut all);
             all.push(Question::LastRefusal { node: format!("b{id}") });
         }
         Selection::Controller { node } if board.quorum.is_some() => {
@@ -119,8 +125,8 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
         }
         Selection::Producer { node } => {
             all.push(Question::Producer { node: node.clone() });
-            if board.producers.iter().any(|producer| producer.node == *node && producer.transaction.is_some()) {
-                all.push(Question::Transaction { producer: node.clone() });
+            if let Some(producer) = board.producers.iter().find(|producer| producer.node == *node) {
+                about_producer(producer, &mut all);
             }
             all.push(Question::LastRefusal { node: node.clone() });
         }
@@ -146,6 +152,47 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
     all
 }
 
+fn about_producer(producer: &ProducerView, all: &mut Vec<Question>) {
+    let (node, told) = (&producer.node, producer.told.as_deref().unwrap_or_default());
+    if producer.transaction.is_some() {
+        all.push(Question::Transaction { producer: node.clone() });
+    }
+    all.extend(told.iter().rev().find_map(|record| about_mark(record.mark, node, record.n)));
+    if told.iter().any(|record| matches!(record.result, SendResult::Written | SendResult::Sent | SendResult::Failed)) {
+        all.push(Question::Latency { producer: node.clone(), n: None });
+    }
+}
+
+/// The question about a record that is marked as a duplicate or as reordered.
+fn about_mark(mark: Option<RecordMark>, producer: &str, n: u32) -> Option<Question> {
+    match mark? {
+        RecordMark::Duplicate => Some(Question::Duplicate { producer: producer.into(), n }),
+        RecordMark::Reordered => Some(Question::Order { producer: producer.into(), n }),
+        _ => None,
+    }
+}
+
+/// Why a broker has no replica, if that is so, and whether its throttle has an effect.
+fn about_replicas_of(board: &Board, broker: i32, all: &mut Vec<Question>) {
+    let mut hosted = board.partitions.iter().filter(|partition| partition.assigned.contains(&broker)).peekable();
+    if let (None, Some(other)) = (hosted.peek(), board.partitions.first()) {
+        all.push(Question::Placement { partition: other.name.clone(), broker: Some(broker) });
+    }
+    if board.brokers.iter().any(|it| it.id == broker && it.throttle.is_some()) {
+        all.extend(hosted.flat_map(|partition| about_throttles(board, partition, Some(broker))).take(MAX_PER_KIND));
+    }
+}
+
+/// A question for each follower whose copying involves `broker`, if it is being added or one of the partition's brokers
+/// has a throttle.
+fn about_throttles(board: &Board, partition: &PartitionView, broker: Option<i32>) -> Vec<Question> {
+    let has_throttle = board.brokers.iter().any(|it| it.throttle.is_some() && partition.assigned.contains(&it.id));
+    let followers = partition.replicas.iter().filter(|it| partition.leader.is_some_and(|leader| leader != it.broker));
+    let involved = followers.filter(|it| [None, partition.leader, Some(it.broker)].contains(&broker));
+    let throttled = involved.filter(|it| has_throttle || it.adding).take(MAX_PER_KIND);
+    throttled.map(|it| Question::Throttle { partition: partition.name.clone(), broker: it.broker }).collect()
+}
+
 /// Partitions with a lag come first.
 fn about_group(group: &GroupView, all: &mut Vec<Question>) {
     let offsets = |lagging| group.offsets.iter().filter(move |offset| (offset.lag != Some(0)) == lagging);
@@ -166,13 +213,16 @@ fn about_record(board: &Board, partition: &str, broker: i32, offset: i64, all: &
     if let Some(record) = records.iter().find(|record| record.offset == offset && !record.producer.is_empty()) {
         all.push(Question::Acknowledgement { producer: record.producer.clone(), n: record.n });
         all.push(Question::Loss { producer: record.producer.clone(), n: record.n });
+        all.push(Question::Latency { producer: record.producer.clone(), n: Some(record.n) });
+        all.splice(..0, about_mark(record.mark, &record.producer, record.n));
     }
     all.push(high_watermark(partition));
 }
 
 /// The most relevant comes first: the backlog if there is one, then membership for a follower, or else leadership.
 fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
-    let leader = board.partitions.iter().find(|found| found.name == partition).and_then(|found| found.leader);
+    let found = board.partitions.iter().find(|found| found.name == partition);
+    let leader = found.and_then(|found| found.leader);
     let mut all = vec![leadership(partition), membership(partition, broker), high_watermark(partition)];
     if leader.is_some_and(|leader| leader != broker) {
         // For a follower, membership goes first, and its own high watermark comes before the leader's.
@@ -182,6 +232,8 @@ fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
     if crate::inspector::replica(board, partition, broker).is_some_and(|(_, replica)| replica.backlog.is_some()) {
         all.insert(0, Question::Backlog { partition: partition.into(), broker });
     }
+    all.extend(found.into_iter().flat_map(|found| about_throttles(board, found, Some(broker))));
+    all.push(Question::Placement { partition: partition.into(), broker: Some(broker) });
     all
 }
 
@@ -198,7 +250,12 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     all.push(high_watermark(name));
     // Without a leader, the question about leadership comes before the one about the high watermark.
     all.insert(all.len() - usize::from(partition.leader.is_none()), leadership(name));
+    // A leader that refuses writes matters more than anything else.
+    let is_refusing = partition.under_min_isr && partition.leader.is_some();
+    all.insert(if is_refusing { 0 } else { all.len() }, Question::Writes { partition: name.into() });
     all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
+    all.extend(about_throttles(board, partition, None));
+    all.push(Question::Placement { partition: name.into(), broker: None });
     if partition.replicas.iter().any(|replica| replica.log_bytes.is_some()) {
         all.push(Question::Retention { partition: name.into() });
     }
@@ -233,6 +290,14 @@ fn title(question: &Question, name_partition: bool, name: &[String]) -> Message 
         Question::Reassignment { partition } => message!("ask-reassignment", partition),
         Question::Disk { broker } => message!("ask-disk", broker),
         Question::Retention { partition } => message!("ask-retention", partition),
+        Question::Duplicate { .. } => message!("ask-duplicate"),
+        Question::Order { .. } => message!("ask-order"),
+        Question::Latency { n: Some(_), .. } => message!("ask-latency"),
+        Question::Latency { producer, .. } => message!("ask-slowest-write", producer),
+        Question::Writes { partition } => message!("ask-writes", partition),
+        Question::Placement { partition, broker: None } => message!("ask-placement", partition),
+        Question::Placement { partition, broker } => message!("ask-replica-placement", partition, broker),
+        Question::Throttle { partition, broker } => message!("ask-throttle", partition, broker),
         Question::Quorum => message!("ask-quorum"),
         Question::Controller { node } => message!("ask-controller", node),
         Question::Refusal { .. } => message!("ask-refusal"),
@@ -291,6 +356,24 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
         (Q::Metadata { broker }, Some(F::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
         (Q::Reassignment { partition }, Some(F::Capacity { fact: CapacityFact::Moving { .. } })) => {
             message!("asked-still-moving", partition)
+        }
+        (Q::Duplicate { .. } | Q::Order { .. }, Some(F::Write { fact: WriteFact::Duplicated { offsets, .. } })) => {
+            message!("asked-duplicate", record = records.own(), count = offsets.len())
+        }
+        (Q::Duplicate { .. } | Q::Order { .. }, Some(F::Write { fact: WriteFact::Overtaken { .. } })) => {
+            message!("asked-order", record = records.own())
+        }
+        (Q::Duplicate { .. } | Q::Order { .. }, _) => message!("asked-where-record", record = records.own()),
+        (Q::Writes { .. }, Some(F::Write { fact: WriteFact::WritesAccepted { .. } })) => title(question, false, &[]),
+        (Q::Writes { partition }, Some(_)) => message!("asked-writes-refused", partition),
+        (Q::Placement { partition, .. }, Some(F::NotAReplica { broker, .. })) => {
+            message!("asked-no-replica", partition, broker)
+        }
+        (Q::Placement { partition, broker: Some(broker) }, _) => message!("asked-replica", partition, broker),
+        (Q::Lag { group, partition }, Some(F::Group { fact: GroupFact::Lag { committed, high_watermark, .. } }))
+            if high_watermark.is_some() && committed > high_watermark =>
+        {
+            message!("asked-negative-lag", group, partition)
         }
         _ => title(question, /* name_partition */ false, &[]),
     }

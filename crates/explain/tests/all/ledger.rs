@@ -74,7 +74,7 @@ fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
     assert_eq!(english(LossCause::DiskLost { brokers: vec![1], leader: None, epoch: None }), "Broker 1 lost its disk.");
     assert_eq!(
         english(LossCause::Unflushed { brokers: vec![1, 2, 3], leader: Some(1), epoch: Some(2) }),
-        "Brokers 1, 2 and 3 lost power while it was in the page cache only. Then broker 1 was elected in epoch 2, without it."
+        "Brokers 1, 2 and 3 lost power before flushing it to disk. Then broker 1 was elected in epoch 2, without it."
     );
 }
 

@@ -11,7 +11,7 @@ use view::session::SessionView;
 
 /// Things that a user can select on this board, the view of the cluster that the page shows. Of each replica's records
 /// it takes only the last.
-fn selections(board: &Board) -> Vec<Selection> {
+pub fn selections(board: &Board) -> Vec<Selection> {
     let mut all = vec![Selection::Connection { from: "b1".into(), to: None }];
     all.extend(board.brokers.iter().map(|one| Selection::Broker { id: one.id }));
     all.extend(board.controllers.iter().map(|one| Selection::Controller { node: one.node.clone() }));

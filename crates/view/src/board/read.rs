@@ -352,7 +352,8 @@ impl BoardReader<'_> {
         diverges_at: Option<i64>,
         count: usize,
     ) -> Vec<RecordView> {
-        let from = Offset((log.log_end_offset().0 - count as i64).max(log.log_start_offset().0));
+        let count = i64::try_from(count).unwrap_or(i64::MAX);
+        let from = Offset((log.log_end_offset().0 - count).max(log.log_start_offset().0));
         let mut views = Vec::new();
         for batch in log.batches_from(from) {
             for n in (from.0 - batch.base_offset.0).max(0) as usize..batch.records.len() {

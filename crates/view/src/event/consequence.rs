@@ -22,10 +22,11 @@ use simulation::world::World;
 
 use crate::board::read::as_broker;
 use crate::internal;
+use crate::ledger::misplaced::{Misplaced, misplaced};
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
-/// ISR changes, deletions, refusals), only the first and the newest are read. Of the moments since the act, only
-/// `MOMENTS_PER_END` at either end are looked at.
+/// ISR changes, deletions, transactions, refusals), only the first and the newest are read. Of the moments since the
+/// act, only `MOMENTS_PER_END` at either end are looked at.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
 const MOMENTS_PER_END: usize = 5000;
@@ -65,6 +66,8 @@ pub enum Kind {
     RequestRefused,
     /// A commit, a poll or a transactional call threw.
     CallFailed,
+    /// A coordinator began to abort a transaction because `transaction.timeout.ms` had passed.
+    TransactionTimedOut,
     ProposalRefused,
     LeftIsr,
     /// A broker left the ELR after an unclean restart. An ELR that is cleared because the ISR has recovered is not
@@ -110,6 +113,8 @@ pub enum Reason {
     },
     /// Kafka's name of an error or an exception.
     Error(Arc<str>),
+    /// The `transactional.id` that is affected.
+    Transaction(Arc<str>),
 }
 
 /// The lost records among the newest of each producer.
@@ -181,6 +186,20 @@ impl Reader {
     }
 }
 
+/// The batches among the newest of each producer that have become duplicated or overtaken after a position.
+pub fn misplaced_since(history: &History, after: Position) -> Vec<Misplaced> {
+    let (world, mut all) = (history.world(), Vec::new());
+    let ledger = Ledger::new(world, history.track());
+    for sender in world.truth.senders.values() {
+        let count = sender.batches.len();
+        for mut found in misplaced(&ledger, sender, count.saturating_sub(NEWEST_BATCHES)..count) {
+            found.overtaken_by = found.overtaken_by.filter(|_| found.first_step > after);
+            all.extend((found.last_step > after).then_some(found));
+        }
+    }
+    all
+}
+
 /// The batches that are lost in this world, none of them flagged as new.
 fn lost_in(world: &World, history: &History) -> Losses {
     let ledger = Ledger::new(world, history.track());
@@ -201,7 +220,7 @@ fn lost_in(world: &World, history: &History) -> Losses {
 fn notable_steps(history: &History, after: Position) -> Set<Position> {
     use MomentKind::*;
     let (track, current_position) = (history.track(), history.position());
-    let [mut elections, mut isr_changes, mut deletions, mut others] = [(); 4].map(|()| Set::new());
+    let [mut elections, mut isr_changes, mut deletions, mut transactions, mut others] = [(); 5].map(|()| Set::new());
     for lane in track.lanes().values() {
         let mut epoch = None;
         for point in lane.leaders.iter().take_while(|point| point.position <= current_position) {
@@ -217,6 +236,7 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS_PER_END).min(MOMENTS_PER_END));
     for moment in track.moments_from(after + 1).take(count.min(MOMENTS_PER_END)).chain(newest) {
         match moment.kind {
+            Transaction => transactions.insert(moment.position),
             Retention | FollowerRestarted => deletions.insert(moment.position),
             ControllerActivated | MetadataTruncated | ElrChanged | DiskFull | LogRecovery => {
                 elections.insert(moment.position)
@@ -230,7 +250,7 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         };
     }
     let mut positions = Set::new();
-    for sort in [&elections, &isr_changes, &deletions, &others] {
+    for sort in [&elections, &isr_changes, &deletions, &transactions, &others] {
         for (index, position) in sort.iter().enumerate() {
             if index < FIRST_STEPS || index + NEWEST_STEPS >= sort.len() {
                 positions.insert(*position);
@@ -319,6 +339,9 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
                     None,
                     Reason::Retention { by_size: *cause == DeletionCause::Size },
                 );
+            }
+            Change::TxnStateChanged { broker, id, expired: true, .. } => {
+                add(Kind::TransactionTimedOut, None, None, Some(*broker), Reason::Transaction(id.clone()));
             }
             Change::MetadataTruncated { node, .. } => {
                 add(Kind::MetadataTruncated, None, Some(*node), None, Reason::None)

@@ -84,6 +84,42 @@ facts! {
                  deleted = Bytes(disk.awaiting_deletion),
                  has_deleted = disk.awaiting_deletion > 0;
         }
+        /// One of the largest logs on a disk, and why retention has left it. `every` is the time between checks.
+        LogKept { broker: i32, partition: String, bytes: u64, kept: Kept, limit: u64, segment: u64, every: i64 } => {
+            say "why-log-size";
+            say "why-kept-without-limit" if *kept == Kept::WithoutLimit,
+                "why-kept-below-limit" if *kept == Kept::BelowLimit,
+                "why-kept-in-whole-segments" if *kept == Kept::InWholeSegments,
+                "why-kept-until-check";
+            with bytes = Bytes(*bytes), limit = Bytes(*limit), segment = Bytes(*segment);
+        }
+        /// A broker has several partitions of a topic with `retention.bytes`, which is `limit`.
+        LimitPerPartition { broker: i32, topic: String, partitions: u32, limit: u64 } => {
+            say "why-limit-per-partition";
+            with limit = Bytes(*limit), total = Bytes(limit.saturating_mul(u64::from(*partitions)));
+        }
+        /// The head of an answer about throttles. `broker` is the follower.
+        CopiesFrom { broker: i32, leader: i32, partition: String } => { say "why-copies-from"; }
+        /// One side's throttle: the broker's rate, and whether its replica is in the topic's list.
+        ThrottleSide {
+            broker: i32,
+            partition: String,
+            is_leader: bool,
+            limit: Option<u64>,
+            is_listed: bool,
+            /// The quota's average rate, if the throttle applies to this follower now.
+            measured: Option<u64>,
+        } => {
+            say "why-throttle-not-set" if limit.is_none() && !is_listed,
+                "why-throttle-without-rate" if limit.is_none(),
+                "why-throttle-not-listed" if !is_listed,
+                "why-throttle-spares-in-sync" if measured.is_none(),
+                "why-throttle-applies";
+            with side = String::from(if *is_leader { "leader" } else { "follower" }),
+                 is_exceeded = measured > limit,
+                 limit = limit.map(Rate),
+                 measured = measured.map(Rate);
+        }
         /// A broker is down because an append did not fit on its disk.
         Halted { broker: i32 } => { say "why-halted"; }
         Recovering { broker: i32, bytes: u64, bytes_left: u64, rate: u64, ends_in: i64 } => {
@@ -127,4 +163,16 @@ pub struct ResourceUser {
     pub from: String,
     pub to: String,
     pub rate: u64,
+}
+
+/// Why `retention.bytes` has not made a log smaller.
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "kebab-case")]
+pub enum Kept {
+    WithoutLimit,
+    BelowLimit,
+    /// Without its oldest segment, the log would be below the limit.
+    InWholeSegments,
+    /// A check can delete its oldest segment.
+    UntilCheck,
 }

@@ -7,9 +7,11 @@ use simulation::ground_truth::LossCause as RemovalCause;
 use super::capacity::CapacityFact;
 use super::define::{facts, kebab_case};
 use super::group::GroupFact;
+use super::placement::PlacementFact;
 use super::quorum::QuorumFact;
 use super::transaction::TxnFact;
 use super::wording::Value;
+use super::write::WriteFact;
 use crate::board::{LinkState, ProcessState};
 use crate::ledger::{LossCause, SettingValue};
 
@@ -18,7 +20,14 @@ facts! {
     /// broker that the question is about. "On record" means in the controller's metadata, and a parked request is one
     /// that waits in a broker's purgatory.
     pub enum Fact {
-        [include Transaction(TxnFact), Quorum(QuorumFact), Group(GroupFact), Capacity(CapacityFact)]
+        [include
+            Transaction(TxnFact),
+            Quorum(QuorumFact),
+            Group(GroupFact),
+            Capacity(CapacityFact),
+            Placement(PlacementFact),
+            Write(WriteFact)
+        ]
 
         // Records.
         RecordCommitted { partition: String, offset: i64, high_watermark: i64 } => {
@@ -53,6 +62,15 @@ facts! {
         RecordReadable { consumer: String, offset: i64, high_watermark: i64, position: Option<i64> } => {
             say "why-record-readable";
             with record = Value::Record { partition: None, offset: *offset };
+        }
+        /// It is committed, but the follower from which the consumer reads does not serve it yet.
+        RecordCommittedAtLeader { offset: i64, high_watermark: i64 } => {
+            say "why-record-committed-at-leader";
+            with record = Value::Record { partition: None, offset: *offset };
+        }
+        /// `high_watermark` is that of the follower, `broker`.
+        ReadsFromFollower { consumer: String, broker: i32, partition: String, high_watermark: i64 } => {
+            say "why-reads-from-follower";
         }
         /// The producer has no result for the record yet.
         NotToldYet { producer: String, acks: String, sent_ago: i64 } => {
@@ -153,6 +171,12 @@ facts! {
         }
         /// A request was sent and has no answer yet.
         Asked { api: String, from: String, to: String, ago: i64 } => { say "why-asked"; }
+        /// A request without an answer was read by its receiver, and it is not known when it was sent.
+        Received { api: String, from: String, to: String, ago: i64 } => { say "why-received"; }
+        /// Further unanswered Produce requests follow the oldest on a connection.
+        RequestsBehind { producer: String, broker: i32, requests: u32 } => { say "why-requests-behind"; }
+        /// A client that sends hand-made requests has this many without an answer.
+        RequestsOpen { node: String, requests: u32 } => { say "why-requests-open"; }
         /// The message has arrived, but its receiver is paused.
         WaitsInSocket { api: String, node: String } => { say "why-waits-in-socket"; }
         /// `before` messages are ahead of it on the same connection.
@@ -294,8 +318,10 @@ facts! {
         SendWaitsForMetadata { producer: String, topic: String, ends_in: i64, behind: u32 } => {
             say "why-send-waits-for-metadata";
         }
-        /// A batch is in the producer's queue.
-        BatchQueued { partition: String, records: u32, attempts: u32 } => { say "why-batch-queued"; }
+        /// A partition's queue in the producer. `attempts` are those of its oldest batch.
+        BatchQueued { partition: String, records: u32, batches: u32, attempts: u32 } => {
+            say "why-batches-queued" if *batches > 1, "why-batch-queued";
+        }
         /// An earlier batch has to complete first: because of sequence numbers if `numbered`, and otherwise because only
         /// one request may be in flight.
         BatchBehindAnother { partition: String, numbered: bool } => { say "why-batch-behind-another"; }
@@ -488,6 +514,8 @@ facts! {
         /// Its session expires in `ends_in` without a heartbeat. The controller checks for that at intervals of `every`.
         SessionEnds { broker: i32, ends_in: i64, every: i64 } => { say "why-session-ends"; }
         NextHeartbeat { broker: i32, ends_in: i64 } => { say "why-next-heartbeat"; }
+        /// It is not registered, so it sends no heartbeats.
+        NextRegistration { broker: i32, ends_in: i64 } => { say "why-next-registration"; }
         /// The session of its former incarnation has to end first.
         OldSession { broker: i32, ends_in: i64 } => { say "why-old-session"; }
         MetadataUpToDate { broker: i32, metadata_offset: i64 } => { say "why-metadata-up-to-date"; }

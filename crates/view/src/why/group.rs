@@ -10,6 +10,18 @@ facts! {
                 "why-group-lag";
             with lag = high_watermark.zip(*committed).map(|(end, committed)| end - committed);
         }
+        /// The lag counts `records` offsets below the leader's log start offset.
+        LagOfDeleted { partition: String, records: i64, log_start_offset: i64 } => { say "why-group-lag-of-deleted"; }
+        /// The lag is negative although the leader's log reaches the committed offset.
+        AheadOfHighWatermark { partition: String, log_end_offset: i64 } => { say "why-group-ahead-of-high-watermark"; }
+        /// The committed offset is beyond the end of the leader's log.
+        BeyondLogEnd { partition: String, log_end_offset: i64 } => { say "why-group-beyond-log-end"; }
+        /// A power loss, or else a lost disk, made a log end at `to` instead of `from`.
+        LogShrank { broker: i32, partition: String, by_power_loss: bool, from: i64, to: i64, ago: i64 } => {
+            say "why-group-log-shrank";
+        }
+        /// A leader from outside the ISR and the ELR began with a log that ended at `start`.
+        ShorterLeader { broker: i32, partition: String, start: i64, ago: i64 } => { say "why-group-shorter-leader"; }
         /// Only transaction markers lie between the committed offset and the high watermark.
         OnlyMarkers => { say "why-group-only-markers"; }
         PendingInTransaction { offset: i64 } => { say "why-group-pending-in-transaction"; }

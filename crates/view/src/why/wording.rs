@@ -3,7 +3,8 @@
 use replication::base::why::NotElected;
 use simulation::ground_truth::LossCause as RemovalCause;
 
-use super::capacity::ResourceUser;
+use super::capacity::{Kept, ResourceUser};
+use super::write::{AttemptEnd, Phase};
 use super::{CountedAs, ElectionReason, ProducerFaultView, ReplicaPosition};
 use crate::board::{Bottleneck, DiskView, LinkState, Outlook, ProcessState};
 use crate::ledger::{LossCause, SettingValue};
@@ -49,6 +50,11 @@ pub enum Value {
     Record {
         partition: Option<String>,
         offset: i64,
+    },
+    /// A producer's n-th record.
+    Sent {
+        producer: String,
+        n: u32,
     },
     /// A follower's log end offset, which is negative if the leader does not know it.
     Position(i64),
@@ -107,8 +113,8 @@ values! {
         ProducerFaultView::TransactionOpen { since } => since,
     });
     // These only choose among messages, or are read by a `with` clause.
-    CountedAs, DiskView, ElectionReason, LinkState, NotElected, Outlook, ProcessState, RemovalCause, SettingValue
-        => |_| Value::None;
+    CountedAs, DiskView, ElectionReason, LinkState, NotElected, Outlook, ProcessState, RemovalCause, SettingValue,
+    AttemptEnd, Kept, Phase => |_| Value::None;
 }
 
 impl<T: ToValue> ToValue for Option<T> {

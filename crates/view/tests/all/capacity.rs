@@ -6,7 +6,7 @@
 use view::board::viewport::Viewport;
 use view::board::{BacklogView, Board, Bottleneck, BottleneckKind, MessageKind, Outlook};
 use view::session::SessionView;
-use view::why::capacity::CapacityFact;
+use view::why::capacity::{CapacityFact, Kept};
 use view::why::{Cause, Fact, Question};
 
 const SECOND: i64 = 1_000_000;
@@ -230,7 +230,15 @@ fn a_full_disk_is_the_cause_of_a_halt_until_the_broker_is_started() {
     let disk = broker.disk.unwrap();
     assert!(broker.halted.is_some() && (1_400_000..=1_500_000).contains(&disk.used), "{disk:?}");
     let membership = Question::Membership { partition: "t-0".into(), broker: 2 };
-    for question in [Question::Disk { broker: 2 }, Question::Session { broker: 2 }, membership] {
+    let disk = why_at(&mut session, 11 * SECOND, Question::Disk { broker: 2 });
+    assert!(
+        matches!(
+            disk[1..],
+            [CapacityFact::Halted { broker: 2 }, CapacityFact::LogKept { kept: Kept::WithoutLimit, .. }]
+        ),
+        "{disk:?}"
+    );
+    for question in [Question::Session { broker: 2 }, membership] {
         assert_eq!(why_at(&mut session, 11 * SECOND, question).last(), Some(&CapacityFact::Halted { broker: 2 }));
     }
     assert_eq!(board_at(&mut session, 16 * SECOND).brokers[1].halted, None);

@@ -67,12 +67,16 @@ impl Checker<'_> {
             id @ ("copying" | "not-catching-up") => {
                 let name = word(message, "partition")?;
                 let replicas = &self.board.partitions.iter().find(|it| it.name == name)?.replicas;
-                let outlook =
-                    replicas.iter().find(|it| Some(BrokerId(it.broker)) == broker())?.backlog.as_ref()?.outlook;
-                let ends = [broker()?, cluster.registration(partition()?)?.leader?];
-                cluster.backlog(broker()?, partition()?) > 0
-                    && (outlook == Outlook::NotCatchingUp) == (id == "not-catching-up")
-                    && self.is_limit_between(message, ends.map(NodeId::Broker))?
+                let (partition, leader) = (partition()?, cluster.registration(partition()?)?.leader?);
+                let is_limited = |broker: &BrokerId| {
+                    let outlook = replicas.iter().find(|it| it.broker == broker.0)?.backlog.as_ref()?.outlook;
+                    Some(
+                        cluster.backlog(*broker, partition) > 0
+                            && (outlook == Outlook::NotCatchingUp) == (id == "not-catching-up")
+                            && self.is_limit_between(message, [*broker, leader].map(NodeId::Broker))?,
+                    )
+                };
+                brokers.iter().all(|broker| is_limited(broker) == Some(true))
             }
             "transfer" => {
                 let ends = [self.process(&word(message, "from")?)?, self.process(&word(message, "to")?)?];

@@ -2,9 +2,9 @@
 //!
 //! The act is the last thing that the user did, and a position is the number of steps so far. A `Fact` is a change
 //! since the act, found independently of the narration. The ledger tells what became of every record: a row's `places`
-//! are where leaders appended it, and `told` is its producer's result. The names `billing` (a group) and `writer` (a
-//! transactional id) come from the story in `random_acts.rs`.
+//! are where leaders appended it, and `told` is its producer's result.
 
+use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use explain::narration::Narration;
@@ -12,6 +12,8 @@ use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Api;
+use replication::node::Node;
+use scenario::language::value::duration;
 use simulation::cluster::{Cluster, End};
 use simulation::txn;
 use simulation::world::World;
@@ -23,21 +25,18 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that no `of_` method checks.
-const GENERAL_SENTENCES: [&str; 15] = [
+const GENERAL_SENTENCES: [&str; 12] = [
     "wait-shortened",
     "leaderless-why",
     "dropped-from-elr-why",
-    "turn-to-it",
     "unnoticed-why",
     "registers",
     "leader-decides",
     "fetch-tells",
     "gave-up-why",
-    "undecided-why",
     "goes-on",
     "error",
     "error-detail",
-    "sets-out",
     "abort-by-tool",
 ];
 
@@ -57,9 +56,16 @@ pub struct Checker<'a> {
     pub is_unanswered: bool,
     /// The APIs of the act's requests.
     pub requests: &'a [Api],
+    /// The position before the act.
+    pub from: u64,
     pub ledger: &'a Ledger,
     /// The rows of the records that have been lost since the act.
     pub lost: Vec<&'a LedgerRow>,
+}
+
+thread_local! {
+    /// The names of the arguments that checks have read. It shows whether a sentence has a number that none has read.
+    static READ: RefCell<BTreeSet<String>> = RefCell::default();
 }
 
 pub fn short_id(message: &Message) -> &str {
@@ -79,6 +85,7 @@ pub fn words(message: &Message, name: &str) -> Vec<String> {
             Arg::Message(inner) => of(&inner.args[0].1),
         }
     }
+    READ.with_borrow_mut(|read| read.insert(name.into()));
     message.arg(name).map_or_else(Vec::new, of)
 }
 
@@ -105,12 +112,19 @@ impl Checker<'_> {
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
         for message in headline(self.narration).into_iter().chain(&self.narration.text) {
+            READ.take();
             if self.holds(message) != Some(true) {
-                problems.push(format!("false: {message:?}"));
+                problems.push(format!("unchecked or false: {message:?}"));
+            } else if let Some(name) = self.unchecked_number(message) {
+                problems.push(format!("no check reads the number {name}: {message:?}"));
             }
         }
         let reported =
             Vec::from_iter(self.narration.changes.iter().filter(|message| short_id(message) != "change-lost"));
+        let (misplaced, reported): (Vec<_>, Vec<_>) =
+            reported.into_iter().partition(|message| matches!(short_id(message), "duplicated" | "overtaken"));
+        problems.extend(self.misplacement_problem(&misplaced));
+        problems.extend(self.order_problem(&reported));
         for message in &reported {
             let partitions = words(message, "partitions");
             let mut partitions = partitions.iter().map(Some).chain(partitions.is_empty().then_some(None));
@@ -133,6 +147,32 @@ impl Checker<'_> {
         problems.extend(self.loss_problem());
         problems.extend(self.priority_problem());
         problems
+    }
+
+    /// A number in a sentence that its check has not read, and that is not a count or a duration in the act's line.
+    fn unchecked_number(&self, message: &Message) -> Option<&'static str> {
+        let (read, words) = (READ.take(), Vec::from_iter(self.line.split([' ', '='])));
+        let is_in_line = |number: i64| {
+            let is_it = |word: &&str| word.trim_start_matches('b').parse() == Ok(number);
+            words.iter().any(is_it) || words.iter().any(|word| duration(word) == Some(number as u64))
+        };
+        let unread = message.args.iter().filter(|(name, _)| !read.contains(*name));
+        // The cause of a loss is compared as a whole.
+        let mut unread = unread.filter(|_| !message.id.starts_with("loss-"));
+        unread.find(|(_, value)| matches!(value, Arg::Number(number) if !is_in_line(*number))).map(|(name, _)| *name)
+    }
+
+    /// The list of changes is in order of time. A sentence counts from the first change that it tells.
+    fn order_problem(&self, reported: &[&Message]) -> Option<String> {
+        let first_of = |message: &&Message| {
+            let partitions = words(message, "partitions");
+            let is_named = |fact: &&&Fact| fact.partition.as_ref().is_none_or(|it| partitions.contains(it));
+            self.facts.iter().filter(|fact| reports(message, fact)).find(is_named).map(|fact| fact.position)
+        };
+        // A change with several true reasons may belong to another sentence.
+        let is_plain = |message: &&&Message| self.facts.iter().all(|it| !reports(message, it) || it.reasons.len() < 2);
+        let positions = Vec::from_iter(reported.iter().filter(is_plain).filter_map(first_of));
+        (!positions.is_sorted()).then(|| format!("the changes are out of order: {positions:?}"))
     }
 
     pub fn cluster(&self) -> &Cluster {
@@ -208,7 +248,7 @@ impl Checker<'_> {
     }
 
     /// The caption's partition, and the controller's metadata about it.
-    fn partition(&self) -> Option<(TopicPartition, &PartitionRegistration)> {
+    pub fn partition(&self) -> Option<(TopicPartition, &PartitionRegistration)> {
         let id = self.id_of(self.narration.partition.as_ref()?)?;
         Some((id, self.cluster().registration(id)?))
     }
@@ -217,7 +257,7 @@ impl Checker<'_> {
         self.partition().is_some_and(|(_, record)| record.isr.iter().any(|id| id.to_string() == broker))
     }
 
-    fn is_down(&self, broker: BrokerId) -> bool {
+    pub fn is_down(&self, broker: BrokerId) -> bool {
         self.cluster().node(NodeId::Broker(broker)).is_none()
     }
 
@@ -226,11 +266,13 @@ impl Checker<'_> {
     }
 
     /// Whether a sentence is true. Each `of_` method checks the sentences of one subject, by their ids without
-    /// `narration-`. `None` if the sentence mentions something that does not exist.
+    /// `narration-`. `None` if the sentence mentions something that does not exist, or has no check.
     fn holds(&self, message: &Message) -> Option<bool> {
         let id = short_id(message);
         let checks = [
             Self::of_capacity,
+            Self::of_placement,
+            Self::of_misplacement,
             Self::of_partition,
             Self::of_record,
             Self::of_loss,
@@ -245,8 +287,7 @@ impl Checker<'_> {
                 None => return None,
             }
         }
-        assert!(GENERAL_SENTENCES.contains(&id) || id.ends_with("-text"), "no check for {id}");
-        Some(true)
+        (GENERAL_SENTENCES.contains(&id) || id.ends_with("-text")).then_some(true)
     }
 
     fn of_partition(&self, message: &Message) -> Option<Verdict> {
@@ -298,6 +339,12 @@ impl Checker<'_> {
             "elected-unclean" => elected_as("unclean"),
             "elected-last-known" => elected_as("last-known-leader"),
             "elected-preferred" => elected_as("preferred"),
+            "turn-to-it" | "nothing-lost"
+                if word(message, "has_followers")? != (record()?.replicas.len() > 1).to_string() =>
+            {
+                false
+            }
+            "turn-to-it" => true,
             "nothing-lost" => {
                 let start = |(_, log): (_, &replication::log::log::Log)| log.log_start_offset().0;
                 let start = self.cluster().logs(self.partition()?.0).into_iter().map(start).max()?;
@@ -321,6 +368,7 @@ impl Checker<'_> {
             }
             "counts-on" => brokers.iter().all(|it| self.is_down(*it)) && self.row()?.fate == Fate::Uncommitted,
             "left-isr" => brokers.iter().all(|it| happened("left-isr", *it) && !self.is_in_isr(&it.to_string())),
+            "lagged" if !self.is_lag_limit(number(message, "limit")?) => false,
             "lagged" => brokers.iter().all(|broker| {
                 self.facts_in_partition("left-isr")
                     .any(|it| it.node == Some(broker.to_string()) && it.reasons.contains(&"lagged".into()))
@@ -340,6 +388,11 @@ impl Checker<'_> {
             "logs-part" => self.first_difference(id()?, started()?, leader()?) == number(message, "offset"),
             _ => return Some(Verdict::Unknown),
         }))
+    }
+
+    /// Whether some broker has this `replica.lag.time.max.ms`, in µs.
+    fn is_lag_limit(&self, micros: i64) -> bool {
+        self.cluster().brokers().any(|(_, slot)| slot.config.broker().replica_lag_time_max.0 * 1000 == micros)
     }
 
     /// The first offset at which a broker has a record that the leader does not have there.
@@ -371,7 +424,7 @@ impl Checker<'_> {
     }
 
     /// The ledger's row of the user's record.
-    fn row(&self) -> Option<&LedgerRow> {
+    pub fn row(&self) -> Option<&LedgerRow> {
         let record = self.narration.record.as_ref()?;
         self.ledger.rows.iter().find(|row| (&row.producer, row.n) == (&record.producer, record.n))
     }
@@ -443,6 +496,15 @@ impl Checker<'_> {
             "turned-away" => refused(None),
             "send-failed" => matches!(told()?, ProducerResult::Failed { .. }),
             "gave-up" => matches!(told()?, ProducerResult::TimedOut { .. }),
+            "undecided-why" => word(message, "has_result")? == (!has_no_result()?).to_string(),
+            "sets-out" => self.time - self.row()?.sent_at <= 1_000_000 && self.is_not_at_former_leader(),
+            "not-written-yet" => holders().is_none_or(|all| all.is_empty()) && self.is_not_at_former_leader(),
+            "at-former-leader" | "waits-for-former-leader" => {
+                let (to, timeout) = self.request_of_record()?;
+                number(message, "broker")? == i64::from(to.0)
+                    && leader()? != to
+                    && number(message, "timeout").is_none_or(|told| told == timeout)
+            }
             "keeps-trying" => has_no_result()?,
             "still-has-it" => has_no_result()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             "waits-for" => self.row()?.places.iter().all(|place| !place.holds),
@@ -522,7 +584,12 @@ impl Checker<'_> {
     fn of_client(&self, message: &Message) -> Option<Verdict> {
         let cluster = self.cluster();
         let node = || self.process(&word(message, "node")?);
-        let group = || cluster.group("billing").filter(|_| word(message, "name").is_none_or(|name| name == "billing"));
+        let headline = headline(self.narration)[0];
+        let member = || self.process(&word(headline, "node")?)?.client();
+        let group_name =
+            || word(headline, "name").or_else(|| Some(cluster.consumer(member()?)?.group()?.name.to_string()));
+        let group_name = || group_name().or_else(|| Some(self.board.groups.as_ref()?.first()?.name.clone()));
+        let group = || cluster.group(&group_name()?);
         let owned = || {
             let (client, group) = (node()?.client()?, group()?);
             let members = Vec::from_iter(group.members.iter().filter(|member| member.id.client == client));
@@ -530,10 +597,21 @@ impl Checker<'_> {
                 .then(|| Vec::from_iter(members.iter().flat_map(|it| &it.assigned).map(ToString::to_string)))
         };
         let state = || Some(txn::session(cluster, node()?.client()?)?.state.name());
-        let coordinated = || Some(txn::describe(cluster, "writer")?.metadata.state.name());
+        // The transaction of the producer that the act names.
+        let transaction = || {
+            let mut named = self.board.producers.iter().filter(|it| self.names(&it.node));
+            txn::describe(cluster, &named.find_map(|it| it.transaction.as_ref())?.id)
+        };
+        let coordinated = || Some(transaction()?.metadata.state.name());
+        let has_timed_out = || self.facts.iter().any(|fact| fact.kind == "txn-timed-out");
+        let is_current = || {
+            let Node::Producer(producer) = cluster.node(node()?)? else { return None };
+            let (own, stored) = (producer.transactions()?.producer()?, transaction()?.metadata.producer);
+            Some(own.id != stored.id || own.epoch >= stored.epoch)
+        };
         Some(Verdict::Is(match short_id(message) {
             "no-coordinator" => group()?.coordinator.is_none(),
-            "no-member-text" => cluster.group_coordinator("billing")?.0 as i64 == number(message, "coordinator")?,
+            "no-member-text" => cluster.group_coordinator(&group_name()?)?.0 as i64 == number(message, "coordinator")?,
             "silent-member" => {
                 let slot = cluster.slot(node()?)?;
                 owned().is_some()
@@ -559,7 +637,9 @@ impl Checker<'_> {
                 txn::session(cluster, node()?.client()?)?.last_thrown?.class() == word(message, "exception")?
             }
             "txn-init" => state()? == "initializing",
-            "txn-open" => state()? == "in-transaction",
+            "txn-open" => state()? == "in-transaction" && is_current() != Some(false),
+            "txn-superseded" => state()? == "in-transaction" && !is_current()?,
+            "txn-superseded-text" => word(message, "timed_out")? == "false" || has_timed_out(),
             "txn-failed" => state()?.ends_with("-error"),
             "txn-ready" => state()? == "ready",
             "txn-ending" => state()?.ends_with("ing") || coordinated()?.starts_with("Prepare"),
@@ -585,6 +665,7 @@ impl Checker<'_> {
             "no-majority-text" | "controller-active-text" => {
                 number(message, "voters")? == voters() && number(message, "majority")? == voters() / 2 + 1
             }
+            "candidate-text" => number(message, "majority")? == voters() / 2 + 1,
             "controller-active" => cluster.active_controller() == controller() && has_role("leader")?,
             "no-commit" => cluster.working_controller().is_none(),
             "won" => has_role("leader")?,
@@ -601,6 +682,9 @@ impl Checker<'_> {
             "request-refused" => {
                 return Some(Verdict::Is(self.facts.iter().any(|fact| fact.kind == "request-refused")));
             }
+            "rate-text" => {
+                return Some(Verdict::Is(number(message, "every") == number(headline(self.narration)[0], "every")));
+            }
             "unanswered" | "unanswered-text" => return Some(Verdict::Is(self.is_unanswered)),
             "elect-in-vain" => {
                 return Some(Verdict::Is(
@@ -608,6 +692,7 @@ impl Checker<'_> {
                 ));
             }
             id if id == self.command => &[],
+            "request" if self.command.starts_with("request ") => &[],
             "add-producer" => &["producer", "console-producer"],
             "add-consumer" => &["consumer"],
             "add-broker" => &["add-controller"],
@@ -618,7 +703,7 @@ impl Checker<'_> {
             "configure" => &["config process", "config producer", "config consumer"],
             "config-broker" => &["config broker"],
             "verify" => &["reassign verify"],
-            "move" | "moved" => &["reassign"],
+            "move" | "moved" | "not-moved" => &["reassign"],
             "cancel-move" => &["reassign cancel"],
             "close" => &["stop"],
             "reset-offsets" => &["groups reset-offsets"],
@@ -638,7 +723,20 @@ impl Checker<'_> {
             Some(image.partitions.keys().filter(|id| id.topic == *topic).count() as i64)
         };
         let is_true = match short_id(message) {
-            "moved" => {
+            "rate" => {
+                number(message, "every").is_none_or(|every| self.line.ends_with(&format!(" {}", 1_000_000 / every)))
+            }
+            "step" => {
+                number(message, "count")? == self.line.split([' ', '=']).find_map(|it| it.parse().ok()).unwrap_or(1)
+            }
+            "produce" => {
+                let stated = |key| self.line.split(' ').find_map(|word| word.strip_prefix(key)?.parse::<i64>().ok());
+                let keys = self.line.split(' ').skip(2).filter(|word| !word.is_empty() && !word.contains('=')).count();
+                number(message, "count")? == stated("count=").unwrap_or(keys.max(1) as i64)
+                    && number(message, "every").is_none_or(|every| Some(1_000_000 / every) == stated("rate="))
+            }
+            "not-moved" if self.facts.iter().any(|fact| fact.partition == word(message, "name")) => false,
+            "moved" | "not-moved" => {
                 let record = self.cluster().registration(self.id_of(&word(message, "name")?)?)?;
                 Vec::from_iter(record.replicas.iter().map(|id| id.0.to_string())) == words(message, "brokers")
             }

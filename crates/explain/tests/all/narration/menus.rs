@@ -7,6 +7,9 @@ use simulation::chooser::draw;
 use view::board::{Board, ProcessState};
 use view::story::command::{ArgKind, ArgListing, CommandListing, commands};
 
+/// A producer without idempotence that retries soon. Only some stories have it.
+pub const IMPATIENT: &str = "impatient";
+
 /// Seeded random choices.
 pub struct Dice {
     pub seed: u64,
@@ -181,6 +184,12 @@ impl Form<'_> {
         Some(match self.command {
             "produce" => {
                 let from = dice.pick(&self.board.producers)?.node;
+                // Records above batch.size queue up, each in a batch of its own.
+                if self.board.producers.iter().any(|it| it.node == IMPATIENT) && dice.index_below(2) == 0 {
+                    let from = dice.word(&[IMPATIENT, IMPATIENT, "writer", "careful"]);
+                    let rest = dice.word(&["", "count=8 size=20KB", "count=4 rate=5"]);
+                    return Some(format!("value=v from={from} partition=0 {rest}"));
+                }
                 let rest =
                     dice.word(&["partition=0", "partition=0", "partition=1", "key=k", "count=3", "count=6 rate=1"]);
                 let size = if self.board.racks.is_some() { "size=300KB" } else { "" };

@@ -2,10 +2,12 @@
 
 mod capacity_claims;
 mod claims;
+mod figures;
 mod free_play;
 mod menus;
 mod oracle;
 mod random_acts;
+mod record_claims;
 
 use std::sync::LazyLock;
 

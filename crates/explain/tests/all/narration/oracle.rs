@@ -19,9 +19,6 @@ use simulation::names::send_error;
 use simulation::observe::Change;
 use view::name;
 
-/// Kafka's default `broker.session.timeout.ms`, in µs.
-const SESSION_TIMEOUT_MICROS: u64 = 9_000_000;
-
 /// A change that the narration must report.
 #[derive(Clone, Debug)]
 pub struct Fact {
@@ -164,6 +161,9 @@ impl Oracle {
                     ("retention", Some(NodeId::Broker(*broker)), Some(*partition), None, limit)
                 }
                 Change::ControllerActivated { controller, .. } => ("controller", Some(*controller), None, None, ""),
+                Change::TxnStateChanged { broker, id, expired: true, .. } => {
+                    ("txn-timed-out", None, None, Some(broker.0), &**id)
+                }
                 Change::MetadataTruncated { node, .. } => ("metadata-truncated", Some(*node), None, None, ""),
                 _ => continue,
             };
@@ -253,7 +253,7 @@ impl Oracle {
             let known = after.metadata().unwrap().brokers.get(&broker);
             // The time since the last heartbeat is checked only with a single controller.
             let is_silent = after.quorum.is_some()
-                || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION_TIMEOUT_MICROS;
+                || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= session_timeout_micros(after);
             true_reasons([
                 ("session-ended", known.is_some_and(|it| it.fenced) && oracle.expired.contains(&broker) && is_silent),
                 ("shuts-down", oracle.told_to_stop.contains(&broker)),
@@ -299,6 +299,11 @@ impl Oracle {
             self.add(after, "left-elr", Some(NodeId::Broker(*broker)), Some(id));
         }
     }
+}
+
+fn session_timeout_micros(cluster: &Cluster) -> u64 {
+    let controller = NodeId::Controller(cluster.controllers().next().unwrap());
+    cluster.slot(controller).unwrap().config.controller().session_timeout.micros().0
 }
 
 fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {

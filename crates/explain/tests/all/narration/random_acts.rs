@@ -1,5 +1,5 @@
-//! Random acts (things that a user does to the cluster) from the page's menus. Whatever is told after them must be
-//! true, and no change may go untold.
+//! Random acts (things that a user does to the cluster) from the page's menus, and those of the fuzzer's stories.
+//! Whatever is told after them must be true, no change may go untold, and the figures in "why?" must fit the state.
 //!
 //! `HIGHWATER_SEEDS=2000` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
@@ -8,6 +8,7 @@ use std::ops::Range;
 
 use explain::narration::{Action, Narration, Suggestion, suggest};
 use explain::{Arg, Message};
+use explorer::FuzzOptions;
 use replication::base::id::TopicPartition;
 use simulation::observe::MomentKind;
 use view::board::viewport::Viewport;
@@ -16,7 +17,8 @@ use view::session::SessionView;
 use view::story::command::CommandListing;
 
 use super::claims::{Checker, headline, short_id, words};
-use super::menus::{Dice, offered, random_act};
+use super::figures::wrong_figures;
+use super::menus::{Dice, IMPATIENT, offered, random_act};
 use super::oracle::Oracle;
 use super::{english, narration_at};
 
@@ -29,6 +31,11 @@ const API_TIMEOUT_MILLIS: u64 = 60_000;
 /// How many random positions are checked after an act, besides the ends of the act and of the wait. A position is a
 /// number of steps into the run.
 const SAMPLED_POSITIONS: usize = 16;
+/// One seed in this many also plays a story of the fuzzer, of this length in µs before its faults are healed.
+const SEEDS_PER_FUZZER_STORY: u64 = 5;
+const FUZZER_STORY_MICROS: u64 = 30_000_000;
+/// How many acts of such a story are checked.
+const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
 const ONCE_FAILED: [u64; 2] = [475, 956];
@@ -41,7 +48,9 @@ fn seeds() -> Range<u64> {
 }
 
 /// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum. Every
-/// fifth seed also has racks, large records, limited bandwidth and disks, and retention.
+/// fifth seed also has racks, large records, limited bandwidth and disks, and retention. Of seven seeds, one has a
+/// single copy of each partition and one has two. Some have an impatient producer without idempotence, and short
+/// transactions.
 fn random_story(dice: &mut Dice) -> String {
     let (partitions, has_group, has_quorum) =
         (dice.seed as usize % 3 + 1, dice.seed / 3 % 2 == 1, dice.seed / 6 % 2 == 1);
@@ -49,12 +58,18 @@ fn random_story(dice: &mut Dice) -> String {
     let has_limits = dice.seed % 5 == 4;
     let racks = if has_limits { "racks=a,b,c,a log.retention.check.interval.ms=5000" } else { "" };
     let internal = "offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
+    let copies = [3, 1, 3, 3, 3, 2, 3][dice.seed as usize % 7];
+    let assignment = ["1,2,3", "2,3,1", "3,1,2"].map(|all| &all[..2 * copies - 1])[..partitions].join("/");
+    let is_impatient = [4, 6, 8, 9].contains(&(dice.seed % 11));
     let mut lines = vec![
         format!("cluster brokers={} seed={} {quorum} {internal} {racks}", 3 + dice.index_below(2).max(has_limits.into()), dice.seed + 1),
-        format!("topic orders assignment={} min.insync.replicas={}", ["1,2,3", "2,3,1", "3,1,2"][..partitions].join("/"), 1 + dice.index_below(3).min(1)),
+        format!("topic orders assignment={assignment} min.insync.replicas={}", 1 + dice.index_below(3).min(1)),
         "producer careful\nproducer eager acks=1\nproducer careless acks=0\nconsumer reader\nconsume orders-0 by=reader".into(),
         "produce orders value=v partition=0 from=careful\nproduce orders value=v partition=0 from=eager".into(),
     ];
+    if is_impatient {
+        lines.push(format!("producer {IMPATIENT} enable.idempotence=false request.timeout.ms=300"));
+    }
     if has_limits {
         lines.push("config topic orders segment.bytes=1048576 retention.bytes=2000000\nrun 1s".into());
         lines.push("produce orders value=v size=300KB count=12 partition=0 from=careful\nrun 1s".into());
@@ -67,38 +82,43 @@ fn random_story(dice: &mut Dice) -> String {
                 "consumer {name} group.id=billing group.protocol={protocol}\nsubscribe orders by={name}"
             ));
         }
-        lines.push("producer writer transactional.id=writer\nrun 7s".into());
+        let timeout = if is_impatient { 3_000 } else { 60_000 };
+        lines.push(format!("producer writer transactional.id=writer transaction.timeout.ms={timeout}\nrun 7s"));
         lines.extend((dice.index_below(2) == 0).then(|| "transaction begin writer".into()));
     }
     lines.push("run 1s\nslow b1-b2 by=170ms\nslow b1-b3 by=190ms\nslow b2-b3 by=180ms\nrun 1s\nbegin".into());
     lines.join("\n")
 }
 
-/// What the seeds have exercised: the commands done, the ids of the sentences checked, and two counts.
+/// What the seeds have exercised: the commands done, the ids of the sentences checked, and counts.
 #[derive(Default)]
 struct Coverage {
     commands: BTreeSet<String>,
     sentences: BTreeSet<String>,
     positions: usize,
     suggestions: usize,
+    /// Of answers to "why?".
+    facts: usize,
 }
 
 #[test]
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
     let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed)));
-    let failures = Vec::from_iter(all.filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
-    let Coverage { commands, sentences, positions, suggestions } = &coverage;
+    let mut failures = Vec::from_iter(all.filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
+    let of_fuzzer = seeds().filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
+    failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
+    let Coverage { commands, sentences, positions, suggestions, facts } = &coverage;
     let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
     println!(
-        "{positions} positions, {suggestions} suggestions, {} kinds of sentence; not done: {unused:?}",
+        "{positions} positions, {suggestions} suggestions, {facts} facts, {} kinds of sentence; not done: {unused:?}",
         sentences.len()
     );
     assert!(
         failures.is_empty(),
         "{} seeds failed\n\n{}",
         failures.len(),
-        failures[..failures.len().min(12)].join("\n\n")
+        failures[..failures.len().min(40)].join("\n\n")
     );
     // The default 60 seeds must lead to these sentences. Only a run of 2,000 seeds must use every command.
     if seeds().count() >= 60 {
@@ -117,6 +137,8 @@ fn every_sentence_is_true_and_no_change_is_untold() {
             "rack-replicas",
             "split",
             "change-retention",
+            "duplicated",
+            "single-copies",
         ] {
             assert!(sentences.contains(id), "the seeds never led to {id}");
         }
@@ -190,65 +212,126 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             (end, oracle) = (view.extend_by(1000 * API_TIMEOUT_MILLIS).end.position, before);
             oracle.watch(view.session().history(), position, end);
         }
-        let moments = view.session().history().track().moments_from(acted);
-        let mut positions =
-            Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
-        positions = (0..SAMPLED_POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
-        for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > position) {
-            let mut narration = narration_at(view, at);
-            fault(&mut narration);
-            let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
-            let ledger = view.ledger(usize::MAX);
-            let world = view.session().history().world();
-            let lost_now = lost_records(view);
-            let is_new = |row: &&LedgerRow| {
-                let id = (row.producer.clone(), row.n);
-                lost_now.contains(&id) && !lost_before.contains(&id)
-            };
-            let checker = Checker {
-                world,
-                board: &board,
-                time: (world.cluster.now.0 - view.session().begin().time) as i64,
-                narration: &narration,
-                command: &command,
-                line: &line,
-                facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
-                is_unanswered: oracle.unanswered_at.is_some_and(|ended| ended <= at),
-                requests: &oracle.requests,
-                ledger: &ledger,
-                lost: ledger.rows.iter().filter(is_new).collect(),
-            };
-            let mut problems = checker.problems();
-            let narrated =
-                [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
-            if line.contains(' ') && narrated.contains(&line) {
-                problems.push("it shows the story line".into());
-            }
-            // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.
-            let is_tried = dice.index_below(6) == 0;
-            let suggestion = narration.urgent.clone().or_else(|| (at == end && is_tried).then(|| suggest(view))?);
-            if let Some(suggestion) = suggestion.filter(|_| at >= acted) {
-                coverage.suggestions += 1;
-                problems.extend(
-                    (!keeps_its_promise(view.clone(), at, &suggestion))
-                        .then(|| format!("does not work: {suggestion:?}")),
-                );
-            }
-            if !problems.is_empty() {
-                let acts = view
-                    .user_acts_text()
-                    .lines()
-                    .filter(|line| !line.starts_with("run to"))
-                    .collect::<Vec<_>>()
-                    .join("; ");
-                return Err(format!("seed {seed}, position {at}, after {acts}\n{}\n{narrated}", problems.join("\n")));
-            }
-            let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
-            coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
-            coverage.positions += 1;
-        }
+        let act = Act { command: &command, line: &line, from: position, acted, end, lost_before };
+        check_act(view, &act, &oracle, dice, coverage, fault)?;
         coverage.commands.insert(command);
         (position, last_line) = (end, line);
+    }
+    Ok(())
+}
+
+/// Checks some acts of a story of the fuzzer. It has no captions, so the page narrates them.
+fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
+    let (dice, variant) = (&mut Dice::new(seed), seed / SEEDS_PER_FUZZER_STORY % 6);
+    let options = FuzzOptions {
+        length: FUZZER_STORY_MICROS,
+        without: Vec::new(),
+        controllers: (variant == 2).then_some(3),
+        transactions: variant == 3,
+        groups: variant == 4,
+        capacity: variant == 5,
+    };
+    let story = explorer::story(seed, &options);
+    let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
+    let (begin, last) = (view.session().begin().position, view.session().history().end());
+    let acts = Vec::from_iter(view.session().acts().filter(|act| act.from.position >= begin).cloned());
+    let mut oracle = Oracle::default();
+    oracle.watch(view.session().history(), 0, acts.first().map_or(0, |first| first.from.position));
+    for (index, act) in acts.iter().enumerate() {
+        let (from, end) = (act.from.position, acts.get(index + 1).map_or(last, |next| next.from.position));
+        oracle.watch(view.session().history(), from, end);
+        if from < end && dice.index_below(acts.len()) < ACTS_PER_FUZZER_STORY {
+            view.seek(from);
+            let (command, line) = (view::timeline::act::command_name(&act.line), &act.line.text);
+            let act =
+                Act { command, line, from, acted: act.to.position.min(end), end, lost_before: lost_records(view) };
+            check_act(view, &act, &oracle, dice, coverage, |_| {}).map_err(|problem| format!("fuzzer's {problem}"))?;
+        }
+    }
+    Ok(())
+}
+
+/// An act, with the positions at which it began and was done, and up to which it was watched.
+struct Act<'a> {
+    command: &'a str,
+    line: &'a str,
+    from: u64,
+    acted: u64,
+    end: u64,
+    lost_before: BTreeSet<(String, u32)>,
+}
+
+/// Checks the narration at sampled positions after an act, and the answers to "why?" at one of them.
+fn check_act(
+    view: &mut SessionView,
+    &Act { command, line, from, acted, end, ref lost_before }: &Act<'_>,
+    oracle: &Oracle,
+    dice: &mut Dice,
+    coverage: &mut Coverage,
+    fault: Fault,
+) -> Result<(), String> {
+    // Only free play offers suggestions.
+    let is_by_user = view.session().acts().any(|act| act.is_user_action);
+    let moments = view.session().history().track().moments_from(acted).take_while(|it| it.position <= end);
+    let mut positions =
+        Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
+    positions = (0..SAMPLED_POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
+    let asked_at = dice.pick(&positions);
+    for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > from) {
+        let mut narration = narration_at(view, at);
+        fault(&mut narration);
+        let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
+        let ledger = view.ledger(usize::MAX);
+        let world = view.session().history().world();
+        let lost_now = lost_records(view);
+        let is_new = |row: &&LedgerRow| {
+            let id = (row.producer.clone(), row.n);
+            lost_now.contains(&id) && !lost_before.contains(&id)
+        };
+        let checker = Checker {
+            world,
+            board: &board,
+            time: (world.cluster.now.0 - view.session().begin().time) as i64,
+            narration: &narration,
+            command,
+            line,
+            facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
+            is_unanswered: oracle.unanswered_at.is_some_and(|ended| ended <= at),
+            requests: &oracle.requests,
+            from,
+            ledger: &ledger,
+            lost: ledger.rows.iter().filter(is_new).collect(),
+        };
+        let mut problems = checker.problems();
+        let narrated = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
+        if line.contains(' ') && narrated.contains(line) {
+            problems.push("it shows the story line".into());
+        }
+        if Some(at) == asked_at {
+            problems.extend(wrong_figures(view, &mut coverage.facts));
+        }
+        // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.
+        let is_tried = dice.index_below(6) == 0;
+        let suggestion =
+            narration.urgent.clone().or_else(|| (at == end && is_tried && is_by_user).then(|| suggest(view))?);
+        if let Some(suggestion) = suggestion.filter(|_| at >= acted && is_by_user) {
+            coverage.suggestions += 1;
+            problems.extend(
+                (!keeps_its_promise(view.clone(), at, &suggestion)).then(|| format!("does not work: {suggestion:?}")),
+            );
+        }
+        if !problems.is_empty() {
+            let acts =
+                view.user_acts_text().lines().filter(|line| !line.starts_with("run to")).collect::<Vec<_>>().join("; ");
+            return Err(format!(
+                "seed {}, position {at}, {line} after {acts}\n{}\n{narrated}",
+                dice.seed,
+                problems.join("\n")
+            ));
+        }
+        let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
+        coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
+        coverage.positions += 1;
     }
     Ok(())
 }

@@ -71,14 +71,8 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         let mut chain = Chain::new();
-        let is_registered_by_previous_process = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
-        if is_registered_by_previous_process {
-            // The new process cannot register until the old one's session has expired.
-            if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
-                let ends_in = self.time_until(ends);
-                chain.add(Fact::OldSession { broker: id.0, ends_in });
-            }
-        } else if let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
+        if broker.lifecycle.broker_epoch == Some(registration.broker_epoch)
+            && let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
             && metadata_offset < registration_offset
         {
             chain.add(Fact::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset });
@@ -95,7 +89,7 @@ impl WhyContext<'_> {
         self.controller()?.0.why_heartbeat_waits(&heartbeat)
     }
 
-    /// A broker's next heartbeat: in flight, blocked or scheduled.
+    /// A broker's next heartbeat, or its registration if it has none: in flight, blocked or scheduled.
     pub(super) fn next_heartbeat(&self, id: BrokerId) -> Chain {
         let node = NodeId::Broker(id);
         if let Some(obstacle) = self.down_or_paused(node) {
@@ -107,14 +101,26 @@ impl WhyContext<'_> {
         let Some(connection) = self.to_controller(id, Purpose::Heartbeat) else {
             return Chain::new();
         };
+        let mut chain = maybe(self.old_session(id));
         if let Some(correlation) = self.unanswered(connection) {
-            return self.request(connection, correlation);
+            return chain.then(self.request(connection, correlation));
         }
-        let mut chain = maybe(self.connection_fault(connection));
+        chain.add_some(self.connection_fault(connection));
         chain.add_some(self.process_obstacle(connection.to));
-        let due = self.time_until_timer(node, Timer::BrokerHeartbeat);
-        chain.add_some(due.map(|ends_in| Fact::NextHeartbeat { broker: id.0, ends_in }));
+        let is_registered = self.broker(id).is_some_and(|(broker, _)| broker.lifecycle.broker_epoch.is_some());
+        chain.add_some(self.time_until_timer(node, Timer::BrokerHeartbeat).map(|ends_in| match is_registered {
+            true => Fact::NextHeartbeat { broker: id.0, ends_in },
+            false => Fact::NextRegistration { broker: id.0, ends_in },
+        }));
         chain
+    }
+
+    /// The fact that a new process cannot register until the session of the one before it has expired, if that is so.
+    /// Source: ClusterControlManager.registerBroker.
+    fn old_session(&self, id: BrokerId) -> Option<Fact> {
+        let is_of_former = self.image.brokers.get(&id)?.incarnation != self.broker(id)?.0.lifecycle.incarnation;
+        let ends = self.session_expiry_time(id).filter(|ends| is_of_former && *ends >= self.now())?;
+        Some(Fact::OldSession { broker: id.0, ends_in: self.time_until(ends) })
     }
 
     /// Whether a broker's heartbeats cannot reach the controller.

@@ -25,7 +25,7 @@ use crate::why::capacity::{CapacityFact, ResourceUser};
 /// How many of a partition's newest deletions are searched for one that a retention limit caused.
 const SEARCHED_DELETIONS: usize = 8;
 
-fn fact(fact: CapacityFact) -> Chain {
+pub(super) fn fact(fact: CapacityFact) -> Chain {
     one(Fact::Capacity { fact })
 }
 
@@ -228,11 +228,45 @@ impl WhyContext<'_> {
         Some(branch(fact(CapacityFact::Moving { partition, waits_for: numbers(missing) }), branches))
     }
 
-    /// A broker's disk use, followed by its halt or its recovery, if any.
+    /// A broker's disk use, followed by its halt or its recovery, if any. A disk that has filled, or is at least half
+    /// full, is explained by its logs.
     pub(super) fn disk(&self, broker: BrokerId) -> Chain {
-        let usage = disk(self.cluster, broker).map(|disk| CapacityFact::DiskUse { broker: broker.0, disk });
-        let state = self.halt(broker).or_else(|| self.recovery(broker));
-        usage.map_or_else(Chain::new, fact).then(maybe(state))
+        let (usage, halt) = (disk(self.cluster, broker), self.halt(broker));
+        let is_filling = usage.as_ref().is_some_and(|disk| halt.is_some() || disk.used >= disk.capacity / 2);
+        let head = usage.map_or_else(Chain::new, |disk| fact(CapacityFact::DiskUse { broker: broker.0, disk }));
+        let chain = head.then(maybe(halt.or_else(|| self.recovery(broker))));
+        if is_filling { branch(chain, self.largest_logs(broker)) } else { chain }
+    }
+
+    /// Whether the leader's throttle and the follower's own apply to a follower. Each needs a rate on its broker, and
+    /// that broker's replica in the topic's list. Source: ReplicationQuotaManager.isThrottled; KIP-73.
+    pub(super) fn throttles(&self, id: TopicPartition, follower: BrokerId) -> Option<Chain> {
+        let is_replica = self.image.partitions.get(&id)?.replicas.contains(&follower);
+        let Some(leader) = self.leader(id).filter(|leader| is_replica && *leader != follower) else {
+            return Some(self.membership(id, follower));
+        };
+        let process = self.broker(follower).map(|(process, _)| process);
+        let Some(process) = process.filter(|it| it.partitions.get(&id).is_some_and(|it| it.leader() == Some(leader)))
+        else {
+            return Some(self.fetching(id, leader, follower));
+        };
+        let (leading, now) = (self.broker(leader)?.0, self.now());
+        let sides = [
+            (Side::Leader, leading, leading.leader_throttle(id, follower, now)),
+            (Side::Follower, process, process.follower_throttle(id, now)),
+        ];
+        let branches = sides.map(|(side, process, applied)| {
+            fact(CapacityFact::ThrottleSide {
+                broker: process.id.0,
+                partition: self.partition_name(id),
+                is_leader: side == Side::Leader,
+                limit: process.quota(side, now).map(|quota| quota.limit),
+                is_listed: process.counts_towards_quota(side, id),
+                measured: applied.map(|quota| quota.measured),
+            })
+        });
+        let (broker, partition) = (follower.0, self.partition_name(id));
+        Some(branch(fact(CapacityFact::CopiesFrom { broker, leader: leader.0, partition }), branches.into()))
     }
 
     pub(super) fn halt(&self, broker: BrokerId) -> Option<Fact> {

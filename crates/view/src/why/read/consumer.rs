@@ -176,8 +176,17 @@ impl<'a> WhyContext<'a> {
             let head = one(Fact::RecordNotReadable { consumer, offset, high_watermark });
             head.then(self.not_committed(id, leader, offset))
         } else {
-            let head = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
-            head.then(self.partition_waits(client, process, config, name))
+            let is_behind_at_source = match process.why_not_read(name, self.now(), config) {
+                Some(NotRead::FetchInFlight { broker, .. }) => {
+                    self.waits_at_follower(NodeId::Client(client), broker, id, offset).is_some()
+                }
+                _ => false,
+            };
+            let head = match is_behind_at_source {
+                true => Fact::RecordCommittedAtLeader { offset, high_watermark },
+                false => Fact::RecordReadable { consumer, offset, high_watermark, position },
+            };
+            one(head).then(self.partition_waits(client, process, config, name))
         })
     }
 }

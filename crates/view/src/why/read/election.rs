@@ -165,6 +165,7 @@ impl WhyContext<'_> {
         let mut chain = self.session(leader);
         // While heartbeats arrive normally, one fact replaces the details of the session.
         if let [.., last] = &chain[..]
+            && !chain.iter().any(|cause| matches!(cause.fact, Fact::OldSession { .. }))
             && matches!(last.fact, Fact::NextHeartbeat { .. } | Fact::OnItsWay { .. })
             && let Fact::BrokerIsUnfenced { session_ends_in, .. } = chain[0].fact
         {
@@ -223,6 +224,11 @@ impl WhyContext<'_> {
             branches.push(candidate);
         }
         branches.extend(next_election);
+        let placement = maybe(self.no_replica_left(id));
+        match &mut branches[..] {
+            [only] if only.last().is_some_and(|last| last.branches.is_empty()) => only.extend(placement),
+            _ => branches.push(placement),
+        }
         branch(chain, branches)
     }
 

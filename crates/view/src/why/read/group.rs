@@ -5,11 +5,13 @@
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::{ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::base::offset::Offset;
 use replication::broker::group::context::Deadline;
 use replication::broker::group::store::{Group, Membership};
 use replication::client::consumer::group::Phase;
 use replication::client::network::{connection_to, coordinator_node};
 use replication::message::Api;
+use simulation::ground_truth::{Election, Leadership, LossCause};
 use simulation::group::{GroupSummary, members_of};
 use simulation::names::Label;
 
@@ -51,13 +53,50 @@ impl WhyContext<'_> {
                     .all(|batch| batch.control.is_some())
         };
         let rest = match committed {
-            Some(committed) if committed >= end => None,
+            Some(committed) if committed > end => self.negative_lag(id, committed, log.log_end_offset()),
+            Some(committed) if committed == end => None,
+            Some(committed) if committed < log.log_start_offset() => {
+                let (partition, log_start_offset) = (name.to_string(), log.log_start_offset().0);
+                let records = log_start_offset - committed.0;
+                let deleted = GroupFact::LagOfDeleted { partition, records, log_start_offset };
+                Some(fact_then(deleted, self.lag_stays(&summary, &name)))
+            }
             Some(committed) if has_only_markers_from(committed) => {
                 Some(fact_then(GroupFact::OnlyMarkers, self.lag_stays(&summary, &name)))
             }
             _ => self.lag_stays(&summary, &name),
         };
         Some(fact_then(head, rest))
+    }
+
+    /// Why a committed offset is above the high watermark: that is behind, or the log has become shorter, or else the
+    /// offset was never in it.
+    fn negative_lag(&self, id: TopicPartition, committed: Offset, end: Offset) -> Option<Chain> {
+        let (partition, log_end_offset) = (|| self.partition_name(id), end.0);
+        if committed <= end {
+            let ahead = GroupFact::AheadOfHighWatermark { partition: partition(), log_end_offset };
+            return Some(fact_then(ahead, Some(self.high_watermark(id, None))));
+        }
+        let mut chain = fact(GroupFact::BeyondLogEnd { partition: partition(), log_end_offset });
+        let mut losses = self.truth.losses.iter().rev().filter(|it| it.partition == id);
+        let damage = losses.find(|it| it.cause != LossCause::Truncation && it.to < committed && committed <= it.from);
+        if let Some(loss) = damage {
+            chain.extend(fact(GroupFact::LogShrank {
+                broker: loss.broker.0,
+                partition: partition(),
+                by_power_loss: loss.cause == LossCause::PowerLoss,
+                from: loss.from.0,
+                to: loss.to.0,
+                ago: self.time_since(loss.at),
+            }));
+        }
+        let mut terms = self.truth.partitions.get(&id)?.leaderships.iter().rev();
+        let term = terms.find(|it| it.election != Election::Clean && it.start_offset.is_some_and(|it| it < committed));
+        if let Some(Leadership { leader: Some(leader), start_offset: Some(start), at, .. }) = term {
+            let (broker, start, ago) = (leader.0, start.0, self.time_since(*at));
+            chain.extend(fact(GroupFact::ShorterLeader { broker, partition: partition(), start, ago }));
+        }
+        Some(chain)
     }
 
     /// Why the lag remains: nobody reads the partition, or its consumer has not committed.

@@ -2,22 +2,26 @@
 //!
 //! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
 //! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
-//! Elections, refusals and deletions by retention are looked up in past steps, and the rates of a backlog come from a
-//! `Forecast`, a trial run ahead. Everything else is read from the current state.
+//! Elections, refusals, retries, latencies, placements and deletions by retention are looked up in past steps, and the
+//! rates of a backlog come from a `Forecast`, a trial run ahead. Everything else is read from the current state.
 
 mod broker;
 mod capacity;
 mod client;
 mod consumer;
+mod disk;
 mod election;
 mod follower;
 mod group;
 mod isr;
+mod latency;
+mod placement;
 mod producer;
 mod raft;
 mod record;
 mod refusal;
 mod request;
+mod retry;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]
@@ -28,7 +32,7 @@ mod watermark;
 use std::sync::Arc;
 
 use replication::base::config::ProcessConfig;
-use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
@@ -41,6 +45,7 @@ use simulation::ground_truth::GroundTruth;
 use simulation::history::{History, Position};
 use simulation::world::World;
 
+pub use self::placement::shared_rack;
 use crate::board::ProcessState;
 use crate::board::backlog::{Forecast, ForecastCache};
 use crate::board::read::{as_broker, hosted_partition, process_state};
@@ -94,6 +99,10 @@ pub struct LookupCache {
     elections: Map<(TopicPartition, Position), Option<ElectionReason>>,
     /// The arguments and the result of the last call of `refusal::refusal`.
     refusal: Option<(Position, Option<String>, Arc<Chain>)>,
+    /// The attempt that failed, by the record, its last append and whether its order was asked about.
+    failed_attempt: Option<((RecordId, Position, bool), Option<retry::FailedAttempt>)>,
+    /// The last answer about the latency of a record that has its result.
+    latency: Option<(RecordId, Chain)>,
 }
 
 fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
@@ -101,6 +110,10 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
         Question::Acknowledgement { producer, n } => record::acknowledgement(history, producer, *n),
         Question::Loss { producer, n } => record::loss(history, producer, *n),
         Question::Leadership { partition } => election::leadership(history, cache, partition),
+        Question::Duplicate { producer, n } => retry::misplacement(history, cache, producer, *n, false),
+        Question::Order { producer, n } => retry::misplacement(history, cache, producer, *n, true),
+        Question::Latency { producer, n } => latency::latency(history, cache, producer, *n),
+        Question::Placement { partition, broker } => placement::placement(history, partition, *broker),
         _ => {
             let forecast = cache.forecast.get(history);
             let world = history.world();
@@ -128,6 +141,15 @@ fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -
         chain.insert(index, Fact::Capacity { fact }.into());
     }
     Some(())
+}
+
+/// The last position whose time is not after an earlier time. The history keeps its position.
+fn position_at(history: &mut History, at: SimTime) -> Position {
+    let current = history.position();
+    history.seek_time(at);
+    let position = history.position().min(current);
+    history.seek(current);
+    position
 }
 
 /// The state from which questions are answered. Each submodule adds the methods for one subject.
@@ -181,10 +203,18 @@ impl<'a> WhyContext<'a> {
             Question::Reassignment { partition } => self.reassignment(self.partition_named(partition)?)?,
             Question::Disk { broker } => self.disk(self.existing_broker(*broker)?),
             Question::Retention { partition } => self.retention(self.partition_named(partition)?)?,
+            Question::Writes { partition } => self.writes(self.partition_named(partition)?)?,
+            Question::Throttle { partition, broker } => {
+                self.throttles(self.partition_named(partition)?, BrokerId(*broker))?
+            }
             // The free functions `why` and `answer` handle these, because they need the history.
             Question::Acknowledgement { .. }
             | Question::Loss { .. }
             | Question::Leadership { .. }
+            | Question::Duplicate { .. }
+            | Question::Order { .. }
+            | Question::Latency { .. }
+            | Question::Placement { .. }
             | Question::Refusal { .. }
             | Question::LastRefusal { .. } => return None,
         })

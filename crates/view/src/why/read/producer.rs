@@ -34,7 +34,7 @@ impl<'a> WhyContext<'a> {
         waits.or_else(|| Some(one(Fact::NothingWaits { node: self.node_name(node) })))
     }
 
-    /// What a producer's records wait for, with a branch for each queue and request. `None` if all have a result.
+    /// What a producer's records wait for, with a branch for each queue and broker. `None` if all have a result.
     fn records_wait(&self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
         let node = NodeId::Client(client);
         let queues = producer.accumulator().queues();
@@ -53,8 +53,13 @@ impl<'a> WhyContext<'a> {
                 branches.push(self.batch_waits(client, producer, config, *partition));
             }
         }
-        for request in in_flight {
-            branches.push(self.in_flight(client, request));
+        // A broker answers the requests of a connection in order, so only the oldest is explained.
+        for requests in in_flight.chunk_by(|a, b| a.0 == b.0) {
+            branches.push(self.in_flight(client, requests[0]));
+            if let behind @ 1.. = requests.len() as u32 - 1 {
+                let (producer, broker) = (self.node_name(node), requests[0].0.0);
+                branches.push(one(Fact::RequestsBehind { producer, broker, requests: behind }));
+            }
         }
         Some(branch(head, branches))
     }
@@ -82,7 +87,7 @@ impl<'a> WhyContext<'a> {
         let head = one(if branches.is_empty() {
             Fact::NothingWaits { node: self.node_name(node) }
         } else {
-            Fact::ProducerHas { producer: self.node_name(node), waiting: 0, in_flight: branches.len() as u32 }
+            Fact::RequestsOpen { node: self.node_name(node), requests: branches.len() as u32 }
         });
         Some(branch(head, branches))
     }
@@ -114,14 +119,15 @@ impl<'a> WhyContext<'a> {
         id: TopicPartition,
     ) -> Chain {
         let queue = producer.accumulator().queues().get(&id);
-        let Some(batch) = queue.and_then(|queue| queue.batches.front()) else {
+        let Some((queue, batch)) = queue.and_then(|queue| Some((queue, queue.batches.front()?))) else {
             return Chain::new();
         };
         let node = NodeId::Client(client);
         let partition = self.partition_name(id);
         let mut chain = one(Fact::BatchQueued {
             partition: partition.clone(),
-            records: batch.records().len() as u32,
+            records: queue.batches.iter().map(|batch| batch.records().len() as u32).sum(),
+            batches: queue.batches.len() as u32,
             attempts: batch.attempts,
         });
         let Some(Why::BatchWaits { because, .. }) = producer.why_batch_waits(id, self.now(), config) else {

@@ -32,7 +32,7 @@ impl<'a> WhyContext<'a> {
         let high_watermark = self.high_watermark_on(leader, id);
         if offset < high_watermark {
             let committed = Fact::RecordCommitted { partition, offset, high_watermark };
-            return one(committed).then(one(self.stored_on(id, offset)));
+            return one(committed).then(one(self.stored_on(id, offset))).then(maybe(self.capped_min_isr(id)));
         }
         self.not_committed(id, leader, offset)
     }
@@ -138,7 +138,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// Why a record has no result yet, by where it is in its producer.
-    fn pending_result(&self, id: RecordId) -> Option<Chain> {
+    pub(super) fn pending_result(&self, id: RecordId) -> Option<Chain> {
         let client = id.producer;
         if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
             return Some(obstacle);

@@ -209,11 +209,11 @@ impl WhyContext<'_> {
         }
     }
 
-    /// The fact that an ISR is too small, with a branch for each replica outside it.
+    /// The fact that an ISR is too small, with a branch for each cause.
     pub(super) fn too_few_replicas(&self, id: TopicPartition, isr: &[BrokerId], min_insync_replicas: i32) -> Chain {
         let head =
             Fact::NotEnoughReplicas { partition: self.partition_name(id), isr: numbers(isr), min_insync_replicas };
-        branch(one(head), self.replicas_outside(id, isr))
+        branch(one(head), self.too_small_isr(id, isr))
     }
 
     fn not_enough_replicas(&self, observed: &ObservedStep, id: TopicPartition) -> Chain {

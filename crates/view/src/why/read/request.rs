@@ -8,7 +8,7 @@ use replication::base::time::SimTime;
 use replication::base::timer::Timer;
 use replication::base::why::Why;
 use replication::broker::delayed::{ParkedFetch, Reply, Requester};
-use replication::client::network::ConnectionState;
+use replication::client::network::{ConnectionState, NetworkClient};
 use replication::message::fetch::{FetchPartition, Reader};
 use replication::message::{Connection, Purpose};
 use replication::node::Node;
@@ -173,7 +173,7 @@ impl WhyContext<'_> {
             None => waits.collect(),
         };
         let api = if parked.reply == Reply::Produce { "Produce" } else { "WriteTxnMarkers" };
-        self.asked(api, parked.requester.connection, parked.since, waits)
+        self.parked_request(api, &parked.requester, parked.since, waits)
     }
 
     /// What a Fetch in the purgatory waits for. A follower's fetch gets one reason, and a consumer's a branch for each
@@ -186,7 +186,7 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(broker)) {
-            return self.asked("Fetch", parked.requester.connection, parked.since, vec![one(obstacle)]);
+            return self.parked_request("Fetch", &parked.requester, parked.since, vec![one(obstacle)]);
         }
         if parked.requester.connection.purpose == Purpose::Fetch
             && let Some(follower) = parked.requester.connection.from.broker()
@@ -228,6 +228,9 @@ impl WhyContext<'_> {
                     };
                     self.not_stable(from.client()?, *isolation, partition, broker, fetch_offset.0)
                 };
+                if let Some(at_follower) = self.waits_at_follower(from, broker, partition, fetch_offset.0) {
+                    return Some(at_follower);
+                }
                 // If there are records, they are either not readable yet or fewer than the fetch's minimum.
                 Some(if log_end_offset <= fetch_offset {
                     one(waits)
@@ -244,7 +247,7 @@ impl WhyContext<'_> {
             }
             _ => None,
         });
-        self.asked("Fetch", parked.requester.connection, parked.since, waits.collect())
+        self.parked_request("Fetch", &parked.requester, parked.since, waits.collect())
     }
 
     fn too_few_bytes(&self, parked: &ParkedFetch, setting: &str) -> Fact {
@@ -253,6 +256,34 @@ impl WhyContext<'_> {
             setting: setting.to_string(),
             min_bytes: parked.request.effective_min_bytes(),
             ends_in: self.time_until(parked.until),
+        }
+    }
+
+    /// When a parked request was sent, followed by what it waits for. It was parked at `since`, which is later if it
+    /// had to wait behind others.
+    fn parked_request(&self, api: &str, requester: &Requester, since: SimTime, waits: Vec<Chain>) -> Chain {
+        let Connection { from, to, .. } = requester.connection;
+        if let Some(sent_at) = self.sent_at(requester) {
+            return self.asked(api, requester.connection, sent_at, waits);
+        }
+        let (from, to, ago) = (self.node_name(from), self.node_name(to), self.time_since(since));
+        branch(one(Fact::Received { api: api.into(), from, to, ago }), waits)
+    }
+
+    /// When a request was sent, if its sender still waits for it and keeps that time.
+    fn sent_at(&self, Requester { connection, correlation, .. }: &Requester) -> Option<SimTime> {
+        fn in_client<A>(client: &NetworkClient<A>, to: BrokerId, correlation: CorrelationId) -> Option<SimTime> {
+            let mut requests = client.connections().get(&to)?.in_flight.iter();
+            requests.find(|request| request.correlation == correlation).map(|request| request.sent_at)
+        }
+        let to = connection.to.broker()?;
+        match self.cluster.node(connection.from)? {
+            Node::Producer(producer) => in_client(producer.client(), to, *correlation),
+            Node::Consumer(consumer) => in_client(consumer.client(), to, *correlation),
+            Node::Broker(follower) if connection.purpose == Purpose::Fetch => {
+                follower.fetchers.get(&to)?.in_flight.filter(|it| it.correlation == *correlation).map(|it| it.since)
+            }
+            _ => None,
         }
     }
 

@@ -16,6 +16,8 @@ use crate::board::read::board;
 use crate::board::viewport::Viewport;
 use crate::time::Clock;
 use crate::why::capacity::CapacityFact;
+use crate::why::placement::PlacementFact;
+use crate::why::write::WriteFact;
 use crate::why::{Cause, Fact, Question};
 
 /// Whether a fact may end a chain: it has no further cause, or it says what will change the situation.
@@ -59,6 +61,8 @@ fn is_root(fact: &Fact) -> bool {
         | UncleanElection { .. }
         | SessionEnds { .. }
         | NextHeartbeat { .. }
+        | NextRegistration { .. }
+        | RequestsBehind { .. }
         | MetadataUpToDate { .. }
         | Lingers { .. }
         | NothingWaits { .. }
@@ -71,6 +75,15 @@ fn is_root(fact: &Fact) -> bool {
         NotElected { because, .. } => {
             !matches!(because, Obstacle::NotRegistered | Obstacle::Fenced | Obstacle::ShuttingDown)
         }
+        Placement { fact } => !matches!(fact, PlacementFact::Assigned { .. }),
+        Write { fact } => !matches!(
+            fact,
+            WriteFact::Duplicated { .. }
+                | WriteFact::Overtaken { .. }
+                | WriteFact::AttemptFailed { .. }
+                | WriteFact::Meanwhile { .. }
+                | WriteFact::WritesRefused { .. }
+        ),
         Capacity { fact } => {
             !matches!(fact, CapacityFact::Backlog { .. } | CapacityFact::Transfer { .. } | CapacityFact::Moving { .. })
         }
@@ -245,12 +258,15 @@ impl Run {
             questions.push(Question::Leadership { partition: name() });
             questions.push(Question::Reassignment { partition: name() });
             questions.push(Question::Retention { partition: name() });
+            questions.push(Question::Writes { partition: name() });
+            questions.push(Question::Placement { partition: name(), broker: None });
             questions.push(Question::HighWatermark { partition: name(), broker: None });
             for broker in 1..=BROKERS {
                 questions.push(Question::Membership { partition: name(), broker });
             }
             for replica in &partition.replicas {
                 questions.push(Question::Backlog { partition: name(), broker: replica.broker });
+                questions.push(Question::Throttle { partition: name(), broker: replica.broker });
                 let broker = Some(replica.broker);
                 questions.push(Question::HighWatermark { partition: name(), broker });
             }
@@ -265,6 +281,7 @@ impl Run {
             for n in 0..sender.records.len() as u32 {
                 questions.push(Question::Acknowledgement { producer: producer.clone(), n });
                 questions.push(Question::Loss { producer: producer.clone(), n });
+                questions.push(Question::Duplicate { producer: producer.clone(), n });
             }
         }
         questions.extend(board.parked.iter().map(|parked| Question::Parked { key: parked.key.clone() }));

@@ -50,7 +50,7 @@ impl WhyContext<'_> {
                     isr: numbers(&isr),
                     min_insync_replicas,
                 });
-                branch(frozen, self.replicas_outside(id, &isr))
+                branch(frozen, self.too_small_isr(id, &isr))
             }
             Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
                 let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
@@ -137,6 +137,28 @@ impl WhyContext<'_> {
             chain.extend(self.predict_isr_exit(id, (leader, slot), follower));
         }
         chain
+    }
+
+    /// Explains a consumer's fetch at `offset` that waits at a follower, although the leader has a record there. `None`
+    /// if the broker is no follower, or can serve the offset. Source: ReplicaManager.readFromLog; KIP-392.
+    pub(super) fn waits_at_follower(
+        &self,
+        consumer: NodeId,
+        broker: BrokerId,
+        id: TopicPartition,
+        offset: i64,
+    ) -> Option<Chain> {
+        let replica = hosted_partition(self.cluster, broker, id).filter(|it| it.as_leader().is_none())?;
+        let (leader, high_watermark) = (self.leader(id)?, replica.high_watermark.0);
+        if offset < high_watermark || offset >= self.cluster.log(leader, id)?.log_end_offset().0 {
+            return None;
+        }
+        let (consumer, partition) = (self.node_name(consumer), self.partition_name(id));
+        let head = one(Fact::ReadsFromFollower { consumer, broker: broker.0, partition, high_watermark });
+        Some(head.then(match offset < self.high_watermark_on(leader, id) {
+            true => self.replica_high_watermark(id, broker),
+            false => self.not_committed(id, leader, offset),
+        }))
     }
 
     /// Explains one replica's own high watermark, and how a follower will learn a newer one.

@@ -1,0 +1,48 @@
+//! Explains what fills a disk: its largest logs, and why retention has left each as large as it is.
+
+use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::sort::sort_by_key;
+use replication::log::log::Log;
+
+use super::capacity::fact;
+use super::{Chain, WhyContext};
+use crate::why::capacity::{CapacityFact, Kept};
+
+/// How many logs an answer names.
+const NAMED_LOGS: usize = 3;
+
+impl WhyContext<'_> {
+    /// A branch for each of the largest logs of a broker, and one if the limit of the largest counts several times.
+    pub(super) fn largest_logs(&self, broker: BrokerId) -> Vec<Chain> {
+        let Some(slot) = self.slot(broker) else { return Vec::new() };
+        let mut logs = Vec::from_iter(slot.disk.logs.iter().filter(|(id, _)| self.image.partitions.contains_key(id)));
+        sort_by_key(&mut logs, |(_, log)| u64::MAX - log.size_in_bytes());
+        let every = slot.config.broker().retention_check_interval.micros().0 as i64;
+        let largest = logs.iter().take(NAMED_LOGS).filter(|(_, log)| log.size_in_bytes() > 0);
+        let mut branches = Vec::from_iter(largest.map(|(id, log)| fact(self.log_kept(broker, **id, log, every))));
+        if let Some((largest, _)) = logs.first()
+            && let Ok(limit) = u64::try_from(self.image.topic_config(largest.topic).retention_bytes)
+            && let partitions @ 2.. = logs.iter().filter(|(id, _)| id.topic == largest.topic).count() as u32
+            && let Some(topic) = self.image.topic_name(largest.topic)
+        {
+            let (broker, topic) = (broker.0, topic.to_string());
+            branches.push(fact(CapacityFact::LimitPerPartition { broker, topic, partitions, limit }));
+        }
+        branches
+    }
+
+    /// Source: UnifiedLog.deleteRetentionSizeBreachedSegments.
+    fn log_kept(&self, broker: BrokerId, id: TopicPartition, log: &Log, every: i64) -> CapacityFact {
+        let (config, bytes) = (self.image.topic_config(id.topic), log.size_in_bytes());
+        let oldest = log.segments().next().map_or(0, |segment| segment.bytes);
+        let limit = u64::try_from(config.retention_bytes).ok();
+        let kept = match limit {
+            None => Kept::WithoutLimit,
+            Some(limit) if bytes <= limit => Kept::BelowLimit,
+            Some(limit) if bytes - oldest < limit => Kept::InWholeSegments,
+            Some(_) => Kept::UntilCheck,
+        };
+        let (partition, limit, segment) = (self.partition_name(id), limit.unwrap_or(0), config.segment_bytes as u64);
+        CapacityFact::LogKept { broker: broker.0, partition, bytes, kept, limit, segment, every }
+    }
+}

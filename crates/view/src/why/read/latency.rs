@@ -1,0 +1,90 @@
+//! Explains where the time of a write went. The time from `send()` to the result is divided into phases, and the
+//! longest is explained by what the record waited for in the middle of it.
+
+use replication::base::config::Acks;
+use replication::base::id::{ClientId, RecordId};
+use replication::base::time::{Micros, SimTime};
+use simulation::ground_truth::{BatchTruth, GroundTruth, appends};
+use simulation::history::History;
+
+use super::retry::fact;
+use super::{Chain, ChainExt, LookupCache, WhyContext, branch, position_at, record};
+use crate::why::write::{Phase, WriteFact};
+use crate::why::{Cause, Fact};
+
+/// How many of a producer's newest batches are searched for the slowest.
+const SEARCHED_BATCHES: usize = 256;
+
+/// Explains a producer's `n`th record, or its slowest. A record without a result is explained by what it waits for.
+pub(super) fn latency(history: &mut History, cache: &mut LookupCache, producer: &str, n: Option<u32>) -> Option<Chain> {
+    let world = history.world();
+    let client = world.cluster.client_named(producer)?;
+    let id = RecordId { producer: client, n: n.or_else(|| slowest(&world.truth, client))? };
+    let (sent, batch) = world.truth.record(id)?;
+    let Some((batch, result)) = batch.and_then(|batch| Some((batch.clone().into_owned(), batch.result?))) else {
+        return record::acknowledgement(history, producer, id.n);
+    };
+    let Some(partition) = batch.partition else { return record::acknowledgement(history, producer, id.n) };
+    if let Some((_, chain)) = cache.latency.as_ref().filter(|(known, _)| *known == id) {
+        return Some(chain.clone());
+    }
+    let partition = crate::name::partition(world.cluster.metadata(), partition);
+    let total = result.at.since(sent.sent_at).0 as i64;
+    let head = fact(WriteFact::Took { producer: producer.into(), n: id.n, partition, total });
+    let phases = phases(sent.sent_at, &batch, result.at);
+    let longest = phases.iter().max_by_key(|(_, from, to)| to.since(*from)).copied();
+    let mut branches = Vec::new();
+    for (phase, from, to) in phases {
+        let mut chain = fact(WriteFact::Spent { phase, micros: to.since(from).0 as i64, attempts: batch.attempts });
+        if longest == Some((phase, from, to)) {
+            let middle = from + Micros(to.since(from).0 / 2);
+            chain.extend(wait_at(history, id, sent.sent_at, middle).unwrap_or_default());
+        }
+        branches.push(chain);
+    }
+    let chain = branch(head, branches);
+    cache.latency = Some((id, chain.clone()));
+    Some(chain)
+}
+
+/// The first record of the batch that took longest from `send()` to its result.
+fn slowest(truth: &GroundTruth, client: ClientId) -> Option<u32> {
+    let batches = &truth.senders.get(&client)?.batches;
+    let newest = batches.range(batches.len().saturating_sub(SEARCHED_BATCHES)..batches.len());
+    let took = newest.filter_map(|it| Some((it.result?.at.since(truth.record(it.first)?.0.sent_at), it.first.n)));
+    took.max().map(|(_, n)| n)
+}
+
+/// The phases that took time, each with its start and end. Together they reach from `called` to `ended`.
+fn phases(called: SimTime, batch: &BatchTruth, ended: SimTime) -> Vec<(Phase, SimTime, SimTime)> {
+    let appended = appends(batch).map(|append| append.at).rfind(|at| *at <= ended);
+    let committed = batch.committed.map_or(ended, |(at, _)| at);
+    let ends = [
+        (Phase::InProducer, batch.sent_at.unwrap_or(ended)),
+        (Phase::UntilAppend, appended.unwrap_or(ended)),
+        (Phase::Replicating, if batch.acks == Some(Acks::All) { committed } else { called }),
+        (Phase::UntilAnswer, ended),
+    ];
+    let (mut all, mut from) = (Vec::new(), called);
+    for (phase, to) in ends {
+        let to = to.min(ended);
+        if to > from {
+            all.push((phase, from, to));
+            from = to;
+        }
+    }
+    all
+}
+
+/// What a record waited for after the last step up to an earlier time.
+fn wait_at(history: &mut History, id: RecordId, called: SimTime, at: SimTime) -> Option<Chain> {
+    let position = position_at(history, at);
+    let world = history.world_at(position);
+    let mut waits = WhyContext::of(&world, world.cluster.metadata()?).pending_result(id)?;
+    // The phases already say that it was sent, and when.
+    if let [Cause { fact: Fact::Asked { .. }, .. }, _, ..] = waits[..] {
+        waits.remove(0);
+    }
+    let after = world.cluster.now.since(called).0 as i64;
+    (!waits.is_empty()).then(|| fact(WriteFact::Meanwhile { after }).then(waits))
+}

@@ -1,0 +1,170 @@
+//! Explains why replicas are on their brokers, and how their number and their racks keep a partition from taking
+//! writes.
+
+use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::message::Request;
+use replication::message::admin::Placement;
+use replication::message::application::{Answer, Command};
+use simulation::act::{Act, Operation};
+use simulation::cluster::Cluster;
+use simulation::history::History;
+
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one, retry};
+use crate::name::{self, numbers};
+use crate::why::Fact;
+use crate::why::placement::PlacementFact;
+use crate::why::write::WriteFact;
+
+fn fact(fact: PlacementFact) -> Fact {
+    Fact::Placement { fact }
+}
+
+/// A partition's brokers, who chose them, and what is remarkable about the choice.
+pub(super) fn placement(history: &mut History, partition: &str, broker: Option<i32>) -> Option<Chain> {
+    let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
+    let origin = origin(history, id)?;
+    let world = history.world();
+    let context = WhyContext::of(world, world.cluster.metadata()?);
+    let (record, partition) = (context.image.partitions.get(&id)?, partition.to_string());
+    let head = match broker.filter(|broker| !record.replicas.contains(&BrokerId(*broker))) {
+        Some(broker) => Fact::NotAReplica { broker, partition, assigned: numbers(&record.replicas) },
+        None => fact(PlacementFact::Assigned { partition, brokers: numbers(&record.replicas) }),
+    };
+    let is_asked = |it: &&BrokerId| broker.is_none_or(|broker| broker == it.0);
+    let is_fenced = |it: &&BrokerId| context.image.brokers.get(it).is_some_and(|it| it.fenced);
+    let fenced = record.replicas.iter().filter(is_asked).filter(is_fenced);
+    let mut branches = Vec::from_iter(fenced.map(|it| one(fact(PlacementFact::OnFencedBroker { broker: it.0 }))));
+    branches.push(maybe(context.shared_rack(id, &record.replicas)));
+    if !record.adding_replicas.is_empty() || !record.removing_replicas.is_empty() {
+        branches.extend(context.reassignment(id));
+    }
+    Some(branch(one(head).then(one(fact(origin))), branches))
+}
+
+/// Who chose the brokers that a partition has, or is moving to: the latest request that fits them and was not refused.
+fn origin(history: &mut History, id: TopicPartition) -> Option<PlacementFact> {
+    let (cluster, now) = (&history.world().cluster, history.position());
+    let (record, topic) = (cluster.registration(id)?, cluster.metadata()?.topic_name(id.topic)?);
+    let target = Vec::from_iter(record.replicas.iter().filter(|it| !record.removing_replicas.contains(it)));
+    let fits = |named: &Vec<BrokerId>| named.len() == target.len() && named.iter().all(|it| target.contains(&it));
+    let by_controller = || {
+        let has_racks = record.replicas.iter().any(|broker| cluster.rack_of(*broker).is_some());
+        PlacementFact::PlacedByController { has_racks }
+    };
+    // Requests for more partitions come newest first, and the oldest one that reaches this partition created it.
+    let (mut added, mut reassigned_at) = (None, None);
+    for (position, choice) in history.choices().range(..now).rev() {
+        let Act::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = &choice.act
+        else {
+            continue;
+        };
+        let answer = history.track().answer(*tag, now);
+        let is_refused = matches!(answer, Some(Answer::Response(response)) if response.first_error().is_error());
+        match &**request {
+            // The controller decides on each partition of a plan separately, so an error may be about another one.
+            Request::AlterPartitionReassignments(plan) => {
+                let mut own = plan.partitions.iter().filter(|it| it.partition.partition == id.partition);
+                let is_named = own.any(|it| it.partition.topic == *topic && it.replicas.as_ref().is_some_and(fits));
+                if is_named && (!is_refused || plan.partitions.len() > 1) {
+                    reassigned_at = Some(*position);
+                    break;
+                }
+            }
+            Request::CreatePartitions(more) if more.topic == *topic && more.count > id.partition && !is_refused => {
+                added = Some(if more.assignments.is_some() { PlacementFact::AssignedByHand } else { by_controller() });
+            }
+            Request::CreateTopics(create) if !is_refused => {
+                let Some(created) = create.topics.iter().find(|it| it.name == *topic) else { continue };
+                let (count, origin) = match &created.placement {
+                    Placement::Assignment(all) => (all.len() as i32, PlacementFact::AssignedByHand),
+                    Placement::Automatic { partitions, .. } => (*partitions, by_controller()),
+                };
+                return Some(added.filter(|_| id.partition >= count.max(1)).unwrap_or(origin));
+            }
+            _ => {}
+        }
+    }
+    let Some(position) = reassigned_at else {
+        let is_internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].contains(&&**topic);
+        return added.or(is_internal.then(by_controller)).or(Some(PlacementFact::AssignedBeforeRun));
+    };
+    let now = cluster.now;
+    Some(PlacementFact::Reassigned { ago: now.since(history.world_at(position + 1).cluster.now).0 as i64 })
+}
+
+impl WhyContext<'_> {
+    /// Whether the partition takes writes with acks=all, and otherwise why not.
+    pub(super) fn writes(&self, id: TopicPartition) -> Option<Chain> {
+        let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
+        if let Some(obstacle) = self.down_or_paused(NodeId::Broker(leader)) {
+            return Some(obstacle.then(maybe(self.session_end(leader))));
+        }
+        if self.image.partitions.get(&id)?.leader != Some(leader) {
+            return Some(self.no_leader(id));
+        }
+        let replica = self.broker(leader)?.0.partitions.get(&id)?;
+        let leading = replica.as_leader()?;
+        let (members, min_insync_replicas) = (leading.isr_state.isr(), replica.effective_min_insync_replicas(leading));
+        let (broker, partition, isr) = (leader.0, self.partition_name(id), numbers(members));
+        if isr.len() as i32 >= min_insync_replicas {
+            let accepted = WriteFact::WritesAccepted { broker, partition, isr, min_insync_replicas };
+            return Some(retry::fact(accepted).then(maybe(self.capped_min_isr(id))));
+        }
+        let refused = WriteFact::WritesRefused { broker, partition, isr, min_insync_replicas };
+        Some(branch(retry::fact(refused), self.too_small_isr(id, &Vec::from_iter(members.iter().copied()))))
+    }
+
+    /// Why an ISR is below its minimum: each replica outside it, and the setting or placement that leaves no margin.
+    pub(super) fn too_small_isr(&self, id: TopicPartition, isr: &[BrokerId]) -> Vec<Chain> {
+        let mut branches = self.replicas_outside(id, isr);
+        let Some(record) = self.image.partitions.get(&id) else { return branches };
+        let (configured, replicas) = (self.image.topic_config(id.topic).min_insync_replicas, record.replicas.len());
+        if configured >= replicas as i32 {
+            let partition = self.partition_name(id);
+            branches.push(one(fact(PlacementFact::NoSpareReplica {
+                partition,
+                configured,
+                replicas: replicas as u32,
+            })));
+        }
+        let outside = Vec::from_iter(record.replicas.iter().copied().filter(|it| !isr.contains(it)));
+        branches.push(maybe(self.shared_rack(id, &outside)));
+        branches
+    }
+
+    /// The fact that the placement leaves no replica to take over: there is only one, or inactive ones share a rack.
+    pub(super) fn no_replica_left(&self, id: TopicPartition) -> Option<Fact> {
+        match &self.image.partitions.get(&id)?.replicas[..] {
+            [only] => Some(fact(PlacementFact::OnlyReplica { broker: only.0, partition: self.partition_name(id) })),
+            all => self.shared_rack(id, &Vec::from_iter(all.iter().copied().filter(|it| !self.image.is_active(*it)))),
+        }
+    }
+
+    /// The fact that `min.insync.replicas` is above the number of replicas, if it is.
+    /// Source: Partition.effectiveMinIsr.
+    pub(super) fn capped_min_isr(&self, id: TopicPartition) -> Option<Fact> {
+        let replicas = self.image.partitions.get(&id)?.replicas.len() as u32;
+        let configured = self.image.topic_config(id.topic).min_insync_replicas;
+        (configured > replicas as i32)
+            .then(|| fact(PlacementFact::MinIsrCapped { partition: self.partition_name(id), configured, replicas }))
+    }
+
+    /// The fact that several of these replicas are in one rack, if they are.
+    fn shared_rack(&self, id: TopicPartition, among: &[BrokerId]) -> Option<Fact> {
+        let replicas = &self.image.partitions.get(&id)?.replicas;
+        let rack = shared_rack(self.cluster, among)?;
+        Some(fact(PlacementFact::SharedRack {
+            partition: self.partition_name(id),
+            rack: rack.into(),
+            brokers: numbers(replicas.iter().filter(|it| self.cluster.rack_of(**it) == Some(rack))),
+            replicas: replicas.len() as u32,
+        }))
+    }
+}
+
+/// A rack that has several of these brokers.
+pub fn shared_rack<'a>(cluster: &'a Cluster, brokers: &[BrokerId]) -> Option<&'a str> {
+    let racks = Vec::from_iter(brokers.iter().filter_map(|broker| cluster.rack_of(*broker)));
+    racks.iter().copied().find(|rack| racks.iter().filter(|other| *other == rack).count() > 1)
+}

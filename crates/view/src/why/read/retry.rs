@@ -1,0 +1,139 @@
+//! Explains why a record is in the log twice, or behind a later one: the attempt that failed, and the setting that let
+//! the retry do harm. The failure is found by replaying the steps in which the record was under way.
+
+use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+use replication::client::network::connection_to;
+use replication::client::producer::RecordState;
+use replication::message::{Body, Envelope, Response};
+use replication::node::Node;
+use simulation::act::Direction;
+use simulation::cluster::Cluster;
+use simulation::event::StepKind;
+use simulation::history::{History, Position};
+use simulation::ledger::Ledger;
+use simulation::network::Content;
+
+use super::{Chain, LookupCache, one, position_at, record};
+use crate::ledger::misplaced::{Misplaced, is_numbered, misplaced};
+use crate::why::Fact;
+use crate::why::write::{AttemptEnd, WriteFact};
+
+/// How many later batches are searched for one that has overtaken the record.
+const SEARCHED_BATCHES: usize = 512;
+/// The most steps that are replayed. If the failure is not among them, the answer leaves it out.
+const REPLAYED_STEPS: u64 = 200_000;
+
+pub(super) fn fact(fact: WriteFact) -> Chain {
+    one(Fact::Write { fact })
+}
+
+/// An attempt to send a batch that ended without success.
+#[derive(Clone, Debug)]
+pub(super) struct FailedAttempt {
+    broker: BrokerId,
+    end: AttemptEnd,
+    error: Option<&'static str>,
+    at: SimTime,
+}
+
+/// Why a producer's `n`th record is duplicated or overtaken. If it is both, `asks_order` chooses.
+pub(super) fn misplacement(
+    history: &mut History,
+    cache: &mut LookupCache,
+    producer: &str,
+    n: u32,
+    asks_order: bool,
+) -> Option<Chain> {
+    let world = history.world();
+    let id = RecordId { producer: world.cluster.client_named(producer)?, n };
+    let (sender, ledger) = (world.truth.senders.get(&id.producer)?, Ledger::new(world, history.track()));
+    let (sent, batch) = world.truth.record(id)?;
+    let at_leader = batch.as_ref().and_then(|batch| Some((batch, ledger.appends_at_leader(batch).next()?.0)));
+    let (Some((batch, append)), Some(index)) = (at_leader, sent.batch) else {
+        return record::loss(history, producer, n);
+    };
+    let partition = crate::name::partition(world.cluster.metadata(), batch.partition?);
+    let in_batch = i64::from(n - batch.first.n);
+    let offset = append.base_offset.0 + in_batch;
+    let indexes = index as usize..sender.batches.len().min(index as usize + SEARCHED_BATCHES);
+    let Some(found) = misplaced(&ledger, sender, indexes).into_iter().find(|it| it.batch.first == batch.first) else {
+        return Some(fact(WriteFact::InPlace { partition, offset }));
+    };
+    let overtaken_by = found.overtaken_by.filter(|_| asks_order || !found.is_duplicated());
+    let (producer, is_numbered) = (producer.to_string(), is_numbered(&ledger, batch));
+    let mut chain = fact(match overtaken_by {
+        Some((_, later_offset)) => WriteFact::Overtaken { producer: producer.clone(), partition, offset, later_offset },
+        None => WriteFact::Duplicated { partition, offsets: found.offsets.iter().map(|it| it + in_batch).collect() },
+    });
+    let config = world.cluster.slot(NodeId::Client(id.producer)).and_then(|slot| producer_config(&slot.config.process));
+    let setting = match config.filter(|_| overtaken_by.is_some()) {
+        _ if is_numbered => WriteFact::SequenceNotChecked { producer: producer.clone() },
+        Some(config) => WriteFact::OrderNotKept { producer: producer.clone(), max_in_flight: config.max_in_flight },
+        None => WriteFact::NotIdempotent { producer: producer.clone() },
+    };
+    let now = world.cluster.now;
+    let key = (id, found.last_step, overtaken_by.is_some());
+    if cache.failed_attempt.as_ref().is_none_or(|(known, _)| *known != key) {
+        cache.failed_attempt = Some((key, failed_attempt(history, id, &found, overtaken_by.is_none())));
+    }
+    if let Some((_, Some(FailedAttempt { broker, end, error, at }))) = cache.failed_attempt {
+        let (broker, error, ago) = (broker.0, error.map(String::from), now.since(at).0 as i64);
+        chain.extend(fact(WriteFact::AttemptFailed { producer, broker, end, error, ago }));
+    }
+    chain.extend(fact(setting));
+    Some(chain)
+}
+
+fn producer_config(config: &ProcessConfig) -> Option<&ProducerConfig> {
+    if let ProcessConfig::Producer(config) = config { Some(config) } else { None }
+}
+
+/// The first failed attempt. For a duplicate it is the first since the record was appended, if one failed since.
+fn failed_attempt(history: &mut History, id: RecordId, found: &Misplaced, is_duplicate: bool) -> Option<FailedAttempt> {
+    let first_sent = found.batch.sent_at?;
+    let from = position_at(history, SimTime(first_sent.0.saturating_sub(1)));
+    // The step that ended each attempt, with its kind and the broker that the attempt went to.
+    let mut ends: Vec<(Position, StepKind, BrokerId)> = Vec::new();
+    let mut attempt = None;
+    history.each_step(from, found.last_step.min(from + REPLAYED_STEPS), &mut |step, world| {
+        let current = attempt_in_flight(&world.cluster, id);
+        if let Some((broker, _)) = attempt.filter(|_| attempt != current) {
+            ends.push((step.number, step.kind.clone(), broker));
+        }
+        attempt = current;
+    });
+    let since_append = ends.iter().find(|(position, ..)| is_duplicate && *position >= found.first_step);
+    let (position, kind, broker) = since_append.or(ends.first())?;
+    let before = history.world_at(position - 1).cluster;
+    let error = answered_error(&before, id, *broker, found.batch.partition?);
+    let (end, error) = match kind {
+        StepKind::Arrived { .. } if error.is_some() => (AttemptEnd::Refused, error),
+        StepKind::TimerFired { timer: Timer::RequestTimeout(_), .. } => (AttemptEnd::TimedOut, None),
+        StepKind::Disconnected { .. } if before.node(NodeId::Broker(*broker)).is_none() => {
+            (AttemptEnd::BrokerDown, None)
+        }
+        StepKind::Disconnected { .. } => (AttemptEnd::Disconnected, None),
+        _ => return None,
+    };
+    Some(FailedAttempt { broker: *broker, end, error, at: history.world_at(*position).cluster.now })
+}
+
+/// The broker to which a record is in flight, and since when.
+fn attempt_in_flight(cluster: &Cluster, id: RecordId) -> Option<(BrokerId, SimTime)> {
+    let Node::Producer(producer) = cluster.node(NodeId::Client(id.producer))? else { return None };
+    let RecordState::InFlight { to, since, .. } = producer.record_state(id)? else { return None };
+    Some((to, since))
+}
+
+/// The partition's error in the Produce response that reaches the record's producer next.
+fn answered_error(cluster: &Cluster, id: RecordId, from: BrokerId, partition: TopicPartition) -> Option<&'static str> {
+    let packet = cluster.head(connection_to(id.producer, from), Direction::Response)?;
+    let Content::Message(Envelope { body: Body::Response(Response::Produce(response)), .. }) = &packet.content else {
+        return None;
+    };
+    let error = response.partitions.iter().find(|it| it.partition == partition)?.error;
+    error.is_error().then(|| error.name())
+}
