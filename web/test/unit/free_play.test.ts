@@ -183,3 +183,16 @@ it('rests between frames while nobody acts, but not while a fetch reports a new 
   for (let frame = 0; frame < 200 && !isCopyUnreported(); frame++) playFor(FRAME_MS);
   expect(delaysWithFetch(3)).toEqual([0, 0, 0]);
 });
+
+it('narrates the acts of a story that has no captions', () => {
+  const { store, onScreen } = openFreePlay();
+  const setUp = 'cluster brokers=3\ntopic data assignment=1,2,3\nproducer plain enable.idempotence=false\nbegin';
+  const acts = 'produce data x from=plain\nrun until b2.data-0 leo=1\ncrash b1\nrun 15s';
+  const headlineAtEnd = (text: string) => {
+    store.open({ text });
+    store.send({ kind: 'go', position: onScreen().timeline.end.position });
+    return onScreen().caption?.headline;
+  };
+  expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe('Broker 2 leads now. Record x is in data-0 twice.');
+  expect(headlineAtEnd(`${setUp}\nsay own "My own words."\n${acts}`)).toBe('My own words.');
+});

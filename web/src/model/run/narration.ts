@@ -1,12 +1,19 @@
 // After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration
-// is the caption.
+// is the caption. A story without captions is narrated in the same way.
 
 import type { Narration, Sentence, Suggestion } from '../../engine/explain';
 import type { Timeline } from '../../engine/timeline';
+import type { ActView } from '../../engine/view';
 import { say } from '../../text/messages';
-import { countUpTo } from '../playback/grouping';
+import { countUpTo, userActSinceCaption } from '../playback/grouping';
 import type { ShownRun } from '../store/state';
 import type { Run } from './run';
+
+/** The act whose narration is the caption at a position, if any. */
+export function narratedAct(timeline: Timeline, position: number): ActView | null {
+  if (timeline.captions.length > 0) return userActSinceCaption(timeline, position);
+  return timeline.acts.findLast((act) => act.position <= position) ?? null;
+}
 
 export function captionOf({ headline, text, subjects }: Narration): NonNullable<ShownRun['caption']> {
   const joined = (sentences: Sentence[]) => sentences.map(say).join(' ');

@@ -10,12 +10,12 @@ import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { inLanguage, language } from '../../text/language';
 import { spokenMoment } from '../../text/playback';
 import type { Problem } from '../../text/problem';
-import { captionAt, focusAt, hasManyPartitions, userActSinceCaption } from '../playback/grouping';
+import { captionAt, focusAt, hasManyPartitions } from '../playback/grouping';
 import { nextStop, type PlaybackPlan, planPlayback } from '../playback/playback_plan';
 import { wallMsAt } from '../playback/schedule';
 import { consoleOutputOf } from '../run/console';
 import { laneRowsOf, lanesOf } from '../run/lanes';
-import { captionOf, suggestionAt } from '../run/narration';
+import { captionOf, narratedAct, suggestionAt } from '../run/narration';
 import { eventsNeeded, LOG_LINES } from '../run/recent_events';
 import type { Run } from '../run/run';
 import { acksInUse, fitDraft } from '../subjects/draft';
@@ -127,7 +127,7 @@ export class Presenter {
     if (position >= this.furthestPosition)
       [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
 
-    const readNarration = () => userActSinceCaption(timeline, position) && run.session.narration(position);
+    const readNarration = () => narratedAct(timeline, position) && run.session.narration(position);
     const narration = reusable ? reusable.narration : readNarration();
     const narratedCaption = narration && (reusable?.caption ?? captionOf(narration));
     const focus = narration?.partition ? [narration.partition] : focusAt(timeline, position);
