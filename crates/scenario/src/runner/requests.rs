@@ -5,8 +5,10 @@
 
 use replication::base::id::{ClientId, ControllerId, NodeId};
 use replication::message::application::{Answer, Command as ClientCommand};
-use replication::message::{Request, Response};
-use simulation::act::ClientKind;
+use replication::message::{Connection, Purpose, Request, Response};
+use replication::node::Node;
+use simulation::act::{ClientKind, Direction};
+use simulation::network::Link;
 
 use super::waiting::WaitTarget;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
@@ -86,6 +88,20 @@ impl Runner {
             _ => None,
         };
         stored.unwrap_or_else(|| print(&mut self.history, tool, tag_of))
+    }
+
+    /// Whether the answer to a named request is on its way to the admin client. The cluster may have settled by then,
+    /// but later lines read that answer. One that a cut or a hold blocks does not count.
+    pub(super) fn is_named_answer_in_flight(&self) -> bool {
+        let cluster = &self.history.world().cluster;
+        let Some(from) = cluster.client_named(ADMIN).map(NodeId::Client) else { return false };
+        let Some(Node::Admin(admin)) = cluster.node(from) else { return false };
+        admin.open_requests().any(|open| {
+            let connection = Connection { from, to: open.to, purpose: Purpose::Client };
+            let is_arriving = |link: &Link| link.head_arrives_at(Direction::Response).is_some();
+            cluster.network.links().any(|link| link.connection == connection && is_arriving(link))
+                && self.context.requests.iter().rev().any(|named| named.tag == Some(open.tag))
+        })
     }
 
     fn find_or_start_admin(&mut self, at: SourceLocation) -> Result<ClientId, StoryError> {

@@ -128,7 +128,7 @@ impl Runner {
 
     fn has_reached(&self, goal: &WaitTarget) -> bool {
         match goal {
-            WaitTarget::Settled => is_settled(self.history.world()),
+            WaitTarget::Settled => is_settled(self.history.world()) && !self.is_named_answer_in_flight(),
             WaitTarget::InSync(id) => self.out_of_sync(*id).next().is_none(),
             _ => self.missing(goal).is_empty(),
         }
@@ -139,7 +139,10 @@ impl Runner {
         let history = &self.history;
         let cluster = &history.world().cluster;
         match goal {
-            WaitTarget::Settled => unsettled(history.world()),
+            WaitTarget::Settled => {
+                let answer = self.is_named_answer_in_flight().then(|| "the answer to a request is under way".into());
+                unsettled(history.world()).into_iter().chain(answer).collect()
+            }
             WaitTarget::Holds(condition) => unmet(condition, history, &self.context),
             WaitTarget::InQuorum(id) if cluster.has_rejoined_quorum(*id) => Vec::new(),
             WaitTarget::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
