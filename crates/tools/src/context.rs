@@ -263,6 +263,17 @@ impl<'a> Context<'a> {
         self.host.run_to(self.cluster().now.0 + micros).map_err(Failure::refusal)
     }
 
+    /// Waits for a call's time-out. `sleep` returns at the last step before the time is over, and this at the first step
+    /// that is not before it. Source: KafkaAdminClient.TimeoutProcessor.
+    pub fn wait_for_timeout(&mut self, micros: u64) -> Outcome {
+        let deadline = self.cluster().now.0 + micros;
+        self.sleep(micros)?;
+        match self.cluster().next_due_at() {
+            Some(next) if self.cluster().now.0 < deadline => self.host.run_to(next.0).map_err(Failure::refusal),
+            _ => Ok(()),
+        }
+    }
+
     /// `stem`, `stem-2`, `stem-3` and so on: the first that this run has not used.
     pub fn free_name(&self, stem: &str) -> String {
         let (mut name, mut number) = (stem.to_string(), 1);

@@ -261,7 +261,7 @@ fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
         context.stdout(&throttle::confirmation(rate));
         return Ok(());
     }
-    context.sleep(API_TIMEOUT)?;
+    context.wait_for_timeout(API_TIMEOUT)?;
     let note = "The move has not started: the tool cannot set the throttle on a broker that is down (KAFKA-13392). It has \
                 set it on the other brokers, so the same command without --throttle starts a throttled move.";
     Err(Failure::from(reassignment::UNREACHABLE.to_string()).with_note(note.into()))
