@@ -70,7 +70,12 @@ it.each([
   ['producers slow during reassignment', 'a_reassignment_competes_with_producers'],
   ['broker startup is slow', 'a_crashed_broker_recovers_its_log'],
   ['readiness probe', 'a_restarted_pod_opens_its_port'],
-  ['add a new broker', 'a_partition_moves_by_adding_before_it_removes'],
+  ['add a new broker', 'a_new_broker_gets_no_partitions'],
+  ['increase the replication factor', 'a_reassignment_changes_the_replication_factor'],
+  ['decommission a broker', 'a_broker_is_removed_after_its_replicas_have_moved'],
+  ['Replication factor: 3 larger than available brokers: 1', 'three_replicas_need_three_registered_brokers'],
+  ['COORDINATOR_NOT_AVAILABLE', 'one_copy_of_the_offsets_topic_stops_a_group'],
+  ['OffsetOutOfRangeException', 'an_offset_out_of_range_is_reset'],
   ['which alerts do I need', 'metrics_follow_an_outage'],
   ['what is the high watermark', 'high_watermark_waits_for_the_slowest_in_sync_replica'],
 ])('%j finds %s first', (query, name) => {

@@ -1,0 +1,70 @@
+# Retention does not wait for consumers. One whose offset was deleted goes where auto.offset.reset says.
+# Source: UnifiedLog.deleteOldSegments; LocalLog.read; FetchCollector.handleInitializeErrors.
+cluster brokers=2 offsets.topic.num.partitions=1 log.retention.check.interval.ms=1000 log.initial.task.delay.ms=1000
+topic orders assignment=1,2 retention.ms=30000
+topic __consumer_offsets assignment=2,1
+producer shop
+consumer app group.id=billing
+consumer report group.id=audit auto.offset.reset=earliest
+consume orders-0 by=app
+consume orders-0 by=report
+produce orders a{n} count=2 from=shop
+run until billing.orders-0 saved=2
+run until audit.orders-0 saved=2
+crash app
+crash report
+produce orders b{n} count=2 from=shop
+settle
+begin
+say start "Two consumers are down, and both have committed offset 2." "They have not read b0 and b1. This topic keeps records for 30 seconds, whether or not anyone has read them."
+focus orders-0 saved-offsets
+expect orders-0 log-start=0 hw=4
+run until orders-0 log-start=4
+run 2s
+produce orders c{n} count=2 from=shop
+settle
+say deleted "The log starts at offset 4, and offset 2 is gone." "Retention has deleted the first four records. Two new ones have arrived since, and the committed offsets still say 2."
+focus orders-0 saved-offsets
+expect orders-0 log-start=4 hw=6
+expect billing.orders-0 saved=2
+run 200ms
+start report
+run until report.orders-0 position=6
+say earliest "report resets to the log start, and reads c0 and c1." "Its fetch at offset 2 got OFFSET_OUT_OF_RANGE. With auto.offset.reset=earliest it misses only what was deleted."
+focus orders-0 report
+expect report received=4
+run 200ms
+start app
+run until app.orders-0 position=6
+run 200ms
+say latest "app jumps to the end, and never sees c0 and c1." "The default, auto.offset.reset=latest, also skips records that still exist, and throws nothing. With none, poll() would throw OffsetOutOfRangeException."
+focus orders-0 app
+expect app received=2
+run 20ms
+---
+   0.000000    -- Two consumers are down, and both have committed offset 2.
+  30.488346  b1 deletes of orders-0: log start 0 → 4
+  30.488346  b1 deletes segments of orders-0 by time: 1 with 222B
+  30.488466  b2 deletes of orders-0: log start 0 → 4
+  30.488466  b2 deletes segments of orders-0 by time: 1 with 222B
+  32.488346  > produce orders c{n} count=2 from=shop
+  32.493346  shop sends 2 records of orders-0 to b1
+  32.493720  b1 appends 4..5 of orders-0: leo 6, hw 4, epoch 0
+  32.494054  b2 copies 4..5 of orders-0: leo 6, hw 4, epoch 0
+  32.494472  b1 hears that b2 is at 6 of orders-0 (knew 4)
+  32.494472  b1 (leader) orders-0: hw 4 → 6
+  32.494472  b1 answers the produce of shop to orders-0: NONE
+  32.494771  shop is told: 2 records acknowledged, from 4 of orders-0
+  32.994806  b2 (follower) orders-0: hw 4 → 6
+  32.994806    -- The log starts at offset 4, and offset 2 is gone.
+  33.194806  > start report
+  33.194806  report starts
+  33.197420  report starts orders-0 at 2
+  33.199262  report resets orders-0: position 2 → 4
+  33.199876  report reads orders-0 from 4, position 6
+  33.199876    -- report resets to the log start, and reads c0 and c1.
+  33.399876  > start app
+  33.399876  app starts
+  33.402439  app starts orders-0 at 2
+  33.404290  app resets orders-0: position 2 → 6
+  33.604290    -- app jumps to the end, and never sees c0 and c1.
