@@ -103,6 +103,11 @@ impl Session {
         self.runner.executed.iter().filter(|executed| executed.line.group.acts())
     }
 
+    /// The lines that were carried out, in order: first the story's, then the user's.
+    pub fn executed(&self) -> &[ExecutedLine] {
+        &self.runner.executed
+    }
+
     /// Parses a line that only prints, such as `describe`, into the tool that `print` runs.
     pub fn printing(&self, text: &str) -> Result<Tool, StoryError> {
         match line(1, text, &mut self.declared.clone())? {

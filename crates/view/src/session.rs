@@ -8,7 +8,6 @@ pub mod console;
 pub mod lesson;
 pub mod tool_output;
 
-use std::cell::LazyCell;
 use std::sync::Arc;
 
 use replication::base::map::Map;
@@ -301,7 +300,7 @@ impl SessionView {
             if let Some(act) = self.act_at(position) {
                 list.push(happened(act, BY_HAND.name, Vec::new()));
             }
-            let names = LazyCell::new(|| Names::up_to(self.session.history(), position));
+            let names = Names::up_to(self.session.history(), position);
             for (event, rule, mentions) in events {
                 list.push(happened(
                     event,
@@ -309,7 +308,6 @@ impl SessionView {
                     if mentions.is_empty() { Vec::new() } else { named(&mentions, &names) },
                 ));
             }
-            drop(names);
             let has_violation = self.session.history().track().violations().iter().any(|(at, _)| *at == position);
             if has_violation {
                 let after = self.session.history_mut().world_at(position);

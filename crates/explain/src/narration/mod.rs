@@ -10,6 +10,7 @@ mod caption;
 mod changes;
 mod group;
 mod misplaced;
+mod narrated_acts;
 mod partition;
 mod placement;
 mod rack;

@@ -13,7 +13,6 @@ use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
-use scenario::runner::ExecutedLine;
 use simulation::act::Operation;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::loss::Cause;
@@ -29,6 +28,7 @@ use view::session::SessionView;
 
 use super::capacity;
 use super::caption::{Caption, Rank};
+use super::narrated_acts::NarratedActs;
 use super::partition::lagged;
 use super::situation::{Situation, last_operation};
 use crate::message::acks_arg;
@@ -66,12 +66,15 @@ pub struct SentRecord {
 impl SentRecord {
     /// The last record of the last `produce` among `acts`. `None` if that act has not handed a record to its producer
     /// yet.
-    pub fn last_of(view: &SessionView, acts: &[&ExecutedLine]) -> Option<SentRecord> {
-        let (act, produce) = acts.iter().rev().find_map(|act| match &act.line.command {
+    pub fn last_of(view: &SessionView, acts: NarratedActs<'_>) -> Option<SentRecord> {
+        let history = view.session().history();
+        // Every `produce` but the current act has sent something, so the search can skip the acts after the last send.
+        let up_to_last_send = acts.before(history.newest_send()? + 1);
+        let mut candidates = acts.newest_first().take(1).chain(up_to_last_send.newest_first());
+        let (act, produce) = candidates.find_map(|act| match &act.line.command {
             Command::Produce(produce) => Some((act, produce)),
             _ => None,
         })?;
-        let history = view.session().history();
         let (world, cluster) = (history.world(), &history.world().cluster);
         let (id, key) = match last_operation(view.session(), act)? {
             Operation::Command { command: ClientCommand::Send { records, .. }, .. } => {
@@ -93,7 +96,7 @@ impl SentRecord {
         let ledger = Ledger::new(world, history.track());
         let producer = name::node(cluster, NodeId::Client(id.producer));
         // The `lose` line that drops the response is one of the last two acts, at the same instant as the `produce`.
-        let is_answer_lost = acts.iter().rev().take(2).any(|other| {
+        let is_answer_lost = acts.newest_first().take(2).any(|other| {
             matches!(&other.line.command, Command::Lose(LinksName::One(link)) if !link.both_ways)
                 && other.from.time == act.from.time
                 && view::timeline::act::processes(other, history).last() == Some(&producer)

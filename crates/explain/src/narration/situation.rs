@@ -19,6 +19,7 @@ use view::ledger::misplaced::Misplaced;
 use view::name;
 use view::session::SessionView;
 
+use super::narrated_acts::NarratedActs;
 use super::record::SentRecord;
 
 /// How many partitions `relevant_partitions` picks by each of its three criteria.
@@ -36,8 +37,8 @@ pub enum Audience {
 /// The state at one position, and what has happened since the last narrated act.
 pub struct Situation<'a> {
     pub session: &'a Session,
-    /// The narrated acts so far, the current one last.
-    pub acts: Vec<&'a ExecutedLine>,
+    /// The narrated acts so far, including the current one.
+    pub acts: NarratedActs<'a>,
     /// The current act.
     pub act: &'a ExecutedLine,
     /// The processes that the act names.
@@ -59,8 +60,9 @@ impl<'a> Situation<'a> {
     pub fn read(view: &'a mut SessionView, audience: Audience) -> Option<Situation<'a>> {
         let (session, position) = (view.session(), view.session().history().position());
         let acts = narrated_acts(session, audience);
-        let act = *acts.last()?;
-        let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
+        let act = acts.newest_first().next()?;
+        let captions = session.captions();
+        let caption = captions[..captions.partition_point(|caption| caption.at.position <= position)].last();
         // On the page, a story caption after the position `first_narrated` replaces the narration. `finish`, which ends
         // a challenge, plays lines with captions, so for it even a caption after its first step counts.
         let first_narrated = act.from.position + u64::from(!matches!(act.line.command, Command::Finish));
@@ -68,7 +70,7 @@ impl<'a> Situation<'a> {
             return None;
         }
         let processes = view::timeline::act::processes(act, session.history());
-        let record = SentRecord::last_of(view, &acts);
+        let record = SentRecord::last_of(view, acts);
         let (mut consequences, losses) = view.consequences(act.from.position);
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
 
@@ -88,8 +90,9 @@ impl<'a> Situation<'a> {
         // The acts are read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         let acts = narrated_acts(session, audience);
-        let misplaced = misplaced_since(session.history(), acts.last()?.from.position);
-        Some(Situation { misplaced, session, act: acts.last()?, acts, processes, consequences, losses, record, board })
+        let act = acts.newest_first().next()?;
+        let misplaced = misplaced_since(session.history(), act.from.position);
+        Some(Situation { misplaced, session, act, acts, processes, consequences, losses, record, board })
     }
 
     pub fn world(&self) -> &'a World {
@@ -175,21 +178,9 @@ pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'
     choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
 }
 
-/// The acts between the story's `begin` and the current position that this audience is told of, oldest first.
-fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
-    let shown = session.begin().position..session.history().position();
-    let narrates_story = audience == Audience::CommandLine || session.captions().is_empty();
-    let is_narrated =
-        |act: &&ExecutedLine| (act.is_user_action || narrates_story) && shown.contains(&act.from.position);
-    let mut acts: Vec<&ExecutedLine> = session.acts().filter(is_narrated).collect();
-    // The page's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
-    acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {
-        (Command::Heal(healed), Command::Slow { .. }) => {
-            view::timeline::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time
-        }
-        _ => false,
-    });
-    acts
+/// The acts so far that this audience is told of.
+fn narrated_acts(session: &Session, audience: Audience) -> NarratedActs<'_> {
+    NarratedActs::of(session, audience == Audience::CommandLine || session.captions().is_empty())
 }
 
 /// The partitions with the most important changes, those that the named brokers lead, and those that they hold.

@@ -164,7 +164,7 @@ fn suggest_start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> 
 /// Suggests the first of these that the user has not seen yet: a send, a failover, a lost record, an ISR of one. After
 /// those it points to the stories.
 fn next_lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
-    let did = |test: fn(&Command) -> bool| situation.acts.iter().any(|act| test(&act.line.command));
+    let did = |test: fn(&Command) -> bool| situation.acts.newest_first().any(|act| test(&act.line.command));
     let name = situation.needs_naming(&partition.name).then_some(&partition.name);
     let leader = BrokerId(partition.leader?);
     let mut found = None;

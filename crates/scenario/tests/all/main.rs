@@ -23,6 +23,7 @@ mod quorum;
 mod racks;
 mod rate;
 mod rules;
+mod sends;
 mod session;
 mod stories;
 mod user_actions;

@@ -8,12 +8,16 @@
 //! of the run for the time line.
 
 mod checkpoints;
+mod sends;
 
+use replication::base::id::RecordId;
 use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
 
 use self::checkpoints::Checkpoints;
+pub use self::sends::Origin;
+use self::sends::Sends;
 use crate::act::Act;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;
@@ -58,6 +62,7 @@ pub struct History {
     notes: StepNotes,
     /// Keyed by the position before the step.
     choices: Map<Position, Choice>,
+    sends: Sends,
     checkpoints: Checkpoints,
     /// Cached state at the end of the run, while the current position is elsewhere.
     at_end: Option<World>,
@@ -84,6 +89,7 @@ impl History {
             world,
             notes: StepNotes::default(),
             choices: Map::new(),
+            sends: Sends::default(),
             before_target: None,
             before_seek: None,
             before_moments: None,
@@ -162,6 +168,16 @@ impl History {
         &self.choices
     }
 
+    /// The act before `position` that sent a record.
+    pub fn origin_of(&self, record: RecordId, position: Position) -> Option<Origin<'_>> {
+        self.sends.origin(record, position, |at| self.choices.get(&at).map(|choice| &choice.act))
+    }
+
+    /// The position of the newest act so far that has sent records, or started to send them at a rate.
+    pub fn newest_send(&self) -> Option<Position> {
+        self.sends.newest_before(self.position())
+    }
+
     pub fn checkpoints(&self) -> impl Iterator<Item = Position> {
         self.checkpoints.worlds().map(|world| world.cluster.steps)
     }
@@ -197,6 +213,7 @@ impl History {
             self.discard_after(position);
         }
         if !choice.is_default() {
+            self.sends.record(position, &choice.act);
             self.choices.insert(position, choice);
         }
         self.at_end = None;
@@ -360,6 +377,7 @@ impl History {
 
     fn discard_after(&mut self, position: Position) {
         self.choices.split_off(&position);
+        self.sends.truncate(position);
         self.checkpoints.truncate(position);
         for kept in [&mut self.before_target, &mut self.before_seek, &mut self.before_moments, &mut self.at_end] {
             kept.take_if(|world| world.cluster.steps > position);

@@ -6,7 +6,8 @@
 
 use std::sync::Arc;
 
-use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::why::{DeletionCause, Why};
@@ -133,6 +134,33 @@ pub struct Reader {
     steps: Map<Position, Vec<Consequence>>,
     /// A position, and the first record of each batch that was already lost there.
     lost_at: Option<(Position, Set<RecordId>)>,
+    committed: CommittedBatches,
+}
+
+/// Batches that need no check for a loss. A committed one stays in its leader's log, or expires there, as long as that
+/// broker leads and no log loses records.
+#[derive(Clone, Debug, Default)]
+struct CommittedBatches {
+    /// Where they were found committed, and the number of losses and the acting leaders there.
+    position: Position,
+    losses: usize,
+    leaders: Vec<(TopicPartition, Option<(BrokerId, LeaderEpoch)>)>,
+    /// For each producer, the index of its first batch that has to be checked.
+    first_to_check: Map<ClientId, usize>,
+}
+
+impl CommittedBatches {
+    /// Forgets the batches unless they are still committed in this world.
+    fn move_to(&mut self, world: &World) {
+        let cluster = &world.cluster;
+        let leader_of = |id| cluster.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
+        let leaders = Vec::from_iter(cluster.partitions().into_iter().map(|id| (id, leader_of(id))));
+        let losses = world.truth.losses.len();
+        if cluster.steps < self.position || losses != self.losses || leaders != self.leaders {
+            self.first_to_check = Map::new();
+        }
+        (self.position, self.losses, self.leaders) = (cluster.steps, losses, leaders);
+    }
 }
 
 impl Reader {
@@ -171,12 +199,12 @@ impl Reader {
 
     /// The records that are lost at the current position. Those that were not lost yet at `after` are flagged as new.
     pub fn losses(&mut self, history: &mut History, after: Position) -> Losses {
-        let mut losses = lost_in(history.world(), history);
+        let mut losses = lost_in(history.world(), history, &mut self.committed);
         if losses.batches.is_empty() {
             return losses;
         }
         if self.lost_at.as_ref().is_none_or(|(position, _)| *position != after) {
-            let before = lost_in(&history.world_at(after), history);
+            let before = lost_in(&history.world_at(after), history, &mut CommittedBatches::default());
             self.lost_at = Some((after, before.batches.iter().map(|(batch, _)| batch.first).collect()));
         }
         for (batch, is_new) in &mut losses.batches {
@@ -201,15 +229,20 @@ pub fn misplaced_since(history: &History, after: Position) -> Vec<Misplaced> {
 }
 
 /// The batches that are lost in this world, none of them flagged as new.
-fn lost_in(world: &World, history: &History) -> Losses {
+fn lost_in(world: &World, history: &History, committed: &mut CommittedBatches) -> Losses {
     let ledger = Ledger::new(world, history.track());
     let mut losses = Losses { batches: Vec::new(), is_complete: true };
-    for sender in world.truth.senders.values() {
+    committed.move_to(world);
+    for (client, sender) in &world.truth.senders {
         let count = sender.batches.len();
         losses.is_complete &= count <= NEWEST_BATCHES;
-        for batch in sender.batches.range(count.saturating_sub(NEWEST_BATCHES)..count) {
-            if ledger.fate(&batch) == Fate::Lost {
-                losses.batches.push((batch.into_owned(), false));
+        let first_to_check = committed.first_to_check.entry(*client).or_default();
+        *first_to_check = count.saturating_sub(NEWEST_BATCHES).max(*first_to_check);
+        for (index, batch) in (*first_to_check..).zip(sender.batches.range(*first_to_check..count)) {
+            match ledger.fate(&batch) {
+                Fate::Lost => losses.batches.push((batch.into_owned(), false)),
+                Fate::Committed if index == *first_to_check => *first_to_check += 1,
+                _ => {}
             }
         }
     }
