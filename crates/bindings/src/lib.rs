@@ -78,6 +78,20 @@ pub fn configs() -> JsValue {
     to_js(&view::story::config::configs())
 }
 
+/// The settings of Kafka that the model lacks, or has by another name.
+#[wasm_bindgen(js_name = otherConfigs, unchecked_return_type = "view.OtherConfig[]")]
+#[must_use]
+pub fn other_configs() -> JsValue {
+    to_js(&view::story::config::other_configs())
+}
+
+/// The remarks on a story without errors: the settings on each line that are not modelled.
+#[wasm_bindgen(js_name = findRemarks, unchecked_return_type = "view.StoryError[]")]
+#[must_use]
+pub fn find_remarks(text: &str) -> JsValue {
+    to_js(&session::find_remarks(text))
+}
+
 /// Every error in a story that can be found without running it.
 #[wasm_bindgen(js_name = findErrors, unchecked_return_type = "view.StoryError[]")]
 #[must_use]

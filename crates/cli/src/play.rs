@@ -34,10 +34,13 @@ pub fn list() -> Outcome {
     Ok(())
 }
 
-/// The story, or all its errors at once.
+/// The story, or all its errors at once. Its remarks are printed on standard error.
 pub fn parse(name: &str, text: &str) -> Result<Story, String> {
-    Story::parse(text)
-        .map_err(|_| Vec::from_iter(Story::find_errors(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
+    let story = Story::parse(text).map_err(|_| {
+        Vec::from_iter(Story::find_errors(text).iter().map(|error| format!("{name}: {error}"))).join("\n")
+    })?;
+    story.remarks().iter().for_each(|remark| eprintln!("{name}: {remark}"));
+    Ok(story)
 }
 
 /// The error of the failed line. If the line had a condition, such as `orders-0 leader=2`, all facts (`name=value`) of

@@ -4,7 +4,6 @@ use explain::Catalog;
 use explain::inspector::Selection;
 use explain::why::{Step, ask_all, questions_about};
 use scenario::language::value::{duration, print_duration};
-use scenario::story::Story;
 use view::board::Board;
 use view::board::viewport::Viewport;
 use view::session::SessionView;
@@ -12,6 +11,7 @@ use view::timeline::{Place, TimelinePart};
 use view::why::Question;
 
 use crate::input::read_story;
+use crate::play::parse;
 use crate::suggestions::unknown_name_error;
 
 #[derive(clap::Args)]
@@ -30,10 +30,9 @@ pub struct Args {
 
 pub fn run(args: &Args) -> Result<(), String> {
     let text = read_story(&args.story, &[])?;
-    let mut session = SessionView::open(&text).map_err(|first_error| {
-        let all = Vec::from_iter(Story::find_errors(&text).iter().map(|error| format!("{}: {error}", args.story)));
-        if all.is_empty() { format!("{}: {}", args.story, first_error.message) } else { all.join("\n") }
-    })?;
+    // Parsed only to report all of the story's errors at once, and its remarks.
+    parse(&args.story, &text)?;
+    let mut session = SessionView::open(&text).map_err(|error| format!("{}: {}", args.story, error.message))?;
     let timeline = session.timeline(/* from position */ 0);
     let Place { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));

@@ -64,6 +64,9 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         Command::Cluster(cluster) if cluster.quorum.as_ref().is_some_and(|quorum| !is_default_quorum(quorum)) => {
             "controller-ids=, active= or quorum-epoch=: a new quorum in the lab is c1 onwards, led by c1"
         }
+        Command::Cluster(cluster) if !cluster.topic_defaults.is_empty() => {
+            "a default for topics on the cluster line: give it on a `config cluster` line"
+        }
         Command::Print(Tool::DescribeConfigs { all: true, .. }) => {
             "all=true: Kafka lists many settings that the engine does not model"
         }

@@ -61,6 +61,16 @@ impl Story {
         errors
     }
 
+    /// One remark for each line that has settings which are not modelled.
+    pub fn remarks(&self) -> Vec<StoryError> {
+        let remarks = self.lines.iter().filter_map(|line| {
+            let (_, at) = line.ignored.first()?;
+            let names = Vec::from_iter(line.ignored.iter().map(|(name, _)| name.as_str())).join(", ");
+            Some(StoryError::new(Code::SettingIgnored, *at, names, "without effect here"))
+        });
+        remarks.take(limits::ERRORS).collect()
+    }
+
     /// Whether the story has a `trace all` line, which makes its output list every step.
     pub fn traces_all(&self) -> bool {
         self.lines.iter().any(|line| matches!(line.command, Command::TraceAll))

@@ -57,6 +57,9 @@ pub trait ConsoleHost: Host {
     /// The output of a story line that only prints; `None` for any other line.
     fn print_line(&mut self, line: &str) -> Option<Printout>;
 
+    /// The settings on a story line that are not modelled.
+    fn ignored_settings(&self, line: &str) -> Vec<String>;
+
     fn story_commands(&self) -> Vec<StoryCommand>;
 }
 

@@ -5,7 +5,7 @@
 //! the text commands in which scenarios are written.
 //!
 //! `printed` formats the output, `annotate` finds the parts of it that the page explains, `shell` adds pipes, files and
-//! jobs, and `complete` suggests the next word.
+//! jobs, and `complete` suggests the next word. `settings` knows the name of every setting of Kafka.
 
 pub mod annotate;
 pub mod complete;
@@ -18,6 +18,7 @@ mod options;
 mod pattern;
 pub mod printed;
 mod properties;
+pub mod settings;
 pub mod shell;
 mod standalone;
 mod text;

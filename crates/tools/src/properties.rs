@@ -1,22 +1,16 @@
 //! Settings given as flags or in properties files, and which of them reach the engine.
 
-use replication::base::config::{Kind, MigrationPolicy, Setting};
+use replication::base::config::{Kind, MigrationPolicy, Setting, TopicConfig};
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{MAX_ITEMS, Options};
+use crate::settings::Scope;
 use crate::text::quoted;
 
-/// Topic settings the engine lacks. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
-const UNMODELLED_TOPIC_SETTINGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level \
-    compression.type compression.zstd.level delete.retention.ms file.delete.delay.ms flush.ms index.interval.bytes \
-    local.retention.bytes local.retention.ms max.compaction.lag.ms message.timestamp.after.max.ms \
-    message.timestamp.before.max.ms message.timestamp.type min.cleanable.dirty.ratio min.compaction.lag.ms \
-    preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable segment.index.bytes \
-    segment.jitter.ms";
-
+/// Whether Kafka has this topic setting, and the engine lacks it.
 pub fn is_unmodelled_topic_setting(name: &str) -> bool {
-    is_listed(UNMODELLED_TOPIC_SETTINGS, name)
+    Scope::Topic.has(name) && !is_among(TopicConfig::SETTINGS, name)
 }
 
 /// Whether a blank-separated list has this word.
@@ -112,6 +106,16 @@ impl Properties {
         }
         context.note_ignored(&ignored);
         Properties(modelled)
+    }
+
+    /// Keeps the settings that Kafka has in `scope`, and names the others in a note. Kafka ignores them too.
+    pub fn known_to(&self, scope: Scope, context: &mut Context<'_>) -> Properties {
+        let (known, unknown): (Vec<_>, Vec<_>) = self.0.iter().cloned().partition(|(name, _)| scope.has(name));
+        if !unknown.is_empty() {
+            let names = Vec::from_iter(unknown.into_iter().map(|(name, _)| name)).join(", ");
+            context.note(&format!("Not a setting that Kafka 4.3 has for this client, so without effect: {names}."));
+        }
+        Properties(known)
     }
 
     /// The settings as ` name=value` words, to append to a command of a story (a scenario as text).

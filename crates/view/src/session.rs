@@ -102,6 +102,11 @@ pub fn find_errors(text: &str) -> Vec<StoryError> {
     Story::find_errors(text).iter().map(story_error).collect()
 }
 
+/// The remarks on a story without errors: the settings on each line that are not modelled.
+pub fn find_remarks(text: &str) -> Vec<StoryError> {
+    Story::parse(text).iter().flat_map(Story::remarks).map(|remark| story_error(&remark)).collect()
+}
+
 /// The story with a process's setting changed from the start; see `scenario::rebuild`.
 pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, StoryError> {
     rebuild::with_setting(text, whose, name, value).map_err(|error| story_error(&error))

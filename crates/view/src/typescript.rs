@@ -149,6 +149,7 @@ fn declarations() -> String {
         ConfigScope,
         ConfigKind,
         ConfigListing,
+        OtherConfig,
         ConfigView,
         ConfigValueView,
         StoryListing,

@@ -1416,6 +1416,12 @@ default: string, meaning: string,
  */
 dynamic: boolean, };
 
+export type OtherConfig = { name: string, 
+/**
+ * The topic setting of the model whose default it is; `None` if it is not modelled.
+ */
+defaultOf: string | null, };
+
 export type ConfigView = { scope: ConfigScope, 
 /**
  * `b1`, `orders.placed`, `order-service`; empty for the cluster-wide default of topic settings.

@@ -337,7 +337,16 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
             let command = Command::RunTo { time, steps: None };
             // The wait is in no story, so it borrows the place and text of the run's first line.
             let Line { at, ref text, lab, .. } = *run.executed[0].line;
-            let line = Line { at, text: text.clone(), group: Group::Time, lab, command, tool: None, racks: Vec::new() };
+            let line = Line {
+                at,
+                text: text.clone(),
+                group: Group::Time,
+                lab,
+                command,
+                tool: None,
+                racks: Vec::new(),
+                ignored: Vec::new(),
+            };
             run.shared_line(line.into(), /* is_user_action */ false).ok()?;
             either_undecided |= is_undecided(run);
         }

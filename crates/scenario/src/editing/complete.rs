@@ -2,13 +2,13 @@
 
 use super::argument_of;
 use crate::language::declared::{Client, Declarations};
-use crate::language::line;
 use crate::language::registry::{COMMANDS, find};
 use crate::language::sign::Sign;
 use crate::language::spec::Spec;
 use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank, tokens};
 use crate::language::value::{Kind, partition_names};
+use crate::language::{kafka_settings, line};
 use crate::story::text_lines;
 
 const MAX_PROPOSALS: usize = 12;
@@ -67,7 +67,8 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
         all.extend(setting.map_or(&[][..], |setting| tools::choices(setting.kind)).iter().map(ToString::to_string));
         return all;
     }
-    for name in spec.named.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
+    let setting_names = settings.iter().map(|setting| setting.name).chain(kafka_settings::converted_by(spec));
+    for name in spec.named.iter().map(|arg| arg.name).chain(setting_names) {
         if !before.iter().any(|word| word.key.as_deref() == Some(name)) {
             all.push(format!("{name}="));
         }

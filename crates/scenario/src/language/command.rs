@@ -93,6 +93,8 @@ pub struct Line {
     pub tool: Option<Arc<CommandLine>>,
     /// The racks that the line names. `command` has their brokers; those to which it cannot apply are skipped.
     pub racks: Vec<String>,
+    /// The line's settings that Kafka has and the model lacks, each with its location. They have no effect.
+    pub ignored: Vec<(String, SourceLocation)>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -302,6 +304,8 @@ pub struct ClusterLine {
     pub seed: u64,
     pub broker: BrokerConfig,
     pub controller: ControllerConfig,
+    /// The brokers' defaults for topics, as topic settings. They become cluster-wide defaults.
+    pub topic_defaults: Vec<(String, String)>,
     /// `None` for the single controller c1.
     pub quorum: Option<Setup>,
 }

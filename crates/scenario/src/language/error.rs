@@ -58,7 +58,7 @@ codes! {
     UnknownCommand = "unknown-command" "unknown command {}",
     MissingArgument = "missing-argument" "missing argument after {}",
     UnexpectedWord = "unexpected-word" "unexpected argument {}",
-    UnknownKey = "unknown-key" "unknown option {}",
+    UnknownKey = "unknown-key" "unexpected option {}",
     KeyTwice = "key-twice" "{} is given twice",
     BadValue = "bad-value" "cannot read {}",
     OutOfBounds = "out-of-bounds" "{} is out of bounds",
@@ -66,6 +66,8 @@ codes! {
     ToolArguments = "tool-arguments" "cannot run {}",
     /// Kafka can do this, and the model cannot.
     NotModelled = "not-modelled" "the model cannot run {}",
+    /// A remark and no mistake: the line has settings of Kafka that the model lacks.
+    SettingIgnored = "setting-ignored" "not modelled: {}",
     // Names.
     NoCluster = "no-cluster" "{} needs a cluster",
     ClusterTwice = "cluster-twice" "a second {}",

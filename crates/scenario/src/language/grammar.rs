@@ -132,7 +132,9 @@ static SCOPES: [(&str, &[Setting]); 6] = [
 
 /// Writes the table of settings: one row for each name, however many scopes have the setting.
 fn write_settings(out: &mut String) {
-    out.push_str("\n## Settings\n\nNames and defaults are those of Kafka 4.3.\n\n| setting | of | default | meaning |\n| --- | --- | --- | --- |\n");
+    out.push_str("\n## Settings\n\n");
+    out.push_str(include_str!("settings.md"));
+    out.push_str("\n| setting | of | default | meaning |\n| --- | --- | --- | --- |\n");
     let all = || SCOPES.iter().flat_map(|(scope, list)| list.iter().map(move |setting| (*scope, setting)));
     let mut listed = Set::new();
     for (_, first) in all().filter(|(_, setting)| listed.insert(setting.name)) {

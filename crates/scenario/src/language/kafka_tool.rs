@@ -76,7 +76,16 @@ fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Decla
             (Group::Clients, lab, command)
         }
     };
-    Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)), racks: Vec::new() })
+    Ok(Line {
+        at,
+        text: text.into(),
+        group,
+        lab,
+        command,
+        tool: Some(Arc::new(tool)),
+        racks: Vec::new(),
+        ignored: Vec::new(),
+    })
 }
 
 fn error(mistake: CommandError, at: SourceLocation, found: &str) -> StoryError {

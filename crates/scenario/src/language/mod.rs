@@ -12,6 +12,7 @@ pub mod error;
 pub mod formula;
 pub mod grammar;
 pub mod group;
+pub(crate) mod kafka_settings;
 mod kafka_tool;
 pub mod layer;
 pub mod lesson;

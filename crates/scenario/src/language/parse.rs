@@ -4,8 +4,6 @@
 
 use std::sync::Arc;
 
-use replication::base::config::topic_setting_name;
-
 use super::command::{Command, Group, Lab, Line};
 use super::condition::Condition;
 use super::declared::Declarations;
@@ -17,7 +15,7 @@ use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::quoted;
-use super::{kafka_tool, limits, racks};
+use super::{kafka_settings, kafka_tool, limits, racks};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
@@ -51,14 +49,32 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     if spec.name == "expect" && Formula::is_compound(&words[1..]) {
         let command = Command::ExpectCompound(Formula::read(&words[1..], at, declared)?);
         let text = written(spec, &words[1..]);
-        return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None, racks: Vec::new() }));
+        return Ok(Some(Line {
+            at,
+            text,
+            group: spec.group,
+            lab: Lab::Skips,
+            command,
+            tool: None,
+            racks: Vec::new(),
+            ignored: Vec::new(),
+        }));
     }
     // A line that names a rack can stand for several commands, one for each of the rack's brokers or connections.
     let racks::Expansion { argument_lists, racks } = racks::expand(spec, &arguments, number, declared)?;
     let (mut commands, names_rack) = (Vec::new(), !racks.is_empty());
+    let mut ignored = Vec::new();
     for list in &argument_lists {
-        let mut args =
-            Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused, names_rack };
+        let mut args = Args {
+            at,
+            command: spec,
+            values: Vec::new(),
+            extra: Vec::new(),
+            ignored: Vec::new(),
+            declared,
+            may_be_refused,
+            names_rack,
+        };
         read_arguments(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
             // `run untill …` was taken for `run` with a wrong time.
             Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
@@ -66,14 +82,24 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
             }
             _ => error,
         })?;
-        commands.push((spec.build)(&mut args)?);
+        // A `config` line whose settings are all left out has nothing to do, unless it must get an answer.
+        if !(spec.name.starts_with("config ") && args.extra.is_empty() && !args.ignored.is_empty()) || may_be_refused {
+            commands.push((spec.build)(&mut args)?);
+        }
+        ignored = args.ignored;
     }
+    let does_nothing = commands.is_empty() && !ignored.is_empty();
     let command = if commands.len() == 1 { commands.remove(0) } else { Command::Each(commands) };
     let sets_throttle = |key: &str| key == "throttle" || key.contains(".throttled.");
     declared.has_throttles |= arguments.iter().any(|word| word.key.as_deref().is_some_and(sets_throttle));
     // `reassign verify` only prints, unless it has throttles to clear.
     let clears_throttles = matches!(command, Command::VerifyReassignment { preserve_throttles: false, .. });
-    let group = if clears_throttles { Group::Administration } else { spec.group };
+    let group = match spec.group {
+        _ if clears_throttles => Group::Administration,
+        _ if does_nothing => Group::Checking,
+        group => group,
+    };
+    let lab = if ignored.is_empty() { spec.lab } else { Lab::Refuses("it has a setting that is not modelled") };
     let end = words.last().map_or(1, |word| word.end);
     let typed: String = text.chars().take(end as usize - 1).skip(first.column as usize - 1).collect();
     // Traces and the page show the line. It keeps its layout unless something in it was corrected.
@@ -81,7 +107,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
         && words.ends_with(&arguments)
         && typed.bytes().all(|byte| matches!(byte, b' '..=b'~'));
     let text = if is_clean { typed } else { written(spec, &arguments) };
-    Ok(Some(Line { at, text, group, lab: spec.lab, command, tool: None, racks }))
+    Ok(Some(Line { at, text, group, lab, command, tool: None, racks, ignored }))
 }
 
 /// A command with its arguments, in normalised form.
@@ -97,8 +123,16 @@ pub(super) fn condition(
 ) -> Result<Arc<Condition>, StoryError> {
     let command = find("expect", None).expect("it is a command");
     let (at, words) = (SourceLocation::new(number, words[0].column), corrected(command, words, declared));
-    let mut args =
-        Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false, names_rack: false };
+    let mut args = Args {
+        at,
+        command,
+        values: Vec::new(),
+        extra: Vec::new(),
+        ignored: Vec::new(),
+        declared,
+        may_be_refused: false,
+        names_rack: false,
+    };
     read_arguments(&mut args, number, &words)?;
     args.condition()
 }
@@ -196,17 +230,6 @@ fn unexpected_word(spec: &Spec, word: &Token, at: SourceLocation) -> StoryError 
     StoryError::quoting(Code::UnexpectedWord, at, &word.text, format!("usage: {usage}"))
 }
 
-/// If a broker setting is on the wrong kind of line, a hint that names the command that takes it.
-fn suggest_config_command(spec: &Spec, key: &str) -> Option<String> {
-    const FOR_BROKERS: [&str; 4] = ["config broker", "config cluster", "cluster", "config process"];
-    let takes_key = |name: &&str| {
-        let other = COMMANDS.iter().find(|other| other.name == *name);
-        other.is_some_and(|other| other.extra.settings().iter().any(|setting| setting.name == topic_setting_name(key)))
-    };
-    let command = FOR_BROKERS.into_iter().find(takes_key).filter(|_| FOR_BROKERS.contains(&spec.name))?;
-    Some(format!("this setting belongs on a `{command}` line"))
-}
-
 /// Stores a `key=value` that is not in `Spec::keys`: a setting, a fact or a plan entry. Fails if the command has no such key.
 fn read_extra(
     args: &mut Args<'_>,
@@ -216,25 +239,28 @@ fn read_extra(
     text_at: SourceLocation,
 ) -> Result<(), StoryError> {
     let spec = args.command;
-    if args.extra_at(key).is_some() {
+    if args.extra_at(key).is_some() || args.ignored.iter().any(|(name, _)| name == key) {
         return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));
+    }
+    if kafka_settings::is_ignored_by(spec, key) {
+        args.ignored.push((key.into(), at));
+        return Ok(());
     }
     // Facts and plan entries are checked when the command is built, and the settings of an `as=` line by the
     // controller.
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
         Extra::Settings(_) if args.may_be_refused => true,
-        extra => extra.has_setting(key),
+        Extra::Settings(_) | Extra::Nothing => kafka_settings::works_on(spec, key),
     };
     if !known {
         let mut all: Vec<_> = spec.named.iter().map(|arg| arg.name).collect();
         spec.extra.registries().iter().for_each(|settings| all.extend(settings.iter().map(|setting| setting.name)));
-        let expected = match all.is_empty() {
-            true => format!("{} takes no key=value", spec.name),
-            false => suggest_config_command(spec, key)
-                .or_else(|| did_you_mean(key, &all))
-                .unwrap_or_else(|| format!("{} takes {}", spec.name, choices(&all))),
-        };
+        let takes = if all.is_empty() { "no key=value".into() } else { choices(&all) };
+        all.extend(kafka_settings::names_for(spec));
+        let expected = kafka_settings::placement_hint(spec, key)
+            .or_else(|| did_you_mean(key, &all))
+            .unwrap_or_else(|| format!("{} takes {takes}", spec.name));
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));
     }
     args.extra.push((key.into(), word.text.clone(), at, text_at));

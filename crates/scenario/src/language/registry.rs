@@ -3,7 +3,7 @@
 //! parser, docs/stories.md, the page's menus and the editor's completion all read these definitions.
 
 mod admin;
-mod arguments;
+pub(super) mod arguments;
 mod capacity;
 mod challenges;
 mod checks;

@@ -117,6 +117,8 @@ pub struct Args<'a> {
     pub(super) values: Vec<(&'static str, Value, SourceLocation)>,
     /// The settings, facts or plan entries (see `Extra`): key, value, the key's location and the value's location.
     pub extra: Vec<(String, String, SourceLocation, SourceLocation)>,
+    /// The settings that are not modelled, each with its location.
+    pub ignored: Vec<(String, SourceLocation)>,
     /// The names that the story has introduced so far.
     pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.

@@ -9,10 +9,10 @@ use super::amount::bytes_per_second;
 use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
 use super::declared::Declarations;
 use super::error::SourceLocation;
-use super::racks;
 use super::spec::{Extra, Presence, Spec};
 use super::token::{Token, is_invisible};
 use super::value::{Kind, duration};
+use super::{kafka_settings, racks};
 
 /// The hyphen, and the dashes that word processors make of it.
 pub fn is_dash(c: char) -> bool {
@@ -88,7 +88,12 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
         let typed = keyword(typed);
         // Kafka names some defaults of topic settings differently: `log.retention.ms` is that of `retention.ms`.
         let typed = if spec.name == "config cluster" { config::topic_setting_name(&typed) } else { &typed };
-        keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied()
+        let of_kafka = || kafka_settings::names_for(spec).find(|name| *name == typed);
+        let of_command = keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied();
+        of_command.or_else(|| match of_kafka()? {
+            name if kafka_settings::works_on(spec, name) => Some((name, Expected::Setting)),
+            name => Some((name, Expected::Fact)),
+        })
     };
     let mut positional = spec.positional.iter().peekable();
     let mut rest = typed.iter().peekable();

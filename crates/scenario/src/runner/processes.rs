@@ -1,13 +1,15 @@
 //! Starts the cluster and acts on its processes.
 
-use replication::base::config::BrokerConfig;
+use replication::base::config::{BrokerConfig, ConfigResource};
 use replication::base::id::{BrokerId, ControllerId, NodeId};
+use replication::message::Request;
+use replication::message::admin::AlterConfigsRequest;
 use simulation::act::Operation;
 
 use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::facts::can_apply;
-use crate::language::command::{ClusterLine, Command, Line, RollWait};
+use crate::language::command::{AdminRequest, ClusterLine, Command, Line, RollWait};
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::NodeName;
 
@@ -35,7 +37,19 @@ impl Runner {
             config.rack = line.racks.get(index).filter(|rack| !rack.is_empty()).cloned();
             self.operate(Operation::AddBroker { id: BrokerId(*id), config }, at)?;
         }
+        if !line.topic_defaults.is_empty() {
+            self.wait(WaitTarget::Settled, SET_UP_TIMEOUT, at)?;
+            self.set_topic_defaults(&line.topic_defaults, at)?;
+        }
         self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)
+    }
+
+    /// Sets them as cluster-wide defaults, because the engine's topic settings have no static level.
+    fn set_topic_defaults(&mut self, defaults: &[(String, String)], at: SourceLocation) -> Outcome {
+        let configs =
+            defaults.iter().map(|(name, value)| (name.as_str().into(), Some(value.as_str().into()))).collect();
+        let request = Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Cluster, configs });
+        self.administer(&AdminRequest { request, name: None, additional: true, throttle: None }, at)
     }
 
     /// Starts a new broker. Before `begin` it waits for the broker, so that the next line can place replicas there.

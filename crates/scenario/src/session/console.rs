@@ -13,6 +13,7 @@ use tools::{Action, ConsoleHost, FirstArgument, Host, StoryCommand};
 
 use super::Session;
 use crate::language::command::Group;
+use crate::language::line;
 use crate::language::registry::COMMANDS;
 use crate::language::value::Kind;
 use crate::runner::ExecutedLine;
@@ -136,6 +137,11 @@ impl ConsoleHost for SessionHost<'_> {
     fn print_line(&mut self, line: &str) -> Option<Printout> {
         let tool = self.session().printing(line).ok()?;
         Some(self.print(&tool))
+    }
+
+    fn ignored_settings(&self, text: &str) -> Vec<String> {
+        let parsed = line(1, text, &mut self.session().declared.clone()).ok().flatten();
+        parsed.iter().flat_map(|line| &line.ignored).map(|(name, _)| name.clone()).collect()
     }
 
     fn story_commands(&self) -> Vec<StoryCommand> {

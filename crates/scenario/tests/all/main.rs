@@ -11,6 +11,7 @@ mod errors;
 mod gaps;
 mod groups;
 mod jumps;
+mod kafka_settings;
 mod language;
 mod least_min_isr;
 mod long_runs;

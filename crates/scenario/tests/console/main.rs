@@ -4,6 +4,7 @@ mod clients;
 mod pasting;
 mod plans;
 mod recorded;
+mod settings;
 mod shell;
 mod story_lines;
 mod terminal;

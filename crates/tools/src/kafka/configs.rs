@@ -14,6 +14,7 @@ use crate::options::{
 use crate::printed::admin::execution_failure;
 use crate::printed::configs::{Entities, describe, error_heading};
 use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
+use crate::settings::Scope;
 use crate::text::{duplicates, is_name_char, quoted};
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -220,13 +221,20 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
 /// The modelled ones among the given broker settings. A default for topics, such as `log.retention.ms`, gets the name
 /// of its topic setting, by which the engine knows it. Fails if a value is given for a setting that is not dynamic.
 fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
-    let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
+    // Source: DynamicConfig.Broker.nonDynamicProps.
+    let is_static = |name: &str| Scope::Broker.has(name) && !Scope::Dynamic.has(name);
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
     let read_only: Vec<_> = read_only.map(|(name, _)| &**name).collect();
     if !read_only.is_empty() {
         context.announce(Effect::Query(None))?;
         let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));
-        let note = "A broker reads this when it starts. Here you can change it with: config process b1 NAME=VALUE";
+        let is_in_model =
+            |name: &&str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
+        let note = if read_only.iter().all(is_in_model) {
+            "A broker reads this when it starts. Here you can change it with: config process b1 NAME=VALUE"
+        } else {
+            "A broker reads this from its properties file when it starts."
+        };
         let output = failure_heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
         return Err(Failure::from(output).with_note(note.into()));
     }

@@ -19,6 +19,7 @@ use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, VERSION, deprec
 use crate::printed::console_consumer::{Formatter, for_each_record, total};
 use crate::printed::{PartitionName, Tool};
 use crate::properties::{Properties, is_among, is_listed};
+use crate::settings::Scope;
 use crate::text::is_digits;
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -137,7 +138,7 @@ fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<P
         }
         settings.set("auto.offset.reset", "earliest");
     }
-    Ok(settings.modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
+    Ok(settings.known_to(Scope::Consumer, context).modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
 }
 
 fn parse_formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {

@@ -12,6 +12,7 @@ use crate::host::{Host, SECOND};
 use crate::options::{BOOTSTRAP_SERVER, Flag, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled};
 use crate::printed::Tool;
 use crate::properties::{Properties, is_among, is_listed};
+use crate::settings::Scope;
 use crate::text::{lines, quoted};
 
 /// A flag whose help is "Sets NAME" sets the producer setting NAME: `Producer::start` reads the name from the help.
@@ -104,7 +105,9 @@ impl Producer {
         let reader = Properties::of("reader", options, context)?;
         let reader =
             LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context));
-        let settings = settings.modelled(&|name| is_among(ProducerConfig::SETTINGS, name), context);
+        let settings = settings
+            .known_to(Scope::Producer, context)
+            .modelled(&|name| is_among(ProducerConfig::SETTINGS, name), context);
         let name = context.free_name("console-producer");
         context.act(&format!("console-producer {name}{}", settings.story_words()))?;
         Ok(Producer { name, topic: topic.into(), reader, is_sync: options.has("sync") })

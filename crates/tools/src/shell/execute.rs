@@ -6,7 +6,7 @@ use super::expand::{self, Variables, check_size};
 use super::parse::{self, SimpleCommand};
 use super::paste::{Unwrapped, program_name, unwrap};
 use super::{Deferred, MAX_BYTES};
-use crate::context::{Context, Draft, Files, Mode, Output, Stream};
+use crate::context::{Context, Draft, Files, Mode, Output, Stream, ignored};
 use crate::failure::{Failure, Outcome};
 use crate::host::{ConsoleHost, wait_for_last_change};
 use crate::kafka::{self, Job, TOOLS};
@@ -221,9 +221,9 @@ impl Execution<'_> {
             return Ok(());
         }
         if builtin.is_none() && !kafka::is_kafka_program(&name) {
-            return self
-                .run_other(program, &name, args, environment.is_last)
-                .map(|text| output.push(Stream::Stdout, &text));
+            let text = self.run_other(program, &name, args, environment.is_last, output)?;
+            output.push(Stream::Stdout, &text);
+            return Ok(());
         }
         let mut context = Context::new(self.host, self.files, Mode::Console);
         (context.stdin, context.must_end) = (environment.stdin, environment.is_piped);
@@ -239,8 +239,16 @@ impl Execution<'_> {
         outcome
     }
 
-    /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns the output.
-    fn run_other(&mut self, program: &str, name: &str, args: &[String], is_last: bool) -> Outcome<String> {
+    /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns what it
+    /// prints, and adds any remark to `output`.
+    fn run_other(
+        &mut self,
+        program: &str,
+        name: &str,
+        args: &[String],
+        is_last: bool,
+        output: &mut Output,
+    ) -> Outcome<String> {
         if name == "help" {
             let tools: String = TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)).collect();
             return Ok(format!("Kafka's tools (each has --help):\n{tools}{HELP}"));
@@ -248,10 +256,12 @@ impl Execution<'_> {
         let commands = self.host.story_commands();
         let mut names: Vec<_> = commands.iter().map(|command| split_while(command.name, |c| c != ' ').0).collect();
         if names.contains(&name) {
-            return self.run_story_line(
-                name.to_string() + &args.iter().map(|arg| format!(" {}", story_word(arg))).collect::<String>(),
-                is_last,
-            );
+            let line = name.to_string() + &args.iter().map(|arg| format!(" {}", story_word(arg))).collect::<String>();
+            let ignored_settings = self.host.ignored_settings(&line);
+            if !ignored_settings.is_empty() {
+                output.push(Stream::Note, &ignored(&ignored_settings));
+            }
+            return self.run_story_line(line, is_last);
         }
         if name.starts_with("docker") || is_listed("podman kubectl sudo systemctl kill pkill", name) {
             let start: String = args.iter().take(2).map(|arg| format!(" {arg}")).collect();

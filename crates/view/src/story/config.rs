@@ -7,9 +7,10 @@ use replication::base::config::{
     BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, Kind, ProcessConfig, ProducerConfig, Setting,
     TopicConfig,
 };
+use scenario::language::registry::COMMANDS;
 use serde::{Deserialize, Serialize};
 use simulation::cluster::{Cluster, Slot};
-use tools::choices;
+use tools::{choices, settings};
 
 use crate::name;
 
@@ -56,6 +57,27 @@ pub struct ConfigListing {
     pub meaning: &'static str,
     /// It can be changed at run time. Otherwise a process reads it only when it starts.
     pub dynamic: bool,
+}
+
+/// A setting of Kafka that the model does not have by this name.
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OtherConfig {
+    pub name: &'static str,
+    /// The topic setting of the model whose default it is; `None` if it is not modelled.
+    pub default_of: Option<&'static str>,
+}
+
+/// The settings of Kafka that no story command has by their own name.
+pub fn other_configs() -> Vec<OtherConfig> {
+    let is_taken = |name: &str| {
+        COMMANDS.iter().any(|spec| spec.extra.has_setting(name) || spec.named.iter().any(|arg| arg.name == name))
+    };
+    let others = settings::names().filter(|name| !is_taken(name));
+    others
+        .map(|name| OtherConfig { name, default_of: settings::topic_default(name).map(|it| it.topic_setting) })
+        .collect()
 }
 
 /// The settings of one process or topic at one position.

@@ -202,7 +202,7 @@ fn describe_setting_kind(kind: SettingKind) -> String {
     }
 }
 
-fn setting_error(
+pub fn setting_error(
     error: ConfigError,
     name: &str,
     text: &str,
@@ -211,7 +211,12 @@ fn setting_error(
 ) -> StoryError {
     match error {
         ConfigError::UnknownName { known } => {
-            StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(&known)))
+            // The parser lets through only names that the command has for some process.
+            let expected = match known[..] {
+                [key] => format!("give it with {key}="),
+                _ => format!("this kind of process has {}", choices(&known)),
+            };
+            StoryError::new(Code::UnknownKey, key_at, name, expected)
         }
         ConfigError::NotOfKind { kind } => {
             let is_number = text.parse::<i64>().is_ok();

@@ -9,6 +9,7 @@ use super::raft;
 use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
+use crate::language::kafka_settings::take_topic_defaults;
 use crate::language::limits;
 use crate::language::menu::{Menu, MenuTarget};
 use crate::language::raft::DeclaredQuorum;
@@ -71,6 +72,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
         Some((Value::Racks(racks), _)) => racks,
         _ => Vec::new(),
     };
+    let topic_defaults = take_topic_defaults(args)?;
     let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
     apply_settings(args, &mut |name, text| match name {
         // Each broker has its own rack, so the error points to `racks=`.
@@ -104,6 +106,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
         seed: args.number("seed").unwrap_or(1) as u64,
         broker,
         controller,
+        topic_defaults,
     })))
 }
 

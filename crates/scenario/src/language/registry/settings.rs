@@ -214,6 +214,10 @@ fn rule(args: &mut Args<'_>) -> BuildResult {
 
 /// A line's settings; at least one is required.
 fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> {
+    if let ([], [(name, at), ..]) = (&args.extra[..], &args.ignored[..]) {
+        let expected = "this setting is not modelled, so there is no request whose answer as= could name";
+        return Err(StoryError::new(Code::NotModelled, *at, name, expected));
+    }
     if args.extra.is_empty() {
         let known = args.command.extra.settings();
         let names = choices(known.iter().map(|setting| setting.name));
