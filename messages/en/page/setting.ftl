@@ -3,6 +3,8 @@
 
 search = Search settings
 noMatch = No setting matches.
+notModelled = Kafka has these settings too, but they are not modelled: { $names }
+defaultOf = { $name } is the brokers’ default for the topic setting { $setting }.
 scopes =
     .all = All
     .topic = Topic

@@ -2,6 +2,10 @@
 search = Buscar ajustes
 # en: 9d5f47ea
 noMatch = Ningún ajuste coincide.
+# en: 35722a2d
+notModelled = Kafka también tiene estos ajustes, pero no están modelados: { $names }
+# en: 6c5e127c
+defaultOf = { $name } es el valor por defecto de los brokers para el ajuste de topic { $setting }.
 # en: 38a81aeb
 scopes =
     .all = Todos

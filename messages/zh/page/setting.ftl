@@ -2,6 +2,10 @@
 search = 搜索设置
 # en: 9d5f47ea
 noMatch = 没有匹配的设置。
+# en: 35722a2d
+notModelled = Kafka 还有这些设置，但模型中没有：{ $names }
+# en: 6c5e127c
+defaultOf = { $name } 是主题设置 { $setting } 在 Broker 上的默认值。
 # en: 38a81aeb
 scopes =
     .all = 全部

@@ -4,7 +4,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
-import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
+import type { ConfigListing, ConfigScope, ConfigView, OtherConfig, StoryError } from '../engine/view';
 import { metadataOfChangedStory } from '../model/run/branch';
 import type { RunSource } from '../model/run/run';
 import type { ConfigOwner } from '../model/store/intent';
@@ -49,6 +49,19 @@ interface Row {
   lastSent?: { value: string; line: string };
 }
 
+/** The most names that the note on settings which are not modelled lists. */
+const MAX_NOT_MODELLED = 12;
+
+/** Says of each of these settings of Kafka that the model has it by another name, or lacks it. */
+function otherSettingNotes(settings: readonly OtherConfig[]): string[] {
+  const notes = settings.flatMap(({ name, defaultOf }) =>
+    defaultOf === null ? [] : [words.defaultOf({ name, setting: defaultOf })],
+  );
+  const names = settings.filter(({ defaultOf }) => defaultOf === null).map(({ name }) => name);
+  if (names.length > MAX_NOT_MODELLED) names.splice(MAX_NOT_MODELLED, names.length, '…');
+  return names.length === 0 ? notes : [...notes, words.notModelled({ names: names.join(', ') })];
+}
+
 /** `openInEditor` switches to the story tab, and shows there a changed story that has failed to run. */
 export function createSettingsTab(
   store: Store,
@@ -73,15 +86,21 @@ export function createSettingsTab(
   function template(): TemplateResult {
     const configs = store.read((run, { shownRun }) => shownRun && run.session.configsAt(shownRun.position)) ?? [];
     const inScope = store.engine.configs().filter(({ scope }) => view.scope === 'all' || view.scope === scope);
-    const matches = inScope.filter(({ name, meaning }) => matchesQuery(view.query, name, meaning));
+    const others = view.query.trim() === '' ? [] : store.engine.otherConfigs();
+    const otherMatches = others.filter(({ name }) => matchesQuery(view.query, name));
+    const matches = inScope.filter(
+      ({ name, meaning }) =>
+        matchesQuery(view.query, name, meaning) || otherMatches.some(({ defaultOf }) => defaultOf === name),
+    );
     const scopeOptions = (['all', ...SCOPES] as const).map((scope) => [scope, words.scopes[scope]] as const);
     return html`<div class="edit-ways">
         ${choiceButtons(words.scopeSelector, scopeOptions, [view.scope], (scope) => update({ scope }))}
         ${searchField(words.search, view.query, (query) => update({ query }))}
       </div>
       <p class="edit-status" role="status">${view.status}</p>
-      ${matches.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
-      ${SCOPES.map((scope) => section(scope, matches, configs))}`;
+      ${matches.length + otherMatches.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
+      ${SCOPES.map((scope) => section(scope, matches, configs))}
+      ${otherSettingNotes(otherMatches).map((note) => html`<p class="quiet edit-other">${note}</p>`)}`;
   }
 
   function section(scope: ConfigScope, matches: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {

@@ -32,6 +32,8 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
    */
   let loadedRunText: string | null = '';
   let errors: readonly StoryError[] = [];
+  /** The settings that are not modelled, by line. They do not keep the story from running. */
+  let remarks: readonly StoryError[] = [];
   /** Whether `errors` comes from running the text, rather than from checking it. */
   let hasRunFailed = false;
   /** The outcome of opening a file, shown until the text changes. */
@@ -67,6 +69,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
       loadRunText();
       redraw();
     };
+    const notes = [...errors, ...remarks];
     const highlightedLines = guard([text, errors], () => highlight(errors).map(highlightedLine));
     return html`<p class="edit-about">${words.introduction}</p>
       <div class="editor ${isFileDraggedOver ? 'over' : ''}" @dragover=${onDrag} @dragleave=${onDrag} @drop=${onDrag}>
@@ -80,7 +83,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
         ${isFileDraggedOver ? html`<p class="editor-drop">${words.dropHint}</p>` : nothing}
       </div>
       ${guard([text, caret], () => completions(text.slice(0, caret)))}
-      ${errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(errorItem)}</ol>`}
+      ${notes.length === 0 ? nothing : html`<ol class="editor-errors">${notes.map(errorItem)}</ol>`}
       <div class="edit-foot">
         <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys}
           @click=${run}>${words.run}</button>
@@ -165,6 +168,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   function checkText(): void {
     hasRunFailed = false;
     errors = store.read(() => store.engine.findErrors(text)) ?? [];
+    remarks = store.read(() => store.engine.findRemarks(text)) ?? [];
   }
 
   /** Shows an error that only running the text could find. */
@@ -186,7 +190,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     return html`<li>
       <button type="button" class="plain"
         @click=${() => selectError(error)}>${words.errorLocation({ line: error.line, column: error.column })}</button>
-      <span class="error">${error.reason}</span></li>`;
+      <span class=${remarks.includes(error) ? 'quiet' : 'error'}>${error.reason}</span></li>`;
   }
 
   function redrawAtFirstError(): void {

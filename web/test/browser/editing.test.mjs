@@ -106,6 +106,24 @@ test('a consumer reads on with another isolation, which only the model can', asy
   });
 });
 
+test('the search for settings and the story editor know the settings that only Kafka has', async () => {
+  await withDetails(site, desktop, async (page) => {
+    await openSettings(page);
+    const search = dialog(page).getByRole('searchbox');
+    await search.fill('log.retention.hours');
+    await dialog(page).getByText('default for the topic setting retention.ms').waitFor();
+    await dialog(page).getByLabel('retention.ms').waitFor();
+    await search.fill('buffer.memory');
+    await dialog(page).getByText('not modelled: buffer.memory').waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await openTool(page, 'Story text');
+    await text(page).fill('cluster brokers=1\ntopic t cleanup.policy=delete\n');
+    await dialog(page).getByText('not modelled: cleanup.policy').waitFor();
+    await state(page, 'No syntax errors.');
+  });
+});
+
 test('a rule of Kafka is switched off and on; a note stands over everything meanwhile', async () => {
   await withDetails(site, desktop, async (page) => {
     await openSettings(page);

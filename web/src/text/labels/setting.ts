@@ -6,6 +6,8 @@ import { text } from '../phrases';
 export const settingWords = labelFile('setting', {
   search: "Search settings",
   noMatch: "No setting matches.",
+  notModelled: ($: { names: Value }) => (text`Kafka has these settings too, but they are not modelled: ${$.names}`),
+  defaultOf: ($: { name: Value; setting: Value }) => (text`${$.name} is the brokers’ default for the topic setting ${$.setting}.`),
   scopes: {
     all: "All",
     topic: "Topic",
