@@ -23,7 +23,7 @@ use simulation::world::World;
 
 use crate::board::read::as_broker;
 use crate::internal;
-use crate::ledger::misplaced::{Misplaced, misplaced};
+use crate::ledger::misplaced::{Misplaced, misplaced, oldest_appended_since};
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
 /// ISR changes, deletions, transactions, refusals), only the first and the newest are read. Of the moments since the
@@ -218,9 +218,10 @@ impl Reader {
 pub fn misplaced_since(history: &History, after: Position) -> Vec<Misplaced> {
     let (world, mut all) = (history.world(), Vec::new());
     let ledger = Ledger::new(world, history.track());
-    for sender in world.truth.senders.values() {
+    for (client, oldest) in &oldest_appended_since(&ledger, after, NEWEST_BATCHES) {
+        let sender = &world.truth.senders[client];
         let count = sender.batches.len();
-        for mut found in misplaced(&ledger, sender, count.saturating_sub(NEWEST_BATCHES)..count) {
+        for mut found in misplaced(&ledger, sender, count.saturating_sub(NEWEST_BATCHES).max(*oldest)..count) {
             found.overtaken_by = found.overtaken_by.filter(|_| found.first_step > after);
             all.extend((found.last_step > after).then_some(found));
         }

@@ -1,8 +1,11 @@
 //! Finds the batches that a leader's log has more than once, or behind a batch that their producer sent later.
 
-use replication::base::id::{RecordId, TopicPartition};
+use std::iter::successors;
+
+use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::map::Map;
-use simulation::ground_truth::{BatchTruth, Sender};
+use replication::base::offset::Offset;
+use simulation::ground_truth::{Append, BatchTruth, RecordTruth, Sender, appends};
 use simulation::ledger::Ledger;
 
 /// A batch that is duplicated, overtaken or both.
@@ -47,6 +50,29 @@ pub fn misplaced(ledger: &Ledger<'_>, sender: &Sender, indexes: std::ops::Range<
     }
     all.reverse();
     all
+}
+
+/// For each sender, the index of its oldest batch that a leader's log has from an append after this step. Only the
+/// newest `limit` batches of a log are read.
+pub fn oldest_appended_since(ledger: &Ledger<'_>, step: u64, limit: usize) -> Map<ClientId, usize> {
+    let (world, mut oldest) = (ledger.world, Map::new());
+    for partition in world.truth.partitions.keys() {
+        let leader = ledger.registration(*partition).and_then(|record| record.leader);
+        let Some(log) = leader.and_then(|leader| world.cluster.log(leader, *partition)) else { continue };
+        let before = |offset: Offset| log.batch_at(Offset(offset.0 - 1));
+        let newest_first = successors(before(log.log_end_offset()), |later| before(later.base_offset));
+        for stored in newest_first.take(limit).filter(|stored| stored.control.is_none()) {
+            let id = stored.records[0].id;
+            let Some((RecordTruth { batch: Some(index), .. }, Some(batch))) = world.truth.record(id) else { break };
+            let is_stored = |append: &&Append| append.base_offset == stored.base_offset;
+            if appends(&batch).filter(is_stored).all(|append| append.step <= step) {
+                break;
+            }
+            let known = oldest.entry(id.producer).or_insert_with(|| index as usize);
+            *known = (index as usize).min(*known);
+        }
+    }
+    oldest
 }
 
 /// Whether a leader's log has this batch with a producer id, and so with sequence numbers.
