@@ -329,10 +329,12 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
             add(Kind::LeftIsr, Some(partition), broker(id), None, step.departure_reason(*partition, *id));
         }
         for id in to.iter().filter(|id| !from.contains(id)) {
-            // A follower that completes a reassignment is elected in the step in which it joins, but has caught up first.
+            // A follower that completes a reassignment is elected in the step in which it joins, but has caught up
+            // first. So has a preferred leader whose joining and election a quorum commits together.
             let election = step.leaders.get(partition).filter(|(_, leader)| *leader == Some(*id));
-            let has_caught_up =
-                election.is_none_or(|(previous, _)| matches!(step.election(*partition, *previous), Reason::Moved));
+            let has_caught_up = election.is_none_or(|(previous, _)| {
+                matches!(step.election(*partition, *previous), Reason::Moved | Reason::Preferred)
+            });
             add(
                 Kind::JoinedIsr,
                 Some(partition),

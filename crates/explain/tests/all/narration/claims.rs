@@ -385,7 +385,10 @@ impl Checker<'_> {
             "cuts-tail" => is_back()? && happened("truncated", broker()?) && self.is_alone_if_said(message, broker()?),
             "tail-gone" => happened("truncated", started()?) && self.is_alone_if_said(message, started()?),
             "back-with-tail" => is_back()? && self.first_difference(id()?, broker()?, leader()?).is_some(),
-            "logs-part" => self.first_difference(id()?, started()?, leader()?) == number(message, "offset"),
+            "logs-part" => {
+                self.first_difference(id()?, started()?, leader()?) == number(message, "offset")
+                    && number(message, "leader")? == i64::from(leader()?.0)
+            }
             _ => return Some(Verdict::Unknown),
         }))
     }

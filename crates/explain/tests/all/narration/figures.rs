@@ -93,7 +93,7 @@ fn numbers_in(value: &Value) -> Vec<i64> {
 struct Figures<'a> {
     world: &'a World,
     cluster: &'a Cluster,
-    /// The fact's partition, or all if it names none.
+    /// The partitions that have had the name in the fact, the newest first, or all if it names none.
     partitions: Vec<TopicPartition>,
     variables: Vec<(&'static str, Value)>,
 }
@@ -102,10 +102,13 @@ impl<'a> Figures<'a> {
     fn of(world: &'a World, fact: &Fact) -> Self {
         let (cluster, variables) = (&world.cluster, fact.wording().variables);
         let named = variables.iter().find_map(|variable| match variable {
-            ("partition", Value::Text(partition)) => name::find_partition(cluster.metadata()?, partition),
+            ("partition", Value::Text(partition)) => Some(partition),
             _ => None,
         });
-        Figures { world, cluster, partitions: named.map_or_else(|| cluster.partitions(), |id| vec![id]), variables }
+        // Clients and brokers may still hold a partition of a deleted topic, and its name may be in use again.
+        let is_meant = |id: &TopicPartition| named.is_none_or(|it| *it == name::partition(cluster.metadata(), *id));
+        let partitions = world.truth.partitions.keys().rev().copied().filter(is_meant).collect();
+        Figures { world, cluster, partitions, variables }
     }
 
     fn problem(&self, fact: &Fact) -> Option<String> {
@@ -239,7 +242,8 @@ impl<'a> Figures<'a> {
         };
         Some(match fact {
             Fact::BatchQueued { records, batches, .. } => cluster.clients.iter().any(|name| {
-                let queue = self.producer(name).and_then(|it| it.accumulator().queues().get(&id));
+                let queues = self.producer(name).map(|it| it.accumulator().queues());
+                let queue = self.partitions.iter().find_map(|id| queues?.get(id).filter(|it| !it.batches.is_empty()));
                 let sizes = queue.iter().flat_map(|it| it.batches.iter()).map(|batch| batch.records().len() as u32);
                 (sizes.clone().sum::<u32>(), sizes.count() as u32) == (*records, *batches)
             }),

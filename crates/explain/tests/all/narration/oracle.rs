@@ -242,11 +242,11 @@ impl Oracle {
         after: &Cluster,
     ) {
         let was_eligible = |broker| old.isr.contains(&broker) || old.elr.contains(&broker);
-        // A follower that completes a reassignment joins the ISR and replaces the removed leader in one step.
+        // A follower that completes a reassignment joins the ISR and replaces the removed leader in one step. A
+        // quorum can also commit a follower's joining together with its election, and the old leader then stays in sync.
+        let has_given_way = |old: BrokerId| new.replicas.contains(&old) && !new.isr.contains(&old);
         let is_unclean = new.leader != old.leader
-            && new
-                .leader
-                .is_some_and(|leader| !was_eligible(leader) && old.leader.is_none_or(|it| new.replicas.contains(&it)));
+            && new.leader.is_some_and(|leader| !was_eligible(leader) && old.leader.is_none_or(has_given_way));
         let epoch = |cluster: &Cluster, broker| Some(cluster.metadata()?.brokers.get(&broker)?.broker_epoch);
         let has_restarted = |broker| epoch(after, broker).is_some() && epoch(before, broker) != epoch(after, broker);
         let reasons_to_leave = |oracle: &Oracle, broker: BrokerId| {
@@ -288,11 +288,7 @@ impl Oracle {
         for broker in new.isr.iter().filter(|broker| !old.isr.contains(broker)) {
             self.proposed_out.remove(&(id, *broker));
             let reason =
-                if new.leader == Some(*broker) && old.leader.is_none_or(|leader| new.replicas.contains(&leader)) {
-                    "available"
-                } else {
-                    "none"
-                };
+                if new.leader == Some(*broker) && old.leader.is_none_or(has_given_way) { "available" } else { "none" };
             self.add(after, "joined-isr", Some(NodeId::Broker(*broker)), Some(id)).reasons = vec![reason.into()];
         }
         for broker in old.elr.iter().filter(|broker| !new.elr.contains(broker) && has_restarted(**broker)) {

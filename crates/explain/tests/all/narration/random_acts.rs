@@ -38,7 +38,7 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 2] = [475, 956];
+const ONCE_FAILED: [u64; 3] = [340, 475, 956];
 
 fn seeds() -> Range<u64> {
     let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..60 };
@@ -105,8 +105,8 @@ struct Coverage {
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
     let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed)));
-    let mut failures = Vec::from_iter(all.filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
-    let of_fuzzer = seeds().filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
+    let mut failures = Vec::from_iter(all.clone().filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
+    let of_fuzzer = all.filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
     failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
     let Coverage { commands, sentences, positions, suggestions, facts } = &coverage;
     let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
@@ -242,10 +242,13 @@ fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
         oracle.watch(view.session().history(), from, end);
         if from < end && dice.index_below(acts.len()) < ACTS_PER_FUZZER_STORY {
             view.seek(from);
+            let line_number = act.line.at.line as usize;
             let (command, line) = (view::timeline::act::command_name(&act.line), &act.line.text);
             let act =
                 Act { command, line, from, acted: act.to.position.min(end), end, lost_before: lost_records(view) };
-            check_act(view, &act, &oracle, dice, coverage, |_| {}).map_err(|problem| format!("fuzzer's {problem}"))?;
+            let story_so_far = || Vec::from_iter(story.lines().take(line_number)).join("\n");
+            check_act(view, &act, &oracle, dice, coverage, |_| {})
+                .map_err(|problem| format!("fuzzer's {problem}\n{}", story_so_far()))?;
         }
     }
     Ok(())
