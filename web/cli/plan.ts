@@ -12,7 +12,8 @@ import { decodeText } from '../src/text/file_text';
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
       Reads the output of Kafka's tools, from standard input if no file is named, and prints all answers or one.
       QUESTION is --health, --restart TARGET, --crash TARGET, --gone TARGET, --reassignment, --rolling-restart,
-      --weak-spots, --controllers or --lag GROUP. TARGET is a broker's id, a rack's name, or rack:NAME.
+      --weak-spots, --controllers or --lag GROUP. TARGET is a node's id, a rack's name, or rack:NAME.
+      Several with commas, as in --gone 4,5, mean all of them at once.
       --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, \
 3 for unknown, 2 for unusable input.`;

@@ -8,7 +8,8 @@ use crate::input::read_paste;
 
 const EXIT_STATUS: &str = "\
 Without a question, all answers are printed. With one, the exit status is 0 for yes or harmless, 1 for no or harmful,
-3 for unknown, and 2 for unusable input. TARGET is a broker's id, a rack's name, or rack:NAME.";
+3 for unknown, and 2 for unusable input. TARGET is the id of a broker or controller, a rack's name, or rack:NAME.
+Several with commas, as in --gone 4,5, mean all of them at once.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXIT_STATUS)]
@@ -31,7 +32,7 @@ pub struct Args {
     /// Print JSON, with all lists and commands in full
     #[arg(long)]
     json: bool,
-    /// Print long lists and commands in full
+    /// Print long lists in full, and the steps of every answer
     #[arg(long)]
     full: bool,
     /// Does everything work?

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::group::{Group, PartitionName};
 
 pub const MIN_ISR: &str = "min.insync.replicas";
+pub const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
 
 /// Configuration by Kafka's names.
 pub type Settings = BTreeMap<String, String>;
@@ -17,6 +18,8 @@ pub struct Facts {
     pub brokers: BTreeMap<i32, BrokerFacts>,
     /// The text lists all live brokers, so any other broker is down.
     pub lists_live_brokers: bool,
+    /// Each such list, by the number of commands before it.
+    pub live_lists: BTreeMap<usize, BTreeSet<i32>>,
     pub topics: BTreeMap<String, TopicFacts>,
     pub listing: Listing,
     /// Broker settings and cluster-wide defaults. Each has the value from its source with the highest precedence.
@@ -34,8 +37,10 @@ pub struct Facts {
     pub groups: BTreeMap<String, Group>,
     /// The first offset of each hanging transaction.
     pub hanging: BTreeMap<PartitionName, i64>,
-    /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
-    pub refused: BTreeSet<String>,
+    /// What logs, metrics and health checks report about partitions, without their replicas.
+    pub symptoms: BTreeSet<(PartitionName, Symptom)>,
+    /// Settings that the text gives twice for the same owner, with different values.
+    pub repeated_settings: BTreeSet<String>,
     /// Partitions that a reassignment plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
     /// The lowest replication throttle among the brokers' settings, in bytes per second.
@@ -44,14 +49,83 @@ pub struct Facts {
     pub command_throttle: Option<u64>,
     /// The sums of the BytesInPerSec metrics by topic. The key `None` has those for all topics.
     pub write_rates: BTreeMap<Option<String>, u64>,
-    /// The address in a pasted command line.
-    pub bootstrap_server: Option<String>,
-    /// The file that a pasted command line gives to `--command-config`.
-    pub command_config: Option<String>,
+    pub tools: Tools,
+    pub commands: Vec<Command>,
+    pub identities: Identities,
     /// Lines that were not understood, by line number.
     pub unread: BTreeMap<usize, String>,
-    /// How many of the `unread` lines look like the row of a partition.
-    pub unreadable_rows: usize,
+    /// Those of the `unread` lines that seem to be about the cluster's state or settings.
+    pub unreadable: BTreeSet<usize>,
+    /// One of them is a reassignment plan, or an entry of one.
+    pub has_unreadable_plan: bool,
+    /// Lines that report an error, by line number.
+    pub errors: BTreeMap<usize, String>,
+    pub tool_failures: BTreeSet<ToolFailure>,
+    /// How many lines are known to say nothing about replication, such as prompts.
+    pub irrelevant_lines: usize,
+}
+
+/// How the user calls Kafka's tools. The advised commands do the same.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Tools {
+    /// The address in a pasted command line, quoted for a shell.
+    pub bootstrap_server: Option<String>,
+    /// The file that it gives to `--command-config`, quoted for a shell.
+    pub command_config: Option<String>,
+    /// Their names have no `.sh`, as in Confluent's packages.
+    pub lack_suffix: bool,
+    /// They are older than 4.2, in which all of them got the same names for the same flags (KIP-1147).
+    pub are_before_4_2: bool,
+}
+
+/// A pasted command line, and what the output up to the next one names.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Command {
+    pub line: usize,
+    pub server: Option<String>,
+    pub lists_all_topics: bool,
+    pub topics: BTreeSet<String>,
+    pub brokers: BTreeSet<i32>,
+    /// The output has an id that an earlier output has too, so both are from one cluster.
+    pub repeats_an_id: bool,
+}
+
+/// What tells one cluster from another: its id, those of its topics, and the addresses of its brokers.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Identities {
+    /// By what is identified, such as `topic orders`: its id or address, and the line that has it first.
+    known: BTreeMap<String, (String, usize)>,
+    /// The addresses in the lists of brokers.
+    pub hosts: BTreeSet<String>,
+    /// The first thing that has two ids or addresses, as a clause.
+    pub mismatch: Option<String>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum ToolFailure {
+    NotInstalled,
+    BrokerTimeout,
+    ControllerTimeout,
+}
+
+/// What can be wrong with a partition, the worst first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Symptom {
+    Leaderless,
+    /// Its topic was created, but no leader has been chosen yet.
+    NeverLed,
+    /// It answers acks=all with NOT_ENOUGH_REPLICAS.
+    Refusing,
+    UnderReplicated,
+}
+
+/// The last ISR that a log line or a metric gives for a partition.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ReportedIsr {
+    pub line: usize,
+    /// `None` if they are only counted.
+    pub members: Option<Vec<i32>>,
+    pub size: usize,
 }
 
 /// What the pasted commands asked for.
@@ -110,6 +184,9 @@ pub struct BrokerFacts {
     /// The text has a place for this broker's rack. If `rack` is still `None`, the broker has no rack.
     pub shows_rack: bool,
     pub alive: Option<bool>,
+    pub has_failed_log_directory: bool,
+    /// The names of the replication throttles that are set for this broker alone.
+    pub throttles: BTreeSet<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -128,6 +205,7 @@ pub struct TopicFacts {
     pub repeated: bool,
     /// By partition number.
     pub rows: BTreeMap<i32, Row>,
+    pub reported_isrs: BTreeMap<i32, ReportedIsr>,
 }
 
 /// What the text states about one partition.
@@ -139,6 +217,8 @@ pub struct Row {
     pub listed: bool,
     /// `Some(None)`: the partition has no leader.
     pub leader: Option<Option<i32>>,
+    /// The lack of a leader is printed as -1.
+    pub has_leader_minus_one: bool,
     pub replicas: Option<Vec<i32>>,
     pub isr: Option<Vec<i32>>,
     /// From a NOT_ENOUGH_REPLICAS message that gives the size of the ISR without its members.
@@ -176,6 +256,8 @@ pub struct Quorum {
     pub voters: Vec<i32>,
     /// Voters that have stopped fetching.
     pub silent: Vec<i32>,
+    /// Voters that fetch but are far behind, each with the number of records that it lacks.
+    pub behind: BTreeMap<i32, i64>,
     pub observers: Option<Vec<i32>>,
     /// From `--replication`, which shows each voter, so `silent` is complete.
     pub lists_fetches: bool,
@@ -208,6 +290,30 @@ impl Facts {
         self.topics.entry(name.into()).or_default()
     }
 
+    pub(crate) fn report(&mut self, topic: &str, partition: i32, symptom: Symptom) {
+        self.symptoms.insert(((topic.into(), partition), symptom));
+    }
+
+    /// Records the id or address of something, such as the `id` of `topic orders`, that one cluster has only once.
+    pub(crate) fn identify(&mut self, subject: &str, attribute: &str, value: &str, line: usize) {
+        let Identities { known, mismatch, .. } = &mut self.identities;
+        let (first, first_line) = known.entry(format!("{subject} {attribute}")).or_insert_with(|| (value.into(), line));
+        if first != value {
+            mismatch
+                .get_or_insert(format!("{subject} has another {attribute} in line {line} than in line {first_line}"));
+        } else if let Some(command) = self.commands.last_mut() {
+            command.repeats_an_id |= *first_line < command.line;
+        }
+    }
+
+    pub(crate) fn set_for_topic(&mut self, topic: &str, name: String, value: String) {
+        let is_decisive = name == MIN_ISR || name == UNCLEAN_ELECTION;
+        let subject = is_decisive.then(|| name.clone());
+        let old = self.topic(topic).settings.insert(name, value.clone());
+        let changed = subject.filter(|_| old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)));
+        self.repeated_settings.extend(changed.map(|name| format!("{name} of {topic}")));
+    }
+
     /// Records a broker setting, unless a source of higher precedence has set it. A throttle goes into
     /// `configured_throttle` instead.
     pub(crate) fn set_default(&mut self, source: Source, name: String, value: String) {
@@ -218,6 +324,12 @@ impl Facts {
         }
         if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
             self.default_min_isr.entry(source).or_default().insert(min_isr.into());
+        }
+        // Of `min.insync.replicas`, each value is tried.
+        let is_decisive = name == UNCLEAN_ELECTION || name == "default.replication.factor";
+        let old = self.settings.get(&name).filter(|_| is_decisive && self.sources.get(&name) == Some(&source));
+        if old.is_some_and(|old| !old.eq_ignore_ascii_case(&value)) {
+            self.repeated_settings.insert(name.clone());
         }
         if self.sources.get(&name).is_none_or(|known| *known <= source) {
             self.sources.insert(name.clone(), source);
@@ -233,12 +345,21 @@ impl Facts {
     /// Merges a row into what is known of the partition. A row that a tool listed wins over one from a log line,
     /// otherwise the later row wins.
     pub(crate) fn add_row(&mut self, topic: &str, partition: i32, new: Row) {
+        if let Some(command) = self.commands.last_mut().filter(|_| new.listed) {
+            command.brokers.extend(new.replicas.iter().flatten());
+            if !command.topics.contains(topic) {
+                command.topics.insert(topic.into());
+            }
+        }
         let topic = self.topic(topic);
+        if let Some(size) = new.isr.as_ref().map(Vec::len).or(new.isr_size).filter(|_| !new.listed) {
+            topic.reported_isrs.insert(partition, ReportedIsr { line: new.line, members: new.isr.clone(), size });
+        }
         let Some(old) = topic.rows.remove(&partition) else {
             let mentioned = distinct(new.mentioned);
             return drop(topic.rows.insert(partition, Row { mentioned, ..new }));
         };
-        topic.repeated |= old.listed && new.listed && (old.leader != new.leader || old.isr != new.isr);
+        topic.repeated |= old.listed && new.listed && old.differs_from(&new);
         let (winner, mut loser) = if old.listed && !new.listed { (old, new) } else { (new, old) };
         if winner.listed && loser.listed {
             // kafka-topics leaves these columns out once a reassignment is over.
@@ -268,6 +389,16 @@ impl Facts {
             ..winner
         };
         topic.rows.insert(partition, merged);
+    }
+}
+
+impl Row {
+    /// Whether two listings of a partition disagree. Tools print an ISR in different orders, or not at all.
+    fn differs_from(&self, other: &Row) -> bool {
+        let differ = |a: &Option<Vec<i32>>, b: &Option<Vec<i32>>| {
+            a.as_ref().zip(b.as_ref()).is_some_and(|(a, b)| BTreeSet::from_iter(a) != BTreeSet::from_iter(b))
+        };
+        self.leader != other.leader || differ(&self.isr, &other.isr) || differ(&self.replicas, &other.replicas)
     }
 }
 

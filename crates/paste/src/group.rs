@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A topic and the number of one of its partitions.
 pub type PartitionName = (String, i32);
 
+pub(crate) const REBALANCING_STATES: [&str; 4] =
+    ["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"];
+
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Group {
     pub is_rebalancing: bool,
@@ -58,6 +61,24 @@ impl Owner {
 }
 
 impl Group {
+    /// Takes a state by Kafka's name, such as `Stable`. Source: GroupState.
+    pub(crate) fn set_state(&mut self, state: &str) {
+        (self.is_rebalancing, self.is_empty) = (REBALANCING_STATES.contains(&state), state == "Empty");
+    }
+
+    /// Takes a row of offsets. If the partition has one already, that is from an earlier output.
+    pub(crate) fn record(&mut self, partition: PartitionName, mut progress: Progress) {
+        self.idle_members.remove(progress.owner.member().unwrap_or_default());
+        if let Some(before) = self.partitions.get(&partition) {
+            progress.earlier = before.earlier.or(Some(before.now));
+            // The partition has gained a member, so a notice that the group is empty or rebalancing is out of date.
+            if progress.owner.member().is_some() && before.owner == Owner::Nobody {
+                (self.is_empty, self.is_rebalancing) = (false, false);
+            }
+        }
+        self.partitions.insert(partition, progress);
+    }
+
     pub fn members(&self) -> BTreeSet<&str> {
         let owners = self.partitions.values().filter_map(|progress| progress.owner.member());
         owners.chain(self.idle_members.iter().map(String::as_str)).collect()

@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-use crate::facts::{Quorum, Settings, Version};
+use crate::facts::{Quorum, Settings, Symptom, Tools, Version};
 use crate::group::{Group, PartitionName};
 use crate::words::count;
 
@@ -36,6 +36,10 @@ pub struct Layout {
     pub producer: Settings,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
+    /// Unhealthy partitions that are not among those of `topics`, because the text lacks their replicas or their ISR.
+    pub unlisted: BTreeMap<Symptom, Vec<String>>,
+    /// By broker, the names of the replication throttles that are set for it.
+    pub broker_throttles: BTreeMap<i32, BTreeSet<String>>,
     /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
     pub rates: Rates,
@@ -44,10 +48,7 @@ pub struct Layout {
     pub groups: BTreeMap<String, Group>,
     /// The first offset of each hanging transaction.
     pub hanging: BTreeMap<PartitionName, i64>,
-    /// The address in a pasted command line.
-    pub bootstrap_server: Option<String>,
-    /// The file that a pasted command line gives to `--command-config`.
-    pub command_config: Option<String>,
+    pub tools: Tools,
     /// Sorted by kind.
     pub notes: Vec<Note>,
 }
@@ -76,11 +77,20 @@ pub enum Scope {
     SomePartitions,
 }
 
-/// A part of the cluster that exists but that the text does not show. With any of these, the planner cannot answer
-/// "Yes" to a question such as "May I restart this broker?".
+/// A reason why the text does not tell the cluster's whole state, the gravest first. With any of these, the planner
+/// cannot answer "Yes" to a question such as "May I restart this broker?".
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Gap {
+    SecondCluster,
+    /// Brokers answered the tools, but no controller did.
+    ControllerTimeout,
+    UnreadablePlan,
+    /// A row, a setting or another entry could not be read.
     UnreadableRows,
+    Contradiction,
+    Errors,
+    /// Some partitions are `unlisted`.
+    UnlistedPartitions,
     /// A header counts more partitions than there are rows.
     MissingRows,
     /// The command had a filter, such as `--under-replicated-partitions`.
@@ -91,6 +101,13 @@ pub enum Gap {
     PartialRows,
     /// There are more voters than the model runs.
     ExtraControllers,
+}
+
+impl Gap {
+    /// Whether something is wrong with what the text has, as opposed to something that it lacks.
+    pub fn is_flaw(self) -> bool {
+        self <= Gap::Errors
+    }
 }
 
 /// The brokers and controllers whose state is a guess.
@@ -132,6 +149,8 @@ pub struct Topic {
     pub marked_for_deletion: bool,
     /// Whether a replication throttle applies to some of its replicas. `None` if the text does not list its settings.
     pub has_throttled_replicas: Option<bool>,
+    /// Its settings that list throttled replicas, each with its entries: `*`, or partition and broker as in `0:1`.
+    pub throttled_replicas: BTreeMap<String, BTreeSet<String>>,
     pub settings: Settings,
     /// Sorted by number. Partitions that the text leaves out are absent.
     pub partitions: Vec<Partition>,
@@ -156,6 +175,8 @@ pub struct Partition {
     pub isr_unknown: bool,
     /// Where a pasted plan puts it.
     pub target: Option<Vec<i32>>,
+    /// It is being moved, but the text does not say to which of its replicas. `adding` is a guess.
+    pub target_unknown: bool,
     /// The plan's log directory for each broker of `target`. Empty if it names none.
     pub log_dirs: Vec<String>,
     /// The text has only the plan, so `replicas` is a copy of `target`.
@@ -193,12 +214,30 @@ pub enum NoteKind {
     Assumed,
     #[serde(rename = "Not understood")]
     NotUnderstood,
+    #[serde(rename = "Error in the text")]
+    Error,
+}
+
+impl Topic {
+    /// Whether a throttle applies when this follower fetches. Source: ThrottledReplicaListValidator; KIP-73.
+    pub fn throttles(&self, partition: &Partition, follower: i32) -> bool {
+        self.throttled_replicas.iter().any(|(name, list)| {
+            let broker = if name.starts_with("leader") { partition.leader } else { Some(follower) };
+            list.contains("*") || broker.is_some_and(|id| list.contains(&format!("{}:{id}", partition.number)))
+        })
+    }
+}
+
+/// Whether a topic or partition belongs to Kafka or its tools, like `__consumer_offsets` and `_schemas`.
+pub fn is_internal(name: &str) -> bool {
+    name.starts_with('_')
 }
 
 impl std::fmt::Display for Note {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self.kind {
             NoteKind::NotUnderstood => write!(f, "Not understood: {}", self.text),
+            NoteKind::Error => write!(f, "Error in the text: {}", self.text),
             kind => write!(f, "{kind:?}: {}", self.text),
         }
     }
@@ -215,6 +254,28 @@ impl Layout {
     /// Panics if there is no such topic.
     pub fn topic(&self, name: &str) -> &Topic {
         &self.topics[self.topics.binary_search_by(|topic| topic.name.as_str().cmp(name)).expect("the topic exists")]
+    }
+
+    pub fn find(&self, topic: &str, number: i32) -> Option<(&Topic, &Partition)> {
+        let topic = self.has_topic(topic).then(|| self.topic(topic))?;
+        let at = topic.partitions.binary_search_by_key(&number, |partition| partition.number).ok()?;
+        Some((topic, &topic.partitions[at]))
+    }
+
+    /// The notes that belong above every verdict: what was skipped, and what does not fit.
+    pub fn warnings(&self) -> impl Iterator<Item = &Note> {
+        let kinds = [NoteKind::Conflict, NoteKind::Error, NoteKind::NotUnderstood];
+        kinds.into_iter().flat_map(|kind| self.notes.iter().filter(move |note| note.kind == kind))
+    }
+
+    pub(crate) fn add_unlisted(&mut self, symptom: Symptom, partition: String) {
+        self.gaps.insert(Gap::UnlistedPartitions);
+        self.unlisted.entry(symptom).or_default().push(partition);
+    }
+
+    /// Whether the node is a controller and no broker.
+    pub fn is_separate_controller(&self, id: i32) -> bool {
+        self.quorum.voters.contains(&id) && self.broker(id).is_none()
     }
 
     pub fn has_topic(&self, name: &str) -> bool {

@@ -12,6 +12,7 @@ pub mod limits;
 pub mod rate;
 mod read;
 mod resolve;
+pub mod shell;
 pub mod words;
 
 pub use read::{is_name_character, read};

@@ -23,6 +23,16 @@ pub fn list(items: impl IntoIterator<Item = impl Display>) -> String {
     }
 }
 
+/// Like `list`, but names every item.
+pub fn full_list(items: &[impl Display]) -> String {
+    match items {
+        [first @ .., last] if first.len() > 1 => {
+            format!("{} and {last}", Vec::from_iter(first.iter().map(ToString::to_string)).join(", "))
+        }
+        _ => list(items),
+    }
+}
+
 /// "broker 1", "brokers 1 and 2".
 pub fn brokers(ids: &[i32]) -> String {
     format!("{} {}", agree(ids.len(), "broker", "brokers"), list(ids))

@@ -11,8 +11,6 @@ use crate::advice::Action;
 
 /// The short form of an answer (its `Display` without `#`) names at most this many partitions of a finding.
 const MAX_SHORT_FORM_PARTITIONS: usize = 8;
-/// The short form leaves out longer commands.
-const MAX_SHORT_FORM_COMMAND_BYTES: usize = 1_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -27,12 +25,14 @@ pub enum Question {
     Lag { group: String },
 }
 
-/// The broker or rack that a what-if question is about.
+/// What a what-if question is about. An id may also be that of a controller.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Target {
     Broker(i32),
+    /// Several at once.
+    Brokers(Vec<i32>),
     Rack(String),
 }
 
@@ -85,6 +85,8 @@ pub struct Answer {
     pub findings: Vec<Finding>,
     /// What to do, in order.
     pub steps: Vec<Step>,
+    /// What would make the answer more exact, but need not be done.
+    pub notes: Vec<Hint>,
     /// The story of the cluster up to `begin`. Of a large cluster, an excerpt with the partitions of the findings.
     #[serde(skip)]
     pub setup: String,
@@ -102,7 +104,7 @@ pub struct Finding {
     pub partitions: Vec<String>,
 }
 
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Step {
     pub text: String,
@@ -112,21 +114,36 @@ pub struct Step {
     pub loses: Vec<String>,
     /// The partitions that stop taking writes by this step.
     pub interrupts: Vec<String>,
-    /// What was executed on a clone. `None` if the step asks for a fact, or is about a consumer group.
+    /// If it stands for the same step on several nodes: those steps, each with its own command.
+    pub parts: Vec<Step>,
+    /// What was executed on a clone. `None` if the step has `parts`, asks for a fact, or is about a consumer group.
     #[serde(skip)]
     pub action: Option<Action>,
+}
+
+/// A fact that the paste lacks, and the command that prints it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Hint {
+    pub text: String,
+    pub command: String,
 }
 
 impl Step {
     /// A step that was not executed on the model, such as a request for more output.
     pub(crate) fn lookup(text: impl Into<String>, command: impl Into<Option<String>>) -> Step {
-        Step { text: text.into(), command: command.into(), loses: Vec::new(), interrupts: Vec::new(), action: None }
+        Step { text: text.into(), command: command.into(), ..Step::default() }
     }
 }
 
 impl Answer {
     pub(crate) fn new(question: impl Into<String>) -> Answer {
         Answer { question: question.into(), ..Answer::default() }
+    }
+
+    /// The steps one node at a time, as they were executed.
+    pub fn single_steps(&self) -> impl Iterator<Item = &Step> {
+        self.steps.iter().flat_map(|step| if step.parts.is_empty() { std::slice::from_ref(step) } else { &step.parts })
     }
 
     /// Sets the verdict. The outcome is `Ok` for a good tone, and otherwise `Harmful`.
@@ -161,28 +178,18 @@ impl Answer {
     }
 }
 
-impl fmt::Display for Target {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Target::Broker(id) => write!(f, "broker {id}"),
-            Target::Rack(name) => write!(f, "rack {name}"),
-        }
-    }
-}
-
-/// The short form. The alternate form, `{:#}`, has all lists and commands in full.
+/// The short form. The alternate form, `{:#}`, lists all partitions of each finding.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let is_full = f.alternate();
         writeln!(f, "{} {}\n  {}", self.question, self.verdict, self.reason)?;
         for (number, step) in (1..).zip(&self.steps) {
             writeln!(f, "  {number}. {}", step.text)?;
-            match step.command.as_deref().unwrap_or_default() {
-                long if long.len() > MAX_SHORT_FORM_COMMAND_BYTES && !is_full => {
-                    writeln!(f, "       # This command has {} characters; --full prints it.", long.len())?
-                }
-                command => command.lines().try_for_each(|line| writeln!(f, "       {line}"))?,
-            }
+            write_command(f, step.command.as_deref().unwrap_or_default())?;
+        }
+        for Hint { text, command } in &self.notes {
+            writeln!(f, "  Note: {text}")?;
+            write_command(f, command)?;
         }
         for Finding { label, partitions, .. } in &self.findings {
             let shown_count = if is_full { partitions.len() } else { partitions.len().min(MAX_SHORT_FORM_PARTITIONS) };
@@ -191,4 +198,8 @@ impl fmt::Display for Answer {
         }
         Ok(())
     }
+}
+
+fn write_command(f: &mut fmt::Formatter<'_>, command: &str) -> fmt::Result {
+    command.lines().try_for_each(|line| writeln!(f, "       {line}"))
 }

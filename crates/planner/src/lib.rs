@@ -30,7 +30,8 @@ use std::rc::Rc;
 
 use paste::choices::Choices;
 use paste::group::Group;
-use paste::layout::{Layout, Partition, Topic};
+use paste::layout::{Layout, Partition, Topic, is_internal};
+use paste::words::{agree, full_list};
 
 use answer::{Fault, Question, Target};
 use model::cluster::{Cluster, Placement};
@@ -121,6 +122,8 @@ impl Planner {
             let faults = faults.filter(|fault| !is_down || *fault != Fault::Crash);
             questions.extend(faults.map(|fault| Question::WhatIf { target: target.clone(), fault }));
         }
+        let controllers = self.layout.quorum.voters.iter().filter(|id| self.layout.is_separate_controller(**id));
+        questions.extend(controllers.map(|id| Question::WhatIf { target: Target::Broker(*id), fault: Fault::Stop }));
         questions.push(Question::RollingRestart);
         questions
     }
@@ -155,13 +158,48 @@ impl Planner {
         format!("{}-{}", self.topic_of(partition).name, self.pasted(partition).number)
     }
 
+    fn is_internal(&self, partition: usize) -> bool {
+        is_internal(&self.topic_of(partition).name)
+    }
+
+    /// The partitions in the order in which they are shown: those of the user's own topics first.
+    fn own_first(&self, partitions: &[usize]) -> impl Iterator<Item = usize> {
+        let of_kind = |internal| partitions.iter().copied().filter(move |index| self.is_internal(*index) == internal);
+        of_kind(false).chain(of_kind(true))
+    }
+
     fn names(&self, partitions: &[usize]) -> Vec<String> {
-        partitions.iter().map(|index| self.name(*index)).collect()
+        self.own_first(partitions).map(|index| self.name(index)).collect()
     }
 
     /// "a-0, a-1, a-2 and 7 more".
     fn list(&self, partitions: &[usize]) -> String {
-        paste::words::list(partitions.iter().map(|index| std::fmt::from_fn(|f| f.write_str(&self.name(*index)))))
+        let names = self.own_first(partitions).map(|index| std::fmt::from_fn(move |f| f.write_str(&self.name(index))));
+        paste::words::list(names)
+    }
+
+    /// Like `list`, for indexes into `Layout::topics`.
+    fn list_topics(&self, topics: &[usize]) -> String {
+        let mut names = Vec::from_iter(topics.iter().map(|topic| &self.layout.topics[*topic].name));
+        names.sort_by_key(|name| is_internal(name));
+        paste::words::list(names)
+    }
+
+    /// "brokers 1 and 2", "broker 1 and controller 901". It names all of them.
+    fn describe_nodes(&self, ids: &[i32]) -> String {
+        let (controllers, brokers): (Vec<i32>, _) = ids.iter().partition(|id| self.layout.is_separate_controller(**id));
+        let groups = [(brokers, "broker", "brokers"), (controllers, "controller", "controllers")];
+        let present = groups.iter().filter(|(ids, ..)| !ids.is_empty());
+        paste::words::list(
+            present.map(|(ids, one, many)| format!("{} {}", agree(ids.len(), one, many), full_list(ids))),
+        )
+    }
+
+    fn describe_target(&self, target: &Target) -> String {
+        match target {
+            Target::Rack(name) => format!("rack {name}"),
+            _ => self.describe_nodes(&self.members(target)),
+        }
     }
 
     /// The consumer groups, the one with the largest lag first.
@@ -182,18 +220,39 @@ impl Planner {
         self.layout.broker(id)?.rack.as_deref()
     }
 
-    /// The ids of the brokers that a target names.
+    /// The ids of the brokers and controllers that a target names, in ascending order.
     fn members(&self, target: &Target) -> Vec<i32> {
-        let ids = self.layout.brokers.iter().map(|broker| broker.id);
-        ids.filter(|id| match target {
-            Target::Broker(broker) => id == broker,
-            Target::Rack(rack) => self.rack_of(*id) == Some(rack),
-        })
-        .collect()
+        let mut ids = match target {
+            Target::Broker(id) => vec![*id],
+            Target::Brokers(ids) => ids.clone(),
+            Target::Rack(rack) => {
+                let ids = self.layout.brokers.iter().map(|broker| broker.id);
+                ids.filter(|id| self.rack_of(*id) == Some(rack)).collect()
+            }
+        };
+        ids.sort_unstable();
+        ids.dedup();
+        ids
     }
 
-    /// Whether the layout has all brokers of the target as down.
+    /// The `members` of a target. Fails unless the cluster has all that it names.
+    fn existing_members(&self, target: &Target) -> Result<Vec<i32>, String> {
+        let members = self.members(target);
+        let exists = |id: i32| self.layout.broker(id).is_some() || self.layout.is_separate_controller(id);
+        match members.iter().find(|id| !exists(**id)) {
+            Some(id) => Err(format!("This cluster has no broker {id}.")),
+            None if members.is_empty() => Err(format!("This cluster has no {}.", self.describe_target(target))),
+            None => Ok(members),
+        }
+    }
+
+    fn are_separate_controllers(&self, ids: &[i32]) -> bool {
+        !ids.is_empty() && ids.iter().all(|id| self.layout.is_separate_controller(*id))
+    }
+
+    /// Whether the layout has all nodes of the target as down.
     fn is_down(&self, target: &Target) -> bool {
-        self.members(target).iter().all(|id| self.layout.broker(*id).is_some_and(|broker| broker.down))
+        let is_down = |id: &i32| self.layout.broker(*id).map_or(self.layout.quorum.silent.contains(id), |b| b.down);
+        self.members(target).iter().all(is_down)
     }
 }

@@ -1,7 +1,7 @@
 //! The data about a cluster that the page shows with every answer.
 
 use paste::group::{Group, Progress};
-use paste::layout::{Broker, Note, Scope, Topic};
+use paste::layout::{Broker, Gap, Note, Scope, Topic};
 use serde::Serialize;
 
 use crate::Planner;
@@ -14,6 +14,8 @@ use crate::answer::{Question, Tone};
 pub struct Overview {
     pub summary: String,
     pub notes: Vec<Note>,
+    /// Those of the notes that are shown above the verdict.
+    pub warnings: Vec<Note>,
     pub brokers: Vec<BrokerRow>,
     pub racks: Vec<String>,
     pub topics: Vec<TopicRow>,
@@ -30,7 +32,7 @@ pub struct Overview {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ControllerRow {
     pub id: i32,
-    #[cfg_attr(test, ts(type = "'active' | 'standby' | 'down' | 'unknown'"))]
+    #[cfg_attr(test, ts(type = "'active' | 'standby' | 'behind' | 'down' | 'unknown'"))]
     pub state: &'static str,
 }
 
@@ -97,6 +99,7 @@ impl Planner {
             state: match () {
                 () if layout.open.voters.contains(id) => "unknown",
                 () if !cluster.runs(*id) => "down",
+                () if cluster.voters_behind().contains(id) => "behind",
                 () if cluster.active_controller() == Some(*id) => "active",
                 () => "standby",
             },
@@ -112,6 +115,7 @@ impl Planner {
             groups: self.groups_by_lag().into_iter().map(group_table).collect(),
             summary: layout.summary(),
             notes: layout.notes.clone(),
+            warnings: layout.warnings().cloned().collect(),
             brokers: layout.brokers.iter().map(broker_row).collect::<Result<_, String>>()?,
             racks: self.racks(),
             topics: layout.topics.iter().map(topic_row).collect(),
@@ -125,8 +129,9 @@ impl Planner {
     /// What somebody who pastes this text most likely wants to know.
     fn suggested_question(&self) -> Question {
         let layout = &self.layout;
-        let has_whole_cluster = layout.scope == Scope::AllTopics && layout.gaps.is_empty();
+        let has_whole_cluster = layout.scope == Scope::AllTopics && layout.gaps.iter().all(|gap| gap.is_flaw());
         match self.groups_by_lag().first() {
+            _ if layout.gaps.contains(&Gap::ControllerTimeout) => Question::Health,
             Some((name, _)) if !has_whole_cluster => Question::Lag { group: name.to_string() },
             _ if layout.topics.is_empty() && !layout.quorum.voters.is_empty() => Question::Controllers,
             _ if self.has_reassignment() => Question::Reassignment,

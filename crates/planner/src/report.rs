@@ -2,7 +2,7 @@
 //! their arguments, and leave the rest to this module.
 
 use paste::choices::Choices;
-use paste::layout::{Note, NoteKind};
+use paste::layout::Note;
 use serde::{Deserialize, Serialize};
 
 use crate::Planner;
@@ -10,6 +10,9 @@ use crate::answer::{Answer, Fault, Outcome, Question, Target};
 
 /// The exit status if a question cannot be answered at all. It is not 1, which means "no".
 pub const UNUSABLE_INPUT: u8 = 2;
+
+/// Among all answers, one with a longer command is printed without its steps. Asked for by itself, it has them all.
+const MAX_COMMAND_BYTES_AMONG_ALL: usize = 4_000;
 
 /// The command's options. At most one of them is a question.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -21,7 +24,7 @@ pub struct Request {
     pub rolling_restart: bool,
     pub reassignment: bool,
     pub controllers: bool,
-    /// A broker's id, a rack's name, or `rack:` and a name.
+    /// A node's id, a rack's name, or `rack:` and a name. Several, also with commas between them, mean all at once.
     pub restart: Vec<String>,
     pub crash: Vec<String>,
     pub gone: Vec<String>,
@@ -59,8 +62,41 @@ fn parse_target(text: &str) -> Target {
     }
 }
 
+/// What the values of one option name together.
+fn parse_targets(values: &[String], planner: &Planner) -> Result<Target, String> {
+    let items = values.iter().flat_map(|value| value.split(',')).map(str::trim).filter(|item| !item.is_empty());
+    match &Vec::from_iter(items.map(parse_target))[..] {
+        [] => Err("Expected a broker's id, a rack's name, or several with commas.".into()),
+        [only] => Ok(only.clone()),
+        several => {
+            let members = several.iter().map(|target| planner.existing_members(target));
+            Ok(Target::Brokers(members.collect::<Result<Vec<_>, _>>()?.concat()))
+        }
+    }
+}
+
+/// An answer as one of many. It has all of its steps or none, because the rest of a plan can do harm without them.
+fn abridged(mut answer: Answer) -> String {
+    let mut commands = answer.steps.iter().flat_map(|step| &step.command);
+    if commands.all(|command| command.len() <= MAX_COMMAND_BYTES_AMONG_ALL) {
+        return answer.to_string();
+    }
+    (answer.steps, answer.notes) = Default::default();
+    format!("{answer}  The steps have long commands. Ask this question by itself, or add --full.\n")
+}
+
 impl Request {
-    fn questions(&self) -> Vec<Question> {
+    fn what_ifs(&self) -> impl Iterator<Item = (&Vec<String>, Fault)> {
+        let all = [(&self.restart, Fault::Stop), (&self.crash, Fault::Crash), (&self.gone, Fault::Gone)];
+        all.into_iter().filter(|(targets, _)| !targets.is_empty())
+    }
+
+    fn question_count(&self) -> usize {
+        self.other_questions().len() + self.what_ifs().count()
+    }
+
+    /// The questions that have no target.
+    fn other_questions(&self) -> Vec<Question> {
         let general = [
             (self.health, Question::Health),
             (self.weak_spots, Question::WeakSpots),
@@ -70,9 +106,6 @@ impl Request {
         ];
         let mut questions =
             Vec::from_iter(general.into_iter().filter_map(|(is_asked, question)| is_asked.then_some(question)));
-        for (targets, fault) in [(&self.restart, Fault::Stop), (&self.crash, Fault::Crash), (&self.gone, Fault::Gone)] {
-            questions.extend(targets.iter().map(|text| Question::WhatIf { target: parse_target(text), fault }));
-        }
         questions.extend(self.lag.iter().map(|group| Question::Lag { group: group.clone() }));
         questions
     }
@@ -80,14 +113,13 @@ impl Request {
     /// `text` is the paste (the output of Kafka's tools on the user's cluster), or why it could not be read.
     pub fn run(&self, text: Result<&str, &str>) -> Report {
         // Without a question, 1 cannot be mistaken for "no".
-        let error_status = if self.questions().is_empty() { 1 } else { UNUSABLE_INPUT };
+        let error_status = if self.question_count() == 0 { 1 } else { UNUSABLE_INPUT };
         let report = text.map_err(String::from).and_then(|text| self.report(text));
         report.unwrap_or_else(|message| Report { stdout: String::new(), stderr: message + "\n", status: error_status })
     }
 
     fn report(&self, text: &str) -> Result<Report, String> {
-        let asked = self.questions();
-        if asked.len() > 1 {
+        if self.question_count() > 1 {
             return Err("Ask one question at a time, or none for all answers.".into());
         }
         let choices = Choices {
@@ -99,6 +131,10 @@ impl Request {
         };
         let planner = Planner::new(text, &choices)?;
         let layout = planner.layout();
+        let mut asked = self.other_questions();
+        for (targets, fault) in self.what_ifs() {
+            asked.push(Question::WhatIf { target: parse_targets(targets, &planner)?, fault });
+        }
         let questions = if asked.is_empty() { planner.questions() } else { asked.clone() };
         let (mut answers, mut stdout) = (Vec::new(), String::new());
         if asked.is_empty() {
@@ -119,7 +155,8 @@ impl Request {
             match (self.json, self.full) {
                 (true, _) => answers.push(answer),
                 (false, true) => stdout += &format!("{gap}{answer:#}"),
-                (false, false) => stdout += &format!("{gap}{answer}"),
+                (false, false) if asked.is_empty() => stdout += &format!("{gap}{}", abridged(answer)),
+                (false, false) => stdout += &answer.to_string(),
             }
         }
         if self.json {
@@ -127,8 +164,7 @@ impl Request {
             stdout = serde_json::to_string(&json).map_err(|error| error.to_string())? + "\n";
         }
         // A single answer comes without the notes, but nobody should miss that a line was skipped.
-        let is_warning = |note: &&Note| matches!(note.kind, NoteKind::Conflict | NoteKind::NotUnderstood);
-        let warnings = layout.notes.iter().filter(is_warning).filter(|_| !asked.is_empty() && !self.json);
+        let warnings = layout.warnings().filter(|_| !asked.is_empty() && !self.json);
         Ok(Report { stdout, stderr: warnings.map(|note| format!("{note}\n")).collect(), status })
     }
 }

@@ -1,8 +1,9 @@
 //! Picks, from the Kafka settings in the text that the user pasted, those that affect the planner's answers, and turns
 //! them into the configuration of the simulated brokers and controllers.
 
+pub(crate) use paste::facts::UNCLEAN_ELECTION;
 use paste::facts::{MIN_ISR, Settings};
-use paste::layout::{Layout, NoteKind};
+use paste::layout::{Gap, Layout, NoteKind};
 use paste::words::count;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
 use replication::quorum::image::ELR_FEATURE;
@@ -27,7 +28,6 @@ const TOPIC_SETTINGS: [(&str, &str); 4] = [
     ("max.message.bytes", "message.max.bytes"),
 ];
 pub(crate) const FLUSH_MESSAGES: &str = "flush.messages";
-pub(crate) const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
 
 /// Removes from `layout` (the cluster as it was read from the text) the settings that are not listed above, and writes
 /// the brokers' defaults into each topic. Adds notes for the user on unused and invalid settings.
@@ -58,6 +58,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
         // Only count them. Notes go into stories that may be shared, and what looks like a setting may be a host name.
         layout.note(NoteKind::Read, format!("The answers do not use {}.", count(unused.len(), "other setting")));
     }
+    layout.gaps.extend((!invalid.is_empty()).then_some(Gap::UnreadableRows));
     for (name, value) in invalid {
         layout
             .note(NoteKind::NotUnderstood, format!("{name}={value:.40} is not a valid value, so the default is used."));

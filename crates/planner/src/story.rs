@@ -76,7 +76,8 @@ impl<'a> Excerpt<'a> {
         }
         let voters = ids.clone().filter(|id| layout.quorum.voters.contains(id));
         // Begin with the brokers asked about (up to half the limit), the voters, and one broker so that it is not empty.
-        let first = brokers.iter().copied().take(max_brokers / 2).chain(voters).chain(ids.take(1));
+        let asked = brokers.iter().copied().filter(|id| layout.broker(*id).is_some());
+        let first = asked.take(max_brokers / 2).chain(voters).chain(ids.take(1));
         let mut excerpt = Excerpt { layout, partitions: BTreeMap::new(), brokers: first.collect() };
         let is_notable = |partition: &Partition| {
             partition.isr.len() < partition.replicas.len() || partition.leader.is_none() || partition.target.is_some()

@@ -10,7 +10,7 @@ use crate::advice::Action;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
 
-/// A cluster with at most this many partitions is shown unsorted and unfiltered, because it fits a laptop's screen.
+/// A cluster with at most this many partitions is not sorted by its findings, nor filtered, because it fits a laptop's screen.
 const MAX_UNSORTED: usize = 10;
 
 #[derive(Debug, Serialize)]
@@ -71,8 +71,7 @@ impl AnswerView {
             setup: answer.setup.clone(),
             play: answer.play.clone(),
             copies: answer
-                .steps
-                .iter()
+                .single_steps()
                 .any(|step| matches!(step.action, Some(Action::AwaitIsr { .. } | Action::AwaitMoves(_)))),
             answer: answer.clone(),
         }
@@ -81,7 +80,7 @@ impl AnswerView {
 
 impl Planner {
     /// At most `limit` of the partitions whose name contains the filter: those that the answer's findings name first,
-    /// then other unhealthy ones. Each partition is a column of the page's grid.
+    /// then other unhealthy ones, and of these the user's own topics before internal ones. Each partition is a column of the page's grid.
     pub fn columns(&self, answer: &Answer, filter: &str, limit: usize) -> Columns {
         let (cluster, unaffected) = (self.likely(), answer.findings.len());
         // A partition's rank is the index of its worst finding. Other unhealthy partitions come next, healthy ones
@@ -96,7 +95,9 @@ impl Planner {
         if ranks.len() > MAX_UNSORTED {
             let wanted = filter.trim().to_ascii_lowercase();
             matching.retain(|index| wanted.is_empty() || self.name(*index).to_ascii_lowercase().contains(&wanted));
-            matching.sort_by_key(|index| ranks[*index]);
+            matching.sort_by_key(|index| (ranks[*index] > unaffected, self.is_internal(*index), ranks[*index]));
+        } else {
+            matching.sort_by_key(|index| self.is_internal(*index));
         }
         let column = |index: &usize| {
             self.column(&cluster.partition(*index), Some(ranks[*index]).filter(|rank| *rank < unaffected))

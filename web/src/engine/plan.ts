@@ -32,13 +32,17 @@ export type Controllers = { count: number,
  */
 combined: boolean, };
 
-export type Overview = { summary: string, notes: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, topics: Array<TopicRow>, partitionCount: number, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
+export type Overview = { summary: string, notes: Array<Note>, 
+/**
+ * Those of the notes that are shown above the verdict.
+ */
+warnings: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, topics: Array<TopicRow>, partitionCount: number, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
 /**
  * The one with the largest lag first.
  */
 groups: Array<GroupTable>, suggested: Question, };
 
-export type ControllerRow = { id: number, state: 'active' | 'standby' | 'down' | 'unknown', };
+export type ControllerRow = { id: number, state: 'active' | 'standby' | 'behind' | 'down' | 'unknown', };
 
 export type GroupTable = { name: string, rows: Array<LagRow>, };
 
@@ -46,7 +50,7 @@ export type LagRow = { partition: string, saved: string, end: string, lag: strin
 
 export type Note = { kind: NoteKind, text: string, };
 
-export type NoteKind = "Read" | "Guessed" | "Missing" | "Conflict" | "Assumed" | "Not understood";
+export type NoteKind = "Read" | "Guessed" | "Missing" | "Conflict" | "Assumed" | "Not understood" | "Error in the text";
 
 export type BrokerRow = { broker: Broker, 
 /**
@@ -108,7 +112,7 @@ export type Role = "leader" | "copy" | "late" | "new" | "down" | "offline" | "ob
 
 export type Question = { "kind": "health" } | { "kind": "weak-spots" } | { "kind": "what-if", target: Target, fault: Fault, } | { "kind": "rolling-restart" } | { "kind": "reassignment" } | { "kind": "controllers" } | { "kind": "lag", group: string, };
 
-export type Target = number | string;
+export type Target = number | Array<number> | string;
 
 export type Fault = "stop" | "crash" | "gone";
 
@@ -124,7 +128,11 @@ findings: Array<Finding>,
 /**
  * What to do, in order.
  */
-steps: Array<Step>, };
+steps: Array<Step>, 
+/**
+ * What would make the answer more exact, but need not be done.
+ */
+notes: Array<Hint>, };
 
 export type Outcome = "ok" | "harmful" | "unknown";
 
@@ -144,11 +152,17 @@ loses: Array<string>,
 /**
  * The partitions that stop taking writes by this step.
  */
-interrupts: Array<string>, };
+interrupts: Array<string>, 
+/**
+ * If it stands for the same step on several nodes: those steps, each with its own command.
+ */
+parts: Array<Step>, };
+
+export type Hint = { text: string, command: string, };
 
 export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-restart": boolean, reassignment: boolean, controllers: boolean, 
 /**
- * A broker's id, a rack's name, or `rack:` and a name.
+ * A node's id, a rack's name, or `rack:` and a name. Several, also with commas between them, mean all at once.
  */
 restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
 
@@ -177,6 +191,14 @@ export type LossReport = { cases: Array<LossCase>,
  * What was assumed or left out when the text was read.
  */
 notes: Array<string>, 
+/**
+ * The lines of a paste that were not understood or do not fit, to be shown above the result.
+ */
+warnings: Array<string>, 
+/**
+ * One of them may change the result, so that finding no loss says nothing about the user's settings.
+ */
+isInconclusive: boolean, 
 /**
  * How many sequences of moves were run, and how many different states they led to.
  */

@@ -4,6 +4,12 @@
 use super::{Reader, values};
 use crate::facts::{Form, Quorum, Version};
 
+/// Whether a line has a node as Java prints it, or what is left of one.
+pub(super) fn is_node(text: &str) -> bool {
+    ["(id:", "isFenced", ") -> ("].iter().any(|part| text.contains(part))
+        || text.contains('(') && text.contains(" rack: ")
+}
+
 impl Reader {
     /// Reads every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
     pub(super) fn java_nodes(&mut self, text: &str) -> bool {
@@ -16,6 +22,12 @@ impl Reader {
             // Bootstrap addresses have negative ids, and a group coordinator has i32::MAX minus its broker's id. Both
             // are skipped, the latter by taking the top million ids for coordinators.
             let Some(id) = values::number::<i32>(node).filter(|id| *id < i32::MAX - 1_000_000) else { continue };
+            let is_intact = regex!(r"^ *\d+ *(?:rack: *(?:\S*|[^:]*?))? *(?:isFenced: *(?:true|false))?$")
+                .is_match(node)
+                && text[at + opening.len() + node.len()..].starts_with(')');
+            if !is_intact && is_listing {
+                self.unreadable(self.line, text);
+            }
             let (node, fenced) = node.split_once("isFenced:").unwrap_or((node, ""));
             let rack = node.split_once("rack:").map(|(_, rack)| rack.trim()).filter(|rack| *rack != "null");
             let broker = self.facts.broker(id);
@@ -30,6 +42,7 @@ impl Reader {
             // kafka-broker-api-versions has such a line for every live broker. Source: BrokerApiVersionsCommand.
             if !is_down && text[at..].contains(") -> ") {
                 self.live_broker(id);
+                self.broker_address(id, "address", text[..at].split_whitespace().last().unwrap_or_default());
             }
             found = true;
         }
@@ -41,10 +54,21 @@ impl Reader {
         if text.ends_with("brokers:") || text.ends_with("topics:") {
             return values::number::<u32>(text).is_some();
         }
-        let found = text.contains("broker").then(|| regex!(r"\bbroker\s+(\d+)\s+at\s+\S+:\d+").captures(text));
-        let Some(id) = found.flatten().and_then(|found| values::number(&found[1])) else { return false };
+        let found = text.contains("broker").then(|| regex!(r"\bbroker\s+(\d+)\s+at\s+(\S+:\d+)").captures(text));
+        let Some(found) = found.flatten().filter(|_| !super::log::is_entry(text)) else { return false };
+        let Some(id) = values::number(&found[1]) else { return false };
         self.live_broker(id);
+        self.broker_address(id, "address for kcat", &found[2]);
         true
+    }
+
+    /// Each tool may use another listener, so `attribute` keeps their addresses apart.
+    fn broker_address(&mut self, id: i32, attribute: &str, address: &str) {
+        let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
+        self.facts.identities.hosts.insert(host.into());
+        if !["", "localhost", "127.0.0.1"].contains(&host) {
+            self.facts.identify(&format!("broker {id}"), attribute, host, self.line);
+        }
     }
 
     /// `kafka-features describe`. Source: FeatureCommand.handleDescribe.
@@ -57,10 +81,11 @@ impl Reader {
             }
             // Brokers can be newer than their metadata version, so only 3.7 or later tells their version.
             ("metadata.version", Some(level)) => {
-                let mut numbers = level.split('.').map(values::number::<u32>);
-                if (numbers.next().flatten(), numbers.next().flatten()) >= (Some(3), Some(7)) {
+                if release(level) >= (Some(3), Some(7)) {
                     self.facts.version = Version::Since3_7;
                 }
+                let newest = text.split_once("SupportedMaxVersion:").and_then(|(_, level)| values::name(level));
+                self.facts.tools.are_before_4_2 |= newest.is_some_and(|level| release(level) < (Some(4), Some(2)));
             }
             _ => {}
         }
@@ -71,12 +96,17 @@ impl Reader {
     pub(super) fn live_broker(&mut self, id: i32) {
         self.facts.forms.insert(Form::Brokers);
         self.facts.lists_live_brokers = true;
+        self.facts.live_lists.entry(self.facts.commands.len()).or_default().insert(id);
+        self.facts.commands.last_mut().into_iter().for_each(|command| command.brokers.extend([id]));
         self.facts.broker(id).alive = Some(true);
     }
 
     /// `kafka-metadata-quorum describe --status`. Source: MetadataQuorumCommand.handleDescribeStatus.
     pub(super) fn quorum_line(&mut self, text: &str) -> bool {
         let Some((key, value)) = text.split_once(':') else { return false };
+        if key == "ClusterId" {
+            self.facts.identify("the cluster", "id", value.trim(), self.line);
+        }
         let quorums = &mut self.facts.quorums;
         let signed_value = || value.split_whitespace().next()?.parse().ok();
         // `LeaderId` begins a new status, and the lines after it fill that one in.
@@ -102,7 +132,17 @@ impl Reader {
             }
             _ => return false,
         }
+        let is_number = key.starts_with("Leader") || key.starts_with("MaxFollower");
+        if is_number && signed_value().is_none() || key.starts_with("Current") && !value.contains(']') {
+            self.unreadable(self.line, text);
+        }
         self.facts.forms.insert(Form::Quorum);
         true
     }
+}
+
+/// The major and minor number of a metadata version such as `4.3-IV0`.
+fn release(level: &str) -> (Option<u32>, Option<u32>) {
+    let mut numbers = level.split('.').map(values::number);
+    (numbers.next().flatten(), numbers.next().flatten())
 }

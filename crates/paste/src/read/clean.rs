@@ -75,12 +75,35 @@ fn strip_markup(pasted: &str) -> String {
         text =
             regex!(r"</?(?:pre|code|span|div|p|b|i|em|strong|li|t[dhr]|table)\b[^<>]*>").replace_all(&text, "").into();
     }
-    for (table, trigger_characters) in [(&ESCAPES[..], &['\\'][..]), (&MARKUP[..], &['#', '^', '&', '*', '`'][..])] {
-        if text.contains(trigger_characters) {
-            text = table.iter().fold(text, |text, (written, meant)| text.replace(written, meant));
-        }
+    if text.contains(['\\', '#', '^', '&', '*', '`']) {
+        text = unescape_outside_paths(&text);
     }
     text.chars().filter_map(normalize_character).collect()
+}
+
+/// Applies `ESCAPES` and `MARKUP`, except where their characters mean something else: in a Windows path such as
+/// `C:\temp\new`, in a plan's log directories, and in an address that the shell computes.
+fn unescape_outside_paths(text: &str) -> String {
+    let unescape = |part: &str| {
+        let tables = [(&ESCAPES[..], &['\\'][..]), (&MARKUP[..], &['#', '^', '&', '*', '`'][..])];
+        let needed = tables.into_iter().filter(|(_, trigger_characters)| part.contains(*trigger_characters));
+        needed
+            .flat_map(|(table, _)| table)
+            .fold(part.to_string(), |text, (written, meant)| text.replace(written, meant))
+    };
+    if ![":\\", " .\\", "\"log_dirs\"", "--"].iter().any(|sign| text.contains(sign)) {
+        return unescape(text);
+    }
+    let verbatim = regex!(concat!(
+        r#""log_dirs"\s*:\s*\[[^\]]*\]|"[A-Za-z]:\\[^"]*"|(?:\b[A-Za-z]:| \.)\\[^\s"]*"#,
+        r"|--command-config[ =]+[\w\\.]+\.properties|--bootstrap-server[ =]+`[^`]*`",
+    ));
+    let (mut result, mut from) = (String::new(), 0);
+    for found in verbatim.find_iter(text) {
+        result.extend([&unescape(&text[from..found.start()]), found.as_str()]);
+        from = found.end();
+    }
+    result + &unescape(&text[from..])
 }
 
 /// Replaces typographic variants by ASCII, and drops invisible characters.

@@ -24,6 +24,7 @@ pub(super) enum Key {
     Observers,
     LiveObservers,
     MinIsr,
+    TopicId,
     /// A key whose value is not read. It is known only so that it ends the value before it.
     Ignored,
 }
@@ -70,7 +71,7 @@ const SPELLINGS: &[(&str, Key)] = &[
     ("elr", Key::Elr),
     ("live observers", Key::LiveObservers),
     ("observers", Key::Observers),
-    ("topic id", Key::Ignored),
+    ("topic id", Key::TopicId),
     ("leader epoch", Key::Ignored),
     ("authorized operations", Key::Ignored),
 ];

@@ -1,4 +1,5 @@
-//! The tables and notices of `kafka-consumer-groups --describe`, and the table of `kafka-transactions find-hanging`.
+//! The tables and notices of `kafka-consumer-groups --describe` and `rpk group describe`, and the table of
+//! `kafka-transactions find-hanging`.
 //!
 //! Their rows are wider than most terminals, so they are often wrapped. The module `unwrap` joins wrapped lines, but
 //! cannot repair these, because their cells have no labels. So this module reads and removes them first. It tries the
@@ -7,9 +8,9 @@
 //!
 //! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
 
-use super::{DESCRIBE_START, Line, UNNAMED_TOPIC, is_name_character};
+use super::{DESCRIBE_START, Line, UNNAMED_TOPIC, is_name_character, kaf};
 use crate::facts::{Facts, Form};
-use crate::group::{Group, Offsets, Owner, PartitionName, Progress};
+use crate::group::{Group, Offsets, Owner, PartitionName, Progress, REBALANCING_STATES};
 
 /// A row is broken into at most this many lines.
 const MAX_LINES_PER_ROW: usize = 5;
@@ -52,6 +53,7 @@ fn column_titled(title: &str) -> Option<Column> {
         | "leader-epoch"
         | "log-start-offset"
         | "group-instance-id"
+        | "instance-id"
         | "#partitions"
         | "assignment"
         | "current-epoch"
@@ -212,6 +214,14 @@ impl GroupReader<'_> {
         if text.contains("roup") && self.read_notice(text) || text.starts_with("Note: This will") {
             return Some(1);
         }
+        if let Some(taken) = kaf::read_group(lines, self.facts).or_else(|| self.read_rpk_summary(lines)) {
+            self.table = None;
+            return Some(taken);
+        }
+        // A log entry may come between two rows.
+        if super::log::is_entry(text) && text.contains(':') {
+            return None;
+        }
         // Another tool's output or a command line ends the table.
         if text.contains(": ") || text.contains(" --") {
             self.table = None;
@@ -240,6 +250,21 @@ impl GroupReader<'_> {
         true
     }
 
+    /// Reads the lines such as `GROUP billing` and `STATE Stable` above rpk's table. Returns how many there are.
+    fn read_rpk_summary(&mut self, lines: &[Line]) -> Option<usize> {
+        const KEYS: [&str; 7] =
+            ["COORDINATOR", "COORDINATOR-NODE", "COORDINATOR-PARTITION", "STATE", "BALANCER", "MEMBERS", "TOTAL-LAG"];
+        let name = lines[0].text.strip_prefix("GROUP")?.strip_prefix([' ', '\t'])?.trim();
+        let entries = lines[1..].iter().map(|line| Vec::from_iter(line.text.split_whitespace()));
+        let entries = Vec::from_iter(
+            entries.take_while(|words| words.len() <= 2 && words.first().is_none_or(|key| KEYS.contains(key))),
+        );
+        let state = entries.iter().find(|words| words.first() == Some(&"STATE"))?.last()?;
+        self.group(name).set_state(state);
+        self.last_named_group = name.into();
+        Some(1 + entries.len())
+    }
+
     /// Starts a table if the lines begin with its column titles. Returns how many lines those took.
     fn read_header(&mut self, lines: &[Line]) -> Option<usize> {
         let first_word = |line: &Line| {
@@ -263,7 +288,7 @@ impl GroupReader<'_> {
             Some(table) => parse_wrapped_row(table, lines)?,
             None => (self.default_table.parse_row(&lines[0].text).filter(|row| row.is_exact)?, 1),
         };
-        let Row { group, partition, mut progress, .. } = row;
+        let Row { group, partition, progress, .. } = row;
         let name = group.unwrap_or_else(|| self.last_named_group.clone());
         let group = self.group(&name);
         let member = progress.owner.member();
@@ -271,15 +296,7 @@ impl GroupReader<'_> {
             group.idle_members.extend(member.map(String::from));
             return Some(taken);
         };
-        group.idle_members.remove(member.unwrap_or_default());
-        if let Some(before) = group.partitions.get(&partition) {
-            progress.earlier = before.earlier.or(Some(before.now));
-            // The partition has gained a member, so a notice that the group is empty or rebalancing is out of date.
-            if progress.owner.member().is_some() && before.owner == Owner::Nobody {
-                (group.is_empty, group.is_rebalancing) = (false, false);
-            }
-        }
-        group.partitions.insert(partition, progress);
+        group.record(partition, progress);
         Some(taken)
     }
 
@@ -293,11 +310,9 @@ impl GroupReader<'_> {
             return Some(());
         }
         let name = table.cell(&cells, Column::Group).unwrap_or(&self.last_named_group).to_string();
-        let has = |states: &[&str]| cells.iter().any(|cell| states.contains(cell));
-        let is_rebalancing = has(&["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"]);
-        if table.has(Column::State) && (is_rebalancing || has(&["Stable", "Empty"])) {
-            let group = self.group(&name);
-            (group.is_rebalancing, group.is_empty) = (is_rebalancing, has(&["Empty"]));
+        let state = cells.iter().find(|cell| REBALANCING_STATES.contains(cell) || ["Stable", "Empty"].contains(cell));
+        if let Some(state) = state.filter(|_| table.has(Column::State)) {
+            self.group(&name).set_state(state);
         } else {
             // A row of `--members`, whose host has a slash. It only shows that the group exists.
             table.cell(&cells, Column::Host).filter(|host| host.contains('/'))?;

@@ -8,38 +8,49 @@ use super::{Line, Reader, UNNAMED_TOPIC, values};
 use crate::facts::{Form, Row};
 use crate::words::commas;
 
+/// A document, or where and why a reassignment plan or a list of log directories could not be parsed.
+pub(super) type Document = Result<Value, Broken>;
+
+pub(super) struct Broken {
+    is_plan: bool,
+    /// The text just before the syntax error.
+    place: String,
+}
+
 /// Removes the documents about partitions from the lines, and returns them with their line numbers.
-pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
+pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Document)> {
     if !lines.iter().any(|line| line.text.contains('{')) {
         return Vec::new();
     }
-    // Join the lines, so that a document that was wrapped inside a string is whole again. Python's single quotes become
-    // double ones.
+    // Join the lines, so that a document that was wrapped inside a string is whole again.
     let mut text = String::new();
     let mut line_starts = Vec::new();
     for line in lines.iter() {
         line_starts.push(text.len());
-        text.push_str(&line.text.replace('\'', "\""));
+        text.push_str(&line.text);
     }
+    // Python prints single quotes. In JSON they are apostrophes, so the text is first tried as it is.
+    let from_python = text.contains('\'').then(|| text.replace('\'', "\""));
     let mut documents = Vec::new();
     let mut from = 0;
     while let Some(start) = text[from..].find('{').map(|offset| from + offset) {
-        let mut stream = Deserializer::from_str(&text[start..]).into_iter::<Value>();
-        let document = match stream.next() {
-            Some(Ok(document)) => document,
+        let first = line_starts.partition_point(|line_start| *line_start <= start) - 1;
+        let retry = |offset| from_python.as_ref().map_or(Err(offset), |text| parse(&text[start..]).map_err(|_| offset));
+        let (document, length) = match parse(&text[start..]).or_else(retry) {
+            Ok(parsed) => parsed,
             // The search goes on inside a broken document, so the intact entries of a plan are still read. Broken
             // metadata is left to the line readers, which keep track of the topic.
-            _ => {
+            Err(offset) => {
+                documents.extend(Broken::of(&text[start..], offset).map(|broken| (lines[first].number, Err(broken))));
                 from = start + 1;
                 continue;
             }
         };
-        from = start + stream.byte_offset();
+        from = start + length;
         if !names_partitions(&document) {
             continue;
         }
-        let first = line_starts.partition_point(|line_start| *line_start <= start) - 1;
-        documents.push((lines[first].number, document));
+        documents.push((lines[first].number, Ok(document)));
         for (line, line_start) in lines[first..].iter_mut().zip(&line_starts[first..]).take_while(|(_, at)| **at < from)
         {
             // Overwrite the document with blanks, so that the line readers do not read it again.
@@ -48,6 +59,26 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
         }
     }
     documents
+}
+
+/// The value at the start of a text of one line, and its length. The error is the offset of the syntax error.
+fn parse(text: &str) -> Result<(Value, usize), usize> {
+    let mut stream = Deserializer::from_str(text).into_iter::<Value>();
+    let value = stream.next().ok_or(0usize)?.map_err(|error| error.column())?;
+    Ok((value, stream.byte_offset()))
+}
+
+impl Broken {
+    /// `None` unless the text begins like a document of Kafka's tools. Its syntax error is at `offset`.
+    fn of(text: &str, offset: usize) -> Option<Broken> {
+        const EXAMINED_BYTES: usize = 200;
+        const QUOTED_BYTES: usize = 50;
+        let start = &text[..text.floor_char_boundary(EXAMINED_BYTES)];
+        regex!(r#"^\{\s*"?(?:version|partitions|brokers)\W*[\d\[]"#).find(start).filter(|_| start.contains('"'))?;
+        let end = text.floor_char_boundary(offset);
+        let place = text[text.floor_char_boundary(end.saturating_sub(QUOTED_BYTES))..end].into();
+        Some(Broken { is_plan: !start.contains("\"broker"), place })
+    }
 }
 
 /// Whether a document, at any depth, has a list of partitions or a topic with replicas.
@@ -81,6 +112,18 @@ fn parse_id(value: &Value) -> Option<i32> {
     .filter(|id| *id >= 0)
 }
 
+/// Whether an entry in a list of partitions lacks its number, its topic or its replicas, or has a replica that is no id.
+fn is_damaged(entry: &Value, is_inside_topic: bool) -> bool {
+    let Some(entry) = entry.as_object() else { return false };
+    let number = member(entry, Key::Partition).or(entry.get("id")).or(entry.get("ID")).and_then(parse_id);
+    let has_replicas = match member(entry, Key::Replicas) {
+        Some(Value::Array(replicas)) => replicas.iter().all(|replica| parse_id(replica).is_some()),
+        other => other.and_then(Value::as_str).and_then(values::ids).is_some(),
+    };
+    let has_topic = is_inside_topic || member(entry, Key::Topic).is_some_and(Value::is_string);
+    number.is_none() || !has_replicas || !has_topic
+}
+
 /// A value in the notation of kafka-topics.
 fn as_text(value: &Value) -> String {
     match value {
@@ -93,9 +136,16 @@ fn as_text(value: &Value) -> String {
 impl Reader {
     /// Reads one of the documents that `extract` returned. Its values go through `field`, as those of a text listing
     /// do.
-    pub(super) fn json(&mut self, document: &Value) {
+    pub(super) fn json(&mut self, line: usize, document: &Document) {
         self.end_row();
-        self.walk(document, None);
+        self.line = line;
+        match document {
+            Ok(document) => self.walk(document, None),
+            Err(Broken { is_plan, place }) => {
+                self.facts.has_unreadable_plan |= is_plan;
+                self.unreadable(line, &format!("the JSON that begins here is not valid after: {place}"));
+            }
+        }
         self.current_assignment_follows = false;
         self.planned.clear();
     }
@@ -112,6 +162,13 @@ impl Reader {
         let partitions = member(object, Key::PartitionCount);
         if let Some(Value::String(topic)) = member(object, Key::Topic).or(partitions.and(member(object, Key::Name))) {
             self.field(Key::Topic, topic);
+        }
+        self.json_errors(object, host);
+        for entry in partitions.and_then(Value::as_array).into_iter().flatten().filter(|_| host.is_none()) {
+            if is_damaged(entry, member(object, Key::Topic).or(member(object, Key::Name)).is_some()) {
+                self.facts.has_unreadable_plan |= entry.get("topic").or(object.get("version")).is_some();
+                self.unreadable(self.line, &entry.to_string());
+            }
         }
         for broker in object.get("brokers").and_then(Value::as_array).into_iter().flatten() {
             let Some(id) = parse_id(broker) else { continue };
@@ -139,6 +196,21 @@ impl Reader {
         }
     }
 
+    /// Reads the error of a topic, of a partition, or of a log directory of the broker `host`.
+    fn json_errors(&mut self, object: &Map<String, Value>, host: Option<i32>) {
+        let is_error_key = |key: &str| ["error", "err", "error_code", "errorCode", "partitionErrorCode"].contains(&key);
+        for (key, value) in object.iter().filter(|(key, _)| is_error_key(key)) {
+            let error = value.as_str().map_or_else(|| value.to_string(), String::from);
+            match host {
+                _ if !values::is_error(&error) => {}
+                Some(id) if error.contains("KafkaStorageException") => {
+                    self.facts.broker(id).has_failed_log_directory = true;
+                }
+                _ => self.error(&format!("{key} of {}: {error}", self.topic.as_deref().unwrap_or("an entry"))),
+            }
+        }
+    }
+
     /// Reads an object about one partition; `None` if it is something else. Without a leader or an ISR it is an entry
     /// of a reassignment plan, unless it was announced as the current assignment.
     fn json_row(&mut self, object: &Map<String, Value>) -> Option<()> {
@@ -146,6 +218,10 @@ impl Reader {
         let partition = parse_id(member(object, Key::Partition).or(object.get("id")).or(object.get("ID"))?)?;
         let is_state = member(object, Key::Leader).or(member(object, Key::Isr)).is_some();
         if !is_state && !self.current_assignment_follows {
+            // `walk` has reported an entry that lacks its topic. It does not belong to that of the entry before.
+            if member(object, Key::Topic).is_none() && !self.planned.is_empty() {
+                return Some(());
+            }
             self.facts.forms.insert(Form::Reassignment);
             let topic = self.topic.as_deref().unwrap_or(UNNAMED_TOPIC);
             // `replicas` has no repeats, so a longer `written` list names a broker twice.

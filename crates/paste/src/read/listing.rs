@@ -8,8 +8,8 @@
 use std::borrow::Cow;
 
 use super::fields::{Field, Key, fields};
-use super::{DESCRIBE_START, Filter, Reader, UNNAMED_TOPIC, settings, values};
-use crate::facts::{Form, MIN_ISR, Row, Version};
+use super::{DESCRIBE_START, Filter, Reader, UNNAMED_TOPIC, log, settings, spelling, unread, values};
+use crate::facts::{Form, MIN_ISR, Row, TopicFacts, Version};
 
 impl Reader {
     /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste look like this, so they
@@ -24,14 +24,42 @@ impl Reader {
         }
         self.end_resource();
         self.table = None;
-        self.listed_fields(text, &fields)
+        let is_understood = self.listed_fields(text, &fields);
+        self.check_describe_line(text, &fields);
+        is_understood
+    }
+
+    /// Reports what `listed_fields` has skipped of a line of kafka-topics, whose form is known exactly.
+    fn check_describe_line(&mut self, text: &str, fields: &[Field<'_>]) {
+        let has = |key| fields.iter().any(|field| field.key == key);
+        let is_row = has(Key::Partition);
+        let is_cut_off = is_row && self.had_elr_columns && !has(Key::Elr);
+        self.had_elr_columns = is_row && has(Key::LastKnownElr);
+        self.facts.tools.are_before_4_2 |= has(Key::Isr) && !has(Key::Elr);
+        match fields.iter().map(|field| (field.value, unread_part(field))).find(|(_, rest)| !rest.is_empty()) {
+            Some((_, rest)) if unread::is_error(rest) => self.error(text),
+            // Words after a blank are the user's remark, unless they are a column that was not recognised.
+            Some((value, rest)) if is_remark(value, rest) => self.not_understood(self.line, rest),
+            Some(_) => self.unreadable(self.line, text),
+            None if is_cut_off && self.row.isr != self.row.replicas => self.unreadable(self.line, text),
+            None => {}
+        }
     }
 
     /// A header or row in any other notation of keys and values. Returns whether it was understood.
     pub(super) fn listing_line(&mut self, text: &str) -> bool {
         self.facts.uses_zookeeper |= text.contains("/brokers/topics/");
-        let text = with_colons(text);
-        self.listed_fields(&text, &fields(&text))
+        let with_colons = with_colons(text);
+        let fields = fields(&with_colons);
+        // Many routine log entries name a topic and a partition.
+        if log::is_entry(text) && !fields.iter().any(|field| matches!(field.key, Key::Replicas | Key::Isr)) {
+            return false;
+        }
+        let is_understood = self.listed_fields(&with_colons, &fields);
+        if is_understood && has_error_field(text) {
+            self.error(text);
+        }
+        is_understood
     }
 
     /// Takes all fields of a line. Returns whether any of them made sense.
@@ -88,6 +116,14 @@ impl Reader {
             Key::PartitionCount | Key::ReplicationFactor | Key::Configs | Key::MarkedForDeletion => {
                 self.header_field(key, value)
             }
+            Key::TopicId => {
+                // An id has 22 characters. Brokers that have no topic ids report zero, which is all As.
+                let id = values::name(value).filter(|id| id.len() == 22 && id.contains(|c| c != 'A'));
+                if let Some((topic, id)) = self.topic.as_ref().zip(id) {
+                    self.facts.identify(&format!("topic {topic:.249}"), "id", id, self.line);
+                }
+                false
+            }
             Key::LiveObservers => {
                 for id in values::ids(value).unwrap_or_default() {
                     self.facts.broker(id).alive = Some(true);
@@ -116,15 +152,23 @@ impl Reader {
 
     /// Takes one field of the current topic's header. Returns false if no topic has been named.
     fn header_field(&mut self, key: Key, value: &str) -> bool {
-        let Some(name) = &self.topic else { return false };
-        let topic = self.facts.topic(name);
+        let Some(name) = self.topic.clone() else { return false };
+        if key == Key::Configs {
+            for (setting, value) in settings::pairs(value) {
+                self.facts.set_for_topic(&name, setting, value);
+            }
+            let mut items = value.split([',', ' ', '\t']);
+            if let Some((item, meant)) = items.find_map(|item| Some((item, spelling::meant_in_list(item)?))) {
+                self.misspelt(item, meant);
+            }
+        }
+        let topic = self.facts.topic(&name);
         match key {
             Key::PartitionCount => topic.partition_count = values::number(value),
             Key::ReplicationFactor => topic.replication_factor = values::number(value),
             Key::MarkedForDeletion => topic.marked_for_deletion = value.starts_with("true"),
-            _ => topic.settings.extend(settings::pairs(value)),
+            _ => topic.has_configs_column = true,
         }
-        topic.has_configs_column |= key == Key::Configs;
         // kafka-topics prints no topic headers when it filters, so the filtered output has ended.
         self.filter = None;
         self.facts.forms.insert(Form::Partitions);
@@ -148,17 +192,12 @@ impl Reader {
                 self.facts.add_row(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC), partition, Row { listed, ..row });
             }
             (Some(number), false) => {
-                self.not_understood(
-                    row.line,
-                    &format!("partition {number} without a leader, replicas or an ISR"),
-                    /* is_row */ true,
-                );
+                self.unreadable(row.line, &format!("partition {number} without a leader, replicas or an ISR"));
             }
-            (None, true) => self.not_understood(
-                row.line,
-                "a leader, replicas or an ISR without a partition number",
-                !self.facts.listing.is_story,
-            ),
+            (None, true) => {
+                self.not_understood(row.line, "a leader, replicas or an ISR without a partition number");
+                self.facts.unreadable.extend((!self.facts.listing.is_story).then_some(row.line));
+            }
             (None, false) => {}
         }
     }
@@ -167,10 +206,16 @@ impl Reader {
     /// Source: TopicCommand.PartitionDescription.isAtMinIsrPartitions, isUnderMinIsr.
     fn apply_filter(&mut self, row: &Row) {
         let (Some(filter), Some(Some(_)), Some(isr)) = (self.filter, row.leader, &row.isr) else { return };
-        let topic = self.facts.topic(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC));
+        self.facts.topic(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC)).infer_min_isr(filter, isr.len());
+    }
+}
+
+impl TopicFacts {
+    /// One of its partitions passes the filter with an ISR of this size.
+    pub(super) fn infer_min_isr(&mut self, filter: Filter, isr_size: usize) {
         match filter {
-            Filter::AtMinIsr => drop(topic.settings.entry(MIN_ISR.into()).or_insert(isr.len().to_string())),
-            Filter::UnderMinIsr => topic.min_isr_at_least = topic.min_isr_at_least.max(isr.len() + 1),
+            Filter::AtMinIsr => drop(self.settings.entry(MIN_ISR.into()).or_insert(isr_size.to_string())),
+            Filter::UnderMinIsr => self.min_isr_at_least = self.min_isr_at_least.max(isr_size.saturating_add(1)),
         }
     }
 }
@@ -199,11 +244,39 @@ impl Row {
     pub(super) fn set(&mut self, key: Key, value: &str) -> bool {
         if key == Key::Leader {
             self.leader = values::leader(value).or(self.leader);
+            self.has_leader_minus_one = value.starts_with("-1");
         } else if let Some(list) = self.list(key) {
             *list = values::ids(value).or(list.take());
         }
         self.has(key)
     }
+}
+
+/// What follows the value in a field of kafka-topics.
+fn unread_part<'a>(field: &Field<'a>) -> &'a str {
+    let rest = match field.key {
+        Key::Configs | Key::MarkedForDeletion | Key::Ignored => "",
+        Key::Topic | Key::TopicId => field.value.trim_start_matches(values::is_name_character),
+        _ => {
+            let word = ["none", "N/A", "-1"].into_iter().find_map(|word| field.value.strip_prefix(word));
+            word.unwrap_or(field.value)
+                .trim_start_matches(|c: char| c.is_ascii_digit() || matches!(c, ',' | ' ' | '\t'))
+        }
+    };
+    if rest.contains(char::is_alphanumeric) { rest.trim_start() } else { "" }
+}
+
+/// Whether `rest`, the end of `value`, stands apart from it and has no key.
+fn is_remark(value: &str, rest: &str) -> bool {
+    let before = &value[..value.len() - rest.len()];
+    (before.ends_with([' ', '\t']) || !rest.starts_with(char::is_alphanumeric)) && !rest.contains(':')
+}
+
+/// Whether a client's metadata has an error: `Broker: Leader not available` in kcat, or `error_code=9`.
+fn has_error_field(text: &str) -> bool {
+    let error = regex!(r#"(?i)err(?:or|str)?_?(?:code)?['"]?\s*[:=]\s*['"]?(-?\w+)"#);
+    let mut values = text.contains("rr").then(|| error.captures_iter(text)).into_iter().flatten();
+    values.any(|found| values::is_error(&found[1])) || text.contains(" Broker: ") || text.contains(" Local: ")
 }
 
 /// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,`, and ZooKeeper's paths, as keys and

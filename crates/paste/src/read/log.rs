@@ -8,12 +8,12 @@
 use regex_lite::Regex;
 
 use super::fields::{Key, fields};
-use super::{Reader, settings, values};
-use crate::facts::{Form, MIN_ISR, Row};
+use super::{Reader, settings, table, unread, values};
+use crate::facts::{Form, MIN_ISR, Row, Symptom};
 
 /// Whether a line begins an entry of a log: it has a log level or the name of an exception.
 pub(super) fn is_entry(text: &str) -> bool {
-    ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "kafka.common.errors.", "Exception:"]
+    ["INFO", "WARN", "ERROR", "FATAL", "DEBUG", "TRACE", "kafka.common.errors.", "Exception:"]
         .iter()
         .any(|level| text.contains(level))
 }
@@ -21,19 +21,30 @@ pub(super) fn is_entry(text: &str) -> bool {
 /// Whether a line can be the rest of a broken entry, rather than a stack trace or another kind of text.
 pub(super) fn may_continue(text: &str) -> bool {
     let is_setting = text.split_once('=').is_some_and(|(name, _)| name.contains('.')) && !text.contains(')');
-    !(text.starts_with("at ") || text.contains('|') || is_setting || super::is_command(text))
+    let begins_output = regex!(concat!(
+        r#"^(?:at |Error|Feature:|Metadata for|(?:Dynamic|Default|All) configs|Reassignment of|topic "|\d+ \w+s:$"#,
+        r"|broker \d+ at|partition \d+,|\S+:\d+ \(id:|kafka_|acks?\b|[A-Z]\w+:\s\s)",
+    ));
+    let is_tabular = text.contains(['|', '\t']) || table::is_header(text) || text.contains("   ");
+    !(is_tabular || is_setting || begins_output.is_match(text) || super::is_command(text) || unread::is_prompt(text))
+}
+
+/// Whether a log entry says that an ISR has lost a member, or has too few.
+pub(super) fn is_about_isr(text: &str) -> bool {
+    ["Shrinking", "ISR from", "Out of sync replicas", "under-replicated"].iter().any(|words| text.contains(words))
 }
 
 impl Reader {
     /// Offers a line to each of the methods below, which return `Some` if they understand it. Returns whether one
     /// understood it, or it is a frame of a stack trace.
     pub(super) fn log_line(&mut self, text: &str) -> bool {
-        let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
+        let is_stack_frame = text.starts_with("at ") && text.ends_with(')') || text.starts_with("... ");
         // A line with "Topic:" or "topic:" is left to `listing_line`.
         let understood = !text.contains("opic:")
             && [
                 Self::controller_map,
                 Self::move_status,
+                Self::failed_log_directory,
                 Self::partition_sentence,
                 Self::fencing,
                 Self::producer_refused,
@@ -96,7 +107,11 @@ impl Reader {
             row.set(field.key, field.value);
         }
         read_isr_change(text, &mut row);
-        let min_isr = read_refusal(text, &mut row)
+        let refused_below = read_refusal(text, &mut row);
+        if refused_below.is_some() {
+            self.facts.report(topic, partition, Symptom::Refusing);
+        }
+        let min_isr = refused_below
             .or_else(|| settings::pairs(text).into_iter().find_map(|(name, value)| (name == MIN_ISR).then_some(value)));
         if row == Row::default() {
             return None;
@@ -116,9 +131,19 @@ impl Reader {
         if !text.contains("NOT_ENOUGH_REPLICAS") && !text.contains("fewer in-sync replicas than required") {
             return None;
         }
-        let name =
-            named_partition(text).map_or("a partition".into(), |(topic, partition)| format!("{topic}-{partition}"));
-        self.facts.refused.insert(name);
+        match named_partition(text) {
+            Some((topic, partition)) => self.facts.report(topic, partition, Symptom::Refusing),
+            None => self.error(text),
+        }
+        Some(())
+    }
+
+    /// Source: ReplicaManager.handleLogDirFailure. LogManager's lines about it name no broker, and count as errors.
+    fn failed_log_directory(&mut self, text: &str) -> Option<()> {
+        let phrases = ["Stopping serving replicas in dir", "Stopped serving replicas in dir", "failed log directory"];
+        phrases.iter().find(|phrase| text.contains(*phrase))?;
+        let id = values::number(capture(regex!(r"(?:broker=|Broker )(\d+)"), text)?)?;
+        self.facts.broker(id).has_failed_log_directory = true;
         Some(())
     }
 

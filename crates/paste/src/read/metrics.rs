@@ -1,13 +1,67 @@
-//! Metrics: the partition metrics of kafka_exporter, and the brokers' rate of writes.
+//! Metrics: those of kafka_exporter, the brokers' own as the JMX exporter names them, and the rate of writes.
 
-use super::{Reader, values};
-use crate::facts::{Form, Row};
+use super::{Filter, Reader, values};
+use crate::facts::{Form, Row, Symptom};
+
+/// A broker's or controller's counts of what is unhealthy, in lower case.
+const ALARMS: [&str; 7] = [
+    "underreplicatedpartitions",
+    "underminisrpartitioncount",
+    "offlinepartitionscount",
+    "offlinereplicacount",
+    "offlinelogdirectorycount",
+    "fencedbrokercount",
+    "logdirectoryoffline",
+];
+
+/// A line in Prometheus' text format.
+struct Sample<'a> {
+    /// In lower case.
+    name: String,
+    labels: &'a str,
+    value: &'a str,
+}
+
+impl<'a> Sample<'a> {
+    fn parse(text: &'a str) -> Option<Sample<'a>> {
+        ["kafka_", "jvm_", "jmx_", "process_", "go_"].iter().find(|prefix| text.starts_with(*prefix))?;
+        let (name, rest) = text.split_at(text.find(['{', ' ', '\t'])?);
+        let (labels, rest) = rest.strip_prefix('{').map_or(Some(("", rest)), |inside| inside.rsplit_once('}'))?;
+        let value = rest.split_whitespace().next().filter(|value| value.parse::<f64>().is_ok())?;
+        Some(Sample { name: name.to_ascii_lowercase(), labels, value })
+    }
+
+    fn label(&self, name: &str) -> Option<&'a str> {
+        values::name(self.labels.split(',').find_map(|label| label.trim().strip_prefix(name)?.strip_prefix('='))?)
+    }
+
+    /// The name of a broker's metric in lower case. The exporter puts it at the end, or into the label `name`.
+    fn jmx_name(&self) -> String {
+        let last_word = self.name.trim_end_matches("_value").rsplit('_').next();
+        self.label("name").or(last_word).unwrap_or_default().to_ascii_lowercase()
+    }
+
+    fn count(&self) -> Option<usize> {
+        values::number(self.value)
+    }
+}
 
 impl Reader {
     /// Returns whether the line is one of these metrics.
     pub(super) fn metric_line(&mut self, text: &str) -> bool {
-        let partition_metric = text.strip_prefix("kafka_topic_partition").and_then(|rest| self.partition_metric(rest));
-        partition_metric.or_else(|| self.write_rate(text)).is_some()
+        if self.write_rate(text).is_some() {
+            return true;
+        }
+        let Some(sample) = Sample::parse(text) else { return false };
+        if sample.name.starts_with("kafka_topic_partition") || sample.name.starts_with("kafka_cluster_partition") {
+            return self.partition_metric(&sample).is_some();
+        }
+        match ALARMS.contains(&sample.jmx_name().as_str()) {
+            true if sample.count() != Some(0) => self.error(text),
+            true => {}
+            false => self.facts.irrelevant_lines += 1,
+        }
+        true
     }
 
     /// The OneMinuteRate of BytesInPerSec, as kafka-jmx prints it with `--report-format properties` or as Prometheus
@@ -33,26 +87,47 @@ impl Reader {
         Some(())
     }
 
-    /// `text` follows `kafka_topic_partition` in the metric's name. Apart from the leader, the values are counts and
-    /// not broker ids.
-    fn partition_metric(&mut self, text: &str) -> Option<()> {
-        let (metric, rest) = text.split_once('{')?;
-        let (labels, value) = rest.rsplit_once('}')?;
-        let label = |name: &str| labels.split(',').find_map(|label| label.trim().strip_prefix(name));
-        let topic = values::name(label("topic=")?)?;
+    /// Apart from the leader, the values are counts and not broker ids. Source: Partition's gauges.
+    fn partition_metric(&mut self, sample: &Sample<'_>) -> Option<()> {
+        let topic = sample.label("topic")?;
+        if sample.name == "kafka_topic_partitions" {
+            self.facts.topic(topic).partition_count = sample.count();
+            return Some(());
+        }
+        let number = values::number(sample.label("partition")?)?;
+        let metric = sample.name.strip_prefix("kafka_topic_partition_").map_or_else(|| sample.jmx_name(), String::from);
         let mut row = Row { line: self.line, ..Row::default() };
-        match metric {
-            // The last letter of `kafka_topic_partitions`, the topic's number of partitions.
-            "s" => self.facts.topic(topic).partition_count = values::number(value),
-            "_leader" => row.leader = values::leader(value),
-            "_replicas" => row.replica_count = values::number(value),
-            "_in_sync_replica" => row.isr_size = values::number(value),
+        match (metric.as_str(), sample.count()) {
+            ("leader", _) => row.leader = values::leader(sample.value),
+            ("replicas", count) => row.replica_count = count,
+            ("in_sync_replica", count) => row.isr_size = count,
+            // Every replica's broker has these gauges, and all but the leader report 0.
+            (_, Some(0)) => {}
+            ("replicascount", count) => row.replica_count = count,
+            ("insyncreplicascount", count) => row.isr_size = count,
+            ("underreplicated" | "under_replicated_partition", _) => {
+                self.facts.report(topic, number, Symptom::UnderReplicated);
+            }
+            ("atminisr", _) => self.at_or_under_min_isr.push(((topic.into(), number), Filter::AtMinIsr)),
+            ("underminisr", _) => {
+                self.facts.report(topic, number, Symptom::Refusing);
+                self.at_or_under_min_isr.push(((topic.into(), number), Filter::UnderMinIsr));
+            }
             _ => {}
         }
+        self.facts.forms.insert(Form::Metrics);
         if row.leader.is_some() || row.replica_count.is_some() || row.isr_size.is_some() {
-            self.facts.forms.insert(Form::Metrics);
-            self.facts.add_row(topic, values::number(label("partition=")?)?, row);
+            self.facts.add_row(topic, number, row);
         }
         Some(())
+    }
+
+    /// Infers `min.insync.replicas`, or a lower bound, once the size of each ISR has been read too.
+    pub(super) fn end_metrics(&mut self) {
+        for ((topic, number), filter) in std::mem::take(&mut self.at_or_under_min_isr) {
+            let Some(topic) = self.facts.topics.get_mut(&topic) else { continue };
+            let Some(size) = topic.rows.get(&number).and_then(|row| row.isr_size) else { continue };
+            topic.infer_min_isr(filter, size);
+        }
     }
 }

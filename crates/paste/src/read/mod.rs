@@ -2,8 +2,8 @@
 //!
 //! A paste is rarely one clean output, so no reader owns the whole text. `clean` undoes what terminals, log collectors
 //! and web pages did to it, `json` takes out the JSON documents and `group` the tables of consumer groups, `unwrap`
-//! joins broken lines, and each remaining line is then offered to the readers in turn. A line that none of them takes
-//! is reported.
+//! joins broken lines, and each remaining line is then offered to the readers in turn. `unread` accounts for the
+//! lines that none of them takes.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -16,23 +16,30 @@ macro_rules! regex {
 
 mod brokers;
 mod clean;
+mod command;
 mod fields;
 mod group;
 mod json;
+mod kaf;
 mod listing;
 mod log;
 mod metrics;
 mod resource;
+mod rpk;
 mod settings;
+mod spelling;
 mod story;
 mod table;
+mod unread;
 mod unwrap;
 mod values;
 
 use std::collections::BTreeSet;
 
 use crate::facts::{EXCERPT, Facts, Row};
+use crate::group::PartitionName;
 use crate::limits;
+use command::is_command;
 pub use values::is_name_character;
 
 /// The name of a topic whose rows come without one.
@@ -40,9 +47,6 @@ pub(crate) const UNNAMED_TOPIC: &str = "unnamed";
 
 /// How the lines of kafka-topics --describe begin.
 const DESCRIBE_START: &str = "Topic: ";
-
-/// How kafka-topics reports a failure.
-const TOPICS_ERROR: &str = "Error while executing topic command";
 
 struct Line {
     /// Its number in the pasted text, from 1.
@@ -78,6 +82,10 @@ struct Reader {
     current_assignment_follows: bool,
     /// The partitions that the JSON document being read has planned so far.
     planned: BTreeSet<String>,
+    /// Whether the last row of kafka-topics had the ELR's columns. All rows of one output have the same.
+    had_elr_columns: bool,
+    /// The partitions that a metric shows to be exactly at their `min.insync.replicas`, or below it.
+    at_or_under_min_isr: Vec<(PartitionName, Filter)>,
 }
 
 /// The filters of kafka-topics that tell something about `min.insync.replicas`.
@@ -100,22 +108,18 @@ pub fn read(text: &str) -> Result<Facts, String> {
     for line in unwrap::join(lines) {
         reader.line = line.number;
         if !reader.read_line(&line) {
-            // The paste may be a story (a scenario of the playground), whose commands name leaders and replicas too.
-            let is_story_line = reader.facts.listing.is_story && !line.text.contains(':');
-            // A listing that ends with the tool's error lacks the remaining topics.
-            let is_cut_off = line.text.starts_with(TOPICS_ERROR) && !reader.facts.topics.is_empty();
-            let is_row = is_cut_off || (looks_like_row(&line.text) && !is_story_line);
-            reader.not_understood(line.number, &line.text, is_row);
+            reader.unread_line(&line.text);
         }
         // Each JSON document is read at its place in the text, as the lines before it may say what it is.
-        while let Some((_, document)) = documents.next_if(|(number, _)| *number <= line.number) {
-            reader.json(&document);
+        while let Some((number, document)) = documents.next_if(|(number, _)| *number <= line.number) {
+            reader.json(number, &document);
         }
     }
-    documents.for_each(|(_, document)| reader.json(&document));
+    documents.for_each(|(number, document)| reader.json(number, &document));
     reader.end_row();
     reader.end_resource();
     reader.end_broker_file();
+    reader.end_metrics();
     Ok(reader.facts)
 }
 
@@ -134,10 +138,14 @@ impl Reader {
             return true;
         }
         self.facts.listing.is_excerpt |= text.starts_with(EXCERPT);
+        let is_metric_comment = line.commented && (text.starts_with("HELP ") || text.starts_with("TYPE "));
+        if is_metric_comment || !line.commented && self.tool_failure(text) {
+            return true;
+        }
         // These two see every line. Of the readers after them, the first that understands the line has it.
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
-        (!line.commented && (self.story_line(text) || self.resource_line(text)))
+        (!line.commented && (self.story_line(text) || self.resource_line(text) || self.rpk_line(text)))
             || self.metric_line(text)
             || self.feature_line(text)
             || self.table_line(text)
@@ -148,66 +156,8 @@ impl Reader {
             || self.listing_line(text)
             || is_command
             || line.commented
-            || names_brokers
-            || self.settings_line(text)
-    }
-
-    /// Records a line that could not be read. `is_row` says that it may have described a partition.
-    fn not_understood(&mut self, line: usize, text: &str, is_row: bool) {
-        self.facts.unreadable_rows += usize::from(is_row);
-        const MAX_QUOTED_CHARACTERS: usize = 120;
-        let mut excerpt: String =
-            text.chars().take(MAX_QUOTED_CHARACTERS).map(|c| if c == '\t' { ' ' } else { c }).collect();
-        if excerpt.len() < text.len() {
-            excerpt.push('…');
-        }
-        self.facts.unread.insert(line, excerpt);
-    }
-
-    /// The command that printed what follows. It gives the address for the commands we suggest, and perhaps the topic.
-    fn command_line(&mut self, text: &str) -> bool {
-        if !is_command(text) {
-            return false;
-        }
-        self.end_row();
-        self.scope = settings::Scope::default();
-        if let Some(found) =
-            regex!(r#"(?:--bootstrap-server| -b)[ =]+["']?([\w.-]+:\d+(?:,[\w.-]+:\d+)*)"#).captures(text)
-        {
-            self.facts.bootstrap_server = Some(found[1].into());
-        }
-        if let Some(found) = regex!(r#"--command-config[ =]+["']?([\w./~-]+)["']?(?: |$)"#).captures(text) {
-            self.facts.command_config = Some(found[1].into());
-        }
-        if let Some(found) = regex!(r"--throttle[ =]+(\d+)").captures(text) {
-            self.facts.command_throttle = crate::rate::parse(&found[1]);
-        }
-        let topic = regex!(r"(?:--topic| -t|topic describe|describe topic|get partitions)[ =]+(\w[\w.-]*)");
-        self.topic = topic.captures(text).map(|found| found[1].into());
-        self.listing_options(text);
-        true
-    }
-
-    /// Which partitions a command lists. Source: TopicCommand.DescribeOptions.
-    fn listing_options(&mut self, command: &str) {
-        let has = |words: &[&str]| words.iter().any(|word| command.contains(word));
-        let filters =
-            [("--at-min-isr-partitions", Filter::AtMinIsr), ("--under-min-isr-partitions", Filter::UnderMinIsr)];
-        self.filter = filters.into_iter().find(|(option, _)| has(&[option])).map(|(_, filter)| filter);
-        if has(&["--zookeeper"]) {
-            self.facts.note_zookeeper_era_output();
-        }
-        let listing = &mut self.facts.listing;
-        if self.filter.is_some() || has(&["--under-replicated-partitions", "--unavailable-partitions"]) {
-            listing.is_filtered = true;
-        } else if has(&["kafka-topics"]) && has(&["--describe"]) || has(&["cat "]) && has(&[" -L"]) {
-            // "cat " matches both kcat and kafkacat. A pipe, as into grep, may have removed lines.
-            let is_partial = has(&["--topic", " -t ", "--exclude-internal", "|"]);
-            listing.has_named_topics |= is_partial;
-            listing.has_all_topics |= !is_partial;
-        } else if has(&["topic describe", "describe topic"]) {
-            listing.has_named_topics = true;
-        }
+            || names_brokers && !unread::is_error(text)
+            || !brokers::is_node(text) && self.settings_line(text)
     }
 
     /// Reads the tools' headings and status lines: what the next lines are about, or which throttle was set.
@@ -234,28 +184,4 @@ impl Reader {
         ];
         WITHOUT_FACTS.iter().any(|start| text.starts_with(start))
     }
-}
-
-/// Whether a line that was not understood may have described a partition.
-fn looks_like_row(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    let keys = ["partition", "leader", "replicas", "isr"].into_iter().filter(|key| text.contains(key));
-    keys.count() >= 2 && text.contains(|c: char| c.is_ascii_digit()) && !log::is_entry(&text.to_ascii_uppercase())
-}
-
-fn is_command(text: &str) -> bool {
-    const SIGNS: [&str; 11] = [
-        "--throttle",
-        "--describe",
-        "--bootstrap-",
-        "--zookeeper",
-        "--topic",
-        "kafka-topics",
-        "kcat -",
-        "kafkacat -",
-        "topic describe ",
-        "kafkactl ",
-        "topicctl ",
-    ];
-    SIGNS.iter().any(|sign| text.contains(sign))
 }

@@ -1,6 +1,6 @@
 //! Settings: server.properties, kafka-configs output, the environment of a container, YAML, a broker's start-up log.
 
-use super::{Reader, values};
+use super::{Reader, spelling, values};
 use crate::facts::{Form, Quorum, Source};
 
 /// Whose settings are being listed.
@@ -83,6 +83,9 @@ impl Reader {
 
     /// Stores a setting with its owner: the producer, the current broker's file, the quorum, or the current scope.
     fn set(&mut self, name: String, value: String) {
+        if let Some(meant) = spelling::meant_setting(&name) {
+            return self.misspelt(&format!("{name}={value}"), meant);
+        }
         let id = values::number(&value);
         let file = &self.properties;
         // A file has each of these once, so a second one belongs to the next broker's file.
@@ -98,7 +101,12 @@ impl Reader {
         self.facts.uses_zookeeper |= name == "zookeeper.connect" && value != "null";
         match (name.as_str(), &self.scope) {
             (_, _) if value == "null" => {}
-            (acks, _) if is_acks(acks) => drop(self.facts.producer.insert("acks".into(), value)),
+            (acks, _) if is_acks(acks) => {
+                let meaning = |acks: &str| acks.to_lowercase().replace("-1", "all");
+                let old = self.facts.producer.insert("acks".into(), value.clone());
+                let is_changed = old.is_some_and(|old| meaning(&old) != meaning(&value));
+                self.facts.repeated_settings.extend(is_changed.then(|| "acks".into()));
+            }
             (idempotence, _) if idempotence.ends_with("enable.idempotence") => {
                 self.facts.producer.insert("enable.idempotence".into(), value);
             }
@@ -116,8 +124,14 @@ impl Reader {
                     self.facts.quorums.push(Quorum { voters, ..Quorum::default() });
                 }
             }
-            (_, Scope::Topic(topic)) => drop(self.facts.topic(topic).settings.insert(name, value)),
-            (_, Scope::Brokers(source)) => self.facts.set_default(*source, name, value),
+            (_, Scope::Topic(topic)) => self.facts.set_for_topic(topic, name, value),
+            (_, Scope::Brokers(source)) => {
+                let is_throttle = name.ends_with(".replication.throttled.rate") && crate::rate::parse(&value).is_some();
+                if let Some(id) = self.properties.id.filter(|_| is_throttle && *source == Source::Broker) {
+                    self.facts.broker(id).throttles.insert(name.clone());
+                }
+                self.facts.set_default(*source, name, value);
+            }
         }
     }
 
@@ -132,7 +146,7 @@ impl Reader {
 }
 
 /// A producer's `acks` as the Java client, Spring, Connect and librdkafka name it.
-fn is_acks(name: &str) -> bool {
+pub(super) fn is_acks(name: &str) -> bool {
     matches!(name, "acks" | "request.required.acks") || name.contains("producer.") && name.ends_with(".acks")
 }
 
@@ -143,8 +157,10 @@ pub(super) fn setting(text: &str) -> Option<(String, String)> {
     let written = written.trim_matches(['"', '\'']);
     let name = match written.strip_prefix("KAFKA_CFG_").or(written.strip_prefix("KAFKA_")) {
         Some(variable) => variable.replace('_', "."),
-        None if is_setting_name(written) && !written.ends_with("Exception") => written.into(),
-        None if matches!(written, "listeners" | "acks") => written.into(),
+        None if is_setting_name(written) && !written.ends_with("Exception") && !written.ends_with("Error") => {
+            written.into()
+        }
+        None if written == "listeners" || written.eq_ignore_ascii_case("acks") => written.into(),
         None => return None,
     };
     let value = match rest.trim_start().strip_prefix(['=', ':']) {
@@ -162,13 +178,23 @@ fn is_setting_name(word: &str) -> bool {
         && word.chars().all(values::is_name_character)
 }
 
-/// The settings in `a.b=1,c.d=2`. Of a value that is a list only the first item is kept.
+/// The settings in `a.b=1,c.d=2`. Of a value that is a list only the first item is kept, except of throttled replicas.
 pub(super) fn pairs(text: &str) -> Vec<(String, String)> {
-    let pairs = text.split([',', ' ', '\t']).filter_map(|pair| pair.split_once('='));
-    let first_item =
-        |value: &str| if value == "*" { "*".into() } else { values::name(value).unwrap_or_default().into() };
+    let mut pairs: Vec<(String, String)> = Vec::new();
+    for item in text.split([',', ' ', '\t']) {
+        let (name, value) = item.split_once('=').unwrap_or(("", item));
+        if is_setting_name(name) {
+            pairs.push((name.to_lowercase(), String::new()));
+        }
+        let Some((last_name, list)) = pairs.last_mut() else { continue };
+        if last_name.ends_with(".throttled.replicas") && (name.is_empty() || is_setting_name(name)) {
+            let entry = value.trim_matches(['[', ']', '"', '\'']);
+            if entry == "*" || entry.contains(':') && entry.starts_with(|c: char| c.is_ascii_digit()) {
+                list.extend([if list.is_empty() { "" } else { "," }, entry]);
+            }
+        } else if is_setting_name(name) {
+            *list = values::name(value).unwrap_or_default().into();
+        }
+    }
     pairs
-        .filter(|(name, _)| is_setting_name(name))
-        .map(|(name, value)| (name.to_lowercase(), first_item(value)))
-        .collect()
 }

@@ -1,7 +1,7 @@
 //! Joins lines that a terminal or a mail program broke, at a blank or in the middle of a word.
 
 use super::fields::{Key, fields};
-use super::{DESCRIBE_START, Line, is_command, log, values};
+use super::{DESCRIBE_START, Line, is_command, log, unread, values};
 
 /// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
 /// itself.
@@ -20,7 +20,12 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
             width > 0 && (before.commented == line.commented || last_width >= MIN_WRAPPED_WIDTH && !before.commented)
         });
         match before.and_then(|before| Some((separator(&before.text, last_width, &line.text)?, before))) {
-            Some((separator, before)) => before.text.extend([separator, &line.text]),
+            Some((separator, before)) => {
+                if before.text.ends_with(" \\") {
+                    before.text.pop();
+                }
+                before.text.extend([separator, &line.text]);
+            }
             None => joined.push(line),
         }
         last_width = width;
@@ -48,8 +53,16 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     if tail.contains("opic:") {
         return separator_in_describe(tail, next);
     }
+    // A shell's own way to continue a command.
+    if tail.ends_with(" \\") && (is_command(tail) || is_command(next) && next.starts_with('-')) {
+        return Some("");
+    }
     if is_command(tail) {
-        return (is_wide && next.chars().all(values::is_name_character)).then_some("");
+        return separator_in_command(tail, next).filter(|_| is_wide);
+    }
+    // A node of Java whose parenthesis is still open.
+    if is_wide && tail.rsplit_once("(id:").is_some_and(|(_, node)| !node.contains(')')) && !next.contains("(id:") {
+        return Some("");
     }
     // The `toString` of Java's TopicDescription.
     if tail.contains("(partition=") || tail.contains("(name=") {
@@ -66,6 +79,16 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
         tail.ends_with("restarted.") || logger.is_some_and(|name| name.contains('.') && !name.contains(' '));
     let continues = is_wide && !is_complete && log::is_entry(tail) && log::may_continue(next);
     continues.then(|| if tail.ends_with(").") || ends_partition_name(tail, next) { " " } else { "" })
+}
+
+/// `separator` for a command line. `next` continues it if it is the rest of a word, or has flags but no program.
+fn separator_in_command(before: &str, next: &str) -> Option<&'static str> {
+    let is_another_command = unread::is_prompt(next) || regex!(r"kafka-[a-z-]+(?:\.sh|\.bat)? |cat ").is_match(next);
+    let has_flags = next.starts_with("--") || next.contains(" --");
+    let is_rest_of_word = next.chars().all(values::is_name_character) || regex!(r"^[\w.,:-]*:\d+$").is_match(next);
+    let awaits_value = ["--bootstrap-server", "--command-config", "--topic"].iter().any(|flag| before.ends_with(flag));
+    let continues = is_rest_of_word || awaits_value || has_flags && !is_another_command;
+    continues.then_some(if awaits_value || next.starts_with("--") { " " } else { "" })
 }
 
 /// The first line ends with a name such as `orders-0`, and the second does not begin with the rest of a longer one.

@@ -25,6 +25,12 @@ pub(super) fn number<T: FromStr>(text: &str) -> Option<T> {
     unquoted(text).split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
 }
 
+/// Whether the value of an error field is anything but "no error".
+pub(super) fn is_error(value: &str) -> bool {
+    let success = ["", "0", "none", "null", "nil", "false", "success", "no_error", "noerror"];
+    !success.iter().any(|word| value.eq_ignore_ascii_case(word))
+}
+
 /// Splits a name such as `orders-0` into topic and partition number.
 pub(super) fn partition_name(text: &str) -> Option<(&str, i32)> {
     let (topic, partition) = name(text)?.rsplit_once('-')?;

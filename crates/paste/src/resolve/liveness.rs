@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::Resolver;
-use crate::layout::Broker;
-use crate::layout::NoteKind::{self, Conflict, Guessed, Read};
+use crate::layout::NoteKind::{self, Conflict, Error, Guessed, Read};
+use crate::layout::{Broker, Gap};
 use crate::read::is_name_character;
 
 /// What the partitions show about one broker.
@@ -77,12 +77,22 @@ impl Resolver<'_> {
     fn apply_liveness(&mut self) {
         let down = self.layout.down();
         let mut remarks = Vec::new();
+        let failed =
+            self.facts.brokers.iter().filter(|(id, broker)| broker.has_failed_log_directory && !down.contains(id));
+        let failed = Vec::from_iter(failed.map(|(id, _)| *id));
+        let mut unexplained = failed.clone();
         for topic in &mut self.layout.topics {
             for partition in &mut topic.partitions {
                 let mut remark =
                     |kind, text| remarks.push((kind, format!("{}-{}", topic.name, partition.number), text));
                 let has_leader = partition.leader.is_some();
+                // A failed directory lists no partitions. It has those that the broker's other directories do not list.
+                for id in failed.iter().filter(|id| partition.replicas.contains(id)) {
+                    let is_listed = self.facts.topics[&topic.name].rows[&partition.number].sizes.contains_key(id);
+                    partition.offline.extend((!is_listed && !partition.offline.contains(id)).then_some(id));
+                }
                 partition.offline.retain(|id| !(down.contains(id) || has_leader && partition.isr.contains(id)));
+                unexplained.retain(|id| !partition.offline.contains(id));
                 if !partition.offline.is_empty() {
                     remark(Read, "a copy is offline although its broker runs, so a log directory has failed.");
                 }
@@ -98,6 +108,7 @@ impl Resolver<'_> {
                     let is_kept = |id: &i32| partition.target.as_ref().is_none_or(|target| target.contains(id));
                     let (kept, removing): (Vec<i32>, _) = partition.replicas.iter().partition(|id| is_kept(id));
                     partition.removing = removing;
+                    partition.target_unknown = partition.target.is_none();
                     partition.adding = kept.into_iter().filter(|id| !partition.isr.contains(id)).collect();
                     remark(Guessed, "being reassigned. The replicas outside the ISR are taken as the new ones.");
                 }
@@ -105,6 +116,10 @@ impl Resolver<'_> {
             }
         }
         remarks.into_iter().for_each(|(kind, name, text)| self.remark(kind, name, text));
+        for id in unexplained {
+            self.layout.gaps.insert(Gap::Errors);
+            self.remark(Error, format!("broker {id}"), "a log directory has failed, but no listed replica is on it.");
+        }
     }
 
     /// The chosen or pasted rack, reduced to a valid name. A remark says so if that changed it.
@@ -122,7 +137,7 @@ impl Resolver<'_> {
     }
 
     /// Whether the broker runs according to a list of brokers, a log line or the quorum. `None` if none of them says.
-    fn reported_alive(&self, id: i32) -> Option<bool> {
+    pub(super) fn reported_alive(&self, id: i32) -> Option<bool> {
         let quorum = &self.layout.quorum;
         let is_invented = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
         // Whether the quorum's status tells, for every voter, if it fetches. The `silent` ones do not.
@@ -159,7 +174,9 @@ impl Resolver<'_> {
                 "in an ISR of several that has no leader. Taken as down, but the controller may be stuck.",
             ),
             None if signs.not_elected => (true, Read, "down, or a partition without a leader would have elected it."),
-            None if signs.copying => (false, Guessed, "in no ISR, but seen copying. Taken as running and late."),
+            None if signs.copying => {
+                (false, Guessed, "in no ISR, but seen copying or being added. Taken as running and late.")
+            }
             None if signs.out_of_sync => {
                 (true, Guessed, "missing from every ISR. Taken as down, but may only be late.")
             }
@@ -174,6 +191,9 @@ impl Resolver<'_> {
         let mut evidence: BTreeMap<i32, Evidence> = BTreeMap::new();
         for topic in &self.layout.topics {
             let rows = &self.facts.topics[&topic.name].rows;
+            // A move has the old and the new replicas at once, so more than the topic's other partitions.
+            let resting = topic.partitions.iter().zip(rows.values()).filter(|(_, row)| !row.is_moving);
+            let usual_copies = resting.map(|(partition, _)| partition.replicas.len()).min().unwrap_or(0);
             for partition in &topic.partitions {
                 let row = &rows[&partition.number];
                 for id in &partition.replicas {
@@ -190,6 +210,7 @@ impl Resolver<'_> {
                     signs.in_leaderless_isr_of_several |= !has_leader && in_isr && partition.isr.len() > 1;
                     signs.out_of_sync |= !in_isr && !partition.observers.contains(id);
                     signs.copying |= partition.adding.contains(id) || partition.backlog.contains_key(id);
+                    signs.copying |= row.is_moving && !in_isr && partition.replicas.len() > usual_copies;
                     signs.offline |= is_offline;
                     signs.online |= row.offline.is_some() && !is_offline;
                 }

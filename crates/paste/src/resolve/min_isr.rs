@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use super::{Resolver, positive};
 use crate::facts::{MIN_ISR, TopicFacts, Version};
-use crate::layout::NoteKind::{Conflict, Missing, Read};
+use crate::layout::NoteKind::{Missing, Read};
 use crate::layout::Partition;
 
 /// An unknown value is tried up to at least this, even with fewer replicas: the planner may advise adding replicas up
@@ -31,14 +31,17 @@ impl Resolver<'_> {
         // An ELR only has members while the ISR is below the minimum.
         let below_min_isr =
             partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
-        let lower_bound =
-            below_min_isr.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
+        // A leader is in its own ISR, so it refuses nothing at a minimum of 1.
+        let was_refused = !self.layout.refused.is_empty()
+            && partitions.iter().any(|partition| self.layout.refused.contains(&format!("{name}-{}", partition.number)));
+        let at_least = topic.min_isr_at_least.max(if was_refused { 2 } else { 1 });
+        let lower_bound = below_min_isr.map(|partition| partition.isr.len() + 1).fold(at_least, usize::max);
         // The brokers' defaults from the source with the highest precedence.
         let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values);
         if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
             if lowest != highest {
                 self.layout.min_isr_unknown = true;
-                self.remark(Conflict, name, "the brokers' defaults of min.insync.replicas differ. Each is tried.");
+                self.remark(Missing, name, "the brokers' defaults of min.insync.replicas differ. Each is tried.");
             }
             return lowest..=highest;
         }

@@ -2,6 +2,7 @@
 //! filled in gets a note for the user. A row is what the text says about one partition, a header is its topic's line,
 //! and the choices are the user's corrections.
 
+mod doubts;
 mod group;
 mod liveness;
 mod min_isr;
@@ -10,12 +11,13 @@ mod placement;
 mod quorum;
 mod rates;
 mod scope;
+mod second_cluster;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::choices::{Choices, NewTopic};
-use crate::facts::{Facts, Form, MIN_ISR, Settings, TopicFacts, Version};
-use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, NotUnderstood, Read};
+use crate::facts::{Facts, Form, MIN_ISR, Settings, Symptom, Tools, TopicFacts, Version};
+use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, Read};
 use crate::layout::{Gap, Layout, Partition, Topic};
 use crate::limits;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
@@ -47,16 +49,18 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let mut settings = facts.settings.clone();
     // These only shape the example topics, which are made up for a text that lists no partitions.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
+    let refused = facts.symptoms.iter().filter(|(_, symptom)| *symptom == Symptom::Refusing);
+    let throttled = facts.brokers.iter().filter(|(_, broker)| !broker.throttles.is_empty());
+    let is_old = facts.tools.are_before_4_2 || facts.uses_zookeeper || facts.version == Version::Before3_7;
     let layout = Layout {
         settings,
         version: facts.version,
         uses_zookeeper: facts.uses_zookeeper,
         producer: facts.producer.clone(),
-        refused: facts.refused.clone(),
+        refused: refused.map(|((topic, number), _)| format!("{topic}-{number}")).collect(),
+        broker_throttles: throttled.map(|(id, broker)| (*id, broker.throttles.clone())).collect(),
         invalid_targets: facts.invalid_targets.clone(),
-
-        bootstrap_server: facts.bootstrap_server.clone(),
-        command_config: facts.command_config.clone(),
+        tools: Tools { are_before_4_2: is_old, ..facts.tools.clone() },
         quorum: quorum::latest(facts),
         groups: facts.groups.clone(),
         hanging: facts.hanging.clone(),
@@ -81,6 +85,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     resolver.decide_scope();
     resolver.size_internal_topics();
     resolver.decide_rates()?;
+    resolver.find_doubts();
     resolver.drop_ignored_topics();
     Ok(resolver.finish())
 }
@@ -100,6 +105,7 @@ fn positive(settings: &Settings, name: &str) -> Option<usize> {
 impl Resolver<'_> {
     /// Adds a subject to a note. `finish` writes one note for all subjects that share a text.
     fn remark(&mut self, kind: NoteKind, subject: impl std::fmt::Display, text: &'static str) {
+        self.layout.gaps.extend((kind == Conflict).then_some(Gap::Contradiction));
         self.remarks.entry((kind, text)).or_default().push(subject.to_string());
     }
 
@@ -143,6 +149,11 @@ impl Resolver<'_> {
         check_limit(listed.len() + placed.len(), limits::TOPICS, "topics")?;
         check_limit(self.ids.len(), limits::BROKERS, "brokers")?;
         for (name, topic) in listed {
+            if self.was_never_led(topic) {
+                self.remark(Missing, name, "no leader and no ISR yet, as just after its creation, so left out.");
+                topic.rows.keys().for_each(|n| self.layout.add_unlisted(Symptom::NeverLed, format!("{name}-{n}")));
+                continue;
+            }
             let min_isr = positive(&topic.settings, MIN_ISR).unwrap_or(1);
             let rows = topic.rows.iter().filter_map(|(number, row)| self.partition(name, *number, row, min_isr));
             let partitions: Vec<_> = rows.collect();
@@ -224,16 +235,18 @@ impl Resolver<'_> {
         let is_added = self.choices.added_topics.iter().any(|added| added.name == name);
         let made_up = !is_added && self.facts.topics.get(name).is_none_or(|topic| topic.rows.is_empty());
         let marked_for_deletion = self.facts.topics.get(name).is_some_and(|topic| topic.marked_for_deletion);
-        let lists_throttled_replicas =
-            |(name, value): (&String, &String)| name.ends_with(".throttled.replicas") && !value.is_empty();
+        let lists = settings.iter().filter(|(name, list)| name.ends_with(".throttled.replicas") && !list.is_empty());
+        let throttled_replicas =
+            BTreeMap::from_iter(lists.map(|(name, list)| (name.clone(), list.split(',').map(String::from).collect())));
         // A pasted command may have set a throttle after the settings were listed.
         let shows_settings = self.facts.topics.get(name).is_some_and(|topic| topic.has_configs_column);
         let is_unthrottled = shows_settings && self.facts.command_throttle.is_none();
         let has_throttled_replicas =
-            settings.iter().any(lists_throttled_replicas).then_some(true).or(is_unthrottled.then_some(false));
+            (!throttled_replicas.is_empty()).then_some(true).or(is_unthrottled.then_some(false));
         self.layout.topics.push(Topic {
             name: name.into(),
             has_throttled_replicas,
+            throttled_replicas,
             marked_for_deletion,
             min_isr: *possible_min_isr.start(),
             possible_min_isr,
@@ -309,7 +322,7 @@ impl Resolver<'_> {
             Form::Quorum => "the status of the controller quorum",
             Form::Log => "log lines",
             Form::LogDirs => "log sizes",
-            Form::Metrics => "kafka_exporter metrics",
+            Form::Metrics => "metrics",
             Form::ConsumerGroups => "kafka-consumer-groups output",
             Form::HangingTransactions => "hanging transactions",
             Form::WriteRates => "rates of writes",
@@ -319,12 +332,12 @@ impl Resolver<'_> {
         }
         let min_isr = &self.facts.default_min_isr;
         if min_isr.values().zip(min_isr.values().skip(1)).any(|(lower, higher)| lower != higher) {
-            self.layout.note(Conflict, "A dynamic min.insync.replicas differs from another. As in Kafka, the broker's own wins over the cluster's default, and that over server.properties.");
+            self.layout.note(Read, "A dynamic min.insync.replicas differs from another. As in Kafka, the broker's own wins over the cluster's default, and that over server.properties.");
         }
         if self.facts.version == Version::Before3_7 {
             self.layout.note(Read, "The wording is that of a Kafka before 3.7.");
         }
-        for name in &self.facts.refused {
+        for name in self.layout.refused.clone() {
             self.remark(Read, name, "refused a producer, so its ISR was below min.insync.replicas at that time.");
         }
         for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(QUOTED_LINES) {
@@ -354,19 +367,16 @@ impl Resolver<'_> {
             layout.note(Guessed, format!("The text needs more brokers than it names, so {brokers} {is} made up."));
         }
         if layout.topics.is_empty() {
-            layout.note(Missing, "No partition is listed. Add the output of kafka-topics --describe.");
+            // Asking for a command that has just failed would not help.
+            let request =
+                if facts.tool_failures.is_empty() { " Add the output of kafka-topics --describe." } else { "" };
+            layout.note(Missing, format!("No partition is listed.{request}"));
         } else {
             layout.note(
                 Assumed,
                 "Every partition holds a few records; replicas outside the ISR and ELR lack the last ones.",
             );
             layout.note(Assumed, "The cluster follows the rules of Kafka 4.3, whichever version it runs.");
-        }
-        for (line, text) in facts.unread.iter().take(QUOTED_LINES) {
-            layout.note(NotUnderstood, format!("line {line}: {text}"));
-        }
-        if facts.unread.len() > QUOTED_LINES {
-            layout.note(NotUnderstood, format!("{}.", count(facts.unread.len() - QUOTED_LINES, "more line")));
         }
         layout
     }

@@ -134,6 +134,7 @@ impl Resolver<'_> {
             elr,
             adding,
             target,
+            target_unknown: false,
             only_planned,
             caught_up,
         })

@@ -4,7 +4,7 @@ use super::Resolver;
 use crate::choices::Controllers;
 use crate::facts::{Facts, Quorum};
 use crate::layout::Gap;
-use crate::layout::NoteKind::{Assumed, Guessed, Missing};
+use crate::layout::NoteKind::{Assumed, Guessed, Missing, Read};
 use crate::limits;
 use crate::words::list;
 
@@ -18,6 +18,7 @@ pub(super) fn latest(facts: &Facts) -> Quorum {
     for other in facts.quorums.iter().rev().take(2).filter(|other| other.leader == quorum.leader) {
         if other.lists_fetches && !quorum.lists_fetches {
             (quorum.silent, quorum.lists_fetches) = (other.silent.clone(), true);
+            quorum.behind.clone_from(&other.behind);
         }
         quorum.epoch = quorum.epoch.or(other.epoch);
     }
@@ -52,6 +53,11 @@ impl Resolver<'_> {
         quorum.silent.retain(|id| quorum.voters.contains(id) && !self.ids.contains(id));
         for id in &quorum.silent {
             self.remark(Guessed, format!("controller {id}"), "does not fetch from the active one. Taken as down.");
+        }
+        quorum.behind.retain(|id, _| quorum.voters.contains(id) && !down.contains(id));
+        for (id, lag) in &quorum.behind {
+            let subject = format!("controller {id} ({lag} records)");
+            self.remark(Read, subject, "fetches, but is too far behind to help commit anything.");
         }
         self.find_doubtful_voters(&quorum, &down);
         // Prefer a running voter as leader, and among those the one that the text names.

@@ -13,9 +13,6 @@ impl Resolver<'_> {
         let listing = &facts.listing;
         let has_count = |name: &String| facts.topics.get(name).is_none_or(|topic| topic.partition_count.is_some());
         let has_all_partition_counts = layout.topics.iter().all(|topic| has_count(&topic.name));
-        if facts.unreadable_rows > 0 {
-            layout.gaps.insert(Gap::UnreadableRows);
-        }
         if listing.is_filtered && !listing.has_all_topics && (!has_all_partition_counts || layout.topics.is_empty()) {
             layout.gaps.insert(Gap::Filtered);
         }

@@ -13,12 +13,19 @@ use crate::model::sample::{Event, State, StopKind};
 pub enum Action {
     /// Starts a broker or controller with its disk intact. Nothing happens if it is running.
     Start(i32),
-    /// A controlled shutdown of these brokers.
+    /// A controlled shutdown of these brokers and controllers.
     Stop(Vec<i32>),
     /// Starts an empty broker with the id of one that is gone.
     Replace(i32),
     /// Repairs the failed log directory of a stopped broker.
     RepairLogDirectory(i32),
+    /// Removes a forgotten throttle from all topics that have one, and its rates from `brokers`. It holds back
+    /// `follower` in these partitions.
+    RemoveThrottle {
+        brokers: Vec<i32>,
+        follower: i32,
+        partitions: Vec<usize>,
+    },
     /// Waits until the broker is in the ISR of these partitions.
     AwaitIsr {
         broker: i32,
@@ -137,7 +144,14 @@ impl Action {
                 let is_in_sync = partition.leader().is_some() && partition.has(&partition.state.isr, *broker);
                 require(is_in_sync && cluster.runs(*broker), "It never joins the ISR.")
             }),
-            Action::AwaitVoter(id) => require(cluster.has_caught_up_as_voter(*id), "It never catches up."),
+            Action::AwaitVoter(id) => {
+                cluster.let_voter_catch_up(*id);
+                require(cluster.has_caught_up_as_voter(*id), "It never catches up.")
+            }
+            // A sample has no throttle. `copying` runs its effect.
+            Action::RemoveThrottle { brokers, .. } => {
+                require(brokers.iter().all(|id| cluster.runs(*id)), "kafka-configs waits for a broker that is down.")
+            }
             Action::ElectUnclean(partitions) => {
                 apply_to_partitions(cluster, partitions, &Event::Elect(ElectionType::Unclean))
             }

@@ -1,20 +1,18 @@
-//! Command lines of Kafka's tools. Pasted topic names, addresses and file names need no quoting: the paste's
-//! parser accepts no character in them that a shell interprets.
+//! Command lines of Kafka's tools. Topic names have no character that a shell interprets, and the paste's parser has
+//! quoted addresses and file names.
 //!
 //! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand,
 //! LogDirsCommand, ClusterTool and StorageTool in 4.3.
 
 use paste::facts::MIN_ISR;
+use paste::shell::quote;
 use paste::words::commas;
 
 use super::{Action, Check, Move};
 use crate::Planner;
-use crate::copying::CopyAdvice;
+use crate::copying::{CopyAdvice, ForgottenThrottle};
 use crate::settings::UNCLEAN_ELECTION;
 
-const STOP: &str = "kafka-server-stop.sh";
-const START: &str = "kafka-server-start.sh -daemon config/server.properties";
-const START_CONTROLLER: &str = "kafka-server-start.sh -daemon config/controller.properties";
 /// Longer lists are split, because the controller writes at most 10,000 records for one request. Source:
 /// QuorumController.MAX_RECORDS_PER_USER_OP.
 const PARTITIONS_PER_REQUEST: usize = 5_000;
@@ -24,23 +22,44 @@ fn lines(lines: impl IntoIterator<Item = String>) -> String {
 }
 
 impl Planner {
-    /// The command line `kafka-TOOL.sh`, with the pasted address and `--command-config`. `tool` may have a subcommand
-    /// after a space, as in `cluster unregister`.
-    pub(crate) fn tool(&self, tool: &str, options: &str) -> String {
-        let server = self.layout.bootstrap_server.as_deref().unwrap_or("localhost:9092");
-        // kafka-cluster wants its subcommand before all options.
-        let tool = tool.split_once(' ').map_or(format!("{tool}.sh"), |(tool, action)| format!("{tool}.sh {action}"));
-        let config =
-            self.layout.command_config.as_ref().map_or(String::new(), |file| format!(" --command-config {file}"));
-        format!("kafka-{tool} --bootstrap-server {server}{config} {options}")
+    /// `kafka-NAME.sh`, or `kafka-NAME` if that is how the user calls the tools.
+    pub(crate) fn program(&self, name: &str) -> String {
+        format!("kafka-{name}{}", if self.layout.tools.lack_suffix { "" } else { ".sh" })
     }
 
-    /// A `kafka-consumer-groups` command. The group's name is quoted if necessary, because it may contain any
-    /// character.
+    /// A tool's command line, with the pasted address and `--command-config`. `tool` may have a subcommand after a
+    /// space, as in `cluster unregister`.
+    pub(crate) fn tool(&self, tool: &str, options: &str) -> String {
+        let tools = &self.layout.tools;
+        let server = tools.bootstrap_server.as_deref().unwrap_or("localhost:9092");
+        // kafka-cluster wants its subcommand before all options.
+        let (name, subcommand) = tool.split_at(tool.find(' ').unwrap_or(tool.len()));
+        // Source: the options of LeaderElectionCommand, ClusterTool and ConsoleConsumerOptions in 4.1.
+        let flag = match name {
+            "leader-election" if tools.are_before_4_2 => "--admin.config",
+            "cluster" if tools.are_before_4_2 => "--config",
+            "console-consumer" if tools.are_before_4_2 => "--consumer.config",
+            _ => "--command-config",
+        };
+        let config = tools.command_config.as_ref().map_or(String::new(), |file| format!(" {flag} {file}"));
+        format!("{}{subcommand} --bootstrap-server {server}{config} {options}", self.program(name))
+    }
+
+    /// A `kafka-consumer-groups` command. A group's name may contain any character.
     pub(crate) fn group_tool(&self, group: &str, options: &str) -> String {
-        let is_plain = group.chars().all(paste::is_name_character);
-        let word = if is_plain { group.into() } else { format!("'{}'", group.replace('\'', r"'\''")) };
-        self.tool("consumer-groups", &format!("--group {word} {options}"))
+        self.tool("consumer-groups", &format!("--group {} {options}", quote(group)))
+    }
+
+    fn properties_file(&self, node: i32) -> &'static str {
+        if self.layout.is_separate_controller(node) {
+            "config/controller.properties"
+        } else {
+            "config/server.properties"
+        }
+    }
+
+    fn start_command(&self, node: i32) -> String {
+        format!("{} -daemon {}", self.program("server-start"), self.properties_file(node))
     }
 
     /// `kafka-topics --describe` with a filter such as `under-replicated`.
@@ -60,15 +79,19 @@ impl Planner {
     /// reassignment.
     pub(super) fn command(&self, action: &Action, copying: &CopyAdvice) -> Option<String> {
         Some(match action {
-            Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
-            Action::Start(_) => START.into(),
-            Action::Stop(_) => STOP.into(),
-            Action::Replace(_) if self.layout.uses_zookeeper => START.into(),
-            Action::Replace(_) => {
+            Action::Start(id) => self.start_command(*id),
+            Action::Stop(_) => self.program("server-stop"),
+            Action::Replace(id) if self.layout.uses_zookeeper => self.start_command(*id),
+            Action::Replace(id) => {
                 // The tool prints `Cluster ID: …`, so the id is the third word.
-                let id = self.tool("cluster cluster-id", "| cut -d ' ' -f 3");
-                format!("kafka-storage.sh format --config config/server.properties --cluster-id=\"$({id})\"\n{START}")
+                let cluster_id = self.tool("cluster cluster-id", "| cut -d ' ' -f 3");
+                let (storage, file) = (self.program("storage"), self.properties_file(*id));
+                format!(
+                    "{storage} format --config {file} --cluster-id=\"$({cluster_id})\"\n{}",
+                    self.start_command(*id)
+                )
             }
+            Action::RemoveThrottle { brokers, .. } => self.remove_throttle(brokers)?,
             Action::RepairLogDirectory(_) => return None,
             Action::AwaitIsr { broker, partitions } => {
                 // A replica that is being added does not make its partition under-replicated.
@@ -89,6 +112,7 @@ impl Planner {
                 let retry = copying.retries_without_flag.then(|| format!("--execute{additional}"));
                 [format!("--execute{throttle}{additional}")].into_iter().chain(retry).collect()
             }),
+            Action::AwaitMoves(moves) if self.lacks_a_target(moves) => self.tool("reassign-partitions", "--list"),
             Action::AwaitMoves(moves) => self.reassign(moves, &|_| vec!["--verify".into()]),
             // Without `--preserve-throttles` the tool goes on to ask every broker of the move, and times out if one is
             // down.
@@ -111,6 +135,31 @@ impl Planner {
             "configs",
             &format!("--alter --entity-type {entity_type} --entity-name {name} --add-config {settings}"),
         )
+    }
+
+    /// Deletes only settings that the paste shows, because older versions of the tool refuse any other.
+    fn remove_throttle(&self, brokers: &[i32]) -> Option<String> {
+        let delete =
+            |entity: String, names: String| self.tool("configs", &format!("--alter {entity} --delete-config {names}"));
+        let of_topics = ForgottenThrottle::of(&self.layout)?.topics().map(|topic| {
+            delete(
+                format!("--entity-type topics --entity-name {}", topic.name),
+                commas(topic.throttled_replicas.keys()),
+            )
+        });
+        let of_brokers = brokers.iter().map(|id| {
+            delete(format!("--entity-type brokers --entity-name {id}"), commas(&self.layout.broker_throttles[id]))
+        });
+        Some(lines(of_topics.chain(of_brokers)))
+    }
+
+    /// Whether the paste shows one of the moves as running, but not where it ends.
+    pub(crate) fn lacks_a_target(&self, moves: &[Move]) -> bool {
+        let is_guess = |planned: &Move| {
+            let pasted = self.pasted(planned.partition);
+            pasted.target_unknown && planned.target == pasted.replicas
+        };
+        moves.iter().any(is_guess)
     }
 
     /// One kafka-configs command for each topic. Topics are indexes into `Layout::topics`.

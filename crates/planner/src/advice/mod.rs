@@ -4,6 +4,7 @@
 
 mod action;
 pub(crate) mod commands;
+mod merge;
 pub(crate) mod placer;
 mod plan;
 mod recovery;

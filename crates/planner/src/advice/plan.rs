@@ -65,7 +65,7 @@ impl<'a> Plan<'a> {
         let mut after = self.cluster.clone();
         action.execute(&mut after, self.layout)?;
         let mut impact = Impact::between(&self.cluster, &after);
-        impact.loses_quorum = matches!(action, Action::Stop(_)) && !after.has_controller();
+        impact.loses_quorum = matches!(action, Action::Stop(_)) && !after.has_working_majority();
         impact.lost.extend(action.unclean_leaders(&self.cluster));
         if !self.cluster.has_controller() && after.has_controller() {
             impact.lost.extend(self.raced_elections(&action, &after));

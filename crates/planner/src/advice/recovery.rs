@@ -7,10 +7,12 @@
 use std::collections::BTreeMap;
 
 use paste::layout::Layout;
+use paste::rate::per_second;
 use paste::words::{self, agree, list};
 
 use super::placer::Placer;
 use super::{Action, Move, Plan};
+use crate::copying::ForgottenThrottle;
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::State;
 
@@ -32,9 +34,10 @@ impl LaggingReplicas {
         lagging
     }
 
-    /// Adds the voters that are down and can be started.
+    /// Adds the voters that are down and can be started, and those that are behind.
     pub fn with_voters(mut self, cluster: &Cluster) -> LaggingReplicas {
-        for id in cluster.voters_down().into_iter().filter(|id| cluster.status(*id) == Some(Status::Down)) {
+        let down = cluster.voters_down().into_iter().filter(|id| cluster.status(*id) == Some(Status::Down));
+        for id in down.chain(cluster.voters_behind().iter().copied().filter(|id| cluster.runs(*id))) {
             self.0.entry(id).or_default();
         }
         self
@@ -55,10 +58,12 @@ impl LaggingReplicas {
 
     /// Explains the lag, as in "broker 3 is down and broker 1 has not caught up". Made-up brokers are not named.
     pub fn cause(&self, cluster: &Cluster, layout: &Layout) -> String {
-        let [mut down, mut probably_down, mut late, mut failed] = [const { Vec::new() }; 4];
+        let [mut down, mut probably_down, mut late, mut failed, mut throttled] = [const { Vec::new() }; 5];
+        let throttle = ForgottenThrottle::of(layout);
         let mut others = Vec::new();
         for (&id, partitions) in &self.0 {
             match layout.broker(id) {
+                _ if partitions.is_empty() && cluster.runs(id) => others.push(format!("controller {id} is far behind")),
                 None => others.push(format!("controller {id} is down")),
                 Some(broker) if broker.made_up => {
                     others.push("a copy that the text does not name is out of sync".into())
@@ -66,10 +71,17 @@ impl LaggingReplicas {
                 _ if !cluster.runs(id) && layout.open.brokers.contains(&id) => probably_down.push(id),
                 _ if !cluster.runs(id) => down.push(id),
                 _ if partitions.iter().any(|index| cluster.is_offline(id, *index)) => failed.push(id),
+                _ if throttle.iter().any(|throttle| !throttle.holds_back(id, partitions).is_empty()) => {
+                    throttled.push(id)
+                }
                 _ => late.push(id),
             }
         }
         others.dedup();
+        if let Some(throttle) = throttle.filter(|_| !throttled.is_empty()) {
+            let (rate, brokers) = (per_second(throttle.rate), words::brokers(&throttled));
+            others.push(format!("a throttle of {rate}, which no reassignment needs, holds back {brokers}"));
+        }
         let kinds = [
             (down, "is down", "are down"),
             (probably_down, "seems to be down", "seem to be down"),
@@ -89,7 +101,8 @@ impl Plan<'_> {
     pub fn start(&mut self, nodes: &[i32]) -> Result<(), String> {
         let cluster = self.cluster();
         let mut down = Vec::from_iter(nodes.iter().copied().filter(|id| cluster.status(*id) == Some(Status::Down)));
-        let voters = Vec::from_iter(down.iter().copied().filter(|id| cluster.voters().contains(id)));
+        let mut voters = Vec::from_iter(down.iter().copied().filter(|id| cluster.voters().contains(id)));
+        voters.extend(nodes.iter().filter(|id| cluster.runs(**id) && cluster.voters_behind().contains(id)));
         if !cluster.has_controller() {
             down.sort_by_key(|id| !voters.contains(id));
         }
@@ -136,7 +149,22 @@ impl Plan<'_> {
         };
         let partitions = Vec::from_iter(partitions.iter().copied().filter(can_join));
         if !partitions.is_empty() {
+            self.remove_forgotten_throttle(broker, &partitions)?;
             self.run(Action::AwaitIsr { broker, partitions })?;
+        }
+        Ok(())
+    }
+
+    /// Does nothing unless a forgotten throttle would hold back the follower in one of these partitions. After a
+    /// reassignment of the plan's own, the throttle belongs to that move.
+    fn remove_forgotten_throttle(&mut self, follower: i32, partitions: &[usize]) -> Result<(), String> {
+        let replaces_it = |action: &Action| matches!(action, Action::RemoveThrottle { .. } | Action::Reassign { .. });
+        let is_still_set = |_: &_| !self.steps().iter().any(|step| replaces_it(&step.action));
+        let Some(throttle) = ForgottenThrottle::of(self.layout).filter(is_still_set) else { return Ok(()) };
+        let partitions = throttle.holds_back(follower, partitions);
+        if !partitions.is_empty() {
+            let brokers = throttle.brokers().filter(|id| self.cluster().runs(*id)).collect();
+            self.run(Action::RemoveThrottle { brokers, follower, partitions })?;
         }
         Ok(())
     }

@@ -4,17 +4,21 @@ use std::collections::BTreeSet;
 
 use paste::words::{self, agree, list};
 
+use super::merge::WordedStep;
 use super::{Action, Check, ExecutedStep, Move, Plan};
 use crate::Planner;
-use crate::answer::Step;
-use crate::copying::CopyAdvice;
+use crate::answer::{Answer, Hint, Step};
+use crate::copying::{CopyAdvice, ForgottenThrottle};
+
+/// For a broker that starts without a controller. Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
+pub(super) const GO_ON_AT_ONCE: &str = " Go on at once: while no controller is active, a broker exits after \
+    initial.broker.registration.timeout.ms, by default 60 s.";
 
 impl Planner {
-    /// The steps of a plan. If their duration cannot be estimated, further steps ask the user for the missing tool
-    /// output. The forecast of a move (the sentences on how long it takes) is not repeated if the answer's `reason` has
-    /// it.
-    pub(crate) fn steps_of(&self, plan: &Plan<'_>, reason: &str) -> Result<Vec<Step>, String> {
-        let (mut steps, mut lacks_sizes, mut lacks_throttle) = (Vec::new(), false, false);
+    /// Appends the steps of a plan. If their duration cannot be estimated, notes name the missing tool output. A
+    /// forecast (the sentences on how long copying takes) is not repeated if the answer's reason has it.
+    pub(crate) fn add_steps(&self, answer: &mut Answer, plan: &Plan<'_>) -> Result<(), String> {
+        let (mut steps, mut lacks_sizes, mut lacks_throttle, mut is_unthrottled) = (Vec::new(), false, false, false);
         // The partitions whose move has a duration already, and the brokers that were started with an empty disk.
         let (mut moved, mut replaced) = (BTreeSet::new(), BTreeSet::new());
         for executed in plan.steps() {
@@ -23,33 +27,47 @@ impl Planner {
                 (Action::Reassign { moves, .. }, Some(before)) => {
                     advice = self.advise_moves(before, moves)?;
                     moved.extend(advice.partitions.iter().copied());
-                    if reason.contains(advice.forecast.trim_start()) {
-                        advice.forecast.clear();
-                    }
                 }
                 (Action::AwaitIsr { broker, partitions }, _) => {
                     let mut partitions = partitions.clone();
                     // A replica that a move adds is already covered by that move's forecast.
                     partitions.retain(|index| !(moved.contains(index) && self.pasted(*index).adding.contains(broker)));
-                    advice = self.advise_catch_up(*broker, &partitions, replaced.contains(broker))?;
+                    advice = match is_unthrottled {
+                        true => self.advise_unthrottled_catch_up(*broker, &partitions, replaced.contains(broker))?,
+                        false => self.advise_catch_up(*broker, &partitions, replaced.contains(broker))?,
+                    };
+                }
+                (Action::RemoveThrottle { follower, partitions, .. }, _) => {
+                    advice.forecast = self.describe_held_back(*follower, partitions)?;
+                    is_unthrottled = true;
                 }
                 (Action::Replace(broker), _) => drop(replaced.insert(*broker)),
                 _ => {}
             }
+            if answer.reason.contains(advice.forecast.trim_start()) {
+                advice.forecast.clear();
+            }
             (lacks_sizes, lacks_throttle) =
                 (lacks_sizes || advice.lacks_sizes, lacks_throttle || advice.lacks_throttle);
-            steps.push(self.step(executed, advice));
+            let (forecast, sets_throttle) = (advice.forecast.clone(), !advice.instructions.is_empty());
+            steps.push(WordedStep { step: self.step(executed, advice), executed, forecast, sets_throttle });
         }
+        answer.steps.extend(self.merge_steps(&steps, answer.steps.len()));
         if lacks_sizes {
-            let text = "How long the copying takes is unknown: the text has no offsets or sizes. Watch the follower's MaxLag \
-                        metric, or add the output of this command to the paste.";
-            steps.push(Step::lookup(text, self.tool("log-dirs", "--describe")));
+            let text = "How long the copying takes is unknown: the text has no offsets or sizes. Watch the follower's \
+                        MaxLag metric, or add the output of this command to the paste.";
+            answer.notes.push(Hint { text: text.into(), command: self.tool("log-dirs", "--describe") });
         }
         if lacks_throttle {
-            let text = "The throttle is unknown. Add the output of this command to the paste.";
-            steps.push(Step::lookup(text, self.tool("configs", "--describe --entity-type brokers")));
+            let text = "The throttle is unknown. Add the output of this command to the paste.".into();
+            answer.notes.push(Hint { text, command: self.tool("configs", "--describe --entity-type brokers") });
         }
-        Ok(steps)
+        Ok(())
+    }
+
+    /// Whether the paste leaves open if the node runs.
+    pub(super) fn may_run(&self, node: i32) -> bool {
+        self.layout.open.brokers.contains(&node) || self.layout.open.voters.contains(&node)
     }
 
     /// The step for one executed action. `advice` adds what copying needs: its duration, and commands for its throttle.
@@ -64,9 +82,8 @@ impl Planner {
             text += " Repeat the last command until it lists the broker.";
             *command += &format!("\n{}", self.tool("broker-api-versions", &format!("| grep '(id: {id} '")));
         }
-        // Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
         if *cannot_register {
-            text += " Go on at once: while no controller is active, it exits after initial.broker.registration.timeout.ms, by default 60 s.";
+            text += GO_ON_AT_ONCE;
         }
         if matches!(action, Action::ElectUnclean(_)) && !impact.lost.is_empty() {
             text += &format!(
@@ -82,25 +99,31 @@ impl Planner {
             loses: self.names(&impact.lost),
             interrupts: self.names(&impact.interrupted()),
             action: Some(action.clone()),
+            parts: Vec::new(),
         }
     }
 
     /// The sentence that tells the user what to do.
     fn instruction(&self, action: &Action) -> String {
         let moved = |moves: &[Move]| self.list(&Vec::from_iter(moves.iter().map(|planned| planned.partition)));
-        let topic_list = |topics: &[usize]| list(topics.iter().map(|topic| &self.layout.topics[*topic].name));
         match action {
             Action::Start(id) => {
-                let role = if self.layout.broker(*id).is_some() { "broker" } else { "controller" };
-                // `open` lists the nodes of which the pasted text does not tell whether they run.
-                let open = &self.layout.open;
-                let unless = if open.brokers.contains(id) || open.voters.contains(id) { " unless it runs" } else { "" };
-                format!("Start {role} {id}{unless}, on its machine and with its disk.")
+                let unless = if self.may_run(*id) { " unless it runs" } else { "" };
+                format!("Start {}{unless}, on its machine and with its disk.", self.describe_nodes(&[*id]))
             }
             Action::Stop(ids) => format!(
-                "Stop {}, and wait until the process has ended. The script stops every Kafka process on its machine.",
-                words::brokers(ids)
+                "Stop {}, and wait until {} ended. The script stops every Kafka process on its machine.",
+                self.describe_nodes(ids),
+                agree(ids.len(), "the process has", "the processes have"),
             ),
+            Action::RemoveThrottle { .. } => {
+                let topics = ForgottenThrottle::of(&self.layout).into_iter().flat_map(|throttle| throttle.topics());
+                format!(
+                    "Remove the replication throttle of {}. The text shows no reassignment that needs it; if it is \
+                     there on purpose, raise its rate instead.",
+                    list(topics.map(|topic| &topic.name))
+                )
+            }
             Action::Replace(id) => {
                 let voter = match self.layout.quorum.voters.contains(id) {
                     true => {
@@ -108,7 +131,8 @@ impl Planner {
                     }
                     false => "",
                 };
-                format!("Only now start a new, empty broker with the id {id}.{voter}")
+                let role = if self.layout.is_separate_controller(*id) { "controller" } else { "broker" };
+                format!("Only now start a new, empty {role} with the id {id}.{voter}")
             }
             Action::RepairLogDirectory(id) => format!(
                 "Repair the failed log directory of broker {id}. An empty disk will do only if every partition on it has a \
@@ -121,6 +145,11 @@ impl Planner {
             Action::ElectUnclean(partitions) => format!("Force an election for {}.", self.list(partitions)),
             Action::ElectPreferred(_) => "Move leadership back to the preferred replicas.".into(),
             Action::Reassign { moves, .. } => format!("Reassign {}.", moved(moves)),
+            Action::AwaitMoves(moves) if self.lacks_a_target(moves) => {
+                "Repeat this until it lists no reassignment. Then run --verify with the file that started the move, which \
+                 removes any throttle."
+                    .into()
+            }
             Action::AwaitMoves(moves) => format!(
                 "Repeat this until the {} completed; it then removes any throttle.{}",
                 agree(moves.len(), "move is", "moves are"),
@@ -132,9 +161,9 @@ impl Planner {
             Action::CancelMoves(moves) => format!("Or, instead of waiting, cancel the move of {}.", moved(moves)),
             Action::Unregister(id) => format!("Remove broker {id} from the cluster."),
             Action::SetMinIsr { topics, value } => {
-                format!("Set min.insync.replicas to {value} for {}.", topic_list(topics))
+                format!("Set min.insync.replicas to {value} for {}.", self.list_topics(topics))
             }
-            Action::DisableUncleanElection(topics) => format!("Turn unclean election off for {}.", topic_list(topics)),
+            Action::DisableUncleanElection(topics) => format!("Turn unclean election off for {}.", self.list_topics(topics)),
             Action::Check(Check::SpareReplicas(ids)) => format!(
                 "Just before, check that nothing has changed: a partition listed here with {} in its ISR has no replica to spare.",
                 words::brokers(ids)
@@ -147,8 +176,7 @@ impl Planner {
                 if wiped.is_empty() { String::new() } else { format!(" except {}", self.list(wiped)) }
             ),
             Action::Check(Check::Quorum) => {
-                "Before a controller is stopped, check that the others have caught up. Restart the active one last."
-                    .into()
+                "Before a controller is stopped, check that the others have caught up: their lag is about 0.".into()
             }
         }
     }

@@ -1,5 +1,6 @@
 //! Answers "How many controllers can fail?" by crashing the active one repeatedly, until no other takes over.
 
+use paste::layout::Gap;
 use paste::words::{agree, count, list};
 
 use crate::Planner;
@@ -10,15 +11,18 @@ use crate::story::Scene;
 use crate::verdict::Draft;
 
 /// The sentence that says what a cluster can still do when its controllers have no majority.
-pub(super) const WITHOUT_MAJORITY: &str = "Brokers that lead go on serving, but no leader, ISR or topic can change.";
+pub(crate) const WITHOUT_MAJORITY: &str = "Brokers that lead go on serving, but no leader, ISR or topic can change.";
 
 impl Planner {
     /// A draft is the answer for one of the clusters that the pasted text could describe.
     pub(crate) fn controllers(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
+        let mut answer = Answer::new("How many controllers can fail?");
+        if self.layout.gaps.contains(&Gap::ControllerTimeout) {
+            return Ok(Draft::new(answer));
+        }
         if cluster.voters().is_empty() {
             return Err("The text names no controllers. Add kafka-metadata-quorum describe --replication.".into());
         }
-        let mut answer = Answer::new("How many controllers can fail?");
         // The scenes make up the story (an animated scenario) that shows this answer in the playground.
         let mut scenes = vec![Scene::Question];
         let crashes = cluster.crashes_until_no_majority()?;
@@ -38,18 +42,26 @@ impl Planner {
         if !down.is_empty() {
             reason += &format!(" Already down: {} {}.", agree(down.len(), "controller", "controllers"), list(&down));
         }
+        let behind = cluster.voters_behind();
+        if !behind.is_empty() {
+            let controllers = agree(behind.len(), "controller", "controllers");
+            reason += &format!(" Too far behind to help commit: {controllers} {}.", list(behind));
+        }
         if self.layout.is_combined() {
             reason += " A broker that is a voter takes its vote with it.";
         }
+        if crashes > 1 {
+            reason += " Restart the active one last.";
+        }
         // The last crash is the one that loses the majority, so one fewer is tolerated.
-        match crashes {
+        match crashes.saturating_sub(behind.len()) {
             0 => answer.conclude(Tone::Bad, "Too many have.", format!("{reason} {WITHOUT_MAJORITY}")),
             1 => answer.conclude(Tone::Warning, "None.", reason),
             n => answer.conclude(Tone::Good, format!("{} at a time.", n - 1), reason),
         }
         // The advised steps: start the voters that are down, and check that all have caught up.
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
-            plan.start(&down)?;
+            plan.start(&[&down[..], behind].concat())?;
             plan.run(Action::Check(Check::Quorum)).map(drop)
         });
         Ok(Draft { plan: plan.ok(), scenes, ..Draft::new(answer) })

@@ -4,7 +4,7 @@
 //! of the clusters that the pasted text could describe. Partitions are indexes, and `hosted` are those with a replica
 //! on the failed brokers.
 
-use paste::words::{self, agree, list};
+use paste::words::{self, agree, count, list};
 
 use crate::Planner;
 use crate::advice::{Action, Check, Move, Plan};
@@ -18,8 +18,13 @@ impl Planner {
     /// The verdict and findings that a crash and a permanent loss share.
     fn failure_answer(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32]) -> Answer {
         let mut answer = Answer::default();
-        let verdict = self.headline(impact).unwrap_or("The other brokers carry on".into());
-        answer.conclude(impact.tone(), verdict + ".", self.describe_impact(impact));
+        let others = if self.are_separate_controllers(brokers) { "controllers" } else { "brokers" };
+        let verdict = self.headline(impact).unwrap_or(format!("The other {others} carry on"));
+        answer.conclude(impact.tone(), verdict + ".", self.describe_stop(impact, brokers));
+        if impact.loses_quorum && !cluster.voters_behind().is_empty() {
+            let behind = list(cluster.voters_behind());
+            answer.add_sentence(format!("A voter that is far behind ({behind}) counts only once it has caught up."));
+        }
         self.add_findings(&mut answer, impact);
         let mut led = cluster.hosted_by(brokers);
         led.retain(|index| cluster.partition(*index).leader().is_some_and(|id| brokers.contains(&id)));
@@ -41,10 +46,11 @@ impl Planner {
     pub(super) fn crash(&self, cluster: &Cluster, target: &Target, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let (_, impact) = cluster.without(StopKind::PowerLoss, brokers)?;
         let mut answer = self.failure_answer(cluster, &impact, brokers);
-        if !impact.loses_quorum {
+        if !impact.loses_quorum && !self.are_separate_controllers(brokers) {
             answer.add_sentence(format!(
-                "Until the controller notices, within {} s, acks=all stalls wherever {target} is in the ISR.",
-                cluster.session_timeout_seconds()
+                "Until the controller notices, within {} s, acks=all stalls wherever {} is in the ISR.",
+                cluster.session_timeout_seconds(),
+                if matches!(target, Target::Brokers(_)) { "one of them".into() } else { self.describe_target(target) },
             ));
         }
         // The steps assume that the disk has kept its records. A power loss in the model loses all of them, but a real
@@ -72,6 +78,7 @@ impl Planner {
         let (after, impact) = cluster.without(StopKind::DiskLoss, brokers)?;
         let mut answer = self.failure_answer(cluster, &impact, brokers);
         let hosted = after.hosted_by(brokers);
+        self.add_stopped_partitions(&mut answer, &after, &hosted);
         let (wiped, partitions_with_copies_left): (Vec<usize>, Vec<usize>) =
             hosted.iter().partition(|index| after.partition(**index).replicas().iter().all(|id| brokers.contains(id)));
         if !wiped.is_empty() {
@@ -90,7 +97,7 @@ impl Planner {
                  that are left are no majority. To get one back, restore the metadata directory of {} from a copy. With \
                  static voters, a newly formatted node with the same id also votes, but metadata that only the lost one had \
                  is gone, and its empty broker can be elected for a partition that has no leader.",
-                words::brokers(&voters)
+                self.describe_nodes(&voters)
             ));
             return Ok(Draft::new(answer));
         }
@@ -99,6 +106,13 @@ impl Planner {
             answer.add_sentence(format!("The quorum lacks a voter until {} {verb} replaced.", list(&voters)));
         }
         let recovered = failed.then(|plan| plan.recover(&hosted));
+        if self.are_separate_controllers(brokers) {
+            let replace_voters = |plan: &mut Plan<'_>| {
+                let actions = [Action::Replace, Action::AwaitVoter];
+                brokers.iter().flat_map(|id| actions.map(|action| action(*id))).try_for_each(|a| plan.run(a).map(drop))
+            };
+            return Ok(Draft::with_plan(answer, recovered.and_then(|plan| plan.then(replace_voters)).ok()));
+        }
         // Three ways to recover: repair the surviving replicas and move the lost ones to other brokers; repair them and
         // start empty brokers; or start the empty brokers first. The one that keeps the most records is chosen.
         let candidate_plans = [
@@ -110,7 +124,32 @@ impl Planner {
             |plan: &Plan<'_>| hosted.iter().all(|index| plan.cluster().partition(*index).state.is_healthy());
         // `max_by_key` returns the last of equals, so `rev` makes the first of equally good plans win.
         let plan = candidate_plans.into_iter().flatten().filter(is_repaired).rev().max_by_key(Plan::records_kept);
+        if let Some(plan) = &plan {
+            self.warn_of_advised_placement(&mut answer, cluster, plan)?;
+            let started = plan.steps().iter().filter_map(|step| match step.action {
+                Action::Start(id) => self.layout.broker(id).map(|broker| broker.id),
+                _ => None,
+            });
+            if let started @ [_, ..] = &Vec::from_iter(started)[..] {
+                let (needed, all) = (words::brokers(started), words::commas([brokers, started].concat()));
+                answer.add_sentence(format!("The steps need {needed}. If that cannot be, ask about {all} together."));
+            }
+        }
         Ok(Draft::with_plan(answer, plan))
+    }
+
+    /// A loss is not harmless for a partition that takes no writes already: that outage now lasts until a repair.
+    fn add_stopped_partitions(&self, answer: &mut Answer, after: &Cluster, hosted: &[usize]) {
+        let is_stopped =
+            |index: &usize| !after.partition(*index).state.is_writable() && !self.topic_of(*index).marked_for_deletion;
+        let stopped = Vec::from_iter(hosted.iter().copied().filter(is_stopped));
+        if answer.tone == Tone::Good && !stopped.is_empty() {
+            let verb = agree(stopped.len(), "takes", "take");
+            let verdict = format!("{} {verb} no writes until the repair.", count(stopped.len(), "partition"));
+            let reason = format!("{} already {verb} none with acks=all. {}", self.list(&stopped), answer.reason);
+            answer.conclude(Tone::Warning, verdict, reason);
+            answer.add_finding(Tone::Warning, "No writes until the repair", self.names(&stopped));
+        }
     }
 }
 
@@ -129,7 +168,9 @@ fn reassign_away(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize]) -> Resu
     if plan.layout.uses_zookeeper {
         return Ok(());
     }
-    brokers.iter().try_for_each(|id| plan.run(Action::Unregister(*id)).map(drop))
+    let layout = plan.layout;
+    let mut registered = brokers.iter().filter(|id| !layout.is_separate_controller(**id));
+    registered.try_for_each(|id| plan.run(Action::Unregister(*id)).map(drop))
 }
 
 /// Starts empty brokers with the ids of the lost ones. `wiped` are the partitions of which no copy is left.

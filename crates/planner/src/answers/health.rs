@@ -3,7 +3,7 @@
 //! Partitions are indexes. The paste is the text that the user pasted, a `Draft` is the answer for one of the clusters
 //! that it could describe, and the scenes show that answer in the playground.
 
-use paste::facts::Version;
+use paste::facts::{Symptom, Version};
 use paste::words::{agree, count, list};
 
 use super::controllers::WITHOUT_MAJORITY;
@@ -54,13 +54,20 @@ impl Planner {
             }
             None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
+        let [(_, leaderless, ..), (_, refusing, ..), _] = &problems;
+        self.describe_coordinators(leaderless, refusing).into_iter().for_each(|text| answer.add_sentence(text));
         self.judge_min_isr_above_copies(&mut answer, cluster);
+        self.judge_unlisted_partitions(&mut answer);
         let voters_down = cluster.voters_down();
         if !cluster.has_controller() {
             answer.conclude(Tone::Bad, "No: the controllers have no majority.", WITHOUT_MAJORITY);
         } else if answer.tone == Tone::Good && !voters_down.is_empty() {
             let reason = format!("Controllers that are down: {}.", list(voters_down));
             answer.conclude(Tone::Warning, "Not quite: the quorum lacks a voter.", reason);
+        } else if answer.tone == Tone::Good && !cluster.voters_behind().is_empty() {
+            let lag = |id: &i32| format!("controller {id} lacks {}", count(self.layout.quorum.behind[id], "record"));
+            let reason = format!("Of the metadata log, {}.", list(cluster.voters_behind().iter().map(lag)));
+            answer.conclude(Tone::Warning, "Not quite: a voter is far behind.", reason);
         }
         let mut unhealthy = Vec::new();
         for (tone, partitions, label, ..) in problems {
@@ -91,6 +98,37 @@ impl Planner {
         Ok(Draft { scenes, ..Draft::with_plan(answer, plan) })
     }
 
+    /// Adds the partitions that the paste reports as unhealthy without giving their state. They are not in the model.
+    fn judge_unlisted_partitions(&self, answer: &mut Answer) {
+        for (symptom, names) in &self.layout.unlisted {
+            let (tone, label, [one, many]) = match symptom {
+                Symptom::Leaderless => (Tone::Bad, "No leader", ["is offline", "are offline"]),
+                Symptom::NeverLed => (Tone::Bad, "No leader yet", ["has no leader yet", "have no leader yet"]),
+                Symptom::Refusing => (Tone::Bad, "Refuse acks=all", ["refuses writes", "refuse writes"]),
+                Symptom::UnderReplicated => (Tone::Warning, "Under-replicated", ["lacks a copy", "lack a copy"]),
+            };
+            let verb = agree(names.len(), one, many);
+            let reason = match symptom {
+                Symptom::NeverLed => format!(
+                    "{} {verb}, and an empty ISR, as in the first seconds of a new topic. If that lasts, the controller \
+                     is stuck or none of the replicas runs.",
+                    list(names)
+                ),
+                _ => format!("The text reports that {} {verb}, but does not list the replicas.", list(names)),
+            };
+            if tone > answer.tone {
+                let opening = if tone == Tone::Bad { "No" } else { "Not quite" };
+                answer.conclude(tone, format!("{opening}: {} {verb}.", count(names.len(), "partition")), reason);
+            } else {
+                answer.add_sentence(reason);
+            }
+            answer.add_finding(tone, label, names.iter().cloned());
+        }
+        if !self.layout.unlisted.is_empty() {
+            answer.lookup("Paste the present output of this command.", self.tool("topics", "--describe"));
+        }
+    }
+
     /// The partitions whose state passes the test, except those of topics that are being deleted.
     fn select_undeleted(&self, cluster: &Cluster, test: &dyn Fn(&State) -> bool) -> Vec<usize> {
         let mut partitions = cluster.select(test);
@@ -118,9 +156,12 @@ impl Planner {
     fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) -> Result<(), String> {
         let lagging = LaggingReplicas::of(cluster, partitions).0;
         for (broker, partitions) in lagging.into_iter().filter(|(broker, _)| cluster.runs(*broker)) {
-            let advice = self.advise_catch_up(broker, &partitions, /* is_empty */ false)?;
-            if !advice.forecast.is_empty() {
-                answer.reason += &advice.forecast;
+            let forecast = match self.describe_held_back(broker, &partitions)? {
+                none if none.is_empty() => self.advise_catch_up(broker, &partitions, /* is_empty */ false)?.forecast,
+                held_back => held_back,
+            };
+            if !forecast.is_empty() {
+                answer.reason += &forecast;
                 break;
             }
         }

@@ -1,7 +1,8 @@
 //! Describes an `Impact` (what stopping brokers or another action does to the partitions) as a headline, as sentences
 //! and as findings (labelled lists of partitions).
 
-use paste::words::count;
+use paste::words::{agree, count};
+use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 
 use crate::Planner;
 use crate::answer::{Answer, Tone};
@@ -44,7 +45,39 @@ impl Planner {
         ];
         let present = kinds.into_iter().filter(|(partitions, _)| !partitions.is_empty());
         let sentences = present.map(|(partitions, harm)| format!("{} {harm}.", self.list(partitions)));
+        let sentences = sentences.chain(self.describe_coordinators(&impact.leaderless, &impact.refusing));
         Vec::from_iter(impact.loses_quorum.then(|| quorum.to_string()).into_iter().chain(sentences)).join(" ")
+    }
+
+    /// What it means for clients if partitions of the coordinators' topics have no leader, or refuse writes. The leader
+    /// of such a partition is the coordinator of the groups or transactional ids that hash to it.
+    /// Source: KafkaApis.getCoordinator.
+    pub(super) fn describe_coordinators(&self, leaderless: &[usize], refusing: &[usize]) -> Vec<String> {
+        let cases = [
+            (
+                leaderless,
+                OFFSETS_TOPIC,
+                "a leader",
+                "groups",
+                "have no coordinator, so their consumers cannot join or commit",
+            ),
+            (refusing, OFFSETS_TOPIC, "enough replicas in sync", "groups", "cannot commit or finish a rebalance"),
+            (leaderless, TRANSACTION_STATE_TOPIC, "a leader", "transactional ids", "cannot begin or end a transaction"),
+            (
+                refusing,
+                TRANSACTION_STATE_TOPIC,
+                "enough replicas in sync",
+                "transactional ids",
+                "cannot begin or end a transaction",
+            ),
+        ];
+        let sentence = |(partitions, topic, need, clients, harm): (&[usize], &str, &str, &str, &str)| {
+            let found = Vec::from_iter(partitions.iter().copied().filter(|index| self.topic_of(*index).name == topic));
+            let lacks = agree(found.len(), "lacks", "lack");
+            (!found.is_empty())
+                .then(|| format!("While {} {lacks} {need}, the {clients} kept there {harm}.", self.list(&found)))
+        };
+        cases.into_iter().filter_map(sentence).collect()
     }
 
     pub(super) fn add_findings(&self, answer: &mut Answer, impact: &Impact) {

@@ -6,6 +6,7 @@ mod failure;
 mod health;
 mod impact_text;
 mod lag;
+mod rack_loss;
 mod reassignment;
 mod restart;
 mod rolling_restart;
@@ -18,11 +19,14 @@ use crate::model::sample::StopKind;
 use crate::story::Scene;
 use crate::verdict::Draft;
 
+pub(crate) use controllers::WITHOUT_MAJORITY;
+
 impl Planner {
     /// Answers what a fault of a broker or rack would do. If the target is down, a stop or crash becomes the question
     /// of starting it.
     pub(crate) fn what_if(&self, cluster: &Cluster, target: &Target, fault: Fault) -> Result<Draft<'_>, String> {
         let members = self.members(target);
+        let is_plural = matches!(target, Target::Brokers(_)) && members.len() > 1;
         let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));
         let (mut draft, scene) = match fault {
             Fault::Gone => (self.gone(cluster, &members)?, Scene::Stop(StopKind::DiskLoss, members)),
@@ -36,11 +40,15 @@ impl Planner {
             Fault::Stop => (self.restart(cluster, &running)?, Scene::Stop(StopKind::Shutdown, running)),
             Fault::Crash => (self.crash(cluster, target, &running)?, Scene::Stop(StopKind::PowerLoss, running)),
         };
+        let name = self.describe_target(target);
         draft.answer.question = match fault {
-            Fault::Gone => format!("What if {target} is gone for good?"),
-            _ if self.is_down(target) => format!("What if I start {target}?"),
-            Fault::Stop => format!("May I restart {target} now?"),
-            Fault::Crash => format!("What if {target} crashes?"),
+            Fault::Gone if is_plural => format!("What if {name} are gone for good?"),
+            Fault::Gone => format!("What if {name} is gone for good?"),
+            _ if self.is_down(target) => format!("What if I start {name}?"),
+            Fault::Stop if is_plural => format!("May I restart {name} together now?"),
+            Fault::Stop => format!("May I restart {name} now?"),
+            Fault::Crash if is_plural => format!("What if {name} crash together?"),
+            Fault::Crash => format!("What if {name} crashes?"),
         };
         // The scenes show the answer in the playground.
         draft.scenes = vec![Scene::Question, scene, Scene::Verdict];

@@ -3,7 +3,7 @@
 //! Partitions are indexes. A `Draft` is the answer for one of the clusters that the pasted text could describe, and its
 //! scenes show that answer in the playground.
 
-use paste::layout::Partition;
+use paste::layout::{Gap, Partition};
 use paste::words::{self, agree, commas, list};
 
 use crate::Planner;
@@ -22,11 +22,16 @@ fn target(partition: &Partition) -> Option<Vec<i32>> {
 
 impl Planner {
     pub(crate) fn has_reassignment(&self) -> bool {
-        self.layout.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| target(partition).is_some())
+        let mut partitions = self.layout.topics.iter().flat_map(|topic| &topic.partitions);
+        self.layout.gaps.contains(&Gap::UnreadablePlan) || partitions.any(|partition| target(partition).is_some())
     }
 
     pub(crate) fn reassignment(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Will the reassignment finish?");
+        // The rest of the plan is not what the user wants to run. `verdict` says so.
+        if self.layout.gaps.contains(&Gap::UnreadablePlan) {
+            return Ok(Draft::new(answer));
+        }
         if !self.layout.invalid_targets.is_empty() {
             let names = list(&self.layout.invalid_targets);
             let reason =
@@ -132,9 +137,12 @@ impl Planner {
         } else {
             answer.reason += &copying.forecast;
         }
+        if self.lacks_a_target(&moves) {
+            answer.add_sentence("The text does not say which replicas stay. Those outside the ISR are taken as new.");
+        }
         self.explain_log_dirs(&mut answer, &moves);
         let moved = Vec::from_iter(moves.iter().map(|planned| planned.partition));
-        self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved);
+        self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved)?;
         answer.add_finding(
             Tone::Good,
             "Finishes",
@@ -143,7 +151,7 @@ impl Planner {
                 .filter(|index| !stalls && waiting.binary_search(index).is_err())
                 .map(|index| self.name(*index)),
         );
-        if let Some(started) = started {
+        if let Some(started) = started.filter(|_| !self.lacks_a_target(&moves)) {
             self.add_cancellation(&mut answer, started, &moves);
         }
         let mut scenes = vec![Scene::Question, Scene::PastedPlan, Scene::Verdict];

@@ -48,7 +48,7 @@ impl Planner {
         let mut answer = Answer::default();
         self.add_findings(&mut answer, &impact);
         let (mut reason, mut plan, mut remaining) =
-            (self.describe_impact(&impact), Plan::new(&self.layout, cluster), impact.clone());
+            (self.describe_stop(&impact, brokers), Plan::new(&self.layout, cluster), impact.clone());
         if let Some(mitigation) = mitigate(&plan, brokers, &impact) {
             let partly = if mitigation.remaining.is_harmless() { "" } else { "partly " };
             reason += &format!(" That is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
@@ -83,13 +83,27 @@ impl Planner {
         }
         let plan = plan.then(|plan| {
             // The operator first checks that no partition would fall below its min ISR without these brokers.
-            plan.run(Action::Check(Check::SpareReplicas(brokers.to_vec())))?;
+            let with_replicas = Vec::from_iter(brokers.iter().copied().filter(|id| self.layout.broker(*id).is_some()));
+            if !with_replicas.is_empty() {
+                plan.run(Action::Check(Check::SpareReplicas(with_replicas)))?;
+            }
+            if brokers.iter().any(|id| self.layout.quorum.voters.contains(id)) && self.layout.quorum.voters.len() > 1 {
+                plan.run(Action::Check(Check::Quorum))?;
+            }
             let action_while_down = None;
             plan.restart(brokers, action_while_down)
         });
         // The operator may accept an outage, but steps that lose records are never offered for a restart.
         let plan = plan.ok().filter(|plan| plan.steps().iter().all(|step| step.impact.lost.is_empty()));
         Ok(Draft::with_plan(answer, plan))
+    }
+
+    /// `describe_impact`, which is about partitions, or else what the stop of separate controllers does.
+    pub(super) fn describe_stop(&self, impact: &Impact, nodes: &[i32]) -> String {
+        match impact.is_harmless() && self.are_separate_controllers(nodes) {
+            true => "The other controllers keep their majority, and no partition is affected.".into(),
+            false => self.describe_impact(impact),
+        }
     }
 
     /// Adds replicas until `min.insync.replicas` of them are not on `brokers`, which are to stop.

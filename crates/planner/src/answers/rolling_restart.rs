@@ -17,6 +17,7 @@ impl Planner {
     pub(crate) fn rolling_restart(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Can I restart all brokers in turn?");
         let order = self.restart_order(cluster)?;
+        let controllers = self.controller_restart_order(cluster);
         let mut down = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
         // Brokers that are down are brought back first. That includes one that the paste suggests is down, even if
         // this interpretation has it running and merely behind.
@@ -29,7 +30,7 @@ impl Planner {
         let mut awaited = Vec::new();
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.heal(&down)?;
-            for &id in &order {
+            for &id in order.iter().chain(&controllers) {
                 // If other replicas have to catch up to make this stop less harmful, the plan waits for them first.
                 if let Some(mitigation) = mitigate(plan, &[id], &plan.cluster().impact_of_stop(&[id])?) {
                     awaited.extend(mitigation.lagging.nodes());
@@ -68,14 +69,21 @@ impl Planner {
         const MAX_NAMED_BROKERS: usize = 12;
         let named =
             if order.len() <= MAX_NAMED_BROKERS { words::commas(&order).replace(',', ", ") } else { list(&order) };
-        let in_order = format!("Restart {named}, one at a time.");
+        let mut in_order = format!("Restart {named}, one at a time.");
+        if !controllers.is_empty() {
+            in_order += &format!(" Then restart {} likewise.", self.describe_nodes(&controllers));
+        } else if self.are_separate_controllers(cluster.voters()) {
+            in_order += " The controllers are left out: they are too few to keep a majority during a restart.";
+        }
         awaited.sort_unstable();
         awaited.dedup();
         if order.is_empty() {
             answer.conclude(Tone::Bad, "None is running.", "Start the brokers first.");
         } else if !harmful.is_empty() {
-            let reason =
-                format!("{in_order} No safe way was found: stopping {} interrupts service.", words::brokers(&harmful));
+            let reason = format!(
+                "{in_order} No safe way was found: stopping {} interrupts service.",
+                self.describe_nodes(&harmful)
+            );
             answer.conclude(Tone::Bad, "Not without an outage.", reason);
         } else if !down.0.is_empty() {
             let reason = format!("First bring back what is missing: {}. {in_order}", down.cause(cluster, &self.layout));
@@ -88,6 +96,14 @@ impl Planner {
             answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops taking writes."));
         }
         Ok(Draft { plan: Some(plan), scenes, ..Draft::new(answer) })
+    }
+
+    /// The separate controllers that run, the active one last. Of fewer than three, none can be spared.
+    fn controller_restart_order(&self, cluster: &Cluster) -> Vec<i32> {
+        let mut order = self.layout.quorum.voters.clone();
+        order.retain(|id| cluster.voters().len() >= 3 && self.layout.is_separate_controller(*id) && cluster.runs(*id));
+        order.sort_by_key(|id| cluster.active_controller() == Some(*id));
+        order
     }
 
     /// Brokers that need no waiting go first, rack by rack. The active controller goes last, so that it changes only

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use paste::words::{self, agree, count, list};
+use paste::words::{self, agree, count};
 
 use crate::Planner;
 use crate::advice::placer::Placer;
@@ -20,6 +20,7 @@ enum WeakSpot {
     SingleCopy,
     MinIsrAboveCopies,
     OneRack,
+    TooManyInARack,
     NoSpareCopy,
     NoneToSpareNow,
     MinIsrOne,
@@ -28,7 +29,7 @@ enum WeakSpot {
 use WeakSpot::*;
 
 /// Each weak spot with its label and consequence, the most severe first.
-const WEAK_SPOTS: [(WeakSpot, &str, &str); 7] = [
+const WEAK_SPOTS: [(WeakSpot, &str, &str); 8] = [
     (SingleCopy, "A single copy", "offline at every restart, and lost with one disk"),
     (
         MinIsrAboveCopies,
@@ -36,6 +37,7 @@ const WEAK_SPOTS: [(WeakSpot, &str, &str); 7] = [
         "before Kafka 3.7 every acks=all write is refused, and since then fewer copies acknowledge it than were asked for",
     ),
     (OneRack, "All copies in one rack", "offline if that rack fails"),
+    (TooManyInARack, "Too many copies in one rack", "acks=all is refused if that rack fails"),
     (NoSpareCopy, "min.insync.replicas needs every copy", "every restart stops acks=all"),
     (NoneToSpareNow, "No copy to spare at present", "one more failure stops acks=all, if it works now"),
     (MinIsrOne, "min.insync.replicas is 1", "acks=all can succeed with a record on one broker only"),
@@ -46,29 +48,32 @@ const SAFE_COPIES: usize = 3;
 const SAFE_MIN_ISR: usize = 2;
 
 impl Planner {
-    pub(crate) fn weak_spots(&self, cluster: &Cluster) -> Draft<'_> {
+    pub(crate) fn weak_spots(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::new("Are there weak spots?");
         let (mut reasons, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
+        let all = Vec::from_iter(0..self.positions.len());
         for (spot, label, consequence) in WEAK_SPOTS {
-            let found = Vec::from_iter(
-                cluster
-                    .partitions()
-                    .filter(|partition| self.has_weak_spot(partition, spot))
-                    .map(|partition| partition.index),
-            );
+            let found = self.with_weak_spot(cluster, spot, &all)?;
             if found.is_empty() {
                 continue;
             }
-            let topics = self.topics_of(&found).into_iter().map(|topic| &self.layout.topics[topic].name);
-            let mut reason = format!("{label} in {}: {consequence}.", list(topics));
+            let mut reason = format!("{label} in {}: {consequence}.", self.list_topics(&self.topics_of(&found)));
             match self.remedy(&plan, spot, &found) {
                 Some(remedied) => plan = remedied,
                 None if spot == OneRack => reason += " That needs a running broker in another rack.",
+                None if spot == TooManyInARack => reason += " That needs running brokers in more racks.",
                 None if matches!(spot, NoneToSpareNow | UncleanElection) => {}
                 None => reason += " Three copies on running brokers, with min.insync.replicas=2, would be safe.",
             }
             reasons.push(reason);
             answer.add_finding(Tone::Warning, label, self.names(&found));
+        }
+        if let racks @ [_, ..] = &self.rack_losses(cluster)?.ending_the_quorum[..] {
+            reasons.push(format!(
+                "Too many controllers in rack {}: the quorum has no majority if that rack fails. Three voters in three \
+                 racks would be safe.",
+                racks.join(" and in rack ")
+            ));
         }
         if let Some(acks) = self.weak_acks() {
             reasons.push(format!(
@@ -87,7 +92,8 @@ impl Planner {
             n => answer.conclude(Tone::Warning, format!("Yes, of {}.", count(n, "kind")), reasons.join(" ")),
         }
         let rack_doubt = self.rack_doubt(cluster.partitions(), "have");
-        Draft { plan: Some(plan), rack_doubt, ..Draft::new(answer) }
+        self.warn_of_advised_placement(&mut answer, cluster, &plan)?;
+        Ok(Draft { plan: Some(plan), rack_doubt, ..Draft::new(answer) })
     }
 
     /// The pasted producer's `acks`, if it does not wait for the followers.
@@ -102,15 +108,10 @@ impl Planner {
         before: &Cluster,
         after: &Cluster,
         moved: &[usize],
-    ) {
-        for (spot, label, consequence) in WEAK_SPOTS {
-            // Skip partitions that had a single copy, which no move makes worse, and `MinIsrOne`, which no move causes.
-            let is_new = |index: &usize| {
-                let was_weak =
-                    [spot, SingleCopy].iter().any(|spot| self.has_weak_spot(&before.partition(*index), *spot));
-                !was_weak && spot != MinIsrOne && self.has_weak_spot(&after.partition(*index), spot)
-            };
-            let found = Vec::from_iter(moved.iter().copied().filter(is_new));
+    ) -> Result<(), String> {
+        // No move causes `MinIsrOne`.
+        for (spot, label, consequence) in WEAK_SPOTS.into_iter().filter(|(spot, ..)| *spot != MinIsrOne) {
+            let found = self.newly_weak(before, after, spot, moved)?;
             if found.is_empty() {
                 continue;
             }
@@ -120,10 +121,55 @@ impl Planner {
             answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
             answer.add_finding(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
         }
+        Ok(())
     }
 
-    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot put them all into one
-    /// rack.
+    /// Says so if the advised steps make partitions depend on one rack, because no better place for their copies runs.
+    pub(super) fn warn_of_advised_placement(
+        &self,
+        answer: &mut Answer,
+        before: &Cluster,
+        plan: &Plan<'_>,
+    ) -> Result<(), String> {
+        let is_about_racks = |(spot, ..): &(WeakSpot, _, _)| matches!(spot, OneRack | TooManyInARack);
+        for (spot, label, consequence) in WEAK_SPOTS.into_iter().filter(is_about_racks) {
+            let found = self.newly_weak(before, plan.cluster(), spot, &plan.cluster().changed_since(before))?;
+            if !found.is_empty() {
+                answer.add_sentence(format!("{label} in {} after the steps: {consequence}.", self.list(&found)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Those of the partitions that have the weak spot `after`, and had neither it nor a worse one of its kind `before`.
+    fn newly_weak(
+        &self,
+        before: &Cluster,
+        after: &Cluster,
+        spot: WeakSpot,
+        partitions: &[usize],
+    ) -> Result<Vec<usize>, String> {
+        let mut found = self.with_weak_spot(after, spot, partitions)?;
+        for old_spot in [spot, SingleCopy].into_iter().chain((spot == TooManyInARack).then_some(OneRack)) {
+            let old = self.with_weak_spot(before, old_spot, &found)?;
+            found.retain(|index| old.binary_search(index).is_err());
+        }
+        Ok(found)
+    }
+
+    /// Those of the partitions that have the weak spot. Both lists are in ascending order.
+    fn with_weak_spot(&self, cluster: &Cluster, spot: WeakSpot, partitions: &[usize]) -> Result<Vec<usize>, String> {
+        let mut found = partitions.to_vec();
+        found.retain(|index| self.has_weak_spot(&cluster.partition(*index), spot));
+        if spot == TooManyInARack && !found.is_empty() {
+            let interrupted = self.rack_losses(cluster)?.interrupted;
+            found.retain(|index| interrupted.binary_search(index).is_ok());
+        }
+        Ok(found)
+    }
+
+    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot make a rack matter
+    /// more.
     pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
         let drops_a_replica = |index: &&usize| {
             let (old, kept) = (before.partition(**index), after.partition(**index).target());
@@ -135,14 +181,17 @@ impl Planner {
     }
 
     /// A sentence about the partitions whose copies may share a rack, because the pasted text does not give some racks.
-    /// `verb` completes "may … all copies in one".
+    /// `verb` completes "may … too many copies in one".
     fn rack_doubt<'a>(&self, partitions: impl Iterator<Item = Partition<'a>>, verb: &str) -> Option<String> {
         let has_unknown_rack = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
         let (mut doubtful, mut brokers) = (Vec::new(), BTreeSet::new());
         for partition in partitions {
             // The brokers whose rack is unknown, and the others.
             let (open, known): (Vec<i32>, Vec<i32>) = partition.target().into_iter().partition(has_unknown_rack);
-            if !open.is_empty() && open.len() + known.len() > 1 && (known.is_empty() || self.share_a_rack(&known)) {
+            // At worst they are all in the rack that has the most of the others.
+            let in_rack_of = |id: &i32| known.iter().filter(|other| self.share_a_rack(&[*id, **other])).count();
+            let elsewhere = known.len() - known.iter().map(in_rack_of).max().unwrap_or(0);
+            if !open.is_empty() && open.len() + known.len() > 1 && elsewhere < partition.state.settings.min_isr {
                 doubtful.push(partition.index);
                 brokers.extend(open);
             }
@@ -150,7 +199,7 @@ impl Planner {
         let brokers = Vec::from_iter(brokers);
         (!doubtful.is_empty()).then(|| {
             format!(
-                "The text does not say in which rack {} {}, so {} may {verb} all copies in one.",
+                "The text does not say in which rack {} {}, so {} may {verb} too many copies in one.",
                 words::brokers(&brokers),
                 agree(brokers.len(), "is", "are"),
                 self.list(&doubtful),
@@ -164,6 +213,7 @@ impl Planner {
     }
 
     /// Whether the partition has the weak spot. A partition that is being reassigned is judged by its target replicas.
+    /// For `TooManyInARack` this only picks the candidates, and `with_weak_spot` lets a run decide.
     fn has_weak_spot(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
         let state = &partition.state;
         let (min_isr, copies) = (state.settings.min_isr, state.staying().count());
@@ -172,6 +222,11 @@ impl Planner {
             MinIsrAboveCopies => min_isr > copies,
             _ if copies <= 1 => false,
             OneRack => self.share_a_rack(&partition.target()),
+            TooManyInARack => {
+                let racks = Vec::from_iter(partition.target().into_iter().filter_map(|id| self.rack_of(id)));
+                let has_repeat = (1..racks.len()).any(|at| racks[..at].contains(&racks[at]));
+                has_repeat && min_isr < copies && !self.has_weak_spot(partition, OneRack)
+            }
             NoSpareCopy => min_isr == copies,
             NoneToSpareNow => min_isr < copies && state.isr.len() <= min_isr,
             MinIsrOne => min_isr == 1,
@@ -189,13 +244,9 @@ impl Planner {
     /// Extends the plan with steps that remove the weak spot from the `found` partitions. `None` if the steps fail,
     /// leave the weak spot in place, or do harm.
     fn remedy<'a>(&self, plan: &Plan<'a>, spot: WeakSpot, found: &[usize]) -> Option<Plan<'a>> {
-        let still_weak = |plan: &Plan<'_>| {
-            Vec::from_iter(
-                found.iter().copied().filter(|index| self.has_weak_spot(&plan.cluster().partition(*index), spot)),
-            )
-        };
+        let still_weak = |plan: &Plan<'_>| self.with_weak_spot(plan.cluster(), spot, found);
         let remedied = plan.then(|plan| {
-            let found = still_weak(plan);
+            let found = still_weak(plan)?;
             if found.is_empty() {
                 return Ok(());
             }
@@ -205,11 +256,12 @@ impl Planner {
             plan.heal(&LaggingReplicas::of(plan.cluster(), &found))?;
             match spot {
                 NoneToSpareNow => Ok(()),
-                // Keep the first replica and place the others anew; the placer prefers unused racks.
-                OneRack => self.add_replicas(plan, &found, /* kept */ 1, /* copies */ 0),
+                OneRack | TooManyInARack => {
+                    self.add_replicas(plan, &found, /* one_per_rack */ true, /* copies */ 0)
+                }
                 _ => {
                     // Keep all replicas, and add others up to `SAFE_COPIES`.
-                    self.add_replicas(plan, &found, usize::MAX, SAFE_COPIES)?;
+                    self.add_replicas(plan, &found, /* one_per_rack */ false, SAFE_COPIES)?;
                     let mut unsafe_min_isr = found;
                     unsafe_min_isr.retain(|index| {
                         let state = plan.cluster().partition(*index).state;
@@ -224,22 +276,25 @@ impl Planner {
         });
         remedied
             .ok()
-            .filter(|remedied| still_weak(remedied).is_empty() && remedied.is_harmless_from(plan.steps().len()))
+            .filter(|remedied| still_weak(remedied) == Ok(Vec::new()) && remedied.is_harmless_from(plan.steps().len()))
     }
 
-    /// Keeps the first `kept` replicas, and adds others until there are as many as before, and at least `copies`.
+    /// Keeps all replicas or the first in each rack, and adds others, preferably in unused racks, until there are as many as before, and at least `copies`.
     fn add_replicas(
         &self,
         plan: &mut Plan<'_>,
         partitions: &[usize],
-        kept: usize,
+        one_per_rack: bool,
         copies: usize,
     ) -> Result<(), String> {
         let mut placer = Placer::new(&self.layout, plan.cluster(), &[]);
         let mut moves = Vec::new();
         for &partition in partitions {
             let present = plan.cluster().partition(partition).target();
-            let target = placer.fill(present.iter().copied().take(kept).collect(), copies.max(present.len()))?;
+            let is_first_in_rack =
+                |at: &usize| !present[..*at].iter().any(|id| self.share_a_rack(&[*id, present[*at]]));
+            let kept = (0..present.len()).filter(|at| !one_per_rack || is_first_in_rack(at)).map(|at| present[at]);
+            let target = placer.fill(kept.collect(), copies.max(present.len()))?;
             moves.extend((target != present).then_some(Move { partition, target }));
         }
         plan.reassign(moves)

@@ -3,6 +3,7 @@
 //! A [`Transfer`] adds up what each broker has to send and to receive. The busiest of those loads is run in the engine
 //! (`model/copy_run.rs`). `wording` turns the result into sentences, and `throttle` into advice with commands.
 
+mod forgotten;
 mod throttle;
 mod wording;
 
@@ -17,6 +18,7 @@ use crate::model::cluster::Cluster;
 use crate::model::copy_run::{CopyLoad, CopyRuns};
 use crate::model::sample::State;
 
+pub(crate) use forgotten::ForgottenThrottle;
 pub(crate) use throttle::CopyAdvice;
 
 /// The size of a record, where the paste (the tool output that the user pasted) gives a backlog in offsets.

@@ -14,7 +14,7 @@ use replication::base::config::{FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
 use replication::base::id::BrokerId;
 use tools::printed::throttle::{REPLICA_LISTS, ThrottleScope};
 
-use super::{Estimate, Progress, Transfer, sources_and_destinations};
+use super::{Estimate, ForgottenThrottle, Progress, Transfer, sources_and_destinations};
 use crate::Planner;
 use crate::advice::Move;
 use crate::model::cluster::Cluster;
@@ -43,7 +43,7 @@ pub(crate) struct CopyAdvice {
     pub never_ends: bool,
     /// The partitions that the forecast covers.
     pub partitions: Vec<usize>,
-    /// The size of some backlog is unknown.
+    /// The size of some backlog is unknown, and the paste has no size of that partition.
     pub lacks_sizes: bool,
     /// The replicas are throttled at a rate that the text does not show.
     pub lacks_throttle: bool,
@@ -95,6 +95,25 @@ impl Planner {
     ) -> Result<CopyAdvice, String> {
         let transfer = self.transfer_to(broker, partitions, is_empty);
         self.advise_running(&transfer, Some(broker))
+    }
+
+    /// Like `advise_catch_up`, after a forgotten throttle has been removed.
+    pub(crate) fn advise_unthrottled_catch_up(
+        &self,
+        broker: i32,
+        partitions: &[usize],
+        is_empty: bool,
+    ) -> Result<CopyAdvice, String> {
+        Ok(self.forecast(&self.transfer_to(broker, partitions, is_empty), /* throttle */ None, Some(broker))?.0)
+    }
+
+    /// How long the broker would take if a forgotten throttle stayed. Empty if none holds it back in these partitions,
+    /// or if the sizes are unknown.
+    pub(crate) fn describe_held_back(&self, broker: i32, partitions: &[usize]) -> Result<String, String> {
+        let Some(throttle) = ForgottenThrottle::of(&self.layout) else { return Ok(String::new()) };
+        let transfer = self.transfer_to(broker, &throttle.holds_back(broker, partitions), /* is_empty */ false);
+        let estimate = self.estimate(&transfer, Some(throttle.rate))?;
+        Ok(estimate.map(|estimate| self.describe_estimate(&transfer, &estimate, Some(broker))).unwrap_or_default())
     }
 
     /// The advice for waiting for the moves that are running in `cluster`.
@@ -156,7 +175,8 @@ impl Planner {
             };
         }
         advice.partitions.clone_from(&transfer.partitions);
-        advice.lacks_sizes = transfer.has_unknown_size;
+        advice.lacks_sizes =
+            transfer.has_unknown_size && transfer.partitions.iter().any(|index| self.pasted(*index).size.is_none());
         Ok((advice, estimate.load.throttle))
     }
 

@@ -3,12 +3,13 @@
 
 use paste::choices::Choices;
 use paste::facts::{MIN_ISR, Settings};
-use paste::layout::{Layout, NoteKind};
+use paste::layout::Layout;
 use paste::words::{commas, count, list};
 use replication::base::config::{BrokerConfig, ControllerConfig, ProducerConfig, Setting, TopicConfig};
 use replication::base::id::NodeId;
 use simulation::world::World;
 
+use super::Reading;
 use super::start::{producers, user_partitions};
 use crate::settings::{FLUSH_MESSAGES, keep_modelled_settings};
 
@@ -76,9 +77,12 @@ impl Configuration {
         }))
     }
 
-    /// The configurations in a paste, one for each kind of partition. What had to be assumed is added to `notes`.
-    pub fn of_paste(text: &str, acks: Option<&str>, notes: &mut Vec<String>) -> Result<Vec<Configuration>, String> {
+    /// The configurations in a paste, one for each kind of partition. What was assumed or skipped goes into `reading`.
+    pub fn of_paste(text: &str, acks: Option<&str>, reading: &mut Reading) -> Result<Vec<Configuration>, String> {
+        let notes = &mut reading.notes;
         let layout = read_layout(text, notes)?;
+        reading.warnings.extend(layout.warnings().map(ToString::to_string));
+        reading.is_inconclusive = layout.gaps.iter().any(|gap| gap.is_flaw());
         let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
         match &acks {
             None => notes.push("The text has no acks, so the Java producer's default is taken: acks=all.".into()),
@@ -93,11 +97,9 @@ impl Configuration {
             let names = list(unsettled.iter().map(|topic| &topic.name));
             notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
         }
-        // Keep only the notes on settings and on unreadable lines. The search does not use the cluster's state.
-        let about_settings = layout.notes.iter().filter(|note| {
-            note.kind == NoteKind::NotUnderstood
-                || ["(ELR)", "other setting"].iter().any(|word| note.text.contains(word))
-        });
+        // Keep only the notes on settings. The search does not use the cluster's state.
+        let about_settings =
+            layout.notes.iter().filter(|note| ["(ELR)", "other setting"].iter().any(|word| note.text.contains(word)));
         notes.extend(about_settings.map(ToString::to_string));
         let partitions = topics().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
         let voters = if layout.is_combined() { layout.quorum.voters.clone() } else { Vec::new() };
@@ -155,9 +157,10 @@ fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     if layout.topics.is_empty() {
         let is_relevant = |name: &String| name.contains("unclean.leader") || name.contains("flush.");
         if facts.producer.is_empty() && !facts.settings.keys().any(is_relevant) {
+            let warnings = String::from_iter(layout.warnings().map(|note| format!("\n{note}")));
             return Err(format!(
                 "No setting that bears on a loss was found in this text; expected acks, {MIN_ISR}, \
-                 a replication factor, or the output of kafka-topics --describe."
+                 a replication factor, or the output of kafka-topics --describe.{warnings}"
             ));
         }
         facts.settings.insert(DEFAULT_REPLICATION_FACTOR.into(), "3".into());

@@ -110,14 +110,27 @@ pub enum LossOutcome {
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct LossReport {
     pub cases: Vec<LossCase>,
     /// What was assumed or left out when the text was read.
     pub notes: Vec<String>,
+    /// The lines of a paste that were not understood or do not fit, to be shown above the result.
+    pub warnings: Vec<String>,
+    /// One of them may change the result, so that finding no loss says nothing about the user's settings.
+    pub is_inconclusive: bool,
     /// How many sequences of moves were run, and how many different states they led to.
     pub runs: usize,
     pub states: usize,
     pub outcome: LossOutcome,
+}
+
+/// How the text was read. `LossReport` describes the fields.
+#[derive(Debug, Default)]
+struct Reading {
+    notes: Vec<String>,
+    warnings: Vec<String>,
+    is_inconclusive: bool,
 }
 
 /// A move that has not been tried yet, and the trial that it continues.
@@ -129,7 +142,7 @@ pub struct LossSearch {
     request: LossRequest,
     /// The trial without any move for each `LossCase`, in the order of the report's cases.
     starts: Vec<Trial>,
-    notes: Vec<String>,
+    reading: Reading,
     /// Summaries of the states reached so far.
     visited: BTreeSet<Signature>,
     /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
@@ -156,11 +169,11 @@ impl LossSearch {
         }
         request.allow.sort();
         request.allow.dedup();
-        let (starts, notes) = start::prepare(text, &request)?;
+        let (starts, reading) = start::prepare(text, &request)?;
         let mut search = LossSearch {
             request,
             starts: starts.clone(),
-            notes,
+            reading,
             visited: BTreeSet::new(),
             free_moves: VecDeque::new(),
             fault_moves: VecDeque::new(),
@@ -201,7 +214,9 @@ impl LossSearch {
         let progress = LossOutcome::Searching { faults, done: total - self.fault_moves.len(), total };
         Ok(LossReport {
             cases: self.starts.iter().map(|start| start.case.summary.clone()).collect(),
-            notes: self.notes.clone(),
+            notes: self.reading.notes.clone(),
+            warnings: self.reading.warnings.clone(),
+            is_inconclusive: self.reading.is_inconclusive,
             runs: self.runs,
             states: self.visited.len(),
             outcome: self.result.clone().unwrap_or(progress),

@@ -18,7 +18,7 @@ use simulation::world::World;
 
 use super::configuration::Configuration;
 use super::trial::{Case, Trial};
-use super::{LossCase, LossRequest, LossSource};
+use super::{LossCase, LossRequest, LossSource, Reading};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 /// The largest replication factor that is searched. The number of states grows steeply with it.
@@ -35,13 +35,13 @@ const MAX_PARTITIONS_OF_A_SET_UP: usize = 64;
 const HEALTHY_START_NOTE: &str = "The search uses the settings only. It begins with every broker running and in sync.";
 
 /// The trials, and notes on what was assumed.
-pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Vec<String>), String> {
-    let (acks, mut notes, mut trials) = (request.acks.as_deref(), Vec::new(), Vec::new());
+pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Reading), String> {
+    let (acks, mut reading, mut trials) = (request.acks.as_deref(), Reading::default(), Vec::new());
     let configurations = match request.source {
         LossSource::SetUp => {
             let (mut set_up, mut world) = run_set_up(text)?;
             if !producers(&world.cluster).iter().any(|(_, config)| can_send(config)) {
-                notes.push(
+                reading.notes.push(
                     "The set-up has no running producer without transactions, so one with acks=all is added.".into(),
                 );
                 let names = ["producer".to_string()].into_iter().chain((2..).map(|n| format!("producer-{n}")));
@@ -54,7 +54,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
                 add_trials(&set_up.into(), &world, &mut trials)?;
                 Vec::new()
             } else {
-                notes.push("The set-up is too large or too busy to be cloned for every run.".into());
+                reading.notes.push("The set-up is too large or too busy to be cloned for every run.".into());
                 Configuration::of_cluster(&world, None, is_imported(text))
             }
         }
@@ -62,10 +62,10 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
             Configuration::of_cluster(&run_to(text, position.into())?, acks, is_imported(text))
         }
         LossSource::Paste if is_plain_story(text) => Configuration::of_cluster(&run_set_up(text)?.1, acks, false),
-        LossSource::Paste => Configuration::of_paste(text, acks, &mut notes)?,
+        LossSource::Paste => Configuration::of_paste(text, acks, &mut reading)?,
     };
     check_case_count(configurations.len())?;
-    notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
+    reading.notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
     for configuration in &configurations {
         check_copies(&configuration.topic, configuration.replicas.len())?;
         let (set_up, world) = run_set_up(&configuration.set_up())
@@ -81,7 +81,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     if trials.is_empty() {
         return Err("There is no topic to send a record to. In a story, create one before `begin`.".into());
     }
-    Ok((trials, notes))
+    Ok((trials, reading))
 }
 
 /// The lines before `begin` without their captions and questions, and the world after them.

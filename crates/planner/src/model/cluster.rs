@@ -52,6 +52,8 @@ pub(crate) struct Cluster {
     quorum: Option<Quorum>,
     /// Whether some controller is active.
     has_controller: bool,
+    /// Voters that run, but lack so much of the metadata log that nothing commits by their vote.
+    voters_behind: Vec<i32>,
 }
 
 impl Placement {
@@ -147,6 +149,7 @@ impl Cluster {
             offline: Rc::new(offline),
             quorum: None,
             has_controller: true,
+            voters_behind: layout.quorum.behind.keys().copied().filter(|id| !down.contains(id)).collect(),
         };
         let mut voters = layout.quorum.voters.clone();
         // The quorum's leader goes first.
@@ -237,6 +240,21 @@ impl Cluster {
         let mut down = Vec::from_iter(self.voters().iter().copied().filter(|id| !self.runs(*id)));
         down.sort_unstable();
         down
+    }
+
+    pub fn voters_behind(&self) -> &[i32] {
+        &self.voters_behind
+    }
+
+    pub fn let_voter_catch_up(&mut self, voter: i32) {
+        self.voters_behind.retain(|id| *id != voter);
+    }
+
+    /// Whether metadata can change now. A record commits when a majority has it, and a voter fetches in the order of
+    /// the log (KIP-595). The engine's voters are never behind, so those that are pasted as such are counted here.
+    pub fn has_working_majority(&self) -> bool {
+        let working = self.voters().iter().filter(|id| self.runs(**id) && !self.voters_behind.contains(id));
+        self.has_controller && (self.voters_behind.is_empty() || 2 * working.count() > self.voters().len())
     }
 
     /// True also if the node is not a voter.

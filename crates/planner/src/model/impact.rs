@@ -16,7 +16,7 @@ pub(crate) struct Impact {
     pub single_copy: Vec<usize>,
     /// Partitions whose leader has changed, each with its new leader.
     pub moved: Vec<(usize, i32)>,
-    /// No controller is active afterwards.
+    /// No controller is active afterwards, or none can commit.
     pub loses_quorum: bool,
 }
 
@@ -25,7 +25,7 @@ impl Cluster {
     pub fn without(&self, stop_kind: StopKind, nodes: &[i32]) -> Result<(Cluster, Impact), String> {
         let mut after = self.clone();
         after.stop_nodes(stop_kind, nodes)?;
-        let impact = Impact { loses_quorum: !after.has_controller(), ..Impact::between(self, &after) };
+        let impact = Impact { loses_quorum: !after.has_working_majority(), ..Impact::between(self, &after) };
         Ok((after, impact))
     }
 

@@ -8,17 +8,28 @@ use crate::answer::{Answer, Outcome, Question};
 
 const REST_NOT_CHECKED: &str = "The rest of the cluster was not looked at.";
 
+/// A sentence on why the gap rules out a "Yes".
+pub(super) fn describe_gap(gap: Gap) -> &'static str {
+    match gap {
+        Gap::SecondCluster => "The text seems to have two clusters, or one at two times. An answer would mix them up.",
+        Gap::ControllerTimeout => "The calls that need a controller timed out.",
+        Gap::UnreadablePlan => "A part of the reassignment plan could not be read.",
+        Gap::UnreadableRows => "Some entries of the text could not be read.",
+        Gap::Contradiction => "The text contradicts itself.",
+        Gap::Errors => "The text reports an error.",
+        Gap::UnlistedPartitions => "The text names unhealthy partitions without their replicas or their ISR.",
+        Gap::MissingRows => "A header counts more partitions than the text has rows for.",
+        Gap::Filtered => "The command in the text lists only the partitions that pass its filter.",
+        Gap::MadeUpTopics => "The text lists no replicas, so the partitions are made up.",
+        Gap::PartialRows => "The text shows only a part of the state of some partitions.",
+        Gap::ExtraControllers => "The quorum has more voters than the model runs.",
+    }
+}
+
 impl Planner {
     /// Why the paste is too incomplete for a "yes" about its partitions. `None` if it has no such gap.
     pub(super) fn gap(&self) -> Option<&'static str> {
-        let first = self.layout.gaps.first().map(|gap| match gap {
-            Gap::UnreadableRows => "Some rows of the text could not be read.",
-            Gap::MissingRows => "A header counts more partitions than the text has rows for.",
-            Gap::Filtered => "The command in the text lists only the partitions that pass its filter.",
-            Gap::MadeUpTopics => "The text lists no replicas, so the partitions are made up.",
-            Gap::PartialRows => "The text shows only a part of the state of some partitions.",
-            Gap::ExtraControllers => "The quorum has more voters than the model runs.",
-        });
+        let first = self.layout.gaps.first().copied().map(describe_gap);
         first.or(self.layout.topics.is_empty().then_some("The text lists no partition."))
     }
 
@@ -26,12 +37,16 @@ impl Planner {
     /// it. `brokers` are those that the question is about.
     pub(super) fn qualify(&self, question: &Question, answer: &mut Answer, brokers: &[i32]) -> Option<String> {
         let (layout, describe) = (&self.layout, self.tool("topics", "--describe"));
-        if *question == Question::Controllers {
-            if layout.gaps.contains(&Gap::ExtraControllers) {
-                answer.conclude_unknown(format!("The quorum has more voters than the model runs. {}", answer.reason));
+        if *question == Question::Controllers || self.are_separate_controllers(brokers) {
+            let is_decisive =
+                |gap: &&Gap| **gap == Gap::ExtraControllers || gap.is_flaw() && answer.outcome == Outcome::Ok;
+            if let Some(gap) = layout.gaps.iter().find(is_decisive) {
+                answer.conclude_unknown(format!("{} {}", describe_gap(*gap), answer.reason));
             }
             return None;
         }
+        // More output fills a gap, but does not remove a flaw.
+        let lacks_output = layout.gaps.iter().any(|gap| !gap.is_flaw()) || layout.topics.is_empty();
         if let Some(id) = brokers.iter().find(|id| layout.broker(**id).is_some_and(|broker| broker.made_up)) {
             answer.conclude_unknown(format!("Broker {id} is made up: the text does not name all brokers."));
             answer.findings.clear();
@@ -43,15 +58,14 @@ impl Planner {
             if is_partial && answer.outcome == Outcome::Harmful && *question != Question::Reassignment {
                 answer.add_sentence(REST_NOT_CHECKED);
             }
-            return (has_made_up_brokers || answer.outcome == Outcome::Unknown && self.gap().is_some())
-                .then_some(describe);
+            return (has_made_up_brokers || answer.outcome == Outcome::Unknown && lacks_output).then_some(describe);
         }
         if let Some(gap) = self.gap() {
             let shown = if layout.topics.is_empty() { "" } else { " For what it shows:" };
             let rest =
                 if layout.topics.is_empty() { String::new() } else { format!(" {} {}", answer.verdict, answer.reason) };
             answer.conclude_unknown(format!("{gap}{shown}{rest}"));
-            return Some(describe);
+            return lacks_output.then_some(describe);
         }
         if !layout.ignored_topics.is_empty() {
             answer.add_sentence(format!("Ignored: {}.", list(&layout.ignored_topics)));

@@ -5,12 +5,13 @@
 //! interpretation. A good verdict also needs a paste without gaps, and says which topics it covers.
 
 mod comparison;
+mod flaws;
 mod gaps;
 
 use std::borrow::Cow;
 
 use paste::facts::Version;
-use paste::layout::{Broker, Scope};
+use paste::layout::{Broker, Gap, Scope, is_internal};
 
 use self::comparison::Comparison;
 use crate::advice::Plan;
@@ -59,14 +60,16 @@ impl Planner {
     /// Fails if the cluster lacks what the question is about, or if the model does not settle, which extreme settings
     /// can cause.
     pub fn answer(&self, question: &Question) -> Result<Answer, String> {
-        let brokers = if let Question::WhatIf { target, .. } = question { self.members(target) } else { Vec::new() };
-        let Draft { mut answer, scenes, .. } = match question {
+        let brokers = match question {
+            Question::WhatIf { target, .. } => self.existing_members(target)?,
+            _ => Vec::new(),
+        };
+        let draft = match question {
             Question::Lag { group } => self.lag(group)?,
-            Question::WhatIf { target, .. } if brokers.is_empty() => {
-                return Err(format!("This cluster has no {target}."));
-            }
             _ => self.combine(question, &brokers)?,
         };
+        let Draft { mut answer, scenes, .. } = self.account_for_flaws(question, draft);
+        answer.findings.iter_mut().for_each(|finding| finding.partitions.sort_by_key(|name| is_internal(name)));
         let played = scenes.iter().flat_map(Scene::partitions).copied();
         let found = answer.findings.iter().flat_map(|finding| &finding.partitions);
         let affected = played.chain(found.filter_map(|name| self.index_named(name)));
@@ -78,7 +81,7 @@ impl Planner {
     fn draft(&self, question: &Question, cluster: &Cluster) -> Result<Draft<'_>, String> {
         match question {
             Question::Health => self.health(cluster),
-            Question::WeakSpots => Ok(self.weak_spots(cluster)),
+            Question::WeakSpots => self.weak_spots(cluster),
             Question::WhatIf { target, fault } => self.what_if(cluster, target, *fault),
             Question::RollingRestart => self.rolling_restart(cluster),
             Question::Reassignment => self.reassignment(cluster),
@@ -141,8 +144,7 @@ impl Planner {
 
         answer.steps = self.lookup_step(lookups).into_iter().collect();
         let plan = chosen.and_then(|at| drafts[at].plan.as_ref());
-        let steps = plan.map_or(Ok(Vec::new()), |plan| self.steps_of(plan, &answer.reason))?;
-        answer.steps.extend(steps);
+        plan.map_or(Ok(()), |plan| self.add_steps(&mut answer, plan))?;
         let further = drafts[chosen.unwrap_or(0)].answer.steps.iter();
         answer.steps.extend(further.filter(|step| step.action.is_none() || chosen.is_some()).cloned());
         Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })
@@ -152,8 +154,9 @@ impl Planner {
     /// caption is taken from that draft. Its text names topics only as part of a partition name, which matters because
     /// sharing anonymises only those.
     fn scenes(&self, likely: &Draft<'_>, outcome: Outcome) -> Vec<Scene> {
-        // Some voter is down, but the text does not say which. The story would show it running, so play nothing.
-        if self.layout.open.has_dead_voter {
+        // Some voter is down, but the text does not say which, or one is behind. The story would show it healthy, so
+        // play nothing.
+        if self.layout.open.has_dead_voter || !self.layout.quorum.behind.is_empty() {
             return Vec::new();
         }
         let verdict = match outcome {
@@ -191,6 +194,9 @@ impl Planner {
     pub(crate) fn restart_label(&self, broker: &Broker) -> Result<(Tone, String), String> {
         if broker.made_up {
             return Ok((Tone::Warning, "made up".into()));
+        }
+        if self.layout.gaps.contains(&Gap::SecondCluster) {
+            return Ok((Tone::Warning, "unknown".into()));
         }
         if broker.down {
             return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));

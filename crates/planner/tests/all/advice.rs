@@ -33,8 +33,7 @@ fn assert_verdict(answer: &Answer, outcome: Outcome, verdict: &str) {
 /// The steps that change something or wait for something.
 fn actions(answer: &Answer) -> Vec<Action> {
     answer
-        .steps
-        .iter()
+        .single_steps()
         .filter_map(|step| step.action.clone())
         .filter(|action| !matches!(action, Action::Check(_)))
         .collect()

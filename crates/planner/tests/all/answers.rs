@@ -103,7 +103,7 @@ fn only_the_last_in_sync_replica_brings_an_offline_partition_back() {
 #[test]
 fn a_rolling_restart_waits_where_it_must() {
     let answer = ask(CLUSTER, Question::RollingRestart);
-    let steps = answer.steps.iter().filter_map(|step| match step.action.as_ref()? {
+    let steps = answer.single_steps().filter_map(|step| match step.action.as_ref()? {
         Action::Stop(ids) => Some(format!("stop {}", ids[0])),
         Action::AwaitIsr { broker, partitions } => Some(format!("await {broker} in {partitions:?}")),
         _ => None,
@@ -193,10 +193,7 @@ fn nobody_waits_for_a_replica_that_a_move_removes() {
         k:9092 (id: 2 rack: null isFenced: false)\nk:9092 (id: 3 rack: null isFenced: true)
         k:9092 (id: 4 rack: null isFenced: false)\nLeaderId: 1\nCurrentVoters: [1,3,4]";
     let answer = what_if(&planner(text), 1, Fault::Crash).to_string();
-    assert!(
-        answer.contains("Wait until broker 3 is in the ISR") && !answer.contains("Wait until broker 2"),
-        "{answer}"
-    );
+    assert!(answer.contains("Wait until brokers 1 and 3 are in the ISR") && !answer.contains("broker 2"), "{answer}");
 }
 
 /// Brokers 1 and 2 would register in any order once they are a majority, and an unclean election takes the first.
@@ -208,7 +205,7 @@ fn a_stale_replica_is_not_started_to_regain_the_majority() {
         k:9092 (id: 3 rack: a isFenced: false)\nk:9092 (id: 4 rack: c isFenced: false)
         LeaderId: 1\nCurrentVoters: [1,2,3]";
     let answer = ask(text, Question::WhatIf { target: Target::Rack("a".into()), fault: Fault::Crash });
-    let started = answer.steps.iter().filter_map(|step| match step.action {
+    let started = answer.single_steps().filter_map(|step| match step.action {
         Some(Action::Start(id)) => Some(id),
         _ => None,
     });
@@ -228,7 +225,11 @@ fn weak_spots_need_no_failure() {
     assert_eq!(partitions_labelled(&answer, "All copies in one rack"), ["near-0"]);
     assert_eq!(partitions_labelled(&answer, "min.insync.replicas is 1"), ["near-0"]);
     assert_eq!(partitions_labelled(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
-    assert_eq!(ask(&CLUSTER.replace("Isr: 1,2 ", "Isr: 1,2,3 "), Question::WeakSpots).verdict, "None found.");
+    // With two racks, one of them has two of the three copies.
+    let in_sync = CLUSTER.replace("Isr: 1,2 ", "Isr: 1,2,3 ");
+    assert_mentions(&ask(&in_sync, Question::WeakSpots), "That needs running brokers in more racks.");
+    let four_racks = in_sync.replace("2 rack: a", "2 rack: c").replace("4 rack: b", "4 rack: d");
+    assert_eq!(ask(&four_racks, Question::WeakSpots).verdict, "None found.");
 }
 
 #[test]

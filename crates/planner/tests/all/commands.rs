@@ -31,8 +31,9 @@ fn the_tools_accept_the_arguments_of_every_command() {
     for text in [texts_in("advice"), lags.into(), vec![hanging_transaction, "g t 0 5 9 4 - - -".into()]].concat() {
         let pasted = planner(&text);
         let story = setup(&pasted);
-        let steps = pasted.questions().into_iter().flat_map(|question| pasted.answer(&question).unwrap().steps);
-        for command in steps.filter_map(|step| step.command) {
+        let answers = Vec::from_iter(pasted.questions().iter().map(|question| pasted.answer(question).unwrap()));
+        let of_notes = answers.iter().flat_map(|answer| &answer.notes).map(|note| &note.command);
+        for command in answers.iter().flat_map(|answer| &answer.steps).flat_map(|step| &step.command).chain(of_notes) {
             lines.extend(command.lines().map(|line| (line.split(" | ").next().unwrap().to_string(), story.clone())));
         }
     }
@@ -62,6 +63,38 @@ fn the_script_collects_all_that_an_answer_needs() {
         let answer = what_if(&pasted, 1, Fault::Stop);
         assert_ne!(answer.outcome, Outcome::Unknown, "{answer}");
         assert!(!(answer.setup + &answer.play).contains("127.0.0.1"));
+    }
+}
+
+/// Runs the script with stand-ins for the tools, which print their arguments one to a line.
+#[cfg(unix)]
+#[test]
+fn the_script_finds_the_tools_with_or_without_their_suffix_or_says_that_there_are_none() {
+    use std::os::unix::fs::PermissionsExt;
+
+    for (case, tool) in [Some("kafka-topics.sh"), Some("kafka-topics"), None].into_iter().enumerate() {
+        let folder = format!("{}/collect-{case}", env!("CARGO_TARGET_TMPDIR"));
+        std::fs::create_dir_all(&folder).unwrap();
+        if let Some(path) = tool.map(|tool| format!("{folder}/{tool}")) {
+            std::fs::write(&path, "#!/bin/sh\nprintf '%s\\n' \"$@\"").unwrap();
+            std::fs::set_permissions(path, PermissionsExt::from_mode(0o755)).unwrap();
+        }
+        let script = SCRIPT.replace("config=\n", "config='my client.properties'\n");
+        let mut shell = std::process::Command::new("sh");
+        shell
+            .args(["-c", &script])
+            .current_dir(&folder)
+            .env("PATH", format!("{folder}:/usr/bin:/bin"))
+            .output()
+            .unwrap();
+        let collected = std::fs::read_to_string(format!("{folder}/cluster.txt")).unwrap();
+        let facts = paste::read(&collected).unwrap();
+        assert_eq!(facts.tool_failures.is_empty(), tool.is_some(), "{collected}");
+        if let Some(tool) = tool {
+            assert!(collected.contains("\n--command-config\nmy client.properties\n--describe\n"), "{collected}");
+            assert_eq!(facts.tools.lack_suffix, !tool.ends_with(".sh"));
+            assert_eq!(facts.tools.command_config.as_deref(), Some("'my client.properties'"));
+        }
     }
 }
 

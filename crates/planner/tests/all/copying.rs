@@ -48,7 +48,10 @@ fn ask(text: &str, choices: &Choices, question: &Question) -> Answer {
 }
 
 fn find_step(answer: &Answer, is_wanted: fn(&Action) -> bool) -> &Step {
-    answer.steps.iter().find(|step| step.action.as_ref().is_some_and(is_wanted)).unwrap_or_else(|| panic!("{answer:#}"))
+    answer
+        .single_steps()
+        .find(|step| step.action.as_ref().is_some_and(is_wanted))
+        .unwrap_or_else(|| panic!("{answer:#}"))
 }
 
 /// The seconds in the first phrase such as "about 90 s" or "about 3 min" in a step, or else in the answer's reason.

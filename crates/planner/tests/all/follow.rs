@@ -97,7 +97,7 @@ impl Operator {
     /// Fails if a command is refused, a wait does not end, or a step does harm that it has not announced.
     pub fn follow(&mut self, planner: &Planner, answer: &Answer) -> Result<(), String> {
         let names = Vec::from_iter(planner.layout().partitions().map(|(name, _)| name));
-        for step in &answer.steps {
+        for step in answer.single_steps() {
             // Cancelling is offered in place of the steps before it.
             let Some(action) = step.action.as_ref().filter(|action| !matches!(action, Action::CancelMoves(_))) else {
                 continue;
@@ -142,7 +142,9 @@ impl Operator {
                 }
             }
             Action::Stop(ids) => {
-                self.play(&format!("stop{}", String::from_iter(ids.iter().map(|id| format!(" b{id}")))))?
+                let is_broker = |id: i32| self.cluster().slot(NodeId::Broker(BrokerId(id))).is_some();
+                let nodes = ids.iter().map(|id| format!(" {}{id}", if is_broker(*id) { 'b' } else { 'c' }));
+                self.play(&format!("stop{}", String::from_iter(nodes)))?
             }
             Action::RepairLogDirectory(_) => {}
             Action::AwaitIsr { broker, partitions } => {

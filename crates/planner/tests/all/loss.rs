@@ -254,6 +254,25 @@ fn pasted_settings_are_read_as_people_save_them() {
 }
 
 #[test]
+fn a_setting_that_is_not_understood_makes_the_search_inconclusive() {
+    let report = |line| search(&format!("min.insync.replicas=2\n{line}"), request(LossSource::Paste, 0, &[]));
+    for (line, warning) in [
+        ("ack=1", "line 2: ack=1; did you mean acks?"),
+        ("spring.kafka.producer.ack: 1", "did you mean acks?"),
+        ("unclean.leader.election.enabled=true", "did you mean unclean.leader.election.enable?"),
+        ("props.put(ProducerConfig.ACKS_CONFIG, \"1\");", "line 2"),
+        ("acks=1\nacks=all", "acks: given twice"),
+        ("unclean.leader.election.enable=true\nunclean.leader.election.enable=false", "given twice"),
+    ] {
+        let report = report(line);
+        assert!(report.is_inconclusive && report.warnings.concat().contains(warning), "{line}: {report:?}");
+    }
+    let harmless = report("ACKS=all\nlinger.ms=5\n$ cat producer.properties");
+    assert_eq!((harmless.is_inconclusive, harmless.warnings), (false, Vec::new()));
+    assert!(refusal("ack=1", LossSource::Paste).contains("did you mean acks?"));
+}
+
+#[test]
 fn what_cannot_be_searched_is_refused_with_its_cause() {
     for (text, source, expected) in [
         (

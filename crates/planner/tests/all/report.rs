@@ -28,7 +28,8 @@ fn the_exit_status_is_the_verdict() {
         (json!({"gone": ["rack:7"], "ignore-topic": ["*scr*ch"]}), 0),
         (json!({"gone": ["7"]}), 2),
         (json!({"reassignment": true}), 2),
-        (json!({"restart": ["1", "2"]}), 2),
+        (json!({"restart": ["1", "2"]}), 1),
+        (json!({"restart": ["1"], "crash": ["2"]}), 2),
         (json!({}), 0),
     ] {
         let report = run(options.clone(), CLUSTER);
@@ -51,10 +52,11 @@ fn json_has_the_outcome_and_what_each_step_costs() {
 }
 
 #[test]
-fn long_lists_and_commands_are_capped_unless_asked_for() {
+fn an_answer_has_all_of_its_commands_or_no_steps() {
     let text = crate::sizes::randomly_placed(1_900, 12);
-    assert!(run(json!({}), &text).stdout.len() < 60_000);
+    let all = run(json!({}), &text).stdout;
+    assert!(all.len() < 60_000 && all.contains("Ask this question by itself") && !all.contains("unregister"));
     let [short, full] = [false, true].map(|full| run(json!({"gone": ["3"], "full": full}), &text).stdout);
-    assert!(short.len() < 2_000 && short.contains("--full prints it"), "{short}");
+    assert!(short.contains("--execute") && short.contains('…'));
     assert!(full.contains("--execute") && !full.contains('…'));
 }

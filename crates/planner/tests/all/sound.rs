@@ -20,7 +20,7 @@ const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
 
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
-fn seeds() -> std::ops::Range<u64> {
+pub fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
 }
 
@@ -30,6 +30,10 @@ fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -
     let target = if is_rack { Target::Rack(format!("r{}", broker % 3)) } else { Target::Broker(broker) };
     let mut questions = complete.questions();
     questions.retain(|question| !matches!(question, Question::WhatIf { target: other, .. } if *other != target));
+    if random.one_in(3) {
+        let target = Target::Brokers(random.distinct(&cluster.brokers, 2));
+        questions.push(Question::WhatIf { target, fault: random.pick(&[Fault::Stop, Fault::Crash, Fault::Gone]) });
+    }
     questions
 }
 
@@ -44,6 +48,7 @@ fn holds_for_the_pasted_rows(answer: &Answer, truth: &Answer) -> bool {
 fn is_targeted(target: &Target, broker: &Broker) -> bool {
     match target {
         Target::Broker(id) => broker.id == *id,
+        Target::Brokers(ids) => ids.contains(&broker.id),
         Target::Rack(rack) => broker.rack.as_ref() == Some(rack),
     }
 }
@@ -133,7 +138,7 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
             if is_wrong && !(without.rows && holds_for_the_pasted_rows(&answer, &truth)) {
                 fail("a wrong yes".into());
             }
-            let actions = Vec::from_iter(answer.steps.iter().filter_map(|step| step.action.as_ref()));
+            let actions = Vec::from_iter(answer.single_steps().filter_map(|step| step.action.as_ref()));
             if !actions.is_empty() && !without.rows {
                 check_advice(&complete, &asked, &question, &answer).unwrap_or_else(&mut fail);
             }
@@ -158,6 +163,7 @@ fn the_check_rejects_a_new_broker_that_wipes_the_last_copy() {
     let question = Question::WhatIf { target: Target::Broker(1), fault: Fault::Gone };
     let mut answer = what_if(&pasted, 1, Fault::Gone);
     assert_eq!(check_advice(&pasted, &pasted, &question, &answer), Ok(()));
+    answer.steps = answer.single_steps().cloned().collect();
     answer.steps.retain(|step| matches!(step.action, Some(Action::Replace(1) | Action::Start(2))));
     answer.steps.reverse();
     let problem = check_advice(&pasted, &pasted, &question, &answer).unwrap_err();

@@ -139,9 +139,10 @@ impl Planner {
             }
             Cause::TransactionMarker => {
                 let offset = group.partitions[partition].now.committed.unwrap_or_default();
+                let flag = if self.layout.tools.are_before_4_2 { "--property" } else { "--formatter-property" };
                 answer.lookup(
                     format!("Read offset {offset} of {topic}-{number}. If nothing with that offset comes, it is a marker and nothing is unread. If it is a record that was processed, the application commits without adding 1."),
-                    self.tool("console-consumer", &format!("{place} --offset {offset} --max-messages 1 --timeout-ms 10000 --formatter-property print.offset=true")),
+                    self.tool("console-consumer", &format!("{place} --offset {offset} --max-messages 1 --timeout-ms 10000 {flag} print.offset=true")),
                 );
             }
             Cause::Falling | Cause::CaughtUp => {}

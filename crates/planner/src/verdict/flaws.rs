@@ -1,0 +1,75 @@
+//! What becomes of an answer if something is wrong with the paste itself: a second cluster, tools that timed out, an
+//! error, a contradiction or an unreadable entry. The notes that name the lines are shown above the verdict.
+
+use paste::layout::Gap;
+
+use super::Draft;
+use super::gaps::describe_gap;
+use crate::Planner;
+use crate::answer::{Answer, Outcome, Question, Step, Tone};
+use crate::answers::WITHOUT_MAJORITY;
+
+impl Planner {
+    /// Replaces an answer that the flaw makes meaningless, and withholds any other "Yes".
+    pub(super) fn account_for_flaws<'a>(&self, question: &Question, mut draft: Draft<'a>) -> Draft<'a> {
+        let Some(flaw) = self.layout.gaps.first().copied().filter(|gap| gap.is_flaw()) else { return draft };
+        let is_about_lag = matches!(question, Question::Lag { .. });
+        let lacks_moves = *question == Question::Reassignment && self.layout.gaps.contains(&Gap::UnreadablePlan);
+        let mut replacement = Answer::new(draft.answer.question.clone());
+        if flaw == Gap::ControllerTimeout && !is_about_lag {
+            self.explain_controller_timeout(&mut replacement, question);
+        } else if flaw == Gap::SecondCluster || lacks_moves {
+            replacement.conclude_unknown(describe_gap(flaw));
+            replacement.steps.push(self.step_against(flaw));
+        } else {
+            let answer = &mut draft.answer;
+            if answer.outcome == Outcome::Ok {
+                let (reason, verdict) = (describe_gap(flaw), &answer.verdict);
+                answer.conclude_unknown(format!("{reason} For what it shows: {verdict} {}", answer.reason));
+            }
+            if answer.outcome == Outcome::Unknown {
+                answer.steps.push(self.step_against(flaw));
+            }
+            return draft;
+        }
+        Draft::new(replacement)
+    }
+
+    fn step_against(&self, flaw: Gap) -> Step {
+        match flaw {
+            Gap::SecondCluster => Step::lookup("Paste one output of one cluster at a time.", None),
+            Gap::UnreadablePlan | Gap::UnreadableRows => {
+                Step::lookup("Correct the lines that were not understood.", None)
+            }
+            _ => Step::lookup(
+                "Look into the lines named above. Then collect the cluster's state again, and paste only that.",
+                self.tool("topics", "--describe"),
+            ),
+        }
+    }
+
+    fn explain_controller_timeout(&self, answer: &mut Answer, question: &Question) {
+        let reason = format!(
+            "A broker answered, but the calls that need a controller timed out. Either no controller is active, or the \
+             brokers cannot reach it. {WITHOUT_MAJORITY}"
+        );
+        match question {
+            Question::Health => answer.conclude(Tone::Bad, "No: no controller answers.", reason),
+            _ => answer.conclude_unknown(format!("{reason} Stop no broker until then.")),
+        }
+        if self.layout.uses_zookeeper {
+            return answer
+                .lookup("Check that ZooKeeper runs, and read the log of the broker that is the controller.", None);
+        }
+        answer.lookup(
+            "Start the controllers that do not run, each on its machine and with its disk. A broker's \
+             controller.quorum.voters or controller.quorum.bootstrap.servers names them.",
+            None,
+        );
+        answer.lookup(
+            "Ask a controller directly, with its address in $CONTROLLER. If this names a leader, check the network \
+             between the brokers and that controller.",
+            format!("{} --bootstrap-controller \"$CONTROLLER\" describe --status", self.program("metadata-quorum")),
+        );
+    }
+}
