@@ -41,6 +41,7 @@ controllers = Controllers
 controllerStates =
     .active = ★ active
     .standby = standby
+    .behind = far behind
     .down = down
     .unknown = may be down
 rackFails = Rack { $rack } fails
@@ -80,6 +81,7 @@ noteWarnings =
     .Missing = missing
     .Conflict = in conflict
     .Not-understood = not understood
+    .Error-in-the-text = with errors
 whatToDo = What to do
 nothingToDo = Nothing to do
 noSteps = No steps to offer
@@ -110,3 +112,15 @@ rateExamples =
     .bandwidth = e.g. 1 Gbit/s
     .writeRate = e.g. 20 MB/s
     .throttle = e.g. 50 MB/s
+
+# Follows the script, whose first two lines are `server=` and `config=`.
+securedCluster = Put your address into the first line. With TLS or SASL, put the file for --command-config into the
+    second.
+
+# Names the list above the verdict: lines of the paste that were not understood, errors and contradictions.
+warnings = Problems in the paste
+
+# A drop-down list that adds a broker or controller to the question, so that they fail at the same time.
+togetherWith = Together with…
+controller = Controller { $id }
+controllerButtonLabel = { $action } (controller { $id })

@@ -62,3 +62,6 @@ faults =
     .crash = Broker { $broker } crashes
     .power-loss = Broker { $broker } loses power
     .lose-disk = Broker { $broker } loses its disk
+
+# In place of `notFound`, below the lines of the paste that were not understood or contradict each other.
+inconclusive = Unknown: no loss was found, but the lines above may change that.

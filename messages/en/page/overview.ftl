@@ -34,3 +34,6 @@ troubled =
     .noLeader = { $count } without a leader
     .underMinIsr = { $count } under min ISR
     .underReplicated = { $count } under-replicated
+
+# The heading of the brokers that follow the racks.
+noRack = no rack

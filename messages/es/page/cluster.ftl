@@ -64,10 +64,11 @@ rollingRestart = Planear reinicios
 reassignment = Reasignación
 # en: 716e260b
 controllers = Controladores
-# en: cb7b3abe
+# en: 6c150c18
 controllerStates =
     .active = ★ activo
     .standby = reserva
+    .behind = muy retrasado
     .down = caído
     .unknown = quizá caído
 # en: 8ab5da5e
@@ -111,12 +112,13 @@ lateHint = Una copia atrasada sigue así hasta que la pulses para indicar que se
 minIsrMissing = min.insync.replicas no está en el texto. El tuyo es
 # en: 8595832d
 whatWasRead = Qué se leyó
-# en: 089393e2
+# en: 0392c869
 noteWarnings =
     .Guessed = supuesto
     .Missing = falta
     .Conflict = en conflicto
     .Not-understood = no se entiende
+    .Error-in-the-text = con errores
 # en: fc08a12e
 whatToDo = Qué hacer
 # en: 831bf538
@@ -158,3 +160,14 @@ rateExamples =
     .bandwidth = p. ej. 1 Gbit/s
     .writeRate = e.g. 20 MB/s
     .throttle = e.g. 50 MB/s
+# en: 85aac5a7
+securedCluster = Pon tu dirección en la primera línea. Con TLS o SASL, pon el archivo para --command-config en la
+    segunda.
+# en: 415ef303
+warnings = Problemas en el texto pegado
+# en: 72f182e8
+togetherWith = Junto con…
+# en: ff6b65e2
+controller = Controlador { $id }
+# en: d5e43bbf
+controllerButtonLabel = { $action } (controlador { $id })

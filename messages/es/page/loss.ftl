@@ -88,3 +88,5 @@ faults =
     .crash = El broker { $broker } cae
     .power-loss = El broker { $broker } se queda sin luz
     .lose-disk = El broker { $broker } pierde su disco
+# en: c3ebc242
+inconclusive = No se sabe: no se encontró ninguna pérdida, pero las líneas de arriba pueden cambiarlo.

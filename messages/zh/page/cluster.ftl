@@ -62,10 +62,11 @@ rollingRestart = 规划全部重启
 reassignment = 重分配
 # en: 716e260b
 controllers = 控制器
-# en: cb7b3abe
+# en: 6c150c18
 controllerStates =
     .active = ★ 活跃
     .standby = 备用
+    .behind = 严重落后
     .down = 宕机
     .unknown = 可能宕机
 # en: 8ab5da5e
@@ -109,12 +110,13 @@ lateHint = 落后的副本会一直落后，直到你按下它，表示它已追
 minIsrMissing = 文本中没有 min.insync.replicas。你的设置是
 # en: 8595832d
 whatWasRead = 读到的内容
-# en: 089393e2
+# en: 0392c869
 noteWarnings =
     .Guessed = 推测
     .Missing = 缺失
     .Conflict = 冲突
     .Not-understood = 无法识别
+    .Error-in-the-text = 条报告错误
 # en: fc08a12e
 whatToDo = 该怎么做
 # en: 831bf538
@@ -156,3 +158,13 @@ rateExamples =
     .bandwidth = 例如 1 Gbit/s
     .writeRate = e.g. 20 MB/s
     .throttle = e.g. 50 MB/s
+# en: 85aac5a7
+securedCluster = 在第一行填入你的地址。如果使用 TLS 或 SASL，在第二行填入 --command-config 所用的文件。
+# en: 415ef303
+warnings = 粘贴内容中的问题
+# en: 72f182e8
+togetherWith = 同时加上…
+# en: ff6b65e2
+controller = 控制器 { $id }
+# en: d5e43bbf
+controllerButtonLabel = { $action }（控制器 { $id }）

@@ -64,3 +64,5 @@ faults =
     .crash = Broker { $broker } 崩溃
     .power-loss = Broker { $broker } 断电
     .lose-disk = Broker { $broker } 丢失磁盘
+# en: c3ebc242
+inconclusive = 未知：没有找到丢失，但上面这些行可能改变结果。

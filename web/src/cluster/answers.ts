@@ -4,7 +4,7 @@
 // that says how bad something is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Fault, Question } from '../engine/plan';
+import type { Fault, Note, Question } from '../engine/plan';
 import { clusterWords as words } from '../text/labels/cluster';
 import { pageWords } from '../text/labels/page';
 import { button, errorNote, linkButton } from './controls';
@@ -12,6 +12,7 @@ import { answerDetails } from './details';
 import { replicaGrid } from './grid';
 import { lagTable } from './lag';
 import type { Analysis, ClusterModel } from './model';
+import { type ClusterNode, idsOf, nodesOf } from './target';
 
 export interface PageActions {
   /** With `thenShare`, the Share dialog opens too. */
@@ -23,7 +24,8 @@ export interface PageActions {
 export function analysisView(model: ClusterModel, analysis: Analysis, actions: PageActions): TemplateResult {
   const { answer, setup, play } = analysis;
   const { error, builderOpen } = model.state;
-  return html`<div class="headline">
+  return html`${warningList(analysis.overview.warnings)}
+    <div class="headline">
       <div aria-live="polite">
         <h2 tabindex="-1">${answer.question} <span class=${answer.tone}>${answer.verdict}</span></h2>
         <p class="subtitle">${answer.reason}</p>
@@ -48,6 +50,14 @@ export function analysisView(model: ClusterModel, analysis: Analysis, actions: P
           : replicaGrid(model, analysis)
       }
     </div>`;
+}
+
+/** The parts of the paste that were skipped or do not fit. They come before the verdict, which they may overturn. */
+function warningList(warnings: Note[]): TemplateResult | typeof nothing {
+  if (warnings.length === 0) return nothing;
+  return html`<div class="paste-warnings" role="group" tabindex="0" aria-label=${words.warnings}>
+    ${warnings.map(({ kind, text }) => html`<p><strong class="warning">${kind}:</strong> ${text}</p>`)}
+  </div>`;
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
@@ -105,18 +115,32 @@ function questionButtons(model: ClusterModel, { overview, question }: Analysis):
     ${overview.racks.map(rackFailureButton)}`;
 }
 
+const nodeName = ({ id, isBroker }: ClusterNode) => (isBroker ? words.broker({ id }) : words.controller({ id }));
+
 /**
- * Buttons that ask what a fault of `target` (a broker's id or a rack) does. `stop` is a restart, or a start if it is
- * down.
+ * Buttons that ask what a fault of the question's target does, and a list that adds a node to the target. `stop` is a
+ * restart, or a start if it is down.
  */
 function faultButtons(model: ClusterModel, { overview, question }: Analysis): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
-  const isRunning = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
+  const ids = idsOf(target, overview);
+  const chosen = nodesOf(overview).filter(({ id }) => ids.includes(id));
+  const others = nodesOf(overview).filter(({ id }) => !ids.includes(id));
+  const isRunning = chosen.some(({ isDown }) => !isDown);
   const faultButton = (fault: Fault, text = words.faults[fault]) =>
     button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
+  const addNode = (event: Event) => {
+    const list = event.target as HTMLSelectElement;
+    model.ask({ ...question, target: [...ids, Number(list.value)] });
+    list.selectedIndex = 0;
+  };
   return html`<span class="row faults" role="group"
-    aria-label=${typeof target === 'number' ? words.broker({ id: target }) : words.rack({ name: target })}>
+    aria-label=${typeof target === 'string' ? words.rack({ name: target }) : chosen.map(nodeName).join(', ')}>
     ${isRunning ? [faultButton('stop'), faultButton('crash')] : faultButton('stop', words.start)} ${faultButton('gone')}
+    <select aria-label=${words.togetherWith} ?disabled=${others.length === 0} @change=${addNode}>
+      <option hidden>${words.togetherWith}</option>
+      ${others.map((node) => html`<option value=${node.id}>${nodeName(node)}</option>`)}
+    </select>
   </span>`;
 }

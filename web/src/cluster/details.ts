@@ -4,7 +4,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Choices, Finding, Note, Step } from '../engine/plan';
+import type { Choices, Finding, Hint, Note, Step } from '../engine/plan';
 import { inputValue, preventingDefault } from '../panel/controls';
 import { saveFile } from '../panel/download';
 import { labelFor } from '../text/label_file';
@@ -18,7 +18,8 @@ const COLLAPSED_PARTITIONS = 6;
 const EXPANDED_PARTITIONS = 200;
 
 export function answerDetails(model: ClusterModel, analysis: Analysis): TemplateResult {
-  const { overview, answer, text: plainText, copies: waitsForCopying, input } = analysis;
+  const { overview, answer, text: answerText, copies: waitsForCopying, input } = analysis;
+  const plainText = overview.warnings.map(({ kind, text }) => `${kind}: ${text}\n`).join('') + answerText;
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
   const canLoseRecords = ({ loses: partitionsAtRisk }: Step) => partitionsAtRisk.length > 0;
@@ -36,8 +37,13 @@ export function answerDetails(model: ClusterModel, analysis: Analysis): Template
             ${step.command === null ? nothing : copyableCommand(step.command)}</li>`,
       )}
     </ol>
+    ${answer.notes.map(hint)}
     ${findingList(harmful)} ${pasteNotes(model, overview.notes)} ${findingList(harmless)}
   </div>`;
+}
+
+function hint({ text, command }: Hint): TemplateResult {
+  return html`<div class="hint"><p class="muted">${text}</p>${copyableCommand(command)}</div>`;
 }
 
 /** Fields for the rates that decide how long copying takes. Their text, such as `50MB/s`, is passed on unparsed. */
@@ -55,8 +61,8 @@ function findingList(findings: Finding[]): TemplateResult | typeof nothing {
 
 /** The collapsible notes on how the paste was read. The summary counts those kinds of note that are warnings. */
 function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
-  const warningCounts = Object.entries(words.noteWarnings).flatMap(([kind, word]) => {
-    const count = notes.filter((note) => note.kind === kind).length;
+  const warningCounts = Object.values(words.noteWarnings).flatMap((word) => {
+    const count = notes.filter(({ kind }) => labelFor(words.noteWarnings, kind) === word).length;
     return count === 0 ? [] : `${count} ${word}`;
   });
   const toggle = preventingDefault(() => model.set({ notesOpen: !model.state.notesOpen }));

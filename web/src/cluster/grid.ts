@@ -7,6 +7,7 @@ import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/
 import { clusterWords as words } from '../text/labels/cluster';
 import { button, linkButton } from './controls';
 import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
+import { idsOf } from './target';
 
 /** Up to this many partitions need no search field. */
 const SEARCH_THRESHOLD = 10;
@@ -29,7 +30,7 @@ export function replicaGrid(model: ClusterModel, analysis: Analysis): TemplateRe
       controllers.length === 0
         ? nothing
         : html`<p class="row controllers"><span class="muted">${words.controllers}</span>
-          ${controllers.map(controllerBadge)}</p>`
+          ${controllers.map((row) => controllerBadge(model, row, brokers))}</p>`
     }
     <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
       <table aria-label=${words.gridLabel}>
@@ -47,10 +48,15 @@ export function replicaGrid(model: ClusterModel, analysis: Analysis): TemplateRe
   </div>`;
 }
 
-function controllerBadge({ id, state }: ControllerRow): TemplateResult {
-  const variant = { down: 'off', unknown: 'unsure', active: '', standby: '' }[state];
+/** A controller that is a broker too is asked about in that broker's row. */
+function controllerBadge(model: ClusterModel, { id, state }: ControllerRow, brokers: BrokerRow[]): TemplateResult {
+  const variant = { down: 'off', unknown: 'unsure', behind: 'unsure', active: '', standby: '' }[state];
+  const whatIf = button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), {
+    variant: 'link',
+    label: words.controllerButtonLabel({ action: words.whatIf, id }),
+  });
   return html`<span data-state=${state}><strong class="id ${variant}">${id}</strong>
-    ${words.controllerStates[state]}</span>`;
+    ${words.controllerStates[state]} ${brokers.some(({ broker }) => broker.id === id) ? nothing : whatIf}</span>`;
 }
 
 function searchField(model: ClusterModel, visibleCount: number, matchCount: number): TemplateResult {
@@ -93,10 +99,11 @@ const isBehind = (role: Role | undefined) => role === 'late' || role === 'new';
  * `verdict` says what restarting the broker would do. `isInvented` marks a broker that must exist, but is not in the
  * paste.
  */
-function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, columns: GridColumn[]): TemplateResult {
+function brokerRow(model: ClusterModel, analysis: Analysis, row: BrokerRow, columns: GridColumn[]): TemplateResult {
+  const { question, overview } = analysis;
   const { broker, verdict, tone, isLate } = row;
   const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;
-  const isQuestionTarget = question.kind === 'what-if' && [id, rack].includes(question.target);
+  const isQuestionTarget = question.kind === 'what-if' && idsOf(question.target, overview).includes(id);
   const brokerLink = (text: string, onClick: () => void) =>
     button(text, onClick, { variant: 'link', label: words.brokerButtonLabel({ action: text, id }) });
   // A null partition means all of the broker's replicas.

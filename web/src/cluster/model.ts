@@ -10,6 +10,7 @@ import { readTextFiles } from '../text/file_text';
 import { clusterWords as words } from '../text/labels/cluster';
 import { rememberLanguage } from '../text/language';
 import { NO_CHOICES } from './inputs';
+import { hasTarget } from './target';
 
 /** The limit for files. It is twice the planner's limit for text, because UTF-16 files are twice as large. */
 const MAX_MEBIBYTES = 128;
@@ -220,11 +221,9 @@ async function readWithinLimit(files: readonly Blob[]): Promise<string> {
 }
 
 /** Whether the cluster has what the question is about. */
-function canBeAsked(question: Question, { brokers, groups, controllers, hasReassignment }: Overview): boolean {
-  if (question.kind === 'reassignment') return hasReassignment;
-  if (question.kind === 'controllers') return controllers.length > 0;
-  if (question.kind === 'lag') return groups.some(({ name }) => name === question.group);
-  if (question.kind === 'what-if')
-    return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target));
-  return true;
+function canBeAsked(question: Question, overview: Overview): boolean {
+  if (question.kind === 'reassignment') return overview.hasReassignment;
+  if (question.kind === 'controllers') return overview.controllers.length > 0;
+  if (question.kind === 'lag') return overview.groups.some(({ name }) => name === question.group);
+  return question.kind !== 'what-if' || hasTarget(question.target, overview);
 }

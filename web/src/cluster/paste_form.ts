@@ -34,6 +34,7 @@ export function pasteForm(model: ClusterModel, importedStory: string | null): Te
     <p class="subtitle">${words.subtitle}</p>
     <p class="collect">${words.scriptIntroduction}</p>
     ${copyableCommand(collectScript.trimEnd())}
+    <p class="muted">${words.securedCluster}</p>
     <label for="paste">${isAppendingToPaste ? words.addLabel : words.pasteLabel}</label>
     <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder}
       .value=${pasteFieldText ?? ''}

@@ -100,13 +100,14 @@ export class LossSearch {
     const { outcome, cases, runs: runCount, states: stateCount } = report;
     const notes = report.notes.map((note) => html`<p class="quiet">${note}</p>`);
     const assumptions = notes.length === 0 ? nothing : collapsible(words.assumptions, notes);
+    const warnings = report.warnings.map((warning) => html`<p class="loss-warning">${warning}</p>`);
     if (outcome.kind === 'lost') {
       const playLoss = () => {
         this.dialog.close();
         this.store.send({ kind: 'own-story', text: outcome.story, title: words.storyTitle });
       };
       const losingCase = cases[outcome.case];
-      return html`<h3 class="error">${words.lossFound({ count: outcome.faults.length })}</h3>
+      return html`${warnings}<h3 class="error">${words.lossFound({ count: outcome.faults.length })}</h3>
         <p>${losingCase && words.searchedSettings(losingCase)}.
           ${cases.length > 1 ? words.weakestCombination({ count: cases.length }) : nothing}</p>
         <ol>${outcome.faults.map((fault) => html`<li>${words.faults(fault)[fault.kind]}</li>`)}</ol>
@@ -118,7 +119,7 @@ export class LossSearch {
     };
     const kinds = request.allow.map((kind) => words.kinds[kind]);
     const summary = words.searchSummary({ runs: runCount, states: stateCount, most: request.faults, kinds });
-    return html`<h3>${noLossHeadline}</h3>
+    return html`${warnings}<h3>${report.isInconclusive ? words.inconclusive : noLossHeadline}</h3>
       ${cases.map(
         (settings, index) => html`<p>${words.searchedSettings(settings)}. <strong>${warning(index)}</strong></p>`,
       )}

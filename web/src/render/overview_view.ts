@@ -229,7 +229,7 @@ export class OverviewView {
     </div>`;
   }
 
-  /** The first broker of a rack is preceded by the rack's heading. */
+  /** The first broker of a rack is preceded by the rack's heading, and so is the first one after the racks. */
   #row({ broker, stateLabel, tiles }: OverviewRow, previous: OverviewRow | undefined, columnEm: number) {
     const frame = this.#frame as Frame;
     const { send } = this.#intents;
@@ -238,8 +238,11 @@ export class OverviewView {
     const facts = stateLabel || text.leads({ count: leads });
     const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
     const description = `${boardWords.broker({ id })}: ${facts}`;
-    const rackRow = newRack
-      ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>`
+    const isFirstWithoutRack = !rack && frame.board.racks?.some(({ name }) => name === previous?.broker.rack);
+    const noRack = { title: text.noRack, state: '', controls: [], description: text.noRack };
+    const heading = newRack ? rackDivider(newRack) : isFirstWithoutRack && noRack;
+    const rackRow = heading
+      ? html`<div role="row"><div role="gridcell">${divider(heading, '', { frame, send })}</div></div>`
       : nothing;
     return html`${rackRow}
     <div class="ov-row" role="row" data-ov-broker=${id}>

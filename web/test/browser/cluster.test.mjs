@@ -133,6 +133,29 @@ test('every form is read from a file, also in UTF-16 with CRLF and other blanks'
     }
   }));
 
+test('a line that does not fit is shown above the verdict, and several nodes can be asked about together', () =>
+  withPage(site, laptop, async (/** @type {Page} */ page) => {
+    const input = (/** @type {string} */ name) => readFileSync(`crates/planner/tests/pastes/${name}.txt`, 'utf8');
+    const headline = (/** @type {string} */ words) => page.locator('.headline').getByText(words).waitFor();
+    await paste(page, input('03-later-shrink'));
+    await headline('Does everything work? Unknown.');
+    const warning = await inSight(page.locator('.paste-warnings').getByText('orders-0 (line 5)'));
+    assert.ok(Number((await warning.boundingBox())?.y) < Number((await page.locator('.headline').boundingBox())?.y));
+
+    await paste(page, input('13-two-brokers-gone'));
+    await button(page, 'What if? (broker 4)').click();
+    await button(page, 'Gone for good').click();
+    await headline('What if broker 4 is gone for good?');
+    await page.getByLabel('Together with…').selectOption('Broker 5');
+    await headline('What if brokers 4 and 5 are gone for good?');
+    assert.deepEqual(await page.locator('.grid .chosen .id').allTextContents(), ['4', '5']);
+    assert.equal(await page.locator('.steps li').count(), 3);
+    assert.equal(await page.locator('.paste-warnings').count(), 0);
+
+    await button(page, 'What if? (controller 902)').click();
+    await headline('May I restart controller 902 now? Yes.');
+  }));
+
 test('typed rates give a move its throttle and duration, and a throttle that is too low is warned of', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
     const sizes =

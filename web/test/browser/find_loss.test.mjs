@@ -38,6 +38,11 @@ test('the search says what it tried, stops, reads a paste, and plays the loss th
   await control(page, 'Search').click();
   await waitForResult(page, 'The text has acks=2; expected 0, 1, all or -1.');
 
+  await paste.fill('min.insync.replicas=2\nack=1');
+  await control(page, 'Search').click();
+  await waitForResult(page, 'Not understood: line 2: ack=1; did you mean acks?');
+  await waitForResult(page, 'Unknown: no loss was found');
+
   // The page presses Stop itself, as soon as there is progress, so the search cannot end first.
   await paste.fill('default.replication.factor=5');
   await choose(page, 'Faults at most', '5');

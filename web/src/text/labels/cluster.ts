@@ -39,6 +39,7 @@ export const clusterWords = labelFile('cluster', {
   controllerStates: {
     active: "★ active",
     standby: "standby",
+    behind: "far behind",
     down: "down",
     unknown: "may be down",
   },
@@ -70,6 +71,7 @@ export const clusterWords = labelFile('cluster', {
     Missing: "missing",
     Conflict: "in conflict",
     'Not-understood': "not understood",
+    'Error-in-the-text': "with errors",
   },
   whatToDo: "What to do",
   nothingToDo: "Nothing to do",
@@ -100,4 +102,9 @@ export const clusterWords = labelFile('cluster', {
     writeRate: "e.g. 20 MB/s",
     throttle: "e.g. 50 MB/s",
   },
+  securedCluster: "Put your address into the first line. With TLS or SASL, put the file for --command-config into the second.",
+  warnings: "Problems in the paste",
+  togetherWith: "Together with…",
+  controller: ($: { id: Value }) => (text`Controller ${$.id}`),
+  controllerButtonLabel: ($: { action: Value; id: Value }) => (text`${$.action} (controller ${$.id})`),
 });

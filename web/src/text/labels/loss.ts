@@ -45,4 +45,5 @@ export const lossWords = labelFile('loss', {
     'power-loss': text`Broker ${$.broker} loses power`,
     'lose-disk': text`Broker ${$.broker} loses its disk`,
   }),
+  inconclusive: "Unknown: no loss was found, but the lines above may change that.",
 });
