@@ -88,9 +88,9 @@ export class Kafka {
     return stdout;
   }
 
-  /** @param {string} name @param {string} options */
+  /** @param {string} name A tool, and perhaps its subcommand. @param {string} options */
   tool(name, options) {
-    return this.sh(`kafka-${name}.sh --bootstrap-server ${this.servers} ${options}`);
+    return this.sh(`kafka-${name.replace(/ |$/, '.sh ')} --bootstrap-server ${this.servers} ${options}`);
   }
 
   /** Formats and starts new nodes, and waits for the brokers among them. @param {number[]} ids */

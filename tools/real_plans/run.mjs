@@ -1,6 +1,7 @@
 // @ts-check
-// Runs the collecting script and three of the planner's plans on a real Kafka, typing each command as it is printed.
-// Usage: node tools/real_plans/run.mjs [HIGHWATER [LIBS]]. See docs/your-cluster.md.
+// Runs the collecting script and five of the planner's plans on a real Kafka, typing each command as it is printed.
+// Usage: node tools/real_plans/run.mjs [HIGHWATER [LIBS]]. See docs/console-and-planner.md.
+// HIGHWATER_PLANS=REGEX runs only the clusters that have a plan of such a name.
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -17,7 +18,8 @@ const libs = resolve(process.argv[3] ?? join(cache, 'highwater/kafka-4.3.1/libs'
 assert.ok(existsSync(highwater), `${highwater} is missing; cargo build -p cli builds it`);
 assert.ok(existsSync(libs), `${libs} is missing; npm run lab -- run the_life_of_a_batch downloads Kafka`);
 
-/** @typedef {{ verdict: string, steps: { text: string, command: string | null, loses: string[] }[] }} Answer */
+/** @typedef {{ text: string, command: string | null, loses: string[], parts: Step[] }} Step */
+/** @typedef {{ verdict: string, reason: string, steps: Step[] }} Answer */
 
 /**
  * Runs the page's script and asks one question. With HIGHWATER_RECORD=1 the script's output becomes a test input.
@@ -39,9 +41,13 @@ function ask(kafka, name, question) {
   return answers[0];
 }
 
-/** Does what each step says. @param {Kafka} kafka @param {Answer} answer @param {() => void} [whileStopped] */
+/**
+ * Does what each step says. A step for several machines is done by its parts.
+ * @param {Kafka} kafka @param {Answer} answer @param {() => void} [whileStopped]
+ */
 async function follow(kafka, { steps }, whileStopped) {
-  for (const { text, command } of steps) {
+  const needsParts = (/** @type {Step} */ { text, parts }) => parts.length > 0 && !text.startsWith('Remove');
+  for (const { text, command } of steps.flatMap((step) => (needsParts(step) ? step.parts : [step]))) {
     console.log(`  ${text}`);
     if (command === null) throw new Error('expected a command');
     const id = Number(/(?:broker|controller|id) (\d+)/.exec(text)?.[1]);
@@ -135,11 +141,53 @@ async function rollingRestartWithDeadController(kafka) {
   );
 }
 
+/** @param {Kafka} kafka */
+async function twoBrokersGone(kafka) {
+  await kafka.add([9, 1, 2, 3, 4, 5]);
+  kafka.tool('topics', '--create --topic orders --replica-assignment 1:4:2,2:5:3,3:4:5 --config min.insync.replicas=2');
+  produce(kafka, 'orders', "seq -f '%01000g' 300");
+  const ends = kafka.tool('get-offsets', '--topic orders');
+  for (const id of [4, 5]) await kafka.kill(id);
+  await until('brokers 4 and 5 are fenced', () => !/Isr: [\d,]*[45]/.test(described(kafka, 'orders')));
+  await follow(kafka, ask(kafka, 'two-gone', ['--gone', '4,5']));
+  const rows = described(kafka, 'orders');
+  assert.equal(rows.match(/Replicas: [123],[123],[123]\tIsr: [123],[123],[123]\t/g)?.length, 3, rows);
+  assert.doesNotMatch(rows, /throttled/);
+  assert.equal(kafka.tool('get-offsets', '--topic orders'), ends, 'no record is lost');
+  assert.doesNotMatch(kafka.tool('cluster list-endpoints', '--include-fenced-brokers'), /^[45]\s/m);
+}
+
+/** @param {Kafka} kafka */
+async function forgottenThrottle(kafka) {
+  kafka.tool('topics', '--create --topic clicks --replica-assignment 1:2 --config min.insync.replicas=2');
+  kafka.sh(`echo '{"version":1,"partitions":[{"topic":"clicks","partition":0,"replicas":[1,2,3]}]}' > move.json`);
+  kafka.tool('reassign-partitions', '--execute --reassignment-json-file move.json --throttle 1024');
+  await until('the move has ended', () => /Isr: \d,\d,\d/.test(described(kafka, 'clicks')));
+  // Nobody runs --verify. Later broker 3 is restarted, and misses 20 MB.
+  kafka.sh('kafka-server-stop.sh', 3);
+  await kafka.ended(3);
+  produce(kafka, 'clicks', "seq -f '%01000g' 20000");
+  kafka.sh('kafka-server-start.sh -daemon config/server.properties', 3);
+  await until('broker 3 runs', () => kafka.tool('broker-api-versions', '').includes('(id: 3 '));
+  await sleep(20_000);
+  const answer = ask(kafka, 'forgotten-throttle', ['--health']);
+  assert.match(answer.reason, /throttle of 1 KB\/s, which no reassignment needs, holds back broker 3/);
+  assert.match(described(kafka, 'clicks'), /Isr: \d,\d\t/, 'waiting has not helped');
+  await follow(kafka, answer);
+  assert.match(described(kafka, 'clicks'), /Isr: \d,\d,\d/);
+  assert.doesNotMatch(
+    described(kafka, 'clicks') + kafka.tool('configs', '--describe --entity-type brokers'),
+    /throttled/,
+  );
+}
+
 const runs = [
   { brokers: [1, 2, 3, 4], voters: [9], plans: [lostBrokerWithStaleCopy, moveWhileAnotherRuns] },
   { brokers: [1, 2, 3], voters: [1, 2, 3], plans: [rollingRestartWithDeadController] },
+  { brokers: [1, 2, 3, 4, 5], voters: [9], plans: [twoBrokersGone, forgottenThrottle] },
 ];
-for (const { brokers, voters, plans } of runs) {
+const wanted = new RegExp(process.env.HIGHWATER_PLANS ?? '');
+for (const { brokers, voters, plans } of runs.filter(({ plans }) => plans.some(({ name }) => wanted.test(name)))) {
   const kafka = new Kafka(libs, brokers, voters);
   const interrupted = () => void kafka.remove().then(() => process.exit(1));
   process.once('SIGINT', interrupted).once('SIGTERM', interrupted);
@@ -150,4 +198,4 @@ for (const { brokers, voters, plans } of runs) {
     await kafka.remove();
   }
 }
-console.log('\nAll three plans reached what they promise.');
+console.log('\nEvery plan reached what it promises.');
