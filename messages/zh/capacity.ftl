@@ -312,9 +312,9 @@ narration-recovering = Broker { $broker } 正在恢复日志。
 # en: e7b797c7
 narration-recovering-why = 它没有正常关闭，所以要以 { $rate } 扫描 { $size }。完成之前它不提供任何服务。
 # en: 84d03418
-narration-copying = { broker-list } 仍在复制 { $partition }，受限于{ $limit }。
+narration-copying = Broker { AND($brokers) } 仍在复制 { $partition }，受限于{ $limit }。
 # en: 6f4c47e3
-narration-not-catching-up = { broker-list } 追不上 { $partition }，受限于{ $limit }。
+narration-not-catching-up = Broker { AND($brokers) } 追不上 { $partition }，受限于{ $limit }。
 # en: ba706722
 narration-transfer = 从 { NODE($from) } 到 { NODE($to) } 的记录受限于 { $limit }。
 # en: 59d9c003
