@@ -36,8 +36,8 @@ export const figures = (build) =>
 async function longLine(site) {
   const tab = await site.newTab();
   await tab.goto(site.hosting(element(singleRecords(1))));
-  await tab.locator('.tools-button').click();
-  await tab.locator('.console-button').click();
+  await tab.locator('.details-button').click();
+  await tab.getByRole('tab', { name: 'Console' }).click();
   await tab.getByLabel('Kafka command').fill('produce t k{n} count=10000 rate=100 from=p\nrun 100s');
   const tasks = await tasksDuring(site, tab, async () => {
     await tab.keyboard.press('Enter');

@@ -81,6 +81,9 @@ export async function engineReady(tab, nth = 0) {
  */
 export async function toggleDetails(tab) {
   for (const button of await tab.locator('.details-button').all()) await button.click();
+  // Since the lanes have a button of their own, it comes with the panels.
+  const lanes = tab.getByRole('button', { name: 'Lanes', exact: true, pressed: false });
+  for (const button of await lanes.all()) await button.click();
 }
 
 /**

@@ -6,7 +6,7 @@ producer order-service
 produce orders.placed k0 from=order-service
 settle
 begin
-say start "All three are in sync, and nothing is worth an alert." "Tools › Metrics draws the brokers' metrics over the whole of this story."
+say start "All three are in sync, and nothing is worth an alert." "Inspect › Metrics draws the brokers' metrics over the whole of this story."
 expect b1 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0 IsrShrinksPerSec=0
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=0
 run 1s

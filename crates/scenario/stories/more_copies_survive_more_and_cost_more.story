@@ -11,7 +11,7 @@ run 20ms
 produce three k0 from=order-service
 produce five k0 from=order-service
 settle
-say cost "One topic stores k0 three times, the other five times." "Every further copy crosses the network and fills a disk once more. Tools › Ledger › Costs counts the bytes."
+say cost "One topic stores k0 three times, the other five times." "Every further copy crosses the network and fills a disk once more. Inspect › Ledger › Costs counts the bytes."
 focus three-0@0 five-0@0
 show for 10ms
 expect order-service acknowledged=2

@@ -20,3 +20,4 @@ change = { $value ->
     [none] not reported from { CLOCK($time) } s
    *[other] { $value } from { CLOCK($time) } s
 }
+outdated = Pause to bring the charts up to date.

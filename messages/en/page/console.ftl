@@ -30,7 +30,6 @@ omittedLines = { $lines ->
    *[other] { $lines } earlier lines are omitted.
 }
 output = Output
-close = Close the console
 
 # By the story command that prints the output. In `typed` the user types commands; `ran` lists those of the run.
 tools =

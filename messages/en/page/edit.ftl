@@ -1,7 +1,6 @@
-### The dialog that changes settings, switches Kafka's safety rules off, and edits the story.
+### The dialog that changes settings and switches Kafka's safety rules off.
 
 title = Change the run
 tabs =
     .settings = Settings
     .rules = Rules of Kafka
-    .story = Story text

@@ -2,7 +2,6 @@
 ### engine. A record's fate is what has become of it, such as committed or lost.
 
 title = Durability ledger
-close = Close the ledger
 viewSelector = What to show
 views =
     .records = Records

@@ -1,4 +1,4 @@
-### The header, the caption and the side panel. Free play is the mode in which the user acts without a story.
+### The header and the caption. Free play is the mode in which the user acts without a story.
 
 # The title of index.html, which a translation replaces.
 documentTitle = Highwater: how Apache Kafka keeps copies of a partition
@@ -11,21 +11,8 @@ learn = Learn
 stories = Stories
 yourCluster = Your cluster
 share = Share
-tools = Tools
-produce = Produce
-cluster = Cluster
-clusterActions = Actions on the cluster
-settings = Settings
-console = Console
-ledger = Ledger
 whatIf = What if …?
-metrics = Metrics
-findLoss = Can my settings lose a record?
-storyText = Story text
 help = Help
-layers = Also on the stage
-idleMessages = heartbeats and idle fetches
-diskLayer = what is flushed to disk
 
 # `acts` counts the user's actions that are queued until the engine has loaded.
 loadingEngine = { $acts ->
@@ -37,9 +24,9 @@ computingRun = Computing the run …
 stopComputing = Stop
 cannotPlayEmbed = This example cannot be played
 notKafka = This is not Kafka any more.
-rulesOff = { COUNT($names) ->
-    [1] The rule { $names } is switched off.
-   *[other] Rules switched off: { $names }.
+rulesOff = { $count ->
+    [1] A safety rule is switched off.
+   *[other] { $count } safety rules are switched off.
 }
 openRules = Rules
 changedStoryTitle = { $title }, changed
@@ -59,21 +46,12 @@ letItCopy = Let it copy
 changesButton = What changed ({ $count })
 changesTitle = What changed since your action, the most important first
 showAllBrokers = Brokers without a copy are left out. Show all { $count }
-viewSwitches =
-    .overview = All partitions
-    .internals = Internals
-viewSwitchHints =
-    .overview = Every replica on every broker, to pick what the stage shows
-    .internals = What the leader knows of each follower, metadata lag, and every message
 startOver = Start over
 undo = Undo
-details = Details
-closeDetails = Close the details
 openInFull = Open in full
-sidePanel = Explanation and actions
-tabs =
-    .happened = Events
-    .why = Why
-    .inspector = Inspector
-    .produce = Produce
 changedUntitledStory = A story, changed
+inspect = Inspect
+allPartitions = All partitions
+cluster = Cluster
+findLoss = Can my settings lose a record?
+settings = Settings

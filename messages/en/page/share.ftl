@@ -3,11 +3,9 @@
 title = Share
 tabs =
     .link = Link
-    .embed = Embed
-    .story = Story
     .picture = Picture
-    .text = Text
-    .diagram = Sequence
+    .embed = Embed
+    .more = More
 introductions =
     .link = Opens this story at this moment, with everything you did in it. The link contains the story and your
         actions; nothing is stored on a server.
@@ -47,3 +45,9 @@ tooLong = This run is too long for a link. Its story can be copied instead.
 emptyInterval = Nothing happened between these times.
 ownStory = A story of my own
 characterCount = { $letters } characters
+
+# The choices of the tab More.
+otherFormats =
+    .story = Story
+    .text = Text
+    .diagram = Sequence

@@ -22,3 +22,4 @@ defaultTitle = A story of your own
 suggestions = Suggestions
 suggestionsHint = Ctrl+Space moves here from the text.
 syntaxHint = Each line is a command, followed by arguments and key=value options.
+isOnStage = This text is now on the stage.

@@ -22,3 +22,25 @@ scrubber = Place in the run
 stepNumber = step { $steps }
 stepOf = { $step } of { $steps }
 slowMotionNote = slowed network in slow motion
+lanes = Lanes
+
+# The names of moments on the time line. They have little space. `name` is that of a record.
+sent = { $name ->
+    [none] sent
+   *[other] { $name } sent
+}
+sentAndLost = { $name } sent, lost
+leads = { $leader ->
+    [none] no leader
+   *[other] broker { $leader } leads
+}
+inSync = { $count } in sync
+moments =
+    .refused = refused
+    .failed = send failed
+    .truncated = log cut
+acts =
+    .cut = link cut
+    .slow = link slowed
+    .heal = healed
+internals = Internals

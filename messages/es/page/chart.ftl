@@ -25,3 +25,5 @@ change = { $value ->
     [none] sin datos desde { CLOCK($time) } s
    *[other] { $value } desde { CLOCK($time) } s
 }
+# en: 90e10b2a
+outdated = Pausa para actualizar los gráficos.

@@ -13,8 +13,8 @@ settings =
     .unclean-leader-election-enable = Una copia atrasada puede liderar (elección no limpia)
 # en: 7257efb1
 switchOffRule = Desactivar una regla de Kafka
-# en: 89dea4ae
-switchOn = Activar: { $rule }
+# en: 451d24c9
+switchOn = Activarla
 # en: 768cb1f3
 originalRun = Tal como fue
 # en: 4ca76cec
@@ -35,3 +35,5 @@ next = Siguiente
 seconds = { $clock } s
 # en: 07ca9d14
 firstDifference = Primera diferencia
+# en: 23a62707
+switchOff = Desactivarla

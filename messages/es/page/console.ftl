@@ -44,8 +44,6 @@ omittedLines = { $lines ->
 }
 # en: 217202c7
 output = Salida
-# en: e85e8b4a
-close = Cerrar la consola
 # en: 47eb73a9
 tools =
     .describe = Topics

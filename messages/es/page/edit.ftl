@@ -1,7 +1,6 @@
 # en: f898d03a
 title = Cambiar la ejecución
-# en: ad5b298e
+# en: 60309abd
 tabs =
     .settings = Ajustes
     .rules = Reglas de Kafka
-    .story = Texto

@@ -1,7 +1,5 @@
 # en: e755e36e
 title = Balance de durabilidad
-# en: 2e65c69f
-close = Cerrar el balance
 # en: a781ec8a
 viewSelector = Qué mostrar
 # en: 7e8fb6d9

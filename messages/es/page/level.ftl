@@ -14,6 +14,6 @@ startSearch = Intentar romperlos
 refusesWrites = Aún no. No se perdió nada, pero estos ajustes rechazan las escrituras con un broker caído.
 # en: fdf66e3b
 solved = Resuelto. La búsqueda no encontró pérdidas, y las escrituras siguen con un broker caído.
-# en: 9dcd41cb
+# en: ed16450d
 closingRemark = Con dos copias sincronizadas en cada ack, un disco perdido deja una que puede liderar. Si hay también
-    caídas, tres fallos rompen incluso estos ajustes: pruébalo en el Menú, “¿Pueden mis ajustes perder un registro?”.
+    caídas, tres fallos rompen incluso estos ajustes: pruébalo en Examinar › Cambiar, “¿Pueden mis ajustes perder un registro?”.

@@ -18,36 +18,10 @@ stories = Historias
 yourCluster = Tu clúster
 # en: 3ac8c9c6
 share = Compartir
-# en: 515676d7
-tools = Menú
-# en: 95e406be
-produce = Producir
-# en: 8ec7f9bb
-cluster = Clúster
-# en: 17b00bba
-clusterActions = Acciones sobre el clúster
-# en: 1da93c95
-settings = Ajustes
-# en: a23a76c3
-console = Consola
-# en: 0d3ce7e7
-ledger = Balance
 # en: 0adaffef
 whatIf = ¿Y si …?
-# en: 78e7bce7
-metrics = Métricas
-# en: d932eec3
-findLoss = ¿Pueden mis ajustes perder un registro?
-# en: 18219263
-storyText = Texto de la historia
 # en: 73a44295
 help = Ayuda
-# en: f190d7d2
-layers = También en el escenario
-# en: 5f11a6f5
-idleMessages = latidos y fetches vacíos
-# en: 47dd52bd
-diskLayer = lo volcado a disco
 # en: 0bb4e43d
 loadingEngine = { $acts ->
     [0] Cargando el motor…
@@ -62,10 +36,10 @@ stopComputing = Parar
 cannotPlayEmbed = Este ejemplo no se puede reproducir
 # en: c3e15d8b
 notKafka = Esto ya no es Kafka.
-# en: c7fc48a7
-rulesOff = { COUNT($names) ->
-    [1] La regla { $names } está desactivada.
-   *[other] Reglas desactivadas: { $names }.
+# en: 2c22103e
+rulesOff = { $count ->
+    [1] Hay una regla de seguridad desactivada.
+   *[other] Hay { $count } reglas de seguridad desactivadas.
 }
 # en: 9ea14fe1
 openRules = Reglas
@@ -95,31 +69,21 @@ changesButton = Qué cambió ({ $count })
 changesTitle = Qué cambió desde tu acción, primero lo más importante
 # en: ac5a1388
 showAllBrokers = Se omiten los brokers sin copia. Ver los { $count }
-# en: bed2082a
-viewSwitches =
-    .overview = Particiones
-    .internals = Interior
-# en: 7c1709de
-viewSwitchHints =
-    .overview = Todas las réplicas de cada broker, para elegir qué muestra el escenario
-    .internals = Lo que el líder sabe de cada seguidor, el lag de metadatos y todos los mensajes
 # en: c4849fcb
 startOver = De nuevo
 # en: d15e8f13
 undo = Deshacer
-# en: 51c55a07
-details = Detalles
-# en: 21125aa2
-closeDetails = Cerrar los detalles
 # en: df560c7c
 openInFull = Abrir completo
-# en: 53baffd7
-sidePanel = Explicación y acciones
-# en: 947e9e87
-tabs =
-    .happened = Eventos
-    .why = Por qué
-    .inspector = Inspector
-    .produce = Producir
 # en: 90df3310
 changedUntitledStory = Una historia, con cambios
+# en: 8d2b99f6
+inspect = Examinar
+# en: 114388d7
+allPartitions = Particiones
+# en: 8ec7f9bb
+cluster = Clúster
+# en: d932eec3
+findLoss = ¿Pueden mis ajustes perder un registro?
+# en: 1da93c95
+settings = Ajustes

@@ -1,13 +1,11 @@
 # en: 6d100e06
 title = Compartir
-# en: 188eed67
+# en: 147550ce
 tabs =
     .link = Enlace
-    .embed = Insertar
-    .story = Historia
     .picture = Imagen
-    .text = Texto
-    .diagram = Secuencia
+    .embed = Insertar
+    .more = Más
 # en: 5587fb32
 introductions =
     .link = Abre esta historia en este momento, con todo lo que hiciste. El enlace contiene la historia y tus acciones;
@@ -67,3 +65,8 @@ emptyInterval = No pasó nada entre estos instantes.
 ownStory = Una historia mía
 # en: 8475979a
 characterCount = { $letters } caracteres
+# en: acf61990
+otherFormats =
+    .story = Historia
+    .text = Texto
+    .diagram = Secuencia

@@ -39,3 +39,5 @@ suggestions = Sugerencias
 suggestionsHint = Ctrl+Espacio salta aquí desde el texto.
 # en: fe0694c9
 syntaxHint = Cada línea es un comando, seguido de argumentos y opciones clave=valor.
+# en: 62770363
+isOnStage = Este texto ya está en el escenario.

@@ -33,3 +33,31 @@ stepNumber = paso { $steps }
 stepOf = { $step } de { $steps }
 # en: d61028e0
 slowMotionNote = red ralentizada a cámara lenta
+# en: c50b9f0b
+lanes = Carriles
+# en: 2fa98b83
+sent = { $name ->
+    [none] envío
+   *[other] envío de { $name }
+}
+# en: 9fed8de2
+sentAndLost = envío de { $name }, perdido
+# en: c496989e
+leads = { $leader ->
+    [none] sin líder
+   *[other] lidera el broker { $leader }
+}
+# en: 799aa4ce
+inSync = { $count } al día
+# en: 137c8294
+moments =
+    .refused = rechazo
+    .failed = envío fallido
+    .truncated = log truncado
+# en: 4eabde1a
+acts =
+    .cut = enlace cortado
+    .slow = enlace lento
+    .heal = reparado
+# en: f9e8b12f
+internals = Interior

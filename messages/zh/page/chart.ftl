@@ -24,3 +24,5 @@ change = { $value ->
     [none] { CLOCK($time) } s 起为 未上报
    *[other] { CLOCK($time) } s 起为 { $value }
 }
+# en: 90e10b2a
+outdated = 暂停即可更新图表。

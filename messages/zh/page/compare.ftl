@@ -13,8 +13,8 @@ settings =
     .unclean-leader-election-enable = 不同步的副本也可当 Leader（Unclean 选举）
 # en: 7257efb1
 switchOffRule = 关闭 Kafka 的一条规则
-# en: 89dea4ae
-switchOn = 开启：{ $rule }
+# en: 451d24c9
+switchOn = 开启
 # en: 768cb1f3
 originalRun = 原本的运行
 # en: 4ca76cec
@@ -35,3 +35,5 @@ next = 下一步
 seconds = { $clock } s
 # en: 07ca9d14
 firstDifference = 第一处差异
+# en: 23a62707
+switchOff = 关闭

@@ -43,8 +43,6 @@ omittedLines = { $lines ->
 }
 # en: 217202c7
 output = 输出
-# en: e85e8b4a
-close = 关闭控制台
 # en: 47eb73a9
 tools =
     .describe = 主题

@@ -1,7 +1,6 @@
 # en: f898d03a
 title = 修改运行
-# en: ad5b298e
+# en: 60309abd
 tabs =
     .settings = 设置
     .rules = Kafka 的规则
-    .story = 故事文本

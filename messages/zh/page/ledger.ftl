@@ -1,7 +1,5 @@
 # en: e755e36e
 title = 持久性台账
-# en: 2e65c69f
-close = 关闭台账
 # en: a781ec8a
 viewSelector = 显示内容
 # en: 7e8fb6d9

@@ -18,36 +18,10 @@ stories = 故事
 yourCluster = 你的集群
 # en: 3ac8c9c6
 share = 分享
-# en: 515676d7
-tools = 工具
-# en: 95e406be
-produce = 生产
-# en: 8ec7f9bb
-cluster = 集群
-# en: 17b00bba
-clusterActions = 对集群的操作
-# en: 1da93c95
-settings = 设置
-# en: a23a76c3
-console = 控制台
-# en: 0d3ce7e7
-ledger = 台账
 # en: 0adaffef
 whatIf = 如果……？
-# en: 78e7bce7
-metrics = 指标
-# en: d932eec3
-findLoss = 我的设置会丢记录吗？
-# en: 18219263
-storyText = 故事文本
 # en: 73a44295
 help = 帮助
-# en: f190d7d2
-layers = 舞台上还显示
-# en: 5f11a6f5
-idleMessages = 心跳和空闲拉取
-# en: 47dd52bd
-diskLayer = 已刷盘的部分
 # en: 0bb4e43d
 loadingEngine = { $acts ->
     [0] 正在加载引擎…
@@ -62,11 +36,8 @@ stopComputing = 停止
 cannotPlayEmbed = 无法播放此示例
 # en: c3e15d8b
 notKafka = 这已经不是 Kafka 了。
-# en: c7fc48a7
-rulesOff = { COUNT($names) ->
-    [1] 规则 { $names } 已关闭。
-   *[other] 已关闭的规则：{ $names }。
-}
+# en: 2c22103e
+rulesOff = 已关闭 { $count } 条安全规则。
 # en: 9ea14fe1
 openRules = 规则
 # en: 84a4472c
@@ -95,31 +66,21 @@ changesButton = 变化（{ $count }）
 changesTitle = 你操作之后的变化，最重要的在前
 # en: ac5a1388
 showAllBrokers = 已省略没有副本的 Broker。显示全部 { $count } 个
-# en: bed2082a
-viewSwitches =
-    .overview = 所有分区
-    .internals = 内部细节
-# en: 7c1709de
-viewSwitchHints =
-    .overview = 每个 Broker 上的每个副本，从中选择舞台显示的内容
-    .internals = Leader 所知的各 Follower 进度、元数据滞后，以及每条消息
 # en: c4849fcb
 startOver = 重新开始
 # en: d15e8f13
 undo = 撤销
-# en: 51c55a07
-details = 详情
-# en: 21125aa2
-closeDetails = 关闭详情
 # en: df560c7c
 openInFull = 完整打开
-# en: 53baffd7
-sidePanel = 说明和操作
-# en: 947e9e87
-tabs =
-    .happened = 事件
-    .why = 原因
-    .inspector = 检查器
-    .produce = 生产
 # en: 90df3310
 changedUntitledStory = 一个故事（已修改）
+# en: 8d2b99f6
+inspect = 查看
+# en: 114388d7
+allPartitions = 所有分区
+# en: 8ec7f9bb
+cluster = 集群
+# en: d932eec3
+findLoss = 我的设置会丢记录吗？
+# en: 1da93c95
+settings = 设置

@@ -1,13 +1,11 @@
 # en: 6d100e06
 title = 分享
-# en: 188eed67
+# en: 147550ce
 tabs =
     .link = 链接
-    .embed = 嵌入
-    .story = 故事
     .picture = 图片
-    .text = 文本
-    .diagram = 时序图
+    .embed = 嵌入
+    .more = 更多
 # en: 5587fb32
 introductions =
     .link = 在这一时刻打开这个故事，包括你做过的所有操作。故事和操作都包含在链接里，服务器上不保存任何内容。
@@ -62,3 +60,8 @@ emptyInterval = 这两个时刻之间没有事件。
 ownStory = 我自己的故事
 # en: 8475979a
 characterCount = { $letters } 个字符
+# en: acf61990
+otherFormats =
+    .story = 故事
+    .text = 文本
+    .diagram = 时序图

@@ -39,3 +39,5 @@ suggestions = 建议
 suggestionsHint = 在文本中按 Ctrl+Space 可跳到这里。
 # en: fe0694c9
 syntaxHint = 每行一条命令，后接参数和 key=value 选项。
+# en: 62770363
+isOnStage = 这段文本已在舞台上。

@@ -33,3 +33,31 @@ stepNumber = 第 { $steps } 步
 stepOf = { $step } / { $steps }
 # en: d61028e0
 slowMotionNote = 慢放已减速的网络
+# en: c50b9f0b
+lanes = 泳道
+# en: 2fa98b83
+sent = { $name ->
+    [none] 发送
+   *[other] 发送 { $name }
+}
+# en: 9fed8de2
+sentAndLost = 发送 { $name }，已丢失
+# en: c496989e
+leads = { $leader ->
+    [none] 没有 Leader
+   *[other] Broker { $leader } 成为 Leader
+}
+# en: 799aa4ce
+inSync = { $count } 个同步
+# en: 137c8294
+moments =
+    .refused = 被拒绝
+    .failed = 发送失败
+    .truncated = 日志截断
+# en: 4eabde1a
+acts =
+    .cut = 连接切断
+    .slow = 连接变慢
+    .heal = 已恢复
+# en: f9e8b12f
+internals = 内部细节

@@ -67,7 +67,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (me
   function close(): void {
     const hadFocus = panel.contains(root.activeElement);
     end();
-    const candidates = [focusBeforeOpening, root.querySelector('.tools-button, .control.play')];
+    const candidates = [focusBeforeOpening, root.querySelector('.details-button')];
     const isVisible = (element: Element | null): element is HTMLElement => element?.getClientRects().length === 1;
     if (hadFocus) candidates.find(isVisible)?.focus();
   }

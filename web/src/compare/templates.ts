@@ -5,7 +5,7 @@
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { WhatIf, WhatIfSetting, WhatIfSide } from '../engine/explain';
+import type { Arg, WhatIf, WhatIfSetting, WhatIfSide } from '../engine/explain';
 import type { Intent, Send } from '../model/store/intent';
 import type { ShownComparison, State } from '../model/store/state';
 import { isInternal } from '../model/subjects/partition_name';
@@ -36,7 +36,7 @@ export function changeList({ settings, problem }: WhatIf, state: State, send: Se
   </li>`;
   const ruleItem = ({ name }: WhatIfSetting, value: string) => html`<li>
     <p>${state.rules.switches.find((rule) => rule.name === name)?.says}</p>
-    <div>${changeButton(`${name}=${value}`, value === 'on' ? words.switchOn({ rule: name }) : name)}</div>
+    <div>${changeButton(`${name}=${value}`, value === 'on' ? words.switchOn : words.switchOff)}</div>
   </li>`;
   const rulesSwitchableTo = (value: string) =>
     settings.filter(({ isRule, values }) => isRule && values.includes(value)).map((rule) => ruleItem(rule, value));
@@ -78,6 +78,14 @@ function bothRuns({ compared: { report, runs }, partition }: ShownComparison, se
     }`;
 }
 
+/** Whether an outcome has a sentence about a lost record. Any other harm, such as a duplicate, is not shown in red. */
+function reportsLoss(outcome: Arg): boolean {
+  if (outcome === null || typeof outcome !== 'object') return false;
+  if (Array.isArray(outcome)) return outcome.some(reportsLoss);
+  const { args = {} } = outcome;
+  return args.harm === 'lost' || args.harm === 'read' || Object.values(args).some(reportsLoss);
+}
+
 function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = false }, send: Send): TemplateResult {
   const setting = isChanged
     ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange({ setting: say(label) })}
@@ -85,8 +93,10 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = 
     : html`<span class="what-if-setting">${say(label)}</span>`;
   return html`<div class="what-if-side" role="group" aria-label=${isChanged ? words.changedRun : words.originalRun}>
     <div class="what-if-outcome">
-      ${setting}<p><span class="quiet">${words.outcomePrefix}</span> <b ?data-harmed=${harmed}>${say(outcome)}</b></p>
+      ${setting}<p><span class="quiet">${words.outcomePrefix}</span>
+        <b ?data-harmed=${harmed} ?data-lost=${reportsLoss(outcome)}>${say(outcome)}</b></p>
     </div>
+    <b class="what-if-label" aria-hidden="true">${say(label)}</b>
     <div class="what-if-stage"></div>
     <dl>${facts.map(([name, value]) => html`<dt>${say(name)}</dt><dd>${say(value)}</dd>`)}</dl>
   </div>`;

@@ -1,14 +1,17 @@
-// The dialog "Change the run", with a tab each for the settings, Kafka's rules and the story text. It is loaded on
-// demand.
+// The editors, which are loaded on demand: the dialog "Change the run", with a tab each for the settings and Kafka's
+// rules, and the dock's tab with the story text.
 
-import { html } from 'lit/html.js';
+import { html, render } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Editing } from '../model/store/intent';
+import { isTabOpen } from '../model/store/dock';
+import type { Editing, FailedStory } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { TabbedDialog } from '../panel/modal';
 import { progressBar } from '../panel/notices';
+import { adoptStyle } from '../render/nodes';
 import { editWords as words } from '../text/labels/edit';
+import { inLanguage } from '../text/language';
 import style from './edit.css?inline';
 import { createRulesTab } from './rules_tab';
 import { createSettingsTab } from './settings_tab';
@@ -24,17 +27,13 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
   const onClose = () => store.send({ kind: 'edit', editing: null });
   const showTab = (tab: Tab | null) => {
     currentTab = tab;
-    if (tab === 'story') tabs.story.open();
     draw();
   };
-  const showFailedStory = (text: string, error: StoryError) => {
-    showTab('story');
-    tabs.story.showFailed(text, error);
-  };
+  const showFailedStory = (text: string, error: StoryError) =>
+    store.send({ kind: 'edit-story', failed: { text, error } });
   const tabs = {
     settings: createSettingsTab(store, draw, showFailedStory),
     rules: createRulesTab(store, draw),
-    story: createStoryTab(store, draw, onClose),
   };
   const dialog = new TabbedDialog<Tab>(root, {
     ...{ name: 'edit', words, style, onClose },
@@ -60,4 +59,33 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
     close: () => showTab(null),
     end: () => dialog.end(),
   };
+}
+
+/** Draws the story editor into the dock's element `.story-text`, which is a new one each time that the tab opens. */
+export function createStoryEditor(root: ShadowRoot, store: Store) {
+  let container: HTMLElement | null = null;
+  /** The parts of the state for which the run's text was last loaded. */
+  let loadedFor: unknown[] = [];
+  let shownFailure: FailedStory | null = null;
+  const draw = () =>
+    inLanguage(store.language, () => void (container?.isConnected && render(editor.template(), container)));
+  const editor = createStoryTab(store, draw);
+  adoptStyle(root, style);
+
+  /** The text follows the run whenever that stands still. */
+  function update(): void {
+    const { state } = store;
+    if (!isTabOpen(state, 'story') || (state.playing !== null && container?.isConnected)) return;
+    container = root.querySelector('.story-text');
+    const inputs = [container, state.shownRun?.timeline, state.failedStory];
+    if (container === null || inputs.every((input, index) => input === loadedFor[index])) return;
+    loadedFor = inputs;
+    const failure = state.failedStory === shownFailure ? null : state.failedStory;
+    shownFailure = state.failedStory;
+    if (failure === null) editor.open();
+    else editor.showFailed(failure.text, failure.error);
+    draw();
+  }
+
+  return { open: update, update, end() {} };
 }

@@ -1,5 +1,5 @@
 // The story editor: a transparent text area over a syntax-highlighted copy of its text. Errors are marked in the text
-// and listed below it. What was typed is never discarded: it survives closing the dialog and reloading the page.
+// and listed below it. What was typed is never discarded: it survives closing its tab and reloading the page.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -24,8 +24,7 @@ type Token = [style: string, text: string];
 const isErrorToken = ([style]: Token) => style === 'error';
 const askBeforeLeaving = (event: Event) => event.preventDefault();
 
-/** `onRunStarted` is called when the text has been run without an error. */
-export function createStoryTab(store: Store, redraw: () => void, onRunStarted: () => void) {
+export function createStoryTab(store: Store, redraw: () => void) {
   let text = '';
   /**
    * The current run's story as it was last loaded into the editor; null if `text` was restored from storage instead.
@@ -36,7 +35,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   let remarks: readonly StoryError[] = [];
   /** Whether `errors` comes from running the text, rather than from checking it. */
   let hasRunFailed = false;
-  /** The outcome of opening a file, shown until the text changes. */
+  /** The outcome of opening a file or of running the text, shown until the text changes. */
   let fileMessage = '';
   let textArea: HTMLTextAreaElement | undefined;
   let checkTimer: ReturnType<typeof setTimeout> | undefined;
@@ -76,7 +75,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
         <div class="editor-page">
           <div class="editor-lines" aria-hidden="true">${highlightedLines}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
-            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)}
+            spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)}
             ${ref(adoptTextArea)}
             @input=${onInput} @keydown=${onKeyDown} @keyup=${redraw} @click=${redraw}></textarea>
         </div>
@@ -142,7 +141,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   function onKeyDown(event: KeyboardEvent): void {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) void run();
     else if (event.key === ' ' && event.ctrlKey)
-      textArea?.closest('.edit-panel')?.querySelector<HTMLElement>('.editor-proposals button')?.focus();
+      textArea?.closest('.story-text')?.querySelector<HTMLElement>('.editor-proposals button')?.focus();
     else return;
     event.preventDefault();
   }
@@ -156,7 +155,8 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     const error = await store.rerun({ text, userActsText: '' }, storyHeading, 'begin');
     if (error === null) {
       loadRunText();
-      onRunStarted();
+      fileMessage = words.isOnStage;
+      redraw();
     } else {
       setRunError(error);
       redrawAtFirstError();
@@ -281,7 +281,6 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
 /** A line of the highlighted copy. Whitespace in this template would show in the editor. */
 function highlightedLine(tokens: readonly Token[]): TemplateResult {
-  return html`<div class=${tokens.some(isErrorToken) ? 'wrong' : ''}>
-    ${tokens.map(([style, text]) => html`<span class="is-${style}">${text}</span>`)}
-  </div>`;
+  const spans = tokens.map(([style, text]) => html`<span class="is-${style}">${text}</span>`);
+  return html`<div class=${tokens.some(isErrorToken) ? 'wrong' : ''}>${spans}</div>`;
 }

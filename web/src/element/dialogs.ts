@@ -1,7 +1,8 @@
 // The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is
 // open. `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
 
-import type { Intent } from '../model/store/intent';
+import { isTabOpen } from '../model/store/dock';
+import type { Intent, Tab } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { setLanguage } from '../text/language';
@@ -41,6 +42,13 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       intent: (editing) => ({ kind: 'edit', editing }),
     }),
     lazyDialog(store, {
+      part: 'editor',
+      request: (state) => isTabOpen(state, 'story') || null,
+      script: () => import('../edit/edit'),
+      create: ({ createStoryEditor }) => createStoryEditor(root, store),
+      intent: tabIntent('story'),
+    }),
+    lazyDialog(store, {
       part: 'share',
       request: ({ shareOpen }) => shareOpen || null,
       script: () => import('../share/dialog'),
@@ -64,10 +72,10 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
     }),
     lazyDialog(store, {
       part: 'metrics',
-      request: ({ metricsOpen }) => metricsOpen || null,
+      request: (state) => isTabOpen(state, 'metrics') || null,
       script: () => import('../lesson/metric_charts'),
       create: ({ MetricCharts }) => new MetricCharts(root, store),
-      intent: (request) => ({ kind: 'metrics', open: request !== null }),
+      intent: tabIntent('metrics'),
     }),
     lazyDialog(store, {
       part: 'loss',
@@ -98,10 +106,15 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       request: (state) => (state.console === null ? null : state),
       script: () => import('../terminal/terminal_view'),
       create: ({ createTerminalView }) => createTerminalView(root, store),
-      intent: (state) => ({ kind: 'console', view: state?.console ?? null }),
+      intent: tabIntent('console'),
     }),
   ];
 }
+
+/** A tab of the dock whose script is missing gives way to the event log. */
+const tabIntent =
+  (tab: Tab) =>
+  (request: unknown): Intent => ({ kind: 'tab', tab: request === null ? 'happened' : tab });
 
 /** Whether the story is a level of the course, or the user's own story with a question or challenge. */
 function needsLesson({ story, shownRun, problem }: State): boolean {

@@ -1,11 +1,13 @@
-// The dialog that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
+// The dock's tab that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
 
-import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import type { Timeline } from '../engine/timeline';
 import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/run/metric_history';
+import { isTabOpen } from '../model/store/dock';
 import type { ShownRun } from '../model/store/state';
 import type { Store } from '../model/store/store';
-import { button } from '../panel/controls';
-import { TabbedDialog } from '../panel/modal';
+import { button, choiceButtons, optionsFromLabels } from '../panel/controls';
+import { adoptStyle } from '../render/nodes';
 import { chartWords as words } from '../text/labels/chart';
 import { say } from '../text/messages';
 import { formatSeconds } from '../text/quantity';
@@ -24,53 +26,85 @@ const ALERT_METRICS = [
 /** Reading the metrics pauses after this many milliseconds, so that the page stays responsive. */
 const SLICE_MS = 30;
 
-export class MetricCharts extends TabbedDialog<Tab> {
-  readonly #store: Store;
+/** Draws into the dock's element `.charts`, which is a new one each time that the tab opens. */
+export class MetricCharts {
+  #container: HTMLElement | null = null;
   #tab: Tab = 'alerts';
-  #history: MetricHistory | null = null;
-  #isComplete = false;
+  /** The run that is being read or has been read. `history` is set when the reading is complete. */
+  #reading: { timeline: Timeline; history: MetricHistory | null } | null = null;
+  /** The parts of the state on which the last drawing depended. */
+  #drawnFor: unknown[] = [];
 
-  constructor(root: ShadowRoot, store: Store) {
-    const onClose = () => store.send({ kind: 'metrics', open: false });
-    const onTabChange = (tab: Tab) => {
-      this.#tab = tab;
-      this.draw(tab);
-    };
-    super(root, { name: 'charts', words, style, onTabChange, onClose, panel: (tab) => this.#panel(tab) });
-    this.#store = store;
+  constructor(
+    private readonly root: ShadowRoot,
+    private readonly store: Store,
+  ) {
+    adoptStyle(root, style);
   }
 
-  /** Reads the metrics at many times of the run, a slice at a time, until that is done or the dialog is closed. */
-  async open(): Promise<void> {
-    const store = this.#store;
+  open(): void {
+    this.update();
+  }
+
+  close(): void {
+    this.#reading = null;
+  }
+
+  end(): void {
+    this.close();
+  }
+
+  /** Reading moves the engine through the whole run, so a changed run is read again only once it stands still. */
+  update(): void {
+    const { state } = this.store;
+    if (!isTabOpen(state, 'metrics') || state.shownRun === null) return;
+    const { timeline, position } = state.shownRun;
+    if (this.#reading === null || (this.#reading.timeline !== timeline && state.playing === null))
+      void this.#read(timeline);
+    if (!this.#container?.isConnected) this.#container = this.root.querySelector('.charts');
+    const inputs = [this.#container, this.#reading?.history, this.#tab, timeline, position];
+    if (this.#container === null || inputs.every((input, index) => input === this.#drawnFor[index])) return;
+    this.#drawnFor = inputs;
+    render(this.#panel(state.shownRun), this.#container);
+  }
+
+  /** Reads the metrics at many times of the run, a slice at a time, until that is done or the tab is closed. */
+  async #read(timeline: Timeline): Promise<void> {
+    const { store } = this;
+    const reading = { timeline, history: null as MetricHistory | null };
     const history = new MetricHistory();
-    this.#history = history;
     const times = store.read(readingTimes) ?? [];
-    do {
+    this.#reading = reading;
+    while (reading.history === null) {
+      await new Promise((resume) => setTimeout(resume));
+      if (this.#reading !== reading) return;
       const deadline = performance.now() + SLICE_MS;
       while (times.length > 0 && performance.now() < deadline) {
         const time = times.shift() as number;
         store.read((run) => history.read(run, time));
       }
-      // Reading moved the engine to other positions, so return it to the position on screen.
+      if (times.length === 0) reading.history = history;
+      // Reading moved the engine to other positions. This returns it to the position on screen, and draws.
       store.refresh();
-      this.#isComplete = times.length === 0;
-      this.draw(this.#tab);
-      await new Promise((resume) => setTimeout(resume));
-    } while (this.isShown && this.#history === history && times.length > 0);
+    }
   }
 
-  #panel(tab: Tab): TemplateResult {
-    const { shownRun } = this.#store.state;
-    if (!shownRun || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
-    const all = [...(this.#history?.series.values() ?? [])];
-    const charted = tab === 'all' ? all : ALERT_METRICS.flatMap((wanted) => all.filter(({ name }) => name === wanted));
-    return html`<p class="quiet">${words.introduction}
-      ${shownRun.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
-      <ul>${charted.map((series) => this.#chart(series, shownRun))}</ul>`;
+  #panel(shownRun: ShownRun): TemplateResult {
+    if (!this.#reading?.history) return html`<p role="status">${words.reading}</p>`;
+    const { timeline, history } = this.#reading;
+    const all = [...history.series.values()];
+    const alerts = ALERT_METRICS.flatMap((wanted) => all.filter(({ name }) => name === wanted));
+    const choose = (tab: Tab) => {
+      this.#tab = tab;
+      this.update();
+    };
+    return html`${choiceButtons(words.title, optionsFromLabels(words.tabs), [this.#tab], choose)}
+      <p class="quiet">${words.introduction} ${timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}
+        ${timeline === shownRun.timeline ? nothing : html`<b>${words.outdated}</b>`}</p>
+      <ul>${(this.#tab === 'all' ? all : alerts).map((series) => this.#chart(series, timeline, shownRun.time))}</ul>`;
   }
 
-  #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {
+  #chart({ mbean, name, meaning, changes }: Series, { begin, end }: Timeline, time: number): TemplateResult {
     const peak = changes.reduce((max, change) => ((change.value ?? 0) > (max.value ?? 0) ? change : max));
     const xOf = (micros: number) => (100 * (micros - begin.time)) / Math.max(1, end.time - begin.time);
     // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1
@@ -82,10 +116,7 @@ export class MetricCharts extends TabbedDialog<Tab> {
       const top = 1 - value / (peak.value || 1);
       return `M${left} 1V${top}H${right}V1`;
     });
-    const goToPeak = () => {
-      this.#store.send({ kind: 'metrics', open: false });
-      this.#store.send({ kind: 'go', position: peak.position });
-    };
+    const goToPeak = () => this.store.send({ kind: 'go', position: peak.position });
     const value = changes.findLast((change) => change.time <= time)?.value ?? null;
     return html`<li>
       <div class="chart-head"><h3 title=${mbean}>${name}</h3>

@@ -3,6 +3,7 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { ListedStory } from '../engine/story_card';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
@@ -13,28 +14,42 @@ import { describeProcessAct } from '../text/playback';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { withTerms } from './terms';
 
-export function caption(state: StateWithRun, send: Send): TemplateResult {
+/** `isMinimal`: an embed with only caption, stage and time bar. */
+export function caption(state: StateWithRun, isMinimal: boolean, send: Send): TemplateResult {
   const { shownRun, story } = state;
   const headline = shownRun.caption?.headline ?? (story?.title || words.untitled);
   const text = shownRun.caption?.text ?? story?.summary ?? '';
-  const secondary = state.playing === null ? secondaryButton(shownRun, send) : nothing;
+  const isStoryOver = !shownRun.isFreePlay && shownRun.nextAction !== 'step';
+  const offersWhatIf = !isMinimal && (isStoryOver || shownRun.narration !== null);
+  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
+      ${shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : nothing}
     </div>
     <div class="caption-way">
-      ${nextButton(state, send)}${secondary}${changesPopover(shownRun)}
+      ${nextButton(state, send)}
+      <div class="caption-links">
+        ${state.playing === null ? secondaryButton(shownRun, send) : nothing}${changesPopover(shownRun)}
+        ${offersWhatIf ? button(words.whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}
+      </div>
     </div>
     ${idleStopNote(state, send)}
   </section>`;
 }
 
+/** A shipped story ends with its question and its summary, unless that is a question too. */
+function answerToStory({ stories, story }: State): OptionalTemplate {
+  const card: ListedStory | undefined = stories.find(({ name }) => name === story?.name);
+  if (card?.question === undefined || /[?？]$/.test(card.summary)) return nothing;
+  return html`<p class="story-answer"><b>${card.question}</b> ${card.summary}</p>`;
+}
+
 /** In a story this plays to the next stop. In free play it carries out the engine's suggestion, if there is one. */
 export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
   const label = nextButtonLabel(state);
-  const className = state.shownRun.isFreePlay ? 'primary try' : 'primary';
-  return label === null ? nothing : button(label, () => send({ kind: 'next' }), className);
+  return label === null ? nothing : button(label, () => send({ kind: 'next' }), 'primary onward');
 }
 
 function nextButtonLabel({ shownRun, story }: StateWithRun): string | null {
@@ -68,14 +83,14 @@ function changesPopover({ narration }: ShownRun): OptionalTemplate {
     </ol>`;
 }
 
-/** Says why playback stopped by itself. With the time line expanded, it also offers to go to the next timer. */
-function idleStopNote({ idleNotice, lanesOpen }: State, send: Send): OptionalTemplate {
+/** Says why playback stopped by itself. With the dock or the lanes open, it also offers to go to the next timer. */
+function idleStopNote({ idleNotice, lanesOpen, sideOpen }: State, send: Send): OptionalTemplate {
   if (idleNotice === null) return nothing;
   const { next: timer, searchedMicros } = idleNotice;
   const isAtRunLimit = searchedMicros === null;
   if (timer === null) return html`<p class="note">${playbackWords.nothingScheduled}</p>`;
   if (isAtRunLimit) return html`<p class="note">${playbackWords.runLimitReached}</p>`;
-  if (!lanesOpen) return html`<p class="note stopped">${playbackWords.clusterAtRest}</p>`;
+  if (!lanesOpen && !sideOpen) return html`<p class="note stopped">${playbackWords.clusterAtRest}</p>`;
   return html`<div class="note stopped">
     <p>${playbackWords.clusterAtRest}</p>
     <p>${playbackWords.nextTimer} <strong>${say(timer.due)}</strong>. <span class="quiet">${say(timer.effect)}</span>

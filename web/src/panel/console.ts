@@ -11,9 +11,9 @@ import { topicsOf } from '../model/subjects/partition_name';
 import { TOOLS, type Tool, toolOptions } from '../text/console';
 import { labelFor } from '../text/label_file';
 import { consoleWords as words } from '../text/labels/console';
-import { pageWords } from '../text/labels/page';
+import { dockWords } from '../text/labels/dock';
 import { say } from '../text/messages';
-import { asOptions, button, choiceButtons, closeButton, copyText, dropDown } from './controls';
+import { asOptions, button, choiceButtons, copyText, dropDown } from './controls';
 
 export function consolePanel({ shownRun, console: view }: State, send: Send): unknown {
   if (shownRun === null || view === null) return nothing;
@@ -26,9 +26,8 @@ export function consolePanel({ shownRun, console: view }: State, send: Send): un
   return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title"
     @click=${showMeaning} @focusin=${showMeaning}>
     <div class="console-head">
-      <h3 id="console-title">${pageWords.console}</h3>
+      <h3 id="console-title">${dockWords.tabs.console}</h3>
       ${button(words.copy, (event) => copyOutput(event, send))}
-      ${closeButton(() => send({ kind: 'console', view: null }), words.close)}
     </div>
     ${toolBar(view, shownRun, send)}
     ${isTerminal ? nothing : toolOutput(view.tool, outputs)}

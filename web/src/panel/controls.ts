@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, type nothing, type TemplateResult } from 'lit/html.js';
-import type { ScreenRect, Send, Tab } from '../model/store/intent';
+import type { Intent, ScreenRect, Send, Tab } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { pageWords } from '../text/labels/page';
 import { rememberLanguage } from '../text/language';
@@ -25,11 +25,13 @@ export const inputValue = (event: Event): string => (event.target as HTMLInputEl
 /** The screen rectangle of the control that is handling the event. */
 export const controlRect = (event: Event): ScreenRect => (event.currentTarget as Element).getBoundingClientRect();
 
-/** The Tools button of the playground in which the event occurred. Panels opened from it give the focus back to it. */
-export const toolsButtonOf = ({ target }: Event) =>
-  ((target as Node).getRootNode() as ShadowRoot).querySelector<HTMLElement>('.tools-button');
+/** Closes the Inspect dock. The focus would go with it, so it moves to the button that opens the dock. */
+export function closeDock({ target }: Event, send: Send): void {
+  ((target as Node).getRootNode() as ShadowRoot).querySelector<HTMLElement>('.details-button')?.focus();
+  send({ kind: 'details', open: false });
+}
 
-/** The CSS class that hides a section of the side panel while another tab is open. */
+/** The CSS class that hides a section of the dock while another tab is open. */
 export const tabVisibilityClass = (state: State, tab: Tab) => (state.tab === tab ? '' : 'off');
 
 /** An event listener that runs `action` in place of the browser's default action. */
@@ -95,9 +97,11 @@ export function moveFocus(event: KeyboardEvent, selector: string, stepByKey: Rec
   return items[index + step];
 }
 
+const TAB_STEPS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
+
 /** Tabs that the arrow keys move between. */
 export function tabList<T extends string>(label: string, tabs: Options<T>, chosen: T, choose: (tab: T) => void) {
-  const onKey = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', { ArrowLeft: -1, ArrowRight: 1 })?.click();
+  const onKey = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', TAB_STEPS)?.click();
   const tabButton = ([tab, name]: Options<T>[number]) =>
     html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1}
       data-name=${name} @click=${() => choose(tab)}>${name}</button>`;
@@ -148,7 +152,12 @@ export async function copyText(text: string): Promise<boolean> {
 }
 
 /** Switches an optional layer of the stage on or off. */
-export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
+export function layerCheckbox(
+  label: string,
+  kind: Extract<Intent, { isOn: boolean }>['kind'],
+  isShown: boolean,
+  send: Send,
+) {
   return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)}
     @change=${() => send({ kind, isOn: !isShown })} /> ${label}</label>`;
 }

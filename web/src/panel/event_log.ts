@@ -8,8 +8,8 @@ import type { Send } from '../model/store/intent';
 import type { ShownRun } from '../model/store/state';
 import { partitionInView } from '../model/subjects/question';
 import type { Term } from '../text/glossary';
+import { dockWords } from '../text/labels/dock';
 import { eventLogWords as words } from '../text/labels/event_log';
-import { pageWords } from '../text/labels/page';
 import { say } from '../text/messages';
 import { formatSeconds } from '../text/quantity';
 import { controlRect, type StateWithRun, tabVisibilityClass } from './controls';
@@ -36,7 +36,7 @@ function logLines(shownRun: ShownRun, currentPartition: string | undefined, send
       aria-label=${words.showRule} title=${words.showRule}
       @click=${(event: Event) => send({ kind: 'rule', rule: { name: rule, at: controlRect(event) } })}>§</button>`;
     const whyButton = html`<button type="button" class="plain ask-here" aria-label=${words.whyRefused}
-      @click=${() => send({ kind: 'ask', question: { kind: 'refusal', position } })}>${pageWords.tabs.why}?</button>`;
+      @click=${() => send({ kind: 'ask', question: { kind: 'refusal', position } })}>${dockWords.tabs.why}?</button>`;
     const isOfOtherPartition = partition !== null && partition !== currentPartition;
     const partitionName = isOfOtherPartition ? html` <code>${partition}</code>` : nothing;
     return html`<li class=${lastPosition === shownRun.position ? 'newest' : ''}>

@@ -1,4 +1,4 @@
-// The Help dialog: how to read the stage, the keys, the glossary, and what the model leaves out.
+// The Help dialog: the language, how to read the stage, the keys, the glossary, and what the model leaves out.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isServedFromPackage, packageUrl } from '../engine/package_url';
@@ -9,6 +9,7 @@ import { type KeyHelp, keyHelp } from '../text/help';
 import { helpWords as words } from '../text/labels/help';
 import { leftOut } from '../text/left_out';
 import { closeButton, collapsible, setModal, whenChanged } from './controls';
+import { languageChoice } from './language_choice';
 import { withCode } from './terms';
 
 export function helpDialog({ helpOpen }: State, send: Send): TemplateResult {
@@ -26,6 +27,7 @@ function helpContent(close: () => void): TemplateResult {
   return html`<div class="help-head">
     <h2 id="help-title" tabindex="-1" autofocus>${words.title}</h2>${closeButton(close)}
   </div>
+    ${languageChoice()}
     <p>${words.description}</p>
     <p>${words.howToRead}</p>
     ${

@@ -12,6 +12,8 @@ const shapes = {
   undo: svg`<path d="M9 5v4h5.5a5 5 0 0 1 0 10H8v-2.4h6.5a2.6 2.6 0 0 0 0-5.2H9v4L3 10.2z" />`,
   redo: svg`<path d="M15 5v4H9.5a5 5 0 0 0 0 10H16v-2.4H9.5a2.6 2.6 0 0 1 0-5.2H15v4l6-5.2z" />`,
   lanes: svg`<path d="M4 5h11v3H4zM9 10.5h11v3H9zM4 16h8v3H4z" />`,
+  inspect: svg`<path fill-rule="evenodd" d="M3 4h18v16H3zM5 6v12h9V6z" />`,
+  share: svg`<path d="m12 3 5 5.5h-3.8V15h-2.4V8.5H7zM4 13h2.4v5.6h11.2V13H20v8H4z" />`,
   compare: svg`<path d="M8 4v3.2h10v2.4H8v3.2L3 8.4zM16 11.2v3.2H6v2.4h10V20l5-4.4z" />`,
   full: svg`<path d="M13 4h7v7h-2.4V6.4H13zM4 13h2.4v4.6H11V20H4z" />`,
   restart: svg`<path d="M12 2 6.5 6.2l5.5 4.2v-3a5.6 5.6 0 1 1-5.6 5.6H4a8 8 0 1 0 8-8z" />`,

@@ -1,12 +1,12 @@
-// The Inspector tab: the state of the selected item under Kafka's names, with a button for its action menu.
+// The Selection tab: the state of the selected item under Kafka's names, with a button for its action menu.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ExplainedMetric, Field, Inspection } from '../engine/explain';
 import type { Send } from '../model/store/intent';
 import { findTerm } from '../text/glossary';
+import { dockWords } from '../text/labels/dock';
 import { menuWords } from '../text/labels/menu';
 import { metricWords } from '../text/labels/metric';
-import { pageWords } from '../text/labels/page';
 import { say } from '../text/messages';
 import { button, collapsible, controlRect, type StateWithRun, tabVisibilityClass } from './controls';
 import { glossaryButton, withTerms } from './terms';
@@ -25,7 +25,7 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
   const clearButton = button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }));
   return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector"
     aria-labelledby="inspector-title">
-    <h3 id="inspector-title">${say(inspection?.title ?? pageWords.tabs.inspector)}</h3>
+    <h3 id="inspector-title">${say(inspection?.title ?? dockWords.tabs.inspector)}</h3>
     <div class="inspector-actions">
       ${isSelectionGone ? nothing : menuButton}${clearButton}
     </div>

@@ -1,9 +1,10 @@
 // Keyboard shortcuts that work anywhere in the playground, except in text fields. A key sends an intent (a request) to
 // the store.
 
+import { isInWorkTab } from '../model/store/dock';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { toolsButtonOf } from './controls';
+import { closeDock } from './controls';
 
 /** The keys that a presentation remote (a clicker) sends. */
 const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
@@ -16,10 +17,10 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
 };
 
 /**
- * Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview (`.ov`), broker details,
+ * Elements that use those keys themselves: drop-downs, the dock, the overview (`.ov`), broker details,
  * popovers.
  */
-const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
+const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
 
 /**
  * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not
@@ -41,10 +42,9 @@ export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: 
 export function handleShortcut(event: KeyboardEvent, state: State, send: Send): void {
   if (event.defaultPrevented || event.altKey) return;
   const target = event.target as Element;
-  // Escape closes the console even while the user types at its prompt.
-  const closesConsole = event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null;
-  if (isTyping(target) && !closesConsole) return;
-  if (closesConsole) toolsButtonOf(event)?.focus();
+  // Escape closes the dock even while the user types in it.
+  const escapesDock = event.key === 'Escape' && !event.isComposing && target.closest('.side') !== null;
+  if (isTyping(target) && !escapesDock) return;
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
   const isFullPage = (target.getRootNode() as ShadowRoot).host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
@@ -53,7 +53,8 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
   if (intent === null) return;
   // This also tells the page around an embed that the key has been handled.
   event.preventDefault();
-  send(intent);
+  if (escapesDock && intent.kind === 'details') closeDock(event, send);
+  else send(intent);
 }
 
 function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, state: State): Intent | null {
@@ -69,9 +70,8 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, st
 /** What Escape closes. The browser handles dialogs and popovers itself. */
 function closeTopmost(state: State, root: ShadowRoot): Intent | null {
   if (root.querySelector(':modal, :popover-open') !== null) return null;
-  if (state.console !== null) return { kind: 'console', view: null };
-  if (state.ledger !== null) return { kind: 'ledger', open: false };
-  return state.selected === null ? null : { kind: 'select', entity: null };
+  if (state.selected !== null && !isInWorkTab(state)) return { kind: 'select', entity: null };
+  return state.sideOpen ? { kind: 'details', open: false } : null;
 }
 
 export function isTyping(target: EventTarget | null): boolean {

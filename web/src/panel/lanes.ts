@@ -119,7 +119,7 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
  * Gives each state the interval of x from its own start to the next state's. Neighbours with the same key are merged,
  * and empty intervals dropped.
  */
-export function intervalsOf<T extends Place>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
+function intervalsOf<T extends Place>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
   const visible = states
     .map((state) => ({ state, from: xOf(state), key: keyOf?.(state) ?? state }))
     .filter(({ from }, i, all) => (all[i + 1]?.from ?? 1) > from);
@@ -130,7 +130,7 @@ export function intervalsOf<T extends Place>(states: readonly T[], xOf: LaneData
 /** The text on a band. The ISR is sorted, because its order has no meaning. */
 const bandLabel = { leader: leaderLabel, isr: ({ isr }: Band) => idList(isr.toSorted((a, b) => a - b)) };
 
-export const epochColourClass = ({ leader, leaderEpoch }: Band) =>
+const epochColourClass = ({ leader, leaderEpoch }: Band) =>
   leader === null ? 'nobody' : `epoch-${leaderEpoch % EPOCH_COLOUR_COUNT}`;
 
 /** The bands of the leader's or the ISR's lane. Each is a button that seeks to its start. */

@@ -3,7 +3,6 @@
 // how far logs are flushed.
 
 import { guard } from 'lit/directives/guard.js';
-import { ref } from 'lit/directives/ref.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import type { ExplainedLedger, History, Problem } from '../engine/explain';
 import type { LedgerCopy, LedgerRow } from '../engine/view';
@@ -14,41 +13,26 @@ import type { Term } from '../text/glossary';
 import { ledgerWords as words } from '../text/labels/ledger';
 import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells } from '../text/ledger';
 import { say } from '../text/messages';
-import { choiceButtons, closeButton, layerCheckbox, optionsFromLabels, toolsButtonOf } from './controls';
+import { displayName } from '../text/names';
+import { choiceButtons, layerCheckbox, optionsFromLabels } from './controls';
 import { costTables } from './ledger_costs';
 import { withTerms } from './terms';
 
 export function ledgerPanel({ shownRun, ledger: view, diskLayer }: State, send: Send): unknown {
   const content = shownRun?.ledger;
   if (view === null || !content) return nothing;
-  const close = (event: Event) => {
-    const toolsButton = toolsButtonOf(event);
-    send({ kind: 'ledger', open: false });
-    toolsButton?.focus();
-  };
   const body = () =>
     view.part === 'costs' ? costTables(content.ledger.costs) : recordTable(content, view, diskLayer, send);
   return html`<section class="ledger" part="ledger" aria-labelledby="ledger-title">
     <div class="ledger-head">
-      <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
+      <h3 id="ledger-title">${words.title}</h3>
       <p class="quiet ledger-summary">${say(content.summary)}</p>
       ${choiceButtons(words.viewSelector, optionsFromLabels(words.views), [view.part], (part) =>
         send({ kind: 'ledger-part', part }),
       )}
-      ${closeButton(close, words.close)}
     </div>
     <div class="ledger-scroll">${guard([content, view, diskLayer], body)}</div>
   </section>`;
-}
-
-/** Moves the focus into the ledger if it was opened from the Tools menu, or if no visible control has the focus. */
-function takeFocus(title: Element | undefined): void {
-  requestAnimationFrame(() => {
-    if (!(title instanceof HTMLElement)) return;
-    const { activeElement } = title.getRootNode() as ShadowRoot;
-    if (!activeElement?.checkVisibility() || activeElement.matches('.tools-button'))
-      title.focus({ preventScroll: true });
-  });
 }
 
 function recordTable(content: ExplainedLedger, view: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {
@@ -82,7 +66,7 @@ function recordRow(row: LedgerRow, history: History | null, send: Send): Templat
   return html`<tr class="ledger-row ${row.fate} ${isOpen ? 'open' : ''}" @click=${toggle}>
       <th scope="row" class="record"><button type="button" class="plain"
         aria-expanded=${isOpen}>${symbol(CHEVRON, 'opener')}${ledgerCells.name(row)}</button></th>
-      <td class="producer">${producer}</td>
+      <td class="producer">${displayName(producer)}</td>
       <td class="with">${row.acks}</td>
       <td class="place">${ledgerCells.location(row)}</td>
       <td class="told">${ledgerCells.producerResult(row)}</td>

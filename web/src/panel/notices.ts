@@ -89,7 +89,7 @@ export function notKafkaBanner(rulesOff: readonly string[], isMinimal: boolean, 
   if (rulesOff.length === 0) return nothing;
   const openRules = () => send({ kind: 'edit', editing: { tab: 'rules', owner: null } });
   return html`<div class="not-kafka" part="not-kafka" role="status">
-    <p><strong>${pageWords.notKafka}</strong> ${pageWords.rulesOff({ names: rulesOff })}</p>
+    <p><strong>${pageWords.notKafka}</strong> ${pageWords.rulesOff({ count: rulesOff.length })}</p>
     ${
       isMinimal
         ? nothing

@@ -3,7 +3,6 @@
 // `onDemand(isOpen, draw)` draws a panel whose script is downloaded when it is first opened.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { lastUserAct } from '../model/run/branch';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { hasOverview, MAX_STAGE_BROKERS } from '../model/subjects/picture';
@@ -12,17 +11,13 @@ import { language } from '../text/language';
 import { storyTitle } from '../text/page';
 import { partLoading } from '../text/problem';
 import { caption } from './caption';
-import { button, closeButton, optionsFromLabels, type StateWithRun, tabList, whenChanged } from './controls';
-import { eventLog } from './event_log';
+import { button, type StateWithRun } from './controls';
 import { header } from './header';
 import { handleShortcut } from './keys';
 import { loadingNote, notKafkaBanner, problemBanner, progressBar } from './notices';
 import { onDemand } from './on_demand';
-import { positionsTable } from './positions';
-import { produceForm } from './produce';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
-import { whyPanel } from './why';
 
 const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 
@@ -42,7 +37,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
       <div class="main">
         ${notices(state, isMinimal, send)}
-        ${hasRun(state) ? caption(state, send) : nothing}
+        ${hasRun(state) ? caption(state, isMinimal, send) : nothing}
         ${
           isSelectingSeveral
             ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send))
@@ -51,10 +46,8 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
         <div class="overview" ?hidden=${!hasOverview(state)}></div>
         ${showAllBrokersButton(state, send)}
         <div class="board" ?data-internals=${state.internals} ?hidden=${!hasRun(state)}></div>
-        ${fullPageOnly(state.console !== null, ({ consolePanel }) => consolePanel(state, send))}
       </div>
-      ${!isMinimal && state.sideOpen && hasRun(state) ? sidePanel(state, send) : nothing}
-      ${fullPageOnly(state.ledger !== null, ({ ledgerPanel }) => ledgerPanel(state, send))}
+      ${state.sideOpen && hasRun(state) ? fullPageOnly(true, ({ dock }) => dock(state, send)) : nothing}
       ${hasRun(state) ? timeBar(state, isMinimal, send, openInFull) : nothing}
     </section>
     <div class="unseen" role="status" aria-live="polite">${state.announcement}</div>
@@ -88,30 +81,4 @@ function showAllBrokersButton(state: State, send: Send): unknown {
   if (count <= MAX_STAGE_BROKERS || hasOverview(state)) return nothing;
   const showAll = () => send({ kind: 'overview', isOn: true });
   return html`<p>${button(pageWords.showAllBrokers({ count }), showAll, 'plain')}</p>`;
-}
-
-/**
- * The side panel shows one tab at a time. All are drawn, because printing shows more than one. `happened` is the event
- * log.
- */
-function sidePanel(state: StateWithRun, send: Send): TemplateResult {
-  const { shownRun, tab, selected } = state;
-  const isChallenge = shownRun.lesson === 'challenge';
-  const isOffered = { happened: true, why: true, inspector: selected !== null, produce: !isChallenge };
-  const tabs = optionsFromLabels(pageWords.tabs).filter(([name]) => isOffered[name]);
-  const hasHistory = state.branches.length > 1 || lastUserAct(shownRun.timeline) !== undefined;
-  return html`<section class="side on-${tab}" part="side" aria-label=${pageWords.sidePanel}>
-    <div class="tab-line">
-      ${tabList(pageWords.sidePanel, tabs, tab, (tab) => send({ kind: 'tab', tab }))}
-      ${closeButton(() => send({ kind: 'details', open: false }), pageWords.closeDetails)}
-    </div>
-    <div class="side-scroll" ${whenChanged([tab, selected, state.userQuestion], (panel) => panel.scrollTo(0, 0))}>
-      ${produceForm(state, send)}
-      ${eventLog(state, send)}
-      ${whyPanel(state, send)}
-      ${onDemand(selected !== null, ({ inspectorPanel }) => inspectorPanel(state, send))}
-    </div>
-    ${positionsTable(state)}
-    ${onDemand(hasHistory, ({ branchControls }) => branchControls(state, send))}
-  </section>`;
 }

@@ -1,7 +1,6 @@
-// The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the
-// focus. `shownRun` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into
-// several rows (lanes). In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or
-// `wide-only`.
+// The time bar: playback buttons, the time line, and the button of the Inspect dock. While the dock is open, the bar
+// is expanded: it also has single steps, the pace and the clock, and offers the time line as several rows (lanes). Its
+// keys work while it has the focus. In the style sheet, a narrow window hides what is `roomy`.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -10,6 +9,7 @@ import type { Direction } from '../model/playback/playback';
 import { lastUserAct } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
+import { hasOverview, offersOverview } from '../model/subjects/picture';
 import { pageWords } from '../text/labels/page';
 import { playbackWords } from '../text/labels/playback';
 import { timeWords } from '../text/labels/time';
@@ -17,55 +17,65 @@ import { eventBurstNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
 import { nextButton } from './caption';
 import { button, iconButton, inputValue, type StateWithRun } from './controls';
-import { viewSwitches } from './header';
 import { type Icon, icon } from './icon';
-import { stageLegend } from './legend';
+import { onDemand } from './on_demand';
 import { timeLine } from './time_line';
 
 /** `isMinimal`: an embed with only caption, stage and time bar. `openInFull` opens the run on the full page. */
 export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
   const { shownRun, playing, lanesOpen } = state;
+  // A minimal embed has no dock, so there *Inspect* opens the lanes.
+  const isExpanded = isMinimal ? lanesOpen : state.sideOpen;
   const hasUserActed = lastUserAct(shownRun.timeline) !== undefined;
-  const isStoryOver = !shownRun.isFreePlay && shownRun.nextAction !== 'step'; // 'step': there is more to play.
-  const showsWhatIfAndUndo = !isMinimal && !lanesOpen && !state.sideOpen;
   const canStartOver = !isMinimal && shownRun.isFreePlay && (hasUserActed || state.branches.length > 1);
-  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
-  const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
-    html`<button type="button" class="way" aria-label=${label} title=${label}
-      @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
-  // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state
-  // counts.
-  const controlInputs = [playing, shownRun.isFreePlay, lanesOpen && state];
-  const toggleLanes = () => send({ kind: 'details', open: !lanesOpen });
-  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar}
-    @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
-    <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>
-    ${timeLine(state, send)}
-    <p class="fold-note">${playbackNote(state)}</p>
+  const viewButton = (name: Icon, label: string, onClick: () => void, className: string, isPressed?: boolean) =>
+    html`<button type="button" class=${className} aria-label=${label} title=${label}
+      aria-pressed=${isPressed ?? nothing} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
+  const toggle = (name: Icon, label: string, isOn: boolean, intent: Intent, className = 'way') =>
+    viewButton(name, label, () => send(intent), className, isOn);
+  const showsOverview = hasOverview(state);
+  const extraViews = () => [
+    isMinimal
+      ? toggle('options', timeWords.internals, state.internals, { kind: 'internals', isOn: !state.internals })
+      : toggle('lanes', timeWords.lanes, lanesOpen, { kind: 'lanes', open: !lanesOpen }),
+    onDemand(isMinimal, ({ stageLegend }) => guard([], stageLegend)),
+  ];
+  // The controls are redrawn only when these change. Expanded, they show the clock, so every new state counts.
+  const controlInputs = [playing, shownRun.isFreePlay, isExpanded && state];
+  return html`<section class="time-bar ${isExpanded ? 'expanded' : ''} ${lanesOpen ? 'lanes-open' : ''}" part="time-bar"
+    aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, isExpanded, send)}>
+    <div class="controls">${guard(controlInputs, () => playbackControls(state, isExpanded, send))}</div>
+    <div class="time-axis">${timeLine(state, send)}<p class="fold-note">${playbackNote(state)}</p></div>
     <div class="time-way">${nextButton(state, send)}</div>
     <div class="views">
       ${
-        showsWhatIfAndUndo && (hasUserActed || isStoryOver)
-          ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button')
+        offersOverview(state)
+          ? toggle(
+              'options',
+              pageWords.allPartitions,
+              showsOverview,
+              { kind: 'overview', isOn: !showsOverview },
+              'way roomy',
+            )
           : nothing
       }
+      ${isExpanded ? extraViews() : nothing}
+      ${canStartOver ? viewButton('restart', pageWords.startOver, () => send({ kind: 'free-play' }), 'way') : nothing}
       ${
-        showsWhatIfAndUndo && hasUserActed
-          ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button')
+        hasUserActed && !isMinimal && !isExpanded
+          ? button(pageWords.undo, () => send({ kind: 'undo' }), 'boxed roomy undo-button')
           : nothing
       }
-      ${canStartOver ? labelledIcon('restart', pageWords.startOver, () => send({ kind: 'free-play' })) : nothing}
-      ${viewSwitches(state, 'way roomy', send)}
-      ${guard([], stageLegend)}
-      <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${pageWords.details}
-        @click=${toggleLanes}>${icon('lanes')}<span>${pageWords.details}</span></button>
-      ${openInFull === null ? nothing : labelledIcon('full', pageWords.openInFull, openInFull)}
+      <button type="button" class="boxed details-button" aria-expanded=${isExpanded} aria-label=${pageWords.inspect}
+        @click=${() => send({ kind: isMinimal ? 'lanes' : 'details', open: !isExpanded })}
+        >${icon('inspect')}<span>${pageWords.inspect}</span></button>
+      ${openInFull === null ? nothing : iconButton('full', pageWords.openInFull, openInFull, 'way')}
     </div>
   </section>`;
 }
 
-/** Back and Play. With the time line expanded, there are also single steps, reverse play, the pace and the clock. */
-function playbackControls({ shownRun, playing, lanesOpen, pace }: StateWithRun, send: Send): TemplateResult {
+/** Play, and in a story Back. Expanded, there are also single steps, reverse play, the pace and the clock. */
+function playbackControls({ shownRun, playing, pace }: StateWithRun, isExpanded: boolean, send: Send): TemplateResult {
   const control = (name: Icon, label: string, intent: Intent, className = '') =>
     iconButton(name, label, () => send(intent), `control ${className}`);
   const playOrPause = (direction: Direction, name: Icon, label: string) =>
@@ -73,10 +83,8 @@ function playbackControls({ shownRun, playing, lanesOpen, pace }: StateWithRun, 
       ? control('pause', timeWords.pause, { kind: 'pause' }, name)
       : control(name, label, { kind: 'play', direction }, name);
   const playButton = playOrPause('forwards', 'play', timeWords.play);
-  if (!lanesOpen) {
-    const backButton = control('stepBack', timeWords.back, { kind: 'back' }, shownRun.isFreePlay ? 'roomy' : '');
-    return html`${backButton}${playButton}`;
-  }
+  if (!isExpanded)
+    return html`${shownRun.isFreePlay ? nothing : control('stepBack', timeWords.back, { kind: 'back' })}${playButton}`;
   return html`${control('start', timeWords.start, { kind: 'start' }, 'start')}
     ${control('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
     ${playOrPause('backwards', 'backwards', timeWords.playBackwards)}
@@ -107,7 +115,7 @@ function paceSelector(pace: Pace, send: Send): TemplateResult {
     </select></label>`;
 }
 
-/** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
+/** The note below the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
 function playbackNote({ skipNotice, playing, shownRun, pace }: StateWithRun): string {
   if (skipNotice?.waitMicros != null)
     return playbackWords.shortenedWait({ micros: skipNotice.waitMicros, isBackwards: playing === 'backwards' });
@@ -120,11 +128,11 @@ function playbackNote({ skipNotice, playing, shownRun, pace }: StateWithRun): st
     : timeWords.stepOf({ step: storyStep, steps: captions.length });
 }
 
-function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {
+function handleKey(event: KeyboardEvent, { playing, comparedBranch }: State, isExpanded: boolean, send: Send): void {
   const { key, shiftKey } = event;
   const { localName } = event.target as HTMLElement;
-  // Keys ignored on a button: Space, which presses it, and arrows while the lanes are closed (`handleClickerKey`).
-  const isLeftToButton = localName === 'button' && (key === ' ' || (!lanesOpen && key.startsWith('Arrow')));
+  // Keys ignored on a button: Space, which presses it, and arrows unless the bar is expanded (`handleClickerKey`).
+  const isLeftToButton = localName === 'button' && (key === ' ' || (!isExpanded && key.startsWith('Arrow')));
   if (event.ctrlKey || event.metaKey || event.altKey || localName === 'select' || isLeftToButton) return;
   const intents: Record<string, Intent | null> = {
     ' ': playing ? { kind: 'pause' } : { kind: 'play', direction: 'forwards' },

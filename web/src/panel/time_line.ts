@@ -1,4 +1,4 @@
-// The interactive time line. Collapsed, it is one rail with a dot for each story step and each act of the user.
+// The interactive time line. Collapsed, it is one rail with named moments (`rail.ts`).
 // Expanded, it is the rows (lanes) of `lanes.ts`, with marks for events and bands for periods with one leader and ISR.
 // The schedule maps the run to playback time (`wallMs`). A press seeks to the nearest dot or mark, or else to the
 // pointer, and dragging scrubs. The overlay `.over` spans the time axis, and holds the playhead, a readout for the
@@ -7,7 +7,6 @@
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
-import { captionStop } from '../engine/timeline';
 import type { Place } from '../engine/view';
 import { pointAt } from '../model/playback/schedule';
 import type { Send } from '../model/store/intent';
@@ -18,13 +17,16 @@ import { timeWords } from '../text/labels/time';
 import { formatSeconds } from '../text/quantity';
 import { hoverReadout } from '../text/time_line';
 import { inputValue, type StateWithRun } from './controls';
-import { epochColourClass, intervalsOf, type LaneData, laneDataOf, lanes } from './lanes';
+import { type LaneData, laneDataOf, lanes } from './lanes';
 import { MARK_SHAPES } from './marks';
+import { rail, railMoments } from './rail';
 
 const SLIDER_STEPS = 10_000;
 /** A press within this many px snaps to a dot or mark. */
 const SNAP_PX = { mouse: 8, touch: 16 };
 const MIN_FREE_PLAY_SPAN_MS = 12_000;
+/** Free play's rail grows in steps of this factor, so that its moments stand still in between. */
+const SPAN_GROWTH = 1.25;
 
 /** `spanMs` is the playback time that the line covers, and `spanShare` its share of the schedule. */
 type Track = { shownRun: ShownRun; laneData: LaneData; spanShare: number; spanMs: number };
@@ -32,11 +34,11 @@ type Track = { shownRun: ShownRun; laneData: LaneData; spanShare: number; spanMs
 export function timeLine(state: StateWithRun, send: Send): TemplateResult {
   const { shownRun, lanesOpen } = state;
   const { durationMs } = shownRun.schedule;
-  // Free play is computed ahead, but its rail ends at the furthest point that has been played.
+  // Free play is computed ahead, but its rail ends soon after the furthest point that has been played.
   const endsAtPresent = shownRun.isFreePlay && !lanesOpen && durationMs > 0;
-  const spanShare = endsAtPresent
-    ? Math.min(1, Math.max(shownRun.furthestWallMs, MIN_FREE_PLAY_SPAN_MS) / durationMs)
-    : 1;
+  const growthSteps = Math.ceil(Math.log(shownRun.furthestWallMs / MIN_FREE_PLAY_SPAN_MS) / Math.log(SPAN_GROWTH));
+  const grownMs = MIN_FREE_PLAY_SPAN_MS * SPAN_GROWTH ** Math.max(0, growthSteps);
+  const spanShare = endsAtPresent ? Math.min(1, grownMs / durationMs) : 1;
   const track = { shownRun, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };
   const playedShare = track.spanMs === 0 ? 0 : Math.min(1, shownRun.wallMs / track.spanMs);
   const scrub = (event: Event) =>
@@ -48,7 +50,7 @@ export function timeLine(state: StateWithRun, send: Send): TemplateResult {
     ${
       lanesOpen
         ? html`<div class="lanes">${guard([track.laneData], () => lanes(shownRun, track.laneData, send))}</div>`
-        : rail(track, playedShare)
+        : rail(shownRun, track.laneData, spanShare, playedShare)
     }
     <div class="over">
       <input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1"
@@ -59,26 +61,6 @@ export function timeLine(state: StateWithRun, send: Send): TemplateResult {
     </div>
     ${lanesOpen ? legend() : nothing}
   </div>`;
-}
-
-/** The rail has the colours of the leader epochs. It is drawn for the whole schedule, and clipped to the span. */
-function rail(track: Track, playedShare: number): TemplateResult {
-  const { lane, xOf } = track.laneData;
-  const content = () => [
-    intervalsOf(lane?.bands ?? [], xOf).map(
-      ({ state, from, to }) =>
-        svg`<line class=${epochColourClass(state)} x1="${from * 100}%" x2="${to * 100}%" y1="50%" y2="50%" />`,
-    ),
-    railDots(track.shownRun).map((dot) => svg`<circle cx="${xOf(dot) * 100}%" cy="50%" r="0.22em" />`),
-  ];
-  return html`<div class="rail" aria-hidden="true">
-    <svg width="${(100 / track.spanShare).toFixed(1)}%" height="100%">${guard([track.laneData], content)}</svg>
-    <div class="rail-ahead" ${styled(`translate: ${playedShare * 100}%`)}></div>
-  </div>`;
-}
-
-function railDots({ timeline }: ShownRun): Place[] {
-  return [...timeline.captions.map(captionStop), ...timeline.acts.filter(({ byHand }) => byHand)];
 }
 
 const partOfTrack = (event: Event, selector: string) =>
@@ -102,7 +84,7 @@ function seekAndScrub(event: PointerEvent, { shownRun, laneData, spanShare, span
   if (event.button !== 0 || !isOnAxis) return;
   const marksByLane: Record<string, readonly Place[]> = { clients: laneData.clients, acts: laneData.acts };
   const laneKind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
-  const marks = laneKind === undefined ? railDots(shownRun) : (marksByLane[laneKind] ?? []);
+  const marks = laneKind === undefined ? railMoments(shownRun, laneData) : (marksByLane[laneKind] ?? []);
   const snapPx = event.pointerType === 'touch' ? SNAP_PX.touch : SNAP_PX.mouse;
   const distancePx = (mark: Place) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
   const [nearest] = marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));

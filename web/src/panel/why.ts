@@ -7,7 +7,7 @@ import type { Question } from '../engine/view';
 import type { Send } from '../model/store/intent';
 import { sameQuestion } from '../model/subjects/question';
 import type { Term } from '../text/glossary';
-import { pageWords } from '../text/labels/page';
+import { dockWords } from '../text/labels/dock';
 import { whyWords as words } from '../text/labels/why';
 import { say } from '../text/messages';
 import { button, type OptionalTemplate, type StateWithRun, tabVisibilityClass, whenChanged } from './controls';
@@ -34,7 +34,7 @@ export function whyPanel(state: StateWithRun, send: Send): TemplateResult {
   const focusIfUserAsked = (heading: HTMLElement) => userQuestion !== null && heading.focus();
   return html`<section class="why ${tabVisibilityClass(state, 'why')}" part="why" aria-labelledby="why-title">
     <h3 id="why-title" tabindex="-1"
-      ${whenChanged([userQuestion], focusIfUserAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
+      ${whenChanged([userQuestion], focusIfUserAsked)}>${say(answer?.title ?? dockWords.tabs.why)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${words.nothingToAsk}</p>` : causeList(chain, style)}
     ${questionButtons(otherQuestions, send)}

@@ -1,9 +1,9 @@
-// The Share dialog, which is loaded on demand. Each tab offers the run as a text to copy. If the run has names from a
-// cluster that the user has pasted, the dialog first offers to replace them.
+// The Share dialog, which is loaded on demand. It offers the run in several formats, each as a text to copy. If the run
+// has names from a cluster that the user has pasted, the dialog first offers to replace them.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../model/store/store';
-import { button, copyText } from '../panel/controls';
+import { button, choiceButtons, copyText, optionsFromLabels } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { pastedNamesWords } from '../text/labels/pasted_names';
 import { shareWords as words } from '../text/labels/share';
@@ -18,12 +18,16 @@ import { checkbox, rangeFields, type TabContent } from './tab_parts';
 import { formatEventLog, formatMermaid } from './text_exports';
 
 type Tab = keyof typeof words.tabs;
+/** The first three have a tab each, and the others share the tab *More*. */
+type Format = keyof typeof words.copyButtons;
+
+const tabOf = (format: Format): Tab => (format in words.tabs ? (format as Tab) : 'more');
 
 export class ShareDialog {
   readonly #dialog: TabbedDialog<Tab>;
   readonly #files = new PictureFiles((status) => this.#draw(status));
   private choices = {
-    tab: 'link' as Tab,
+    format: 'link' as Format,
     embed: rememberedChoices(),
     picture: { isInterval: false, theme: 'light', speed: 1, from: 0, to: 0 } as PictureChoices,
     /** The times (µs) that the text and the diagram cover. */
@@ -48,9 +52,9 @@ export class ShareDialog {
   ) {
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'share', words, style },
-      onTabChange: (tab) => this.#choose({ tab }),
+      onTabChange: (tab) => this.#choose({ format: tab === 'more' ? 'story' : tab }),
       onClose: () => store.send({ kind: 'share', open: false }),
-      panel: (tab) => (this.#content ? this.#tabPanel(tab, this.#content) : this.#pastedNamesPanel()),
+      panel: () => (this.#content ? this.#tabPanel(this.choices.format, this.#content) : this.#pastedNamesPanel()),
     });
   }
 
@@ -96,48 +100,53 @@ export class ShareDialog {
 
   #draw(status = ''): void {
     this.#status = status;
-    this.#dialog.draw(this.#shared === null ? null : this.choices.tab);
+    this.#dialog.draw(this.#shared === null ? null : tabOf(this.choices.format));
   }
 
   #makeContent(shared: SharedRun): TabContent {
-    const { tab, embed, picture } = this.choices;
+    const { format, embed, picture } = this.choices;
     const choosePicture = (change: Partial<PictureChoices>) => this.#choose({ picture: { ...picture, ...change } });
-    if (tab === 'link') return linkTab(pageAddress(this.element), shared.link);
-    if (tab === 'embed') return embedTab(shared, embed, (embed) => this.#choose({ embed }));
-    if (tab === 'story') return { text: this.store.storyText ?? '' };
-    if (tab === 'picture') return pictureTab(shared, picture, choosePicture, this.#files);
+    if (format === 'link') return linkTab(pageAddress(this.element), shared.link);
+    if (format === 'embed') return embedTab(shared, embed, (embed) => this.#choose({ embed }));
+    if (format === 'story') return { text: this.store.storyText ?? '' };
+    if (format === 'picture') return pictureTab(shared, picture, choosePicture, this.#files);
     return this.#textOrDiagramTab(shared);
   }
 
   #textOrDiagramTab(shared: SharedRun): TabContent {
-    const { tab, range, withRoutineMessages } = this.choices;
+    const { format, range, withRoutineMessages } = this.choices;
     const text = shared.exportRange(range.from, range.to, (session, first, last) =>
-      tab === 'text'
+      format === 'text'
         ? formatEventLog(shared.title, session.exportText(first, last))
         : formatMermaid(shared.title, session.exportDiagram(first, last, withRoutineMessages)),
     );
     const toggleRoutine = () => this.#choose({ withRoutineMessages: !withRoutineMessages });
     const form = html`<div
       class="share-choices">${rangeFields(range, shared.textTimes, (range) => this.#choose({ range }))}
-      ${tab === 'diagram' ? checkbox(words.includeRoutineTraffic, withRoutineMessages, toggleRoutine) : nothing}</div>`;
+      ${format === 'diagram' ? checkbox(words.includeRoutineTraffic, withRoutineMessages, toggleRoutine) : nothing}
+    </div>`;
     return { text, error: text === '' && words.emptyInterval, above: form };
   }
 
-  #tabPanel(tab: Tab, { text, error, above, below, buttons }: TabContent): TemplateResult {
+  #tabPanel(format: Format, { text, error, above, below, buttons }: TabContent): TemplateResult {
     const selectAll = ({ target }: Event) => (target as HTMLTextAreaElement).select();
-    const textArea = html`<label class="share-content ${tab}"><span class="unseen">${words.contentLabels[tab]}</span>
-      <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text}
+    const textArea = html`<label class="share-content ${format}">
+      <span class="unseen">${words.contentLabels[format]}</span>
+      <textarea readonly spellcheck="false" rows=${format === 'link' ? 3 : 6} .value=${text}
         @focus=${selectAll}></textarea></label>`;
-    return html`<div class="share-scroll"><p class="share-about">${words.introductions[tab]}</p>
+    const choose = (format: Format) => this.#choose({ format });
+    const otherFormats = choiceButtons(words.tabs.more, optionsFromLabels(words.otherFormats), [format], choose);
+    return html`<div class="share-scroll">${tabOf(format) === 'more' ? otherFormats : nothing}
+        <p class="share-about">${words.introductions[format]}</p>
         ${above}${error ? html`<p>${error}</p>` : textArea}${below}
       </div>
       <div class="share-ways">
         <button type="button" class="primary" ?disabled=${Boolean(error) || text === ''}
-          @click=${() => this.#copy(text)}>${words.copyButtons[tab]}</button>
+          @click=${() => this.#copy(text)}>${words.copyButtons[format]}</button>
         ${buttons?.()}
         <span class="share-status" role="status">${this.#status}</span>
         ${
-          tab === 'link' && text !== ''
+          format === 'link' && text !== ''
             ? html`<span class="quiet share-length">${words.characterCount({ letters: text.length })}</span>`
             : nothing
         }
@@ -145,7 +154,7 @@ export class ShareDialog {
   }
 
   async #copy(text: string): Promise<void> {
-    const link = this.choices.tab === 'link' ? this.#shared?.link : null;
+    const link = this.choices.format === 'link' ? this.#shared?.link : null;
     const isCopied = await copyText(text);
     const textArea = isCopied ? null : this.root.querySelector<HTMLTextAreaElement>('.share textarea');
     textArea?.focus();

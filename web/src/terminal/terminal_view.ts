@@ -43,7 +43,9 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
     if (consoleView === initialConsole && terminal.entries.length > 0) showTranscript();
     prompt.refresh();
     // Takes the focus only with a mouse: on a touch screen the keyboard would cover the output.
-    if (matchMedia('(pointer: fine)').matches) focus();
+    // Nor does it take the focus from a user who moves through the dock's tabs by keyboard.
+    const isChoosingTab = root.activeElement?.matches('[role=tab]:focus-visible');
+    if (matchMedia('(pointer: fine)').matches && !isChoosingTab) focus();
   }
 
   /**

@@ -20,6 +20,7 @@ export function appliedNote(name: string, value: string): string {
 
 /** The drop-down label of the topic or process whose settings are shown. An empty `owner` means the whole cluster. */
 export function ownerName(scope: ConfigScope, owner: string): string {
-  if (owner !== '') return nodeName(owner);
+  // Free play's producers share a name, but each has its own settings.
+  if (owner !== '') return nodeName(owner.replace(/^producer-acks-([01])$/, 'producer (acks=$1)'));
   return scope === 'topic' ? words.clusterDefault : words.allBrokers;
 }

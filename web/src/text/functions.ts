@@ -1,6 +1,7 @@
 // The functions that messages can call, as messages/en/format.ftl describes them. The engine's sentences and the page's
 // labels share them.
 
+import { displayName } from './names.ts';
 import { durationParts, formatSeconds, sentenceCase } from './quantity.ts';
 
 type Items = readonly (number | string)[];
@@ -19,7 +20,7 @@ export function messageFunctions(format: (id: string, args: Record<string, numbe
   function nodeNames(nodes: string | readonly string[], styleFirst: (name: string) => string): string {
     const names = [nodes].flat().map((name, index) => {
       const [, letter, id] = String(name).match(/^([bc])(\d+)$/) ?? [];
-      if (id === undefined) return name;
+      if (id === undefined) return displayName(String(name));
       const fullName = format(letter === 'b' ? 'format-broker' : 'format-controller', { id });
       return index === 0 ? styleFirst(fullName) : fullName;
     });

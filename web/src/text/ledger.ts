@@ -3,6 +3,7 @@
 
 import type { Fate, LedgerCopy, LedgerRow } from '../engine/view';
 import { ledgerWords as words } from './labels/ledger';
+import { isolated } from './names';
 
 /** `onceWith` has the settings that would have prevented a duplicate, and is null for any other record. */
 const isDuplicated = (row: LedgerRow) => row.onceWith !== null;
@@ -19,7 +20,7 @@ export function copyPlace({ offset, flushed }: LedgerCopy): CopyPlace {
 
 export const ledgerCells = {
   /** A record's whole key, or else the letter that it has on the stage. */
-  name: ({ key, name }: LedgerRow) => key || name,
+  name: ({ key, name }: LedgerRow) => isolated(key || name),
   /**
    * For example "orders-0 @ 4, 5". `places` are where it was appended. If the leader's log has none of them, the last
    * is shown.

@@ -4,14 +4,15 @@ import { messageFunctions } from './functions';
 import type { Value } from './label_file';
 import { formatWords } from './labels/format';
 import { nodeWords } from './labels/node';
+import { displayName } from './names';
 
 export const functions = messageFunctions((id, args) =>
   (Reflect.get(nodeWords, id) ?? Reflect.get(formatWords, id))(args),
 );
 
 function textOf(value: Value): string {
-  if (!Array.isArray(value)) return String(value ?? 'none');
-  return value.length === 0 ? formatWords['format-empty-list'] : value.join(', ');
+  if (!Array.isArray(value)) return displayName(String(value ?? 'none'));
+  return value.length === 0 ? formatWords['format-empty-list'] : value.map(textOf).join(', ');
 }
 
 /** The tag of a label's template. It prints each value as Fluent does. */

@@ -15,6 +15,7 @@ import {
   playToRest,
   playUntilLogged,
   slider,
+  toggleLayer,
   unfold,
   withDetails,
 } from './controls.mjs';
@@ -133,7 +134,7 @@ test('a connection is cut one way, from its own menu', async () => {
     await entry(page, /^Cut/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /cut b2>b1/);
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await page.locator('.st-internals').getByText('broker 2 → broker 1 cut').waitFor();
   });
 });
@@ -269,12 +270,12 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
       .getByText(/Why is broker 1 in the ISR/)
       .waitFor();
     await page.locator('.st-record').last().click();
-    await openTab(page, 'Inspector');
+    await openTab(page, 'Selection');
     await inspector.getByText('partitionLeaderEpoch').waitFor();
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await control(page.locator('.st-internals'), /^controller 1/).click();
     await page.keyboard.press('Escape');
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await inspector.getByText(/does not make it a partition leader/).waitFor();
     await broker(page, 1).click();
     await page.keyboard.press('Escape');

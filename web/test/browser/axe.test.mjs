@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { loadAxe } from './accessibility.mjs';
+import { control, openDetails, openTool } from './controls.mjs';
 import { openSite, withBorrowedPage } from './site.mjs';
 
 let site;
@@ -26,13 +27,6 @@ async function faults(page, place) {
   }, node);
 }
 
-/** A button of the header, or of its Tools menu. */
-async function inHeader(page, name) {
-  if (!(await page.getByRole('button', { name, exact: true }).isVisible()))
-    await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('button', { name, exact: true }).click();
-}
-
 const record = (page) =>
   page
     .getByRole('gridcell')
@@ -53,14 +47,14 @@ const openings = [
   {
     name: 'inspector of the same record',
     open: async (page) => {
-      const tab = page.getByRole('tab', { name: 'Inspector' });
+      const tab = page.getByRole('tab', { name: 'Selection' });
       if (await tab.isVisible()) await tab.click();
     },
     place: (page) => page.getByRole('region', { name: /^Record \S+ \(offset 41\) of / }),
   },
   {
     name: 'menu of the cluster',
-    open: (page) => inHeader(page, 'Cluster'),
+    open: (page) => openTool(page, 'Cluster'),
     place: (page) => page.getByRole('dialog'),
     close: (page) => page.keyboard.press('Escape'),
   },
@@ -70,7 +64,7 @@ const openings = [
       await page.getByRole('button', { name: 'broker 1', exact: true }).press('Enter');
       await page.getByRole('dialog').waitFor();
       await page.keyboard.press('Escape');
-      const tab = page.getByRole('tab', { name: 'Inspector' });
+      const tab = page.getByRole('tab', { name: 'Selection' });
       if (await tab.isVisible()) await tab.click();
       await page.locator('summary', { hasText: 'Metrics (JMX)' }).click();
       await page.getByRole('term').getByText('UnderReplicatedPartitions').waitFor();
@@ -79,31 +73,33 @@ const openings = [
   },
   {
     name: 'share dialog',
-    open: (page) => inHeader(page, 'Share'),
+    open: (page) => control(page, 'Share').click(),
     place: (page) => page.getByRole('dialog'),
     close: (page) => page.keyboard.press('Escape'),
   },
   {
     name: 'story editor',
-    open: (page) => inHeader(page, 'Story text'),
-    place: (page) => page.getByRole('dialog'),
-    close: (page) => page.keyboard.press('Escape'),
+    open: (page) => openTool(page, 'Story text'),
+    place: (page) => page.locator('.story-text:has(textarea)'),
   },
+  { name: 'metrics', open: (page) => openTool(page, 'Metrics'), place: (page) => page.locator('.charts:has(li)') },
+  { name: 'internals', open: (page) => openTool(page, 'Internals'), place: (page) => page.locator('.side') },
+  { name: 'changes', open: (page) => openTool(page, 'Change'), place: (page) => page.locator('.side') },
   {
     name: 'help',
-    open: (page) => inHeader(page, 'Help'),
+    open: (page) => control(page, 'Help').click(),
     place: (page) => page.getByRole('dialog'),
     close: (page) => page.keyboard.press('Escape'),
   },
   {
     name: 'console',
-    open: (page) => inHeader(page, 'Console'),
+    open: (page) => openTool(page, 'Console'),
     place: (page) => page.getByRole('region', { name: 'Console' }),
     close: (page) => page.keyboard.press('Escape'),
   },
   {
     name: 'ledger',
-    open: (page) => inHeader(page, 'Ledger'),
+    open: (page) => openTool(page, 'Ledger'),
     place: (page) => page.getByRole('region', { name: 'Durability ledger' }),
     close: (page) => page.keyboard.press('Escape'),
   },
@@ -128,7 +124,7 @@ for (const colorScheme of ['light', 'dark']) {
             await close(page);
             await place(page).waitFor({ state: 'hidden' });
           }
-          await page.getByRole('button', { name: 'Details', exact: true }).click();
+          await openDetails(page);
           await page.getByRole('button', { name: 'Free play' }).click();
           await page.getByRole('button', { name: 'Send a record' }).click();
           await page.getByRole('button', { name: 'Crash: broker 3' }).click();

@@ -37,29 +37,67 @@ export const editor = (page) => page.getByRole('textbox', { name: 'Story text' }
  */
 export const headline = (page, words) => page.locator('#headline').getByText(words);
 
-/**
- * Presses an entry of the Tools menu.
- * @param {Page | Locator} within
- * @param {string | RegExp} name
- */
-export async function openTool(within, name) {
-  await control(within, 'Tools').click();
-  await control(within.locator('.tools'), name).click();
-}
+/** The entries of the dock's tab Change. */
+const CHANGES = ['Cluster', 'Settings', 'What if …?', 'Can my settings lose a record?'];
 
 /**
- * Shows the side panels, the lanes and all controls of time.
+ * Opens the Inspect dock, unless it is open.
  * @param {Page | Locator} within
  */
-export async function openDetails(within) {
-  const button = control(within, 'Details');
+export async function openDock(within) {
+  const button = control(within, 'Inspect');
   if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
 }
 
 /**
- * Opens a tab of the side panel, which has to be open.
+ * Opens a tab of the dock, or presses an entry of its tab Change.
  * @param {Page | Locator} within
- * @param {'Events' | 'Why' | 'Inspector' | 'Produce'} name
+ * @param {string} name
+ */
+export async function openTool(within, name) {
+  await openDock(within);
+  await openTab(within, CHANGES.includes(name) ? 'Change' : name);
+  if (CHANGES.includes(name)) await control(within.locator('.side'), name).click();
+}
+
+/**
+ * Does `work` in a tab of the dock, and then leaves the dock as it was.
+ * @param {Page | Locator} within
+ * @param {string} name
+ * @param {() => Promise<unknown>} work
+ */
+export async function visitTab(within, name, work) {
+  const wasOpen = (await control(within, 'Inspect').getAttribute('aria-expanded')) === 'true';
+  const previous = wasOpen ? await within.locator('.side [aria-selected=true]').textContent() : null;
+  await openTool(within, name);
+  await work();
+  if (previous === null) await control(within, 'Close Inspect').click();
+  else await openTab(within, previous);
+}
+
+/**
+ * Switches a layer of the stage on or off, by default the internals.
+ * @param {Page | Locator} within
+ * @param {string} [label]
+ */
+export const toggleLayer = (within, label = 'the internals') =>
+  visitTab(within, 'Internals', () => within.locator('.layers').getByLabel(label).click());
+
+/**
+ * Shows the dock, the lanes and all controls of time.
+ * @param {Page | Locator} within
+ */
+export async function openDetails(within) {
+  await openDock(within);
+  await within.locator('.side').waitFor();
+  const lanes = control(within, 'Lanes');
+  if ((await lanes.getAttribute('aria-pressed')) !== 'true') await lanes.click();
+}
+
+/**
+ * Opens a tab of the dock, which has to be open.
+ * @param {Page | Locator} within
+ * @param {string} name
  */
 export const openTab = (within, name) => within.getByRole('tab', { name, exact: true }).click();
 
@@ -120,11 +158,12 @@ export async function chooseStory(page, name) {
  * @param {Page} page
  * @param {string} text
  */
-export async function runText(page, text) {
-  await openTool(page, 'Story text');
-  await editor(page).fill(text);
-  await control(page, 'Run it').click();
-  await editor(page).waitFor({ state: 'hidden' });
+export function runText(page, text) {
+  return visitTab(page, 'Story text', async () => {
+    await editor(page).fill(text);
+    await control(page, 'Run it').click();
+    await page.getByText('This text is now on the stage.').waitFor();
+  });
 }
 
 /**

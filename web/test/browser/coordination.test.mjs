@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playFor, playUntil } from './clock.mjs';
-import { control, desktop, entry, headline, openTool, phone } from './controls.mjs';
+import { control, desktop, entry, headline, openTool, phone, toggleLayer } from './controls.mjs';
 import { openSite, withBorrowedPage } from './site.mjs';
 import { collisions, isInViewport, recordOn } from './visibility.mjs';
 
@@ -92,14 +92,14 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
       .locator('.console')
       .getByText(/billing +orders +0 +3 +4 +1 /)
       .waitFor();
-    await control(page, 'Close the console').click();
+    await control(page, 'Close Inspect').click();
     await member.press('Enter');
     await entry(page, /^Crash/).click();
     await headline(page, 'app is down, but still counts as a member').waitFor();
     await member.press('Enter');
     await entry(page, /^Start/).click();
     await playUntil(page, member.getByText('reads orders-0'));
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await control(page.locator('.st-internals'), /billing.*lag 1/).waitFor();
   }));
 

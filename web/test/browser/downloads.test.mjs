@@ -79,9 +79,9 @@ const onDemand = [
   { start: (page) => control(page, 'Learn').click(), isDone: sees((page) => page.locator('.course [data-level]')) },
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),
-  tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),
+  tool('Metrics', (page) => page.locator('.charts li')),
   tool('What if …?', (page) => page.locator('.what-if-choices')),
-  { start: (page) => control(page, 'Internals').click(), isDone: sees((page) => page.locator('.st-internals')) },
+  tool('Internals', (page) => page.locator('.st-internals')),
   {
     async start(page) {
       await control(page, 'Your cluster').click();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
-import { control, desktop, entry, openTool, phone, slider, withDetails } from './controls.mjs';
+import { control, desktop, entry, openTool, phone, slider, toggleLayer, withDetails } from './controls.mjs';
 import { of, openSite, withPage } from './site.mjs';
 
 let site;
@@ -16,7 +16,7 @@ after(() => site.close());
 
 const dialog = (page) => page.locator('dialog.edit');
 const button = (page, name) => dialog(page).getByRole('button', { name, exact: true });
-const text = (page) => dialog(page).getByRole('textbox', { name: 'Story text' });
+const text = (page) => page.getByRole('textbox', { name: 'Story text' });
 const state = (page, words) => dialog(page).getByRole('status').getByText(words).waitFor();
 
 async function openSettings(page) {
@@ -41,9 +41,9 @@ test('a setting of a topic is changed at the moment one sees, and goes back to i
     assert.equal(await min.inputValue(), '2');
     await page.keyboard.press('Escape');
     await control(page, 'Play').click();
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await playUntil(page, page.locator('.st-internals').getByText('min.insync.replicas 2'));
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await page.locator('.st-partition').first().click();
     await entry(page, /^Settings/).click();
     await button(page, 'Reset to default').click();
@@ -135,7 +135,7 @@ test('a rule of Kafka is switched off and on; a note stands over everything mean
     await dialog(page).locator('[role=switch][aria-checked=false]').waitFor();
     await page.keyboard.press('Escape');
     const note = page.locator('.not-kafka');
-    await note.getByText('The rule truncation-by-epoch is switched off.').waitFor();
+    await note.getByText('A safety rule is switched off.').waitFor();
     await note.getByRole('button', { name: 'Rules' }).click();
     await dialog(page).getByRole('switch', { name: 'Rule truncation-by-epoch' }).click();
     await note.waitFor({ state: 'detached' });
@@ -145,7 +145,8 @@ test('a rule of Kafka is switched off and on; a note stands over everything mean
 
 test('by touch: settings, rules and the text on a phone, each control large enough', async () => {
   await withPage(site, phone, async (page) => {
-    await page.locator('.tools-button').tap();
+    await control(page, 'Inspect').tap();
+    await page.getByRole('tab', { name: 'Change' }).tap();
     await control(page, 'Settings').tap();
     await dialog(page).getByRole('button', { name: 'Producer', exact: true }).tap();
     await dialog(page)
@@ -158,12 +159,13 @@ test('by touch: settings, rules and the text on a phone, each control large enou
     const rule = dialog(page).getByRole('switch').first();
     assert.ok((await rule.boundingBox()).height >= 43.5);
     await rule.tap();
-    await dialog(page).getByRole('tab', { name: 'Story text' }).tap();
+    await button(page, 'Close').tap();
+    await page.getByRole('tab', { name: 'Story text' }).tap();
     const { width } = await text(page).boundingBox();
     assert.ok(width <= 390 && width > 250);
     await text(page).fill('cluster brokers=1\ntopic t assignment=1\nbegin\n');
-    await button(page, 'Run it').tap();
-    await dialog(page).waitFor({ state: 'hidden' });
+    await control(page, 'Run it').tap();
+    await page.getByText('This text is now on the stage.').waitFor();
     assert.match(await of(page, 'text'), /^cluster brokers=1\n/);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   });
@@ -181,9 +183,10 @@ for (const colorScheme of ['light', 'dark']) {
       await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).click();
       await dialog(page).getByRole('switch').first().click();
       await check('rules');
-      await dialog(page).getByRole('tab', { name: 'Story text' }).click();
+      await page.keyboard.press('Escape');
+      await openTool(page, 'Story text');
       await text(page).fill('cluster brokers=0');
-      await state(page, '1 error');
+      await page.getByRole('status').getByText('1 error').waitFor();
       await check('text');
       await page.keyboard.press('Escape');
       await check('the note');

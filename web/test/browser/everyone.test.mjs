@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
+import { openDetails } from './controls.mjs';
 import { openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
@@ -145,7 +146,7 @@ test('the first story is followed from the accessibility tree alone', async () =
 test('in forced colours every control has a frame or is seen by its text, and no sign is lost', async () => {
   await withPage(site, desktop, async (page) => {
     await page.emulateMedia({ forcedColors: 'active' });
-    await page.getByRole('button', { name: 'Details', exact: true }).click();
+    await openDetails(page);
     await page.getByLabel('Place in the run').press('Shift+ArrowRight');
     // Text that is painted in the colour of what is under it; a frame that takes no system colour.
     const lost = await page.evaluate(() => {

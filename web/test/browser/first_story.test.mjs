@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
-import { openTab } from './controls.mjs';
+import { openDetails, openTab } from './controls.mjs';
 import { of, openPage, openSite, waitForEngine, withPage } from './site.mjs';
 
 let site;
@@ -37,7 +37,7 @@ const headline = (page) => page.getByRole('heading', { level: 2 }).first();
 for (const [name, options] of Object.entries(sizes)) {
   test(`a minute shows append, pull, high watermark, acknowledgement, and offers a leader crash, ${name}`, async () => {
     await withPage(site, { ...options, driven: true }, async (page) => {
-      await page.getByRole('button', { name: 'Details', exact: true }).click();
+      await openDetails(page);
       await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
       assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
       assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');

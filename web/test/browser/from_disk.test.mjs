@@ -93,7 +93,7 @@ test('in the one-file form Help opens, and stories have their questions', async 
   const { page, problems } = await openPage(browser, desktop);
   await page.setContent('<highwater-playground></highwater-playground>');
   await page.addScriptTag({ type: 'module', content: files.code });
-  await openTool(page, 'Help');
+  await control(page, 'Help').click();
   await control(page.getByRole('dialog', { name: 'Help' }), 'Close').click();
   await control(page, 'Stories').click();
   await page.getByRole('button', { name: 'Is one copy enough?' }).click();

@@ -38,7 +38,7 @@ test('keys that the element uses do not reach the page, and all others do', asyn
   });
   for (const key of ['ArrowRight', 'ArrowLeft', 'End', 'Home', ' ', ' ', '.', ',', '?']) await slider(page).press(key);
   await help(page).press('Escape');
-  await control(page, 'Tools').press(' ');
+  await control(page, 'Inspect').press(' ');
   await page.keyboard.press('Escape');
   await openTool(page, 'Produce');
   await page.locator('[name=key]').pressSequentially('s/f ?');
@@ -46,7 +46,7 @@ test('keys that the element uses do not reach the page, and all others do', asyn
   await editor(page).pressSequentially('/n');
   await page.keyboard.press('Escape');
   assert.deepEqual(await page.evaluate(() => globalThis.heard), []);
-  await control(page, 'Tools').press('/');
+  await control(page, 'Inspect').press('/');
   assert.deepEqual(await page.evaluate(() => globalThis.heard), ['keydown /', 'keypress /', 'keyup /']);
   await page.close();
 });
@@ -55,10 +55,10 @@ test('Help that is asked for before its script is there opens when that arrives'
   const { page, problems } = await openPage(site, desktop);
   const held = new Promise((hold) => page.route('**/*.panels.js', hold));
   await page.goto(site.firstStory);
-  await openTool(page, 'Help');
+  await control(page, 'Help').click();
   await (await held).continue();
   await control(help(page), 'Close').click();
-  await openTool(page, 'Help');
+  await control(page, 'Help').click();
   await help(page).waitFor();
   assert.deepEqual(problems, []);
   await page.close();

@@ -45,6 +45,7 @@ for (const { idea, question, at, clicks, words } of rows) {
     return withStoryAt(story.name, at, async (page) => {
       for (const name of clicks.split(' › ').filter(Boolean))
         await control(page, name)
+          .or(page.getByRole('tab', { name, exact: true }))
           .or(page.locator('summary').getByText(name, { exact: true }))
           .click();
       await page.getByText(words).filter({ visible: true }).first().waitFor();

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
-import { control, desktop, menu, openTool, phone } from './controls.mjs';
+import { control, desktop, menu, openTool, phone, toggleLayer } from './controls.mjs';
 import { openSite, waitForEngine, withPage } from './site.mjs';
 import { collisions, isInViewport } from './visibility.mjs';
 
@@ -22,11 +22,11 @@ const focused = (page) =>
     .locator('.st-stage :focus')
     .evaluate((one) => one.ariaLabel ?? one.querySelector('.st-description')?.ariaLabel ?? one.textContent);
 
-test('one click shows what the leader knows, the metadata and each message, which opens in the inspector', () =>
+test('the tab Internals shows what the leader knows, the metadata and each message, which opens in the inspector', () =>
   withPage(site, desktop, async (page) => {
     await waitForEngine(page);
     await seek(page, 'one-of-two');
-    await control(page, 'Internals').click();
+    await openTool(page, 'Internals');
     await page.locator('.st-band').getByText('leader knows 42').waitFor();
     await page.locator('.st-internals').getByText('every running broker has the newest').waitFor();
     assert.ok(await isInViewport(page.locator('.st-panel, .st-band, .st-internals')));
@@ -85,7 +85,7 @@ test('arrows walk the stage and its records, Enter selects, and the focus stays 
 test('between two positions only messages and rings change', () =>
   withPage(site, { ...desktop, reducedMotion: 'no-preference' }, async (page) => {
     await seek(page, 'sending');
-    await control(page, 'Internals').click();
+    await toggleLayer(page);
     await page.locator('.st-internals').waitFor();
     await waitForEngine(page);
     await control(page, 'Play').click();

@@ -207,18 +207,18 @@ test("the browser's language is offered once; the choice and the work are kept; 
   await page.goto('about:blank');
   scripts = [];
   await page.goto(site.address);
-  await page.locator('.language-choice').waitFor({ state: 'attached' });
+  await page.locator('dialog.help').waitFor({ state: 'attached' });
   assert.deepEqual([await languageOf(page), await page.locator('html').getAttribute('lang')], ['es', 'es']);
   assert.deepEqual(
     scripts.filter((name) => /^(zh_|messages$)/.test(name)),
     [],
   );
 
-  await page.locator('.tools-button').click();
+  await page.locator('.help-button').click();
   await page.locator('.language-choice select').selectOption('en');
   await page.locator('.playground[lang=en]').waitFor();
   await page.goto(site.address);
-  await page.locator('.language-choice').waitFor({ state: 'attached' });
+  await page.locator('dialog.help').waitFor({ state: 'attached' });
   await page.waitForLoadState('networkidle');
   assert.deepEqual([await languageOf(page), await page.locator('.language-offer').count()], ['en', 0]);
   await page.close();

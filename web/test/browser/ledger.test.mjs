@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { chooseStory, desktop, openTool, slider, withDetails } from './controls.mjs';
+import { chooseStory, control, desktop, openTool, slider, withDetails } from './controls.mjs';
 import { openSite, waitForEngine } from './site.mjs';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
@@ -57,7 +57,10 @@ test('a lost record is found with its cause and the setting that would have kept
     assert.deepEqual(await faults(page), []);
 
     await ledger(page).getByRole('button', { name: 'm2' }).click();
-    await page.getByText('Record m2 (offset 1) of orders.placed-0').waitFor();
+    await page
+      .locator('.inspector')
+      .getByText('Record m2 (offset 1) of orders.placed-0')
+      .waitFor({ state: 'attached' });
     await ledger(page)
       .getByText(/Committed at .* Read by reporting\./)
       .waitFor();
@@ -73,12 +76,12 @@ test('a lost record is found with its cause and the setting that would have kept
     assert.deepEqual(await waited.getByRole('rowheader').allInnerTexts(), ['1', 'all']);
     const bytes = ledger(page).getByRole('table', { name: 'Record batches, in bytes' });
     assert.equal(await bytes.getByRole('row').count(), 4);
-    await ledger(page).getByRole('button', { name: 'Close the ledger' }).click();
+    await control(page, 'Close Inspect').click();
     await ledger(page).waitFor({ state: 'hidden' });
   });
 });
 
-test('on a phone the ledger takes the place of the tabs, with time in reach', async () => {
+test('on a phone the ledger is whole, with time in reach', async () => {
   const options = {
     viewport: { width: 390, height: 844 },
     hasTouch: true,
@@ -87,7 +90,6 @@ test('on a phone the ledger takes the place of the tabs, with time in reach', as
   };
   await withDetails(site, options, async (page) => {
     await openStory(page, 'unclean_election_loses_committed_records');
-    await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.id === 'ledger-title');
     await slider(page).press('End');
     await ledger(page).getByRole('button', { name: 'b2' }).tap();
     await ledger(page)
@@ -98,8 +100,8 @@ test('on a phone the ledger takes the place of the tabs, with time in reach', as
     const wide = await ledger(page).evaluate((panel) => panel.scrollWidth - panel.clientWidth);
     assert.equal(wide, 0, 'nothing scrolls sideways');
     assert.deepEqual(await faults(page), []);
-    await ledger(page).getByRole('button', { name: 'Close the ledger' }).tap();
-    await page.getByRole('tab', { name: 'Events' }).waitFor();
-    await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.textContent === 'Tools');
+    await control(page, 'Close Inspect').tap();
+    await ledger(page).waitFor({ state: 'detached' });
+    await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.ariaLabel === 'Inspect');
   });
 });

@@ -73,7 +73,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
 
     await t.test('a record is seen at the leader, at the followers, and then below the flag', async () => {
       await press('Send a record');
-      await within(2, recordOn(page, 1, 3));
+      await within(3, recordOn(page, 1, 3));
       assert.equal(await recordOn(page, 2, 3).count(), 0);
       for (const follower of [2, 3]) await within(6, recordOn(page, follower, 3));
       assert.equal(await committed(1, 3).count(), 0, 'the leader has not heard of the copies yet');
@@ -104,7 +104,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       async () => {
         await press('the leader acks=1', 'radio');
         await press('Send a record');
-        await within(3, told(/K\s+✓ written/));
+        await within(4, told(/K\s+✓ written/));
         await playFor(page, 2000);
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));

@@ -100,7 +100,8 @@ test('everything is reached and done by keyboard alone', async () => {
     }
     for (const wanted of [
       /^select/,
-      /tools-button/,
+      /help-button/,
+      /details-button/,
       /primary/,
       /term/,
       /input.* key/,

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { openDetails } from './controls.mjs';
 import { of, openPage, openSite, shown } from './site.mjs';
 
 let site;
@@ -26,7 +27,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
   });
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records`);
   await shown(page);
-  await page.getByRole('button', { name: 'Details', exact: true }).click();
+  await openDetails(page);
   await page.getByRole('tab', { name: 'Why' }).click();
   await page.getByLabel('Place in the run').focus();
   const tops = new Set();
@@ -56,7 +57,7 @@ test('on a phone it follows the answer, and can be scrolled to above the control
   });
   await page.goto(`${site.address}?story=every_replica_down_then_back`);
   await shown(page);
-  await page.getByRole('button', { name: 'Details', exact: true }).click();
+  await openDetails(page);
   await page.getByLabel('Place in the run').focus();
   for (let i = 0; i < 30; i++) await page.keyboard.press('Shift+ArrowRight');
   await page.getByRole('tab', { name: 'Why' }).tap();

@@ -142,7 +142,7 @@ test('a panel that does not load is told in its place, and comes when it can; th
 
 for (const [file, button, dialog] of [
   ['dialog', 'Share', /Share/],
-  ['edit', 'Story text', /./],
+  ['edit', 'Story text', /Story text/],
   ['story_finder', 'Stories', /want to know/],
 ]) {
   test(`what ${button} needs does not load: it is told, and asking again brings it`, async () => {
@@ -157,7 +157,10 @@ for (const [file, button, dialog] of [
     await page.getByText('A part of this page could not be loaded.').waitFor();
     await page.unroute(`**/*.${file}.js`);
     await open();
-    await page.getByRole('dialog', { name: dialog }).first().waitFor();
+    await page
+      .getByRole(file === 'edit' ? 'textbox' : 'dialog', { name: dialog })
+      .first()
+      .waitFor();
     assert.equal(await of(page, 'text'), text);
     await page.close();
   });

@@ -160,7 +160,7 @@ for (const [name, body] of [
     await openTool(embed, 'Story text');
     await embed.getByRole('textbox', { name: 'Story text' }).fill(STORY);
     await page.keyboard.press('Escape');
-    await control(embed, 'Details').click();
+    await control(embed, 'Inspect').click();
     await control(embed, 'Share').click();
     await embed.getByRole('tab', { name: 'Embed' }).click();
     await embed.getByRole('radio', { name: 'iframe' }).check();

@@ -24,11 +24,12 @@ const copied = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 async function share(page, name) {
   if ((await dialog(page).count()) === 0 || !(await dialog(page).isVisible())) {
-    if (!(await control(page, 'Share').isVisible())) await control(page, 'Tools').click();
     await control(page, 'Share').click();
     await dialog(page).waitFor();
   }
-  await tab(page, name).click();
+  const hasOwnTab = ['Link', 'Picture', 'Embed'].includes(name);
+  await tab(page, hasOwnTab ? name : 'More').click();
+  if (!hasOwnTab) await control(dialog(page), name).click();
 }
 
 async function copy(page, name) {
@@ -228,7 +229,7 @@ test('by keyboard: tabs by arrows, Escape closes and gives the focus back', asyn
     await tab(page, 'Link').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
-    assert.equal(await tab(page, 'Story').getAttribute('aria-selected'), 'true');
+    assert.equal(await tab(page, 'Embed').getAttribute('aria-selected'), 'true');
     const before = await of(page, 'position');
     await page.keyboard.press('.');
     assert.equal(await of(page, 'position'), before, 'keys of the page wait while the dialog is open');

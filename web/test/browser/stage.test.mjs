@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
+import { openTool, toggleLayer } from './controls.mjs';
 import { borrowPage, of, openPage, openSite, serveEmbed, shown, waitForEngine, withPage } from './site.mjs';
 import { collisions, headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
 
@@ -100,7 +101,7 @@ test('with acks=0 nothing is called acknowledged, on the stage or in its interna
   const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
   const sensor = page.getByRole('button', { name: /^sensor/ });
   assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent$/);
-  await button(page, 'Internals').click();
+  await toggleLayer(page);
   await page.locator('.st-internals').getByRole('button', { name: 'sensor acks=0 · sent 1', exact: true }).waitFor();
   await recordOn(page, 1, 3).waitFor();
 });
@@ -142,7 +143,7 @@ for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) 
     for (const part of [recordOn(page, 3, 2), page.locator('.st-fetch').last()])
       await assertWithin(part, rowOf(page, 3));
     assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 950, 'the stage fills its place');
-    await button(page, 'Internals').click();
+    await toggleLayer(page);
     await assertWithin(page.locator('.st-band > span').last(), rowOf(page, 3));
   });
 }
@@ -153,8 +154,7 @@ for (const partitions of [3, 6]) {
       story: `cluster brokers=3\ntopic orders partitions=${partitions} replication-factor=3`,
       height: 600,
     });
-    await button(page, 'Tools').click();
-    await button(page, 'Cluster').click();
+    await openTool(page, 'Cluster');
     await page.getByRole('button', { name: /^Create a topic/ }).click();
     await page.getByRole('dialog').getByRole('textbox').first().fill('payments');
     await page.keyboard.press('Enter');
@@ -197,15 +197,15 @@ for (const width of [1280, 390]) {
   });
 }
 
-test('the details are closed at first, and stay open for who has opened them', async () => {
+test('the dock is closed at first, and stays open for who has opened it', async () => {
   await withPage(site, desktop, async (page) => {
     assert.equal(await page.locator('.side, .lanes').count(), 0);
-    await button(page, 'Details').click();
+    await button(page, 'Inspect').click();
     await waitForEngine(page);
     await page.waitForLoadState('networkidle');
     await page.reload();
     await page.getByRole('tab', { name: 'Why' }).click();
     await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
-    await page.locator('.lanes').waitFor();
+    await page.getByLabel('Pace').waitFor();
   });
 });

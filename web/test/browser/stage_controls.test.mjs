@@ -128,10 +128,12 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await see(rowOf(page, 4).locator('.st-empty'));
       });
 
-      await lesson('the legend and the other ways to fail are one click away', async () => {
+      await lesson('the legend and the other ways to fail are close at hand', async () => {
+        await press('Inspect');
         await press('Legend');
         assert.ok(await isInViewport(page.getByText('Earlier records are out of sight.')));
         await page.keyboard.press('Escape');
+        await press('Inspect');
         await press('Stop, pause, power loss and more: broker 2');
         for (const name of [/^Stop/, /^Pause/, /power/i])
           await page.locator('dialog.menu').getByRole('button', { name }).first().waitFor();

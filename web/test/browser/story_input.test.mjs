@@ -42,9 +42,8 @@ test('comments and blank lines stay in the editor, in the shared story and in th
     await page.reload();
     await openTool(page, 'Story text');
     assert.equal(await editor(page).inputValue(), story);
-    await page.keyboard.press('Escape');
     await control(page, 'Share').click();
-    await page.getByRole('tab', { name: 'Story', exact: true }).click();
+    await page.getByRole('tab', { name: 'More', exact: true }).click();
     assert.equal(await page.locator('.share textarea').inputValue(), story);
   }));
 
@@ -71,7 +70,7 @@ test('pasted or opened as a file, in any common form and encoding, it is the sam
     };
     for (const [name, buffer] of Object.entries(files)) {
       await openTool(page, 'Story text');
-      await page.locator('.edit input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer });
+      await page.locator('.story-text input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer });
       await page.getByText(`${name} is loaded,`).waitFor();
       await control(page, 'Run it').click();
       assert.equal(await digestAtTheEnd(page), clean, name);

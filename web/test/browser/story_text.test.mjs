@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { control, desktop, openTool, withDetails } from './controls.mjs';
+import { desktop, openTool, slider, withDetails } from './controls.mjs';
 import { of, openSite } from './site.mjs';
 
 let site;
@@ -12,16 +12,15 @@ before(async () => {
 });
 after(() => site.close());
 
-const dialog = (page) => page.locator('dialog.edit');
-const button = (page, name) => dialog(page).getByRole('button', { name, exact: true });
-const text = (page) => dialog(page).getByRole('textbox', { name: 'Story text' });
-const state = (page, words) => dialog(page).getByRole('status').getByText(words).waitFor();
+const tab = (page) => page.locator('.story-text');
+const button = (page, name) => tab(page).getByRole('button', { name, exact: true });
+const text = (page) => tab(page).getByRole('textbox', { name: 'Story text' });
+const state = (page, words) => tab(page).getByRole('status').getByText(words).waitFor();
 
 test('by keyboard alone the text is changed, its mistake found and mended, and run', async () => {
   await withDetails(site, desktop, async (page) => {
-    await control(page, 'Tools').press('Enter');
-    await control(page, 'Story text').press('Enter');
-    await text(page).waitFor();
+    await page.getByRole('tab', { name: 'Change' }).press('ArrowUp');
+    await text(page).focus();
     assert.deepEqual(await text(page).evaluate(({ selectionStart, scrollTop }) => [selectionStart, scrollTop]), [0, 0]);
     await page.keyboard.press('Control+a');
     await page.keyboard.insertText(
@@ -30,18 +29,18 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     await state(page, '1 error');
     await page.keyboard.press('Control+Enter');
     assert.equal(await text(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd)), 'b9');
-    assert.deepEqual(await dialog(page).locator('.is-error').allTextContents(), ['b9']);
+    assert.deepEqual(await tab(page).locator('.is-error').allTextContents(), ['b9']);
     await page.keyboard.type('b');
-    assert.deepEqual(await dialog(page).locator('.editor-proposals li').allTextContents(), ['b1', 'b2', 'b3']);
+    assert.deepEqual(await tab(page).locator('.editor-proposals li').allTextContents(), ['b1', 'b2', 'b3']);
     await page.keyboard.press('Control+Space');
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     assert.match(await text(page).inputValue(), /\ncrash b2 \n/);
     await state(page, /No syntax errors/);
     await page.keyboard.press('Control+Enter');
-    await dialog(page).waitFor({ state: 'hidden' });
+    await state(page, 'This text is now on the stage.');
     assert.match(await of(page, 'text'), /^# Mine\.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b2 \n/);
-    await page.keyboard.press('Control+z');
+    await slider(page).press('Control+z');
     await page.locator('.past').getByText('2 runs').waitFor();
   });
 });
@@ -53,7 +52,7 @@ test('a mistake that only running finds is shown at its place, and what was type
     await text(page).fill(wrong);
     await button(page, 'Run it').click();
     await state(page, 'The run failed:');
-    await dialog(page).getByRole('button', { name: 'line 4, column 1' }).click();
+    await tab(page).getByRole('button', { name: 'line 4, column 1' }).click();
     assert.equal(await text(page).evaluate((area) => area.selectionStart), wrong.indexOf('expect'));
     await page.keyboard.press('Escape');
     await openTool(page, 'Story text');
@@ -67,7 +66,7 @@ test('a file is opened, by choosing it and by dropping it; one that is too large
   await withDetails(site, desktop, async (page) => {
     await openTool(page, 'Story text');
     const file = (name, content) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
-    const input = dialog(page).locator('input[type=file]');
+    const input = tab(page).locator('input[type=file]');
     await input.setInputFiles(file('mine.story', 'cluster brokers=2\n'));
     await state(page, 'mine.story is loaded, and has not been run yet.');
     await input.setInputFiles(file('large.story', 'x'.repeat(4_194_305)));
@@ -82,8 +81,8 @@ test('a file is opened, by choosing it and by dropping it; one that is too large
       );
       return transfer;
     });
-    await dialog(page).locator('.editor').dispatchEvent('drop', { dataTransfer: dropped });
-    await dialog(page)
+    await tab(page).locator('.editor').dispatchEvent('drop', { dataTransfer: dropped });
+    await tab(page)
       .locator('.editor-errors')
       .getByText(/the story is too long: 1103318 bytes/)
       .waitFor();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
-import { control, openDetails, openTool } from './controls.mjs';
+import { control, openTool } from './controls.mjs';
 import { of, openPage, openSite, waitForEngine } from './site.mjs';
 import { isInViewport } from './visibility.mjs';
 
@@ -47,14 +47,11 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ]) {
-  test(`the brokers and their logs stay in sight, also with the details open, at ${width} × ${height}`, async () => {
+  test(`the brokers and their logs stay in sight beside the console, at ${width} × ${height}`, async () => {
     await withConsole({ viewport: { width, height } }, async ({ page, prompt, log }) => {
       await prompt.fill('kafka-topics --describe');
       await prompt.press('Enter');
       await log.getByText('Leader: 1').waitFor();
-      await assertBrokersInSight(page);
-      await openDetails(page);
-      await page.getByRole('tab', { name: 'Events' }).waitFor();
       await assertBrokersInSight(page);
       assert.ok((await prompt.boundingBox()).y < height, 'the prompt is in the window');
     });
@@ -76,7 +73,7 @@ test('by keyboard: completion, history, undo, and a record from producer to cons
     await page.keyboard.press('ArrowUp');
     assert.equal(await prompt.inputValue(), 'kafka-topics --create \\\n--topic payments');
     await page.keyboard.press('Control+c');
-    await button('Undo').press('Enter');
+    await button(/^Undo/).press('Enter');
     await log.getByText(/^undone/).waitFor();
     assert.doesNotMatch(await of(page, 'text'), /payments/);
 
@@ -90,9 +87,9 @@ test('by keyboard: completion, history, undo, and a record from producer to cons
     await page.keyboard.press('Control+c');
     await prompt.waitFor();
 
-    await button('Close the console').press('Enter');
-    await button('Tools').press('Enter');
-    await button('Console').press('Enter');
+    await button('Close Inspect').press('Enter');
+    await button('Inspect').press('Enter');
+    await page.getByRole('tab', { name: 'Console' }).press('Enter');
     await consumed.waitFor();
   });
 });

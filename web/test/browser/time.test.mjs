@@ -257,7 +257,8 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
     const rail = await page.locator('.rail').boundingBox();
     await page.touchscreen.tap(rail.x + rail.width * 0.75, rail.y + rail.height / 2);
-    await control(page, 'Details').tap();
+    await control(page, 'Inspect').tap();
+    await control(page, 'Lanes').tap();
     assert.ok((await seconds(page)) > 0.01);
     assert.ok(await page.locator('.lane.leader').isVisible());
     assert.ok(await page.getByLabel('Pace').isVisible());
@@ -266,7 +267,7 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
     assert.ok(legend.x + legend.width <= firstTime.x, 'the button for the legend ends before the first time');
     const wider = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(wider <= 0);
-    await control(page, 'Details').tap();
+    await control(page, 'Inspect').tap();
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
   });
 });

@@ -64,7 +64,7 @@ export async function playsAStep(element) {
   const { position, text } = await looksAt(element);
   /** @param {string} name */
   const press = (name) => element.getByRole('button', { name, exact: true }).click();
-  await press('Details');
+  await press('Inspect');
   await press('Step');
   await element
     .page()

@@ -82,7 +82,7 @@ test('the main path of the page', async () => {
   await until(async () => (await of('playing')) === null, 'it stops at the next caption');
   await until(() => of('digest'), 'the engine is there');
 
-  await firefox.click(button('Details'));
+  await firefox.click(button('Inspect'));
   const position = await of('position');
   const digest = await of('digest');
   await firefox.click(button('Step'));
@@ -132,7 +132,8 @@ test('from the disk: highwater.html, and the one-file script in a plain script t
   });
 
   await t.test('the console', async () => {
-    await firefox.click(button('Tools'));
+    await firefox.click(button('Inspect'));
+    await until(() => text('.side'), 'the dock is open');
     await firefox.click(button('Console'));
     await until(() => text('.command-line'), 'the console is open');
     await firefox.press(within('.command-line textarea'), `kafka-topics --describe${ENTER}`);

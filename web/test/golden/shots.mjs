@@ -96,8 +96,8 @@ async function ledger(site) {
     'light',
     `${site.address}?story=acks_1_record_is_lost_when_its_leader_dies`,
   );
-  await page.getByRole('button', { name: 'Tools' }).click();
-  await page.getByRole('button', { name: 'Ledger' }).click();
+  await page.getByRole('button', { name: 'Inspect', exact: true }).click();
+  await page.getByRole('tab', { name: 'Ledger' }).click();
   await page.getByLabel('Place in the run').press('End');
   await page.getByRole('region', { name: 'Durability ledger' }).getByRole('button', { name: 'm1' }).click();
   await page.getByText('This would have changed it:').waitFor();

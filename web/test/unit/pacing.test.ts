@@ -19,8 +19,8 @@ const holdsOf = (run: Timeline) =>
     .segments.filter(({ mode }) => mode === 'hold')
     .map(({ from, startMs, endMs }) => [from.position, Math.round(endMs - startMs)]);
 
-/** A caption is held for 1.2 s, and 20 ms for each character. The fixture's caption has the two texts below. */
-const CAPTION_HOLD_MS = 1200 + 20 * 'Headline.Text.'.length;
+/** The fixture's caption is short, so it is held for the least time that a headline stays. */
+const CAPTION_HOLD_MS = 2000;
 
 describe('event pace', () => {
   it('holds longer at more important moments', () => {
@@ -74,6 +74,9 @@ describe('event pace', () => {
   it('gives a caption the time to be read', () => {
     const run = timeline([moment(3, 1000, 'a', 3)], { captions: [caption(3, 1000)] });
     expect(holdsOf(run)).toEqual([[3, CAPTION_HOLD_MS]]);
+    // A longer one gets 1.2 s, and 20 ms for each character.
+    const long = { ...caption(3, 1000), headline: 'x'.repeat(40), text: 'y'.repeat(60) };
+    expect(holdsOf({ ...run, captions: [long] })).toEqual([[3, 3200]]);
   });
 
   it('never goes back in time, whatever the moments', () => {

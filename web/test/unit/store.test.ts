@@ -182,7 +182,7 @@ describe('acting through a menu', () => {
     expect(store.state.shownRun?.consoleOutput).toBeNull();
     store.send({ kind: 'console', view: { ...initialConsole, topic: 't' } });
     expect(store.state.shownRun?.consoleOutput?.[0]?.output).toMatch(/^Topic: t\t/);
-    store.send({ kind: 'console', view: null });
+    store.send({ kind: 'details', open: false });
     expect(store.state.shownRun?.consoleOutput).toBeNull();
   });
 

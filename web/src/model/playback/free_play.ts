@@ -77,6 +77,10 @@ export function speedUpFactor({ producers, partitions }: Board): number {
   return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? SPEED_UP_WHILE_RECORDS_QUEUE : 1;
 }
 
+/** A user who sends records in quick succession wants to see them arrive, not to read about each. */
+export const hasSeveralRecordsUnderWay = ({ producers }: Board): boolean =>
+  producers.flatMap(({ told = [] }) => told).filter(({ result }) => result === 'waiting').length > 1;
+
 /** While only idle fetches travel: about 20 frames a second. */
 const DELAY_WITH_FETCHES_MS = 35;
 /** While only the progress rings of parked requests move: about 12 frames a second. */

@@ -29,6 +29,8 @@ const MIN_GROUP_WALL_MS = 500;
 const MAX_STEP_WALL_MS = 450;
 /** A stretch with more than `minGroups` groups within `windowMicros` is dense. It is played at a constant rate. */
 const DENSE = { windowMicros: 5 * SECOND, minGroups: 100, wallMsPerSecond: 4000 };
+/** The least time for which playback at normal speed leaves a headline on screen. */
+export const MIN_HEADLINE_MS = 2000;
 const CAPTION_MS = { base: 1200, perLetter: 20, max: 5000 };
 /** A moment is held for `perWeightMs` for each point of weight above `zeroAtWeight`. */
 const HOLD = { perWeightMs: 150, zeroAtWeight: 2 };
@@ -85,7 +87,8 @@ function holdMsFor({ weight, captionCount }: MomentGroup, caption: Caption | und
   if (captionCount === 0) return momentMs;
   // The English text counts, so that a story takes the same time in every language. `language` is unset in English.
   const text = caption && (language ? englishTextOf(caption) : caption.headline + caption.text);
-  return Math.max(momentMs, Math.min(CAPTION_MS.max, CAPTION_MS.base + CAPTION_MS.perLetter * (text?.length ?? 0)));
+  const readingMs = Math.min(CAPTION_MS.max, CAPTION_MS.base + CAPTION_MS.perLetter * (text?.length ?? 0));
+  return Math.max(momentMs, MIN_HEADLINE_MS, readingMs);
 }
 
 /** Wall time grows with the logarithm of model time, from 300 to 1,600 ms. */

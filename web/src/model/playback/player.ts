@@ -8,8 +8,16 @@ import type { Place } from '../../engine/view';
 import type { Run, SearchResult } from '../run/run';
 import type { Presenter } from '../store/presenter';
 import type { ShownRun, State } from '../store/state';
-import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
-import { EVENT_SPEEDS, IDLE_ROUND_MICROS, idleRoundSchedule, type Pace, STEADY_RATES, stepSchedule } from './pacing';
+import { frameDelayMs, hasSeveralRecordsUnderWay, lookAheadMicros, speedUpFactor } from './free_play';
+import {
+  EVENT_SPEEDS,
+  IDLE_ROUND_MICROS,
+  idleRoundSchedule,
+  MIN_HEADLINE_MS,
+  type Pace,
+  STEADY_RATES,
+  stepSchedule,
+} from './pacing';
 import { extendAtSteadyPace, idleNoticeAt, searchNextMoment } from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { nextStop } from './playback_plan';
@@ -41,6 +49,10 @@ export class Player {
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
+  /** The narrated headline on screen, and the time of the frame that first showed it. */
+  #headline = { text: '', sinceMs: 0 };
+  /** Playback stands still until this time, so that the headline can be read. */
+  #waitsUntilMs = 0;
   /**
    * Whether to pause when free play next suggests an act that is possible only briefly. That pause clears it; the store
    * may set it.
@@ -63,6 +75,7 @@ export class Player {
     const { schedule } = shownRun;
     const startMs = wallMsAt(schedule, shownRun, 'leaving');
     this.#isSearchingPastEnd = false;
+    this.#waitsUntilMs = 0;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
     this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
@@ -88,6 +101,7 @@ export class Player {
     this.#playback.stop();
     this.#isSearchingPastEnd = false;
     this.#speedFactor = 1;
+    this.#waitsUntilMs = 0;
     this.presenter.run?.cancelSearch();
   }
 
@@ -171,7 +185,8 @@ export class Player {
   #onFrame(now: number): void {
     const onlyPaints = this.#nextFrameOnlyPaints;
     this.#nextFrameOnlyPaints = false;
-    if (!this.#isSearchingPastEnd) this.#advance(now);
+    if (now < this.#waitsUntilMs) this.#frames.request();
+    else if (!this.#isSearchingPastEnd) this.#advance(now);
     else if (onlyPaints) this.#frames.request();
     else this.#computeNextSlice();
   }
@@ -186,9 +201,17 @@ export class Player {
       return;
     }
     const { point, isLast } = frame;
+    const { furthestPosition } = this.presenter;
     this.#updateSkipNotice(point.segment);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
+    const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1;
+    const isNarrated = lastFrame?.narration && !hasSeveralRecordsUnderWay(lastFrame.board);
+    if (isUnhurried && isNarrated && this.#mustWaitForReader(lastFrame, now, pace.speed) && !isLast) {
+      // Time waits just before the event, because a headline that stayed after it would be untrue.
+      this.presenter.furthestPosition = furthestPosition;
+      this.presenter.showAt(lastFrame);
+    }
     const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
@@ -199,6 +222,15 @@ export class Player {
       this.#frames.request(shownRun?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shownRun.board) : 0);
     else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();
+  }
+
+  /** Whether the frame at `now` has replaced the headline of `lastFrame` too soon. If so, notes how long to wait. */
+  #mustWaitForReader({ caption }: ShownRun, now: number, speed: number): boolean {
+    const text = caption?.headline ?? '';
+    if (text !== this.#headline.text) this.#headline = { text, sinceMs: now };
+    if (this.presenter.shownRun?.caption?.headline === text) return false;
+    this.#waitsUntilMs = this.#headline.sinceMs + MIN_HEADLINE_MS / speed;
+    return now < this.#waitsUntilMs;
   }
 
   #showPoint({ time, minPosition, maxPosition }: SchedulePoint): void {

@@ -15,6 +15,8 @@ import type { PlayedAct, RunSource } from '../run/run';
 import { type OpenResult, prepareRun } from '../run/slices';
 import type { SavedBranch, SavedWork } from '../saved/saved_work';
 import { type Draft, nextKey, produceRequest, singleRecordDraft } from '../subjects/draft';
+import { isInWorkTab, openingTab } from './dock';
+import type { Intent } from './intent';
 import type { ShownRun } from './state';
 import { engineLists, StorePart } from './store_part';
 
@@ -26,13 +28,11 @@ type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | n
 type OnDone = (error: StoryError | null) => void;
 
 export class Actions extends StorePart {
-  /**
-   * Sends one record to a partition, with the produce form's key, value and acks. `losesAnswer` drops the leader's
-   * response.
-   */
-  sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
-    const partition = board.partitions.find((partition) => partition.name === partitionName);
-    if (partition !== undefined) this.produce(singleRecordDraft(this.presenter.state.draft, partition), losesAnswer);
+  /** Sends one record to a partition, with the produce form's key and value, and by default with its acks. */
+  sendRecord({ board }: ShownRun, intent: Extract<Intent, { kind: 'send-record' }>): void {
+    const partition = board.partitions.find(({ name }) => name === intent.partition);
+    if (partition === undefined) return;
+    this.produce(singleRecordDraft(this.presenter.state.draft, partition, intent.acks), intent.losesAnswer);
   }
 
   /**
@@ -42,7 +42,8 @@ export class Actions extends StorePart {
     const { shownRun, draft: typedDraft } = this.presenter.state;
     if (shownRun === null || draft.topic === '') return;
     const error = this.act(this.linesOf(produceRequest(draft, losesAnswer)) ?? '');
-    if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
+    if (error !== null)
+      this.presenter.updatePanels({ ...openingTab(this.presenter.state, 'produce'), draftError: error });
     else {
       this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
       this.player.play('forwards');
@@ -112,7 +113,8 @@ export class Actions extends StorePart {
     this.presenter.set({ menu: null });
     this.actInSlices(line, (error) => {
       if (error !== null) return this.presenter.refresh({ menu: menu && { ...menu, error } });
-      this.presenter.set({ menu: null, tab: 'happened', isAddingToSelection: false });
+      if (!isInWorkTab(this.presenter.state)) this.presenter.set({ tab: 'happened' });
+      this.presenter.set({ menu: null, isAddingToSelection: false });
       this.player.play('forwards');
     });
   }

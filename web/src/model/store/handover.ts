@@ -5,18 +5,20 @@
 import type { EngineHost } from '../../engine/engine';
 import type { Place } from '../../engine/view';
 import { produceRequest, singleRecordDraft } from '../subjects/draft';
-import type { Intent } from './intent';
+import type { Intent, Tab } from './intent';
 import type { Presenter } from './presenter';
 import { engineLists } from './store_part';
 
 type Kinds = readonly Intent['kind'][];
 const PLAYBACK: Kinds = ['play', 'pause', 'moment', 'next', 'back', 'at', 'scrub', 'start', 'end', 'faster', 'slower'];
-const DISPLAY: Kinds = ['open-partition', 'lane-rows', 'details', 'tab', 'overview', 'internals', 'disk-layer'];
+const DISPLAY: Kinds = ['open-partition', 'lane-rows', 'details', 'lanes', 'overview', 'internals', 'disk-layer'];
 const DIALOGS: Kinds = ['draft', 'produce-to', 'help', 'find-story', 'learn', 'your-cluster', 'dismiss'];
 /** A reel serves these intents only in part, so they also start the engine's download. */
 const BETTER_WITH_ENGINE: Kinds = ['select', 'ask', 'pace', 'idle-messages'];
 /** The intents that a reel can serve at any position. */
 const SERVED_BY_REEL: Kinds = [...PLAYBACK, ...DISPLAY, ...DIALOGS, ...BETTER_WITH_ENGINE, 'stop-computing'];
+
+const TABS_NEEDING_ENGINE: readonly Tab[] = ['ledger', 'metrics', 'console', 'story'];
 
 const ACTS: Kinds = ['act', 'send-record', 'produce', 'slow-connection'];
 const isAct = ({ kind }: Intent) => ACTS.includes(kind);
@@ -39,7 +41,7 @@ export class Handover {
     if (intent.kind === 'act') return placeOf(intent.line);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
     const partition = shownRun.board.partitions.find(({ name }) => name === intent.partition);
-    const request = partition && produceRequest(singleRecordDraft(state.draft, partition));
+    const request = partition && produceRequest(singleRecordDraft(state.draft, partition, intent.acks));
     return request ? placeOf(run?.session.actionLines(shownRun.position, request)) : null;
   }
 
@@ -79,6 +81,7 @@ export class Handover {
   #isServedByReel(intent: Intent): boolean {
     const { run, shownRun } = this.presenter;
     const hasPosition = (position: number) => run?.session.hasPosition?.(position) ?? false;
+    if (intent.kind === 'tab') return !TABS_NEEDING_ENGINE.includes(intent.tab);
     if (intent.kind === 'step') return hasPosition((shownRun?.position ?? 0) + intent.by);
     return intent.kind === 'go' ? hasPosition(intent.position) : SERVED_BY_REEL.includes(intent.kind);
   }

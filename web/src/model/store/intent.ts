@@ -1,16 +1,32 @@
 // An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them
 // all. Times are model time in µs, unless their name says otherwise.
 
-import type { ActionRequest, ConfigView, LedgerRow, Question, StoryListing } from '../../engine/view';
+import type { ActionRequest, ConfigView, LedgerRow, Question, StoryError, StoryListing } from '../../engine/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
 import type { OpenConsole } from '../run/console';
-import type { Draft } from '../subjects/draft';
+import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { MenuTarget } from '../subjects/target';
 
-/** The tabs of the side panel; `happened` is the event log. */
-export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
+/** The tabs of the Inspect dock; `happened` is the event log. */
+export type Tab =
+  | 'happened'
+  | 'why'
+  | 'inspector'
+  | 'internals'
+  | 'ledger'
+  | 'metrics'
+  | 'produce'
+  | 'console'
+  | 'story'
+  | 'change';
+
+/** A story's text that could not be run, for the editor. */
+export interface FailedStory {
+  text: string;
+  error: StoryError;
+}
 
 /** A rectangle on the screen (px). */
 export type ScreenRect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
@@ -22,7 +38,7 @@ export interface PastedContent {
 
 /** The tab of the edit dialog, and whose settings it shows. */
 export interface Editing {
-  tab: 'settings' | 'rules' | 'story';
+  tab: 'settings' | 'rules';
   owner: ConfigOwner | null;
 }
 
@@ -73,9 +89,8 @@ export type Intent =
   | Extract<ActionRequest, { kind: 'slow-connection' }>
   /** Runs the story again with another number of controllers. */
   | { kind: 'controllers'; count: number; combined: boolean }
-  | { kind: 'console'; view: OpenConsole | null }
+  | { kind: 'console'; view: OpenConsole }
   | { kind: 'console-status'; words: string }
-  | { kind: 'ledger'; open: boolean }
   | { kind: 'ledger-part'; part: OpenLedger['part'] }
   /** Expands the ledger's row for a producer's `n`-th record and selects `record`, if any; a null row collapses it. */
   | { kind: 'ledger-row'; row: OpenLedger['row']; record: Entity | null }
@@ -87,24 +102,24 @@ export type Intent =
   | { kind: 'open-partition'; partition: string | null }
   /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
   | { kind: 'lane-rows'; first: number }
-  /** Opens or closes both the side panel and the time line's list of partitions. */
-  | { kind: 'details'; open: boolean }
+  /** `details` is the Inspect dock, and `lanes` the expanded time line. */
+  | { kind: 'details' | 'lanes'; open: boolean }
   /**
-   * `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single
-   * messages.
+   * `overview` is the grid of all partitions; `internals` keeps the stage's layer of offsets, metadata and single
+   * messages on while its tab is closed.
    */
   | { kind: 'overview' | 'internals'; isOn: boolean }
   /** Starts free play from its beginning: as it is shipped, or with one partition fewer than it has now. */
   | { kind: 'free-play' | 'remove-partition' }
-  /** With `losesAnswer`, the network drops the leader's response. */
-  | { kind: 'send-record'; partition: string; losesAnswer?: boolean }
+  /** With `losesAnswer`, the network drops the leader's response. `acks` applies to this record only. */
+  | { kind: 'send-record'; partition: string; losesAnswer?: boolean; acks?: Acks }
   /** These three change the produce form, send its record, and open it for a partition. */
   | { kind: 'draft'; change: Partial<Draft> }
   | { kind: 'produce' }
   | { kind: 'produce-to'; partition: string }
   | { kind: 'story'; listing: StoryListing }
   | { kind: 'tab'; tab: Tab }
-  | { kind: 'help' | 'metrics' | 'find-story' | 'share'; open: boolean }
+  | { kind: 'help' | 'find-story' | 'share'; open: boolean }
   /** Opens "Can my settings lose a record?"; null closes it. */
   | { kind: 'find-loss'; request: { paste?: string } | null }
   | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
@@ -118,7 +133,8 @@ export type Intent =
   | { kind: 'what-if'; whatIf: WhatIfRequest | null }
   /** In a comparison, jumps to where the two runs first differ. */
   | { kind: 'first-difference' }
-  /** Opens the dialog for settings, rules and story text; null closes it. */
+  | { kind: 'edit-story'; failed: FailedStory }
+  /** Opens the dialog for settings and rules; null closes it. */
   | { kind: 'edit'; editing: Editing | null }
   /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
   | { kind: 'idle-messages' | 'disk-layer'; isOn: boolean }

@@ -8,6 +8,7 @@ import type { ProblemText } from '../../text/problem';
 import { placeAtLinkTime, placeOfLink } from '../run/link_place';
 import { Run } from '../run/run';
 import type { OpenedLink } from '../saved/link_content';
+import { openingTab } from './dock';
 import { engineLists, StorePart } from './store_part';
 
 /**
@@ -60,7 +61,7 @@ export class LinkOpener extends StorePart {
     const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
     this.player.halt();
     this.resetState({ ...engineLists(engine), ...this.branches.begin(run, metadata), ...view, story: metadata });
-    this.presenter.set({ isFromLink: true, ...(selected !== null && { sideOpen: true, tab: 'inspector' }) });
+    this.presenter.set({ isFromLink: true, ...(selected !== null && openingTab(this.presenter.state, 'inspector')) });
     this.presenter.replan();
     this.presenter.showAt(place);
     this.prefillDraft();

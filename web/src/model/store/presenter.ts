@@ -4,7 +4,7 @@
 // loaded, a reel.
 
 import type { EngineHost } from '../../engine/engine';
-import { captionAtPosition } from '../../engine/timeline';
+import { captionAtPosition, captionStop } from '../../engine/timeline';
 import type { Board, Place, StoryListing } from '../../engine/view';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { inLanguage, language } from '../../text/language';
@@ -223,8 +223,11 @@ export class Presenter {
   }
 
   #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
-    if (nextStop(plan, position) !== null) return 'step';
-    const hasUserActed = plan.timeline.acts.some(({ byHand }) => byHand);
+    const { acts, captions } = plan.timeline;
+    const hasUserActed = acts.some(({ byHand }) => byHand);
+    // A shipped story ends with its last caption, although its run may have more moments.
+    const isTold = Boolean(this.state.story?.name) && captions.every((each) => captionStop(each).position <= position);
+    if (nextStop(plan, position) !== null && (hasUserActed || !isTold)) return 'step';
     return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-past-end';
   }
 

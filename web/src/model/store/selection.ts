@@ -4,17 +4,18 @@
 import type { Player } from '../playback/player';
 import { type Entity, sameEntity } from '../subjects/entity';
 import { isEntity, type MenuTarget, menuTargetOf, nodeOf } from '../subjects/target';
+import { isInWorkTab } from './dock';
 import type { ScreenRect } from './intent';
 import { isServer, type Presenter } from './presenter';
 import type { State } from './state';
 
 /**
- * Replaces the selection. The inspector tab opens unless *Why* is open; without a selection it gives way to Events
- * ('happened').
+ * Replaces the selection. Its tab opens unless *Why* or a tab for longer work is open; without a selection it gives way
+ * to Events ('happened').
  */
 export function select(presenter: Presenter, selected: Entity | null): void {
   let { tab } = presenter.state;
-  if (selected !== null && tab !== 'why') tab = 'inspector';
+  if (selected !== null && tab !== 'why' && !isInWorkTab(presenter.state)) tab = 'inspector';
   if (selected === null && tab === 'inspector') tab = 'happened';
   presenter.updatePanels({ selected, alsoSelected: [], isAddingToSelection: false, userQuestion: null, tab });
 }

@@ -40,7 +40,7 @@ import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
 import type { MenuTarget } from '../subjects/target';
-import type { Editing, OpenLedger, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { Editing, FailedStory, OpenLedger, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 
 /** The content of the panel beside the picture. It is empty while that panel is closed. */
 export interface SidePanel {
@@ -147,13 +147,15 @@ export class State {
   openPartition: string | null = null;
   /** How far the time line's list of partitions is scrolled, in rows. */
   firstLane = 0;
-  /** Whether the time bar is expanded to show its lanes, and whether the panel beside the picture is open. */
+  /** Whether the time bar is expanded to show its lanes, and whether the Inspect dock is open. */
   lanesOpen = false;
   sideOpen = false;
   /** Whether the overview of all partitions is shown; null until the user chooses. */
   overview: boolean | null = null;
   /** Whether the stage shows its layer of offsets, metadata and single messages. */
   internals = false;
+  /** The user wants that layer also while its tab is closed. */
+  keepsInternals = false;
   menu: OpenMenu | null = null;
   /** What was put into menus' forms; it stays when a menu closes. */
   formValues: FormValues = {};
@@ -174,7 +176,7 @@ export class State {
   draftError: StoryError | null = null;
   tab: Tab = 'happened';
   helpOpen = false;
-  metricsOpen = false;
+  failedStory: FailedStory | null = null;
   /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
   lossSearch: { paste?: string } | null = null;
   finderOpen = false;
@@ -189,7 +191,7 @@ export class State {
   whatIfResult: WhatIf | null = null;
   comparison: ShownComparison | null = null;
   shareOpen = false;
-  /** The open dialog for editing the settings or the story's text. Null if it is closed. */
+  /** The open dialog for editing the settings or the rules. Null if it is closed. */
   editing: Editing | null = null;
   /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
   idleMessages = false;

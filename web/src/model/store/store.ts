@@ -27,9 +27,10 @@ import { noStorage } from '../saved/tab_storage';
 import { sameEntity } from '../subjects/entity';
 import { Actions } from './actions';
 import type { Comparer } from './comparer';
+import { closingDock, isTabOpen, openingTab } from './dock';
 import { type Download, downloadWithNotices } from './downloads';
 import { Handover } from './handover';
-import type { Intent } from './intent';
+import type { Intent, Tab } from './intent';
 import { LinkOpener } from './link_opener';
 import { Presenter } from './presenter';
 import { openMenu, select, toggleSelected } from './selection';
@@ -298,9 +299,9 @@ export class Store {
     slower: () => this.#player.changePace(-1),
     pace: ({ pace }) => this.#player.setPace(pace),
 
-    select: ({ entity, add }, { selected, alsoSelected }) => {
+    select: ({ entity, add }, { selected, alsoSelected, tab }) => {
       if (entity !== null && add) return toggleSelected(this.#presenter, entity);
-      if (entity !== null) this.#presenter.set({ sideOpen: true });
+      if (entity !== null) this.#presenter.set(openingTab(this.state, tab === 'why' ? tab : 'inspector'));
       const isSelectedAlone = sameEntity(entity, selected) && alsoSelected.length === 0;
       select(this.#presenter, isSelectedAlone ? null : entity);
     },
@@ -315,15 +316,14 @@ export class Store {
     act: ({ line }) => this.#actions.actAndPlay(line),
     'slow-connection': (request) => this.#actions.actAndPlay(this.#actions.linesOf(request) ?? ''),
     controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
-    'send-record': ({ partition, losesAnswer }, { shownRun }) =>
-      shownRun && this.#actions.sendRecord(shownRun, partition, losesAnswer),
+    'send-record': (intent, { shownRun }) => shownRun && this.#actions.sendRecord(shownRun, intent),
     draft: ({ change }, { draft }) => this.#presenter.refresh({ draft: { ...draft, ...change }, draftError: null }),
     produce: (_, { draft }) => this.#actions.produce(draft),
     'produce-to': ({ partition: name }, state) => {
       const found = state.shownRun?.board.partitions.find((partition) => partition.name === name);
       if (found === undefined) return;
       const draft = { ...state.draft, topic: found.topic, partition: found.partition };
-      this.#presenter.updatePanels({ draft, openPartition: name, sideOpen: true, tab: 'produce', menu: null });
+      this.#openTab('produce', { draft, openPartition: name });
     },
     'switch-branch': ({ branch }) => this.#actions.switchTo(branch),
     'rename-branch': ({ branch, title }) => this.#branches.rename(branch, title),
@@ -341,19 +341,21 @@ export class Store {
     recover: () => this.#stories.startOver(),
     dismiss: () => this.#presenter.set({ problem: null, idleNotice: null }),
 
-    ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
-    tab: ({ tab }) => this.#presenter.updatePanels({ tab, sideOpen: true }),
-    details: ({ open }) => this.#presenter.updatePanels({ lanesOpen: open, sideOpen: open }),
+    ask: ({ question }) => this.#openTab('why', { userQuestion: question }),
+    tab: ({ tab }) => this.#openTab(tab),
+    'edit-story': ({ failed }) => this.#openTab('story', { failedStory: failed, editing: null }),
+    details: ({ open }, state) => this.#presenter.updatePanels(open ? { sideOpen: true } : closingDock(state)),
+    lanes: ({ open }) => this.#presenter.set({ lanesOpen: open }),
     'open-partition': ({ partition }) => this.#presenter.updatePanels({ openPartition: partition }),
     'lane-rows': ({ first }) => this.#presenter.refresh({ firstLane: first }),
     overview: ({ isOn }) => this.#presenter.set({ overview: isOn }),
-    internals: ({ isOn }) => this.#presenter.set({ internals: isOn }),
+    internals: ({ isOn }, state) =>
+      this.#presenter.set({ keepsInternals: isOn, internals: isOn || isTabOpen(state, 'internals') }),
     'idle-messages': ({ isOn }) => this.#presenter.set({ idleMessages: isOn }),
     'disk-layer': ({ isOn }) => this.#presenter.set({ diskLayer: isOn }),
-    console: ({ view }) => this.#presenter.refresh({ console: view, menu: null }),
+    console: ({ view }) => this.#openTab('console', { console: view }),
     'console-status': ({ words }, { console }) =>
       console && this.#presenter.set({ console: { ...console, status: words } }),
-    ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
     'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
     'ledger-row': ({ row, record }, { ledger, shownRun, selected }) => {
       // Without its cached content, the ledger is read again, now with this row's history.
@@ -366,7 +368,6 @@ export class Store {
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
     learn: ({ page }) => this.#presenter.set({ coursePage: page }),
-    metrics: ({ open }) => this.#setAndPauseIf(open, { metricsOpen: open }),
     'find-loss': ({ request }) => this.#setAndPauseIf(request !== null, { lossSearch: request }),
     'your-cluster': ({ open, pasted = null }) => this.#setAndPauseIf(open, { clusterOpen: open, pasted, whatIf: null }),
     edit: ({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null }),
@@ -380,6 +381,12 @@ export class Store {
   #startFreePlay(text: string): void {
     this.#player.pausesAtSuggestion = true;
     this.#stories.open({ text, isFreePlay: true });
+  }
+
+  /** The metrics and the story's text are those of a run that stands still, so their tabs pause it. */
+  #openTab(tab: Tab, change: Partial<State> = {}): void {
+    if (tab === 'metrics' || tab === 'story') this.#player.pause();
+    this.#presenter.updatePanels({ ...openingTab(this.state, tab), menu: null, ...change });
   }
 
   #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {
@@ -405,8 +412,7 @@ export class Store {
       // After a record is sent with acks=1, playback must pause for the next suggestion: to crash the leader before it
       // is copied.
       if (action.acks === '1') this.#player.pausesAtSuggestion = true;
-      this.send({ kind: 'draft', change: { acks: action.acks } });
-      this.send({ kind: 'send-record', partition: action.partition });
+      this.send({ kind: 'send-record', partition: action.partition, acks: action.acks });
     }
   }
 

@@ -8,6 +8,7 @@ import type { Player } from '../playback/player';
 import type { Branches } from '../run/branches';
 import type { SliceRunner } from '../run/slices';
 import { acksInUse } from '../subjects/draft';
+import { isInWorkTab, openingTab } from './dock';
 import type { Presenter } from './presenter';
 import { initialState, type State } from './state';
 
@@ -38,9 +39,11 @@ export class StorePart {
    */
   protected resetState(change: Partial<State>): void {
     const { stories, commands, trafficKinds, rules } = this.presenter.state;
-    const { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
-    const view = { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion };
-    this.presenter.state = { ...initialState, stories, commands, trafficKinds, rules, ...view, ...change };
+    const { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
+    const view = { lanesOpen, sideOpen, keepsInternals, idleMessages, diskLayer, pace, reducedMotion };
+    const tab = isInWorkTab(this.presenter.state) ? this.presenter.state.tab : 'happened';
+    const dock = openingTab({ ...initialState, keepsInternals }, tab);
+    this.presenter.state = { ...initialState, stories, commands, trafficKinds, rules, ...dock, ...view, ...change };
   }
 
   /** Sets the initial values of the produce form, whose content is the draft. */

@@ -58,15 +58,14 @@ export class StoryOpener extends StorePart {
 
   #show(opened: OpenResult, story: StoryMetadata, at: string | null): void {
     this.player.halt();
-    const ledger = this.presenter.state.ledger && { ...this.presenter.state.ledger, row: null };
     if ('error' in opened) {
       this.branches.leave();
-      this.resetState({ ...this.branches.listed(), story, ledger });
+      this.resetState({ ...this.branches.listed(), story });
       this.replaceRunWith({ kind: 'story-broken', message: opened.error.message });
       return;
     }
     const { run } = opened;
-    this.resetState({ ...this.branches.begin(run, story), story, ledger });
+    this.resetState({ ...this.branches.begin(run, story), story });
     this.presenter.replan();
     const requested = at === null ? null : parsePlace(run, at);
     this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !isFreePlay(run.timeline) });

@@ -22,8 +22,8 @@ export function fitDraft(draft: Draft, partitions: readonly string[]): Draft {
 }
 
 /** What the stage's *Send* button sends: one record with the draft's key, value and acks. */
-export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionView): Draft {
-  return { ...draft, topic, partition, count: '', rate: '', headers: '' };
+export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionView, acks = draft.acks): Draft {
+  return { ...draft, topic, partition, acks, count: '', rate: '', headers: '' };
 }
 
 /** With `losesAnswer`, the network drops the leader's response. */

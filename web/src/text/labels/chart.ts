@@ -16,4 +16,5 @@ export const chartWords = labelFile('chart', {
   currentValue: ($: { value: Value }) => ((selects($.value, 'none') ? "now –" : text`now ${$.value}`)),
   goToPeak: ($: { value: Value; time: number }) => (text`Go to the peak: ${$.value} at ${functions.CLOCK($.time)} s`),
   change: ($: { value: Value; time: number }) => ((selects($.value, 'none') ? text`not reported from ${functions.CLOCK($.time)} s` : text`${$.value} from ${functions.CLOCK($.time)} s`)),
+  outdated: "Pause to bring the charts up to date.",
 });

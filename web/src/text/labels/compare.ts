@@ -15,7 +15,7 @@ export const compareWords = labelFile('compare', {
     'unclean-leader-election-enable': "An out-of-sync copy may lead (unclean election)",
   },
   switchOffRule: "Switch off one of Kafka’s rules",
-  switchOn: ($: { rule: Value }) => (text`Switch on: ${$.rule}`),
+  switchOn: "Switch it on",
   originalRun: "As it ran",
   changedRun: "With one change",
   chooseOtherChange: ($: { setting: Value }) => (text`${$.setting}: choose another change`),
@@ -26,4 +26,5 @@ export const compareWords = labelFile('compare', {
   next: "Next",
   seconds: ($: { clock: Value }) => (text`${$.clock} s`),
   firstDifference: "First difference",
+  switchOff: "Switch it off",
 });

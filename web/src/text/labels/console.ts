@@ -31,7 +31,6 @@ export const consoleWords = labelFile('console', {
   waiting: "waiting for the response …",
   omittedLines: ($: { lines: Value }) => (($.lines === 1 ? "One earlier line is omitted." : text`${$.lines} earlier lines are omitted.`)),
   output: "Output",
-  close: "Close the console",
   tools: {
     describe: "Topics",
     'get-offsets': "Offsets",

@@ -7,6 +7,5 @@ export const editWords = labelFile('edit', {
   tabs: {
     settings: "Settings",
     rules: "Rules of Kafka",
-    story: "Story text",
   },
 });

@@ -5,7 +5,6 @@ import { functions, text } from '../phrases';
 
 export const ledgerWords = labelFile('ledger', {
   title: "Durability ledger",
-  close: "Close the ledger",
   viewSelector: "What to show",
   views: {
     records: "Records",

@@ -1,7 +1,7 @@
 // Written by `npm run labels` from messages/en/page/page.ftl.
 
 import { labelFile, type Value } from '../label_file';
-import { functions, text } from '../phrases';
+import { text } from '../phrases';
 
 export const pageWords = labelFile('page', {
   documentTitle: "Highwater: how Apache Kafka keeps copies of a partition",
@@ -14,27 +14,14 @@ export const pageWords = labelFile('page', {
   stories: "Stories",
   yourCluster: "Your cluster",
   share: "Share",
-  tools: "Tools",
-  produce: "Produce",
-  cluster: "Cluster",
-  clusterActions: "Actions on the cluster",
-  settings: "Settings",
-  console: "Console",
-  ledger: "Ledger",
   whatIf: "What if …?",
-  metrics: "Metrics",
-  findLoss: "Can my settings lose a record?",
-  storyText: "Story text",
   help: "Help",
-  layers: "Also on the stage",
-  idleMessages: "heartbeats and idle fetches",
-  diskLayer: "what is flushed to disk",
   loadingEngine: ($: { acts: Value }) => (($.acts === 0 ? "Loading the engine …" : $.acts === 1 ? "Loading the engine … Your action waits for it." : text`Loading the engine … ${$.acts} actions wait for it.`)),
   computingRun: "Computing the run …",
   stopComputing: "Stop",
   cannotPlayEmbed: "This example cannot be played",
   notKafka: "This is not Kafka any more.",
-  rulesOff: ($: { names: readonly (number | string)[] }) => ((functions.COUNT($.names) === 1 ? text`The rule ${$.names} is switched off.` : text`Rules switched off: ${$.names}.`)),
+  rulesOff: ($: { count: Value }) => (($.count === 1 ? "A safety rule is switched off." : text`${$.count} safety rules are switched off.`)),
   openRules: "Rules",
   changedStoryTitle: ($: { title: Value }) => (text`${$.title}, changed`),
   untitled: "A simulated Kafka cluster.",
@@ -49,25 +36,13 @@ export const pageWords = labelFile('page', {
   changesButton: ($: { count: Value }) => (text`What changed (${$.count})`),
   changesTitle: "What changed since your action, the most important first",
   showAllBrokers: ($: { count: Value }) => (text`Brokers without a copy are left out. Show all ${$.count}`),
-  viewSwitches: {
-    overview: "All partitions",
-    internals: "Internals",
-  },
-  viewSwitchHints: {
-    overview: "Every replica on every broker, to pick what the stage shows",
-    internals: "What the leader knows of each follower, metadata lag, and every message",
-  },
   startOver: "Start over",
   undo: "Undo",
-  details: "Details",
-  closeDetails: "Close the details",
   openInFull: "Open in full",
-  sidePanel: "Explanation and actions",
-  tabs: {
-    happened: "Events",
-    why: "Why",
-    inspector: "Inspector",
-    produce: "Produce",
-  },
   changedUntitledStory: "A story, changed",
+  inspect: "Inspect",
+  allPartitions: "All partitions",
+  cluster: "Cluster",
+  findLoss: "Can my settings lose a record?",
+  settings: "Settings",
 });

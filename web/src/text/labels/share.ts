@@ -7,11 +7,9 @@ export const shareWords = labelFile('share', {
   title: "Share",
   tabs: {
     link: "Link",
-    embed: "Embed",
-    story: "Story",
     picture: "Picture",
-    text: "Text",
-    diagram: "Sequence",
+    embed: "Embed",
+    more: "More",
   },
   introductions: {
     link: "Opens this story at this moment, with everything you did in it. The link contains the story and your actions; nothing is stored on a server.",
@@ -52,4 +50,9 @@ export const shareWords = labelFile('share', {
   emptyInterval: "Nothing happened between these times.",
   ownStory: "A story of my own",
   characterCount: ($: { letters: Value }) => (text`${$.letters} characters`),
+  otherFormats: {
+    story: "Story",
+    text: "Text",
+    diagram: "Sequence",
+  },
 });

@@ -23,4 +23,5 @@ export const storyWords = labelFile('story', {
   suggestions: "Suggestions",
   suggestionsHint: "Ctrl+Space moves here from the text.",
   syntaxHint: "Each line is a command, followed by arguments and key=value options.",
+  isOnStage: "This text is now on the stage.",
 });

@@ -20,4 +20,20 @@ export const timeWords = labelFile('time', {
   stepNumber: ($: { steps: Value }) => (text`step ${$.steps}`),
   stepOf: ($: { step: Value; steps: Value }) => (text`${$.step} of ${$.steps}`),
   slowMotionNote: "slowed network in slow motion",
+  lanes: "Lanes",
+  sent: ($: { name: Value }) => ((selects($.name, 'none') ? "sent" : text`${$.name} sent`)),
+  sentAndLost: ($: { name: Value }) => (text`${$.name} sent, lost`),
+  leads: ($: { leader: Value }) => ((selects($.leader, 'none') ? "no leader" : text`broker ${$.leader} leads`)),
+  inSync: ($: { count: Value }) => (text`${$.count} in sync`),
+  moments: {
+    refused: "refused",
+    failed: "send failed",
+    truncated: "log cut",
+  },
+  acts: {
+    cut: "link cut",
+    slow: "link slowed",
+    heal: "healed",
+  },
+  internals: "Internals",
 });

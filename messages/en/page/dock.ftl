@@ -1,0 +1,30 @@
+### The Inspect dock beside the stage.
+
+title = Inspect
+close = Close Inspect
+tabs =
+    .happened = Events
+    .why = Why
+    .inspector = Selection
+    .internals = Internals
+    .ledger = Ledger
+    .metrics = Metrics
+    .produce = Produce
+    .console = Console
+    .story = Story text
+    .change = Change
+internalsIntroduction = The stage now shows what the leader knows of each follower, and below it the metadata
+    and every message. Press one to inspect it.
+layers = Also on the stage
+layerNames =
+    .internals = the internals, after I leave this tab
+    .idle-messages = heartbeats and idle fetches
+    .disk-layer = what is flushed to disk
+    .overview = an overview of all partitions
+
+# What each entry of the tab Change is for.
+changeHints =
+    .cluster = Add topics, clients or controllers, hold an election, split the network.
+    .settings = Configure topics, brokers and clients, or switch off a safety rule.
+    .whatIf = Play this run again with one setting changed, side by side.
+    .findLoss = Search for the fewest faults that lose an acknowledged record.

@@ -1,0 +1,95 @@
+// The Inspect dock: every closer look at the run, one tab at a time. It stands beside the stage, or below it where the
+// page is narrow. The metrics and the story editor are scripts of their own, which draw into their empty elements.
+
+import { guard } from 'lit/directives/guard.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Intent, Send, Tab } from '../model/store/intent';
+import { hasOverview, offersOverview } from '../model/subjects/picture';
+import { dockWords as words } from '../text/labels/dock';
+import { pageWords } from '../text/labels/page';
+import { branchControls } from './branches';
+import { consolePanel } from './console';
+import {
+  closeButton,
+  closeDock,
+  controlRect,
+  layerCheckbox,
+  optionsFromLabels,
+  type StateWithRun,
+  tabList,
+  whenChanged,
+} from './controls';
+import { eventLog } from './event_log';
+import { inspectorPanel } from './inspector';
+import { ledgerPanel } from './ledger';
+import { positionsTable } from './positions';
+import { produceForm } from './produce';
+import { whyPanel } from './why';
+
+/** The events, the answer, the selection and the form are drawn in every tab, because printing shows several. */
+export function dock(state: StateWithRun, send: Send): TemplateResult {
+  const { shownRun, tab, selected } = state;
+  const isOffered: Partial<Record<Tab, boolean>> = {
+    inspector: selected !== null,
+    produce: shownRun.lesson !== 'challenge',
+  };
+  const tabs = optionsFromLabels(words.tabs).filter(([name]) => isOffered[name] ?? true);
+  const choose = (tab: Tab) => send({ kind: 'tab', tab });
+  return html`<section class="side on-${tab}" part="side" aria-label=${words.title}>
+    <div class="tab-line">
+      ${guard([tab, ...Object.values(isOffered)], () => tabList(words.title, tabs, tab, choose))}
+      ${closeButton((event) => closeDock(event, send), words.close)}
+    </div>
+    <div class="side-scroll" role="tabpanel" aria-label=${words.tabs[tab]}
+      ${whenChanged([tab, selected, state.userQuestion], (panel) => panel.scrollTo(0, 0))}>
+      ${produceForm(state, send)}
+      ${eventLog(state, send)}
+      ${whyPanel(state, send)}
+      ${inspectorPanel(state, send)}
+      ${TAB_CONTENTS[tab]?.(state, send)}
+    </div>
+    ${positionsTable(state)}
+    ${branchControls(state, send)}
+  </section>`;
+}
+
+const TAB_CONTENTS: Partial<Record<Tab, (state: StateWithRun, send: Send) => unknown>> = {
+  internals: internalsTab,
+  ledger: ledgerPanel,
+  metrics: () => html`<div class="charts"></div>`,
+  console: consolePanel,
+  story: () => html`<div class="story-text"></div>`,
+  change: changeTab,
+};
+
+function internalsTab(state: StateWithRun, send: Send): TemplateResult {
+  const layer = (kind: keyof typeof words.layerNames, isOn: boolean) =>
+    layerCheckbox(words.layerNames[kind], kind, isOn, send);
+  return html`<p class="quiet">${words.internalsIntroduction}</p>
+    <fieldset class="layers">
+      <legend>${words.layers}</legend>
+      ${layer('internals', state.keepsInternals)}
+      ${layer('idle-messages', state.idleMessages)}
+      ${layer('disk-layer', state.diskLayer)}
+      ${offersOverview(state) ? layer('overview', hasOverview(state)) : nothing}
+    </fieldset>`;
+}
+
+/** A challenge allows only its own moves, so it has no entry that acts. */
+function changeTab({ shownRun }: StateWithRun, send: Send): TemplateResult {
+  const entry = (name: keyof typeof words.changeHints, intentOf: (event: Event) => Intent) =>
+    html`<li>
+      <button type="button" class="plain" aria-describedby="change-${name}"
+        @click=${(event: Event) => send(intentOf(event))}>${pageWords[name]}</button>
+      <p id="change-${name}" class="quiet">${words.changeHints[name]}</p>
+    </li>`;
+  const acts = [
+    entry('cluster', (event) => ({ kind: 'menu', target: { kind: 'cluster' }, at: controlRect(event) })),
+    entry('settings', () => ({ kind: 'edit', editing: { tab: 'settings', owner: null } })),
+  ];
+  return html`<ul class="change-list">
+    ${shownRun.lesson === 'challenge' ? nothing : acts}
+    ${entry('whatIf', () => ({ kind: 'what-if', whatIf: { change: null, time: null } }))}
+    ${entry('findLoss', () => ({ kind: 'find-loss', request: {} }))}
+  </ul>`;
+}

@@ -1,0 +1,95 @@
+// The collapsed time line: one rail with a dot for each notable moment, and a name above those that have space for one.
+// A wait that playback shortens is dotted. An x is a share of the rail's width, from 0 to 1.
+
+import { guard } from 'lit/directives/guard.js';
+import { html, type TemplateResult } from 'lit/html.js';
+import { type NamedMoment, namedMoments, sentRecords } from '../model/playback/named_moments';
+import type { ShownRun } from '../model/store/state';
+import { styled } from '../render/styled';
+import type { LaneData } from './lanes';
+
+/** The names are laid out for rails of these widths (em). time_line.css shows the widest layout that fits. */
+const RAIL_WIDTHS_EM = [14, 22, 28, 44, 62, 80];
+/** Generous widths, so that nothing has to be measured. */
+const NAME_EM = { perLetter: 0.6, perIdeograph: 1, gap: 0.8 };
+/** The rail has at most one dot in each of so many columns. */
+const DOT_COLUMNS = 120;
+
+type PlacedMoment = NamedMoment & { x: number };
+
+const cache = new WeakMap<LaneData, { recordsKey: string; moments: NamedMoment[] }>();
+
+/** Returns the same list until the run changes, or what is known of a record. */
+export function railMoments(shownRun: ShownRun, laneData: LaneData): NamedMoment[] {
+  const recordsKey = String(sentRecords(shownRun).map(({ act, mark }) => `${act} ${mark}`));
+  if (cache.get(laneData)?.recordsKey !== recordsKey)
+    cache.set(laneData, { recordsKey, moments: namedMoments(shownRun) });
+  return cache.get(laneData)?.moments ?? [];
+}
+
+/** The rail covers the first `spanShare` of the schedule, and `playedShare` of the rail lies behind the playhead. */
+export function rail(shownRun: ShownRun, laneData: LaneData, spanShare: number, playedShare: number): TemplateResult {
+  const { schedule, isFreePlay, lesson, position } = shownRun;
+  const moments = railMoments(shownRun, laneData);
+  // The names of what lies ahead would give away a lesson's answer, and in free play it has not happened yet.
+  const lastKnown =
+    isFreePlay || lesson !== null ? moments.findLastIndex((each) => each.position <= position) : moments.length;
+  const content = () => {
+    const shown = moments.filter(({ rank }, index) => index <= lastKnown || rank === 0);
+    const placed = shown
+      .map((moment) => ({ ...moment, x: laneData.xOf(moment) / spanShare }))
+      .filter(({ x }) => x <= 1);
+    const spanMs = schedule.durationMs * spanShare;
+    const waits = schedule.segments
+      .filter(({ mode, startMs }) => mode === 'skip' && startMs < spanMs)
+      .slice(-DOT_COLUMNS);
+    const wait = ({ startMs, endMs }: (typeof waits)[number]) =>
+      html`<u ${styled(`--x:${startMs / spanMs};--to:${Math.min(1, endMs / spanMs)}`)}></u>`;
+    return [waits.map(wait), dotsAndNames(placed)];
+  };
+  return html`<div class="rail" aria-hidden="true">
+    <div class="rail-played" ${styled(`scale: ${playedShare} 1`)}></div>
+    ${guard([moments, lastKnown, spanShare], content)}
+  </div>`;
+}
+
+function dotsAndNames(moments: readonly PlacedMoment[]): TemplateResult[] {
+  // The most important come first, and among equals the latest.
+  const byRank = moments.toReversed().sort((a, b) => b.rank - a.rank);
+  const byColumn = new Map(byRank.toReversed().map((moment) => [Math.round(moment.x * DOT_COLUMNS), moment]));
+  const dots = byRank.filter((moment) => byColumn.get(Math.round(moment.x * DOT_COLUMNS)) === moment);
+  const layouts = RAIL_WIDTHS_EM.map((widthEm) => placeNames(dots, widthEm));
+  return dots.map((dot) => {
+    const shifts = layouts.map((names) => names.get(dot));
+    const fits = shifts.map((shift, index) => (shift === undefined ? '' : `fits-${index}`));
+    const style = shifts.map((shift = 0, index) => `;--shift-${index}:${shift}`);
+    return html`<i data-tone=${dot.tone} ${styled(`--x:${dot.x}${style.join('')}`)}><b
+      class=${fits.join(' ')}>${dot.name}</b></i>`;
+  });
+}
+
+/**
+ * Places each name in turn above its dot, as centred as the earlier names and the rail's ends allow. The result has,
+ * for each name that finds a place, the share of it that lies left of its dot.
+ */
+export function placeNames<Moment extends { name: string; x: number }>(moments: readonly Moment[], railEm: number) {
+  const shifts = new Map<Moment, number>();
+  const taken = [
+    { left: -Infinity, right: 0 },
+    { left: railEm, right: Infinity },
+  ];
+  for (const moment of moments.filter(({ name }) => name !== '')) {
+    const letterEm = (letter: string) => (letter >= '\u2e80' ? NAME_EM.perIdeograph : NAME_EM.perLetter);
+    const width = [...moment.name].reduce((sum, letter) => sum + letterEm(letter), NAME_EM.gap);
+    const dot = moment.x * railEm;
+    const centred = dot - width / 2;
+    const isFree = (left: number) => taken.every((other) => other.right <= left || left <= other.left - width);
+    const [left] = [centred, ...taken.flatMap((other) => [other.right, other.left - width])]
+      .filter((left) => left <= dot && dot - width <= left && isFree(left))
+      .sort((a, b) => Math.abs(a - centred) - Math.abs(b - centred));
+    if (left === undefined) continue;
+    taken.push({ left, right: left + width });
+    shifts.set(moment, (dot - left) / width);
+  }
+  return shifts;
+}
