@@ -16,17 +16,10 @@ const CELL = 23;
 const colour = (token, light, dark) => `var(--hw-${token},light-dark(${light},${dark}))`;
 const ink = colour('ink', '#1b1e24', '#eceae4');
 const paper = colour('paper', '#fdfcf9', '#15181d');
-const wire = colour('wire', '#b4b2ab', '#555a64');
+const wire = colour('wire', '#9c9a93', '#6a707b');
 const accent = colour('accent', '#1c5ba8', '#79b0f2');
-const error = colour('error', '#a5281b', '#f2907f');
-const epochs = [
-  colour('epoch-0', '#2463ad', '#79b0f2'),
-  colour('epoch-1', '#0c6e58', '#58c0a2'),
-  colour('epoch-2', '#8a3b7c', '#d898cd'),
-  colour('epoch-3', '#985a00', '#e5a544'),
-  colour('epoch-4', '#4c5668', '#aab4c5'),
-  colour('epoch-5', '#a33a1d', '#f0947a'),
-];
+const error = colour('error', '#b3261a', '#f2907f');
+const epochs = Array.from({ length: 6 }, (_, index) => `var(--hw-epoch-${index},${accent})`);
 
 /** @param {Board} board */
 export function thumbnail({ brokers, partitions, quorum }) {

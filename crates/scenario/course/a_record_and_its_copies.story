@@ -36,7 +36,7 @@ run until b2.orders-0 leo=3
 say fetched "The followers fetch C from the leader." "The leader sends nothing unasked. Each follower keeps asking for what comes after the end of its own log."
 focus fetches
 run until orders-0 hw=3
-say committed "Every in-sync replica has C: it is committed." "The flag in the log, called the high watermark, has moved past C. Consumers may read up to there."
+say committed "Every in-sync replica has C: it is committed." "The blue line, called the high watermark, has moved past C. Consumers may read up to there."
 focus high-watermark
 run until producer acknowledged=3
 run until consumer received=3

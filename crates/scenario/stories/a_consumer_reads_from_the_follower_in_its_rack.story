@@ -17,13 +17,13 @@ focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark. Broker 3's flag still stands before k1, so in-rack-c has read only k0."
-focus orders.placed-0@1 b3 in-rack-c
+say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark. Broker 3's still stands before k1, so in-rack-c has read only k0."
+focus orders.placed-0@1 b3 in-rack-c followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer at the leader reads k1 before rack c does." "k1 is committed, and the producer's answer is on its way. Broker 3's flag has not moved: a follower learns the high watermark by fetching."
-focus orders.placed-0@1 anywhere
+say leader-first "The consumer at the leader reads k1 before rack c does." "k1 is committed, and the producer's answer is on its way. Broker 3's high watermark has not moved: a follower learns it by fetching."
+focus orders.placed-0@1 anywhere followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until in-rack-c.orders.placed-0 position=2

@@ -51,7 +51,7 @@ expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
 say end "Six records: numbers 0 to 4, then 0 again." "L has #0, because each producer epoch counts afresh. The refused records and the retry, G to I, have left no trace in the log."
-focus orders.placed-0@5 sequences
+focus orders.placed-0@0 orders.placed-0@5 sequences
 show for 10ms
 run 20ms
 ---

@@ -41,7 +41,7 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders.placed-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "acks=all: done when every in-sync replica has it." "Both followers have k2 and ask for the next record. Only now does the high watermark pass it. The green tick is the answer, leaving for the producer."
+say acks-all "acks=all: done when every in-sync replica has it." "Both followers have k2 and ask for the next record. Only now does the high watermark pass it. The tick is the answer, leaving for the producer."
 focus orders.placed-0@5 every-replica
 show until orders.placed-0 hw=6
 produce orders.placed k2 from=every-replica

@@ -34,7 +34,7 @@ run 100ms
 label crashed
 crash b1
 release all
-say crash "Nobody knows yet that broker 1 is gone." "The ring counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
+say crash "Nobody knows yet that broker 1 is gone." "The bar counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
 focus b1
 ask fate "Broker 1 will come back with m1 in its log. What becomes of m1?"
 answer wrong "The others get it, and it is kept" "orders.placed-0 contains=m1" "It would be kept if the next leader had fetched it before the crash. Records never go from a follower to the leader." replace="hold b1>b2:fetch" with="run 0s"
@@ -67,7 +67,7 @@ show until b1.orders.placed-0 role=follower
 expect b1.orders.placed-0@1 key=m1 epoch=0
 run until b1.orders.placed-0 leo=1
 reveal
-say truncated "Broker 1 cuts m1: the last copy is gone." "In broker 2's log epoch 0 ends at offset 1, where the colour changes. Broker 1 cuts its log there, and fetches from 1 to get m2."
+say truncated "Broker 1 cuts m1: the last copy is gone." "In broker 2's log epoch 0 ends at offset 1, where epoch 1 begins. Broker 1 cuts its log there, and fetches from 1 to get m2."
 expect b1.orders.placed-0 hw=1 epoch=1 role=follower
 run until orders.placed-0 isr=1,2,3
 settle

@@ -10,7 +10,7 @@ hold b3>b1:fetch
 run 600ms
 begin
 say start "Fetching is paused for both followers." "A pause mark on an arrow stops every fetch there. They will be let through one by one, to show what each fetch and each answer carries."
-focus orders.placed-0
+focus orders.placed-0 followers high-watermark
 produce orders.placed a0 from=order-service
 produce orders.placed a1 from=order-service
 run until order-service acknowledged=2
@@ -18,10 +18,12 @@ expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
 say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still has broker 2 at 0, because its next fetch, for offset 2, is held on its way. Broker 3's fetch is held too, so its log is empty."
+focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
 say second "Broker 2 asks for offset 2, and its fetch waits." "It is parked at the leader; the pause mark will stop the next one. Broker 3's fetch is held on the long arrow, and the high watermark stays at 0."
+focus followers high-watermark
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0
 step b3>b1:fetch
@@ -29,12 +31,14 @@ run 5ms
 expect b3.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b3>b1:fetch
 run 5ms
-say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. The rings are their parked fetches. Only an answer can bring them the new value."
+say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. The dots are their parked fetches. Only an answer can bring them the new value."
+focus followers high-watermark
 expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
 say parked "Now the high watermark is 2 at both followers too." "Half a second later no fetch is parked, and the next two are held. The answer to a parked fetch carries the latest high watermark, even when empty."
+focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
 run 100ms
@@ -57,6 +61,7 @@ expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
 say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The leader knows broker 3 at 4 and broker 2 at 3. Broker 3 got b4 but not the new value: an answer sent at once carries the one from before its fetch."
+focus followers high-watermark
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
 release b2>b1:fetch
@@ -65,7 +70,8 @@ run until b1.orders.placed-0 hw=5
 settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
-say end "Nothing is held any more, and all three agree." "All three flags stand after b4. A follower learns the high watermark late, from its leader's answers. If elected, it begins with the last it heard."
+say end "Nothing is held any more, and all three agree." "All three high watermarks stand after b4. A follower learns the high watermark late, from its leader's answers. If elected, it begins with the last it heard."
+focus followers high-watermark
 show for 10ms
 run 20ms
 ---

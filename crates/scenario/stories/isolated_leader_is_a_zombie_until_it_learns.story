@@ -55,7 +55,7 @@ run until b1.orders.placed-0 role=follower
 say learns "Broker 1 is connected again, learns of epoch 1, and follows." "Nobody tells a zombie to resign: brokers learn of elections from the metadata. Its log still ends in epoch 0, with A and B."
 expect b1.orders.placed-0 epoch=1
 run until b1.orders.placed-0 leo=2
-say truncated "Broker 1 cuts records A and B." "They are of epoch 0. In the log of broker 2 that epoch ends at offset 2, where the colour changes. Broker 1 now fetches from there."
+say truncated "Broker 1 cuts records A and B." "They are of epoch 0. In the log of broker 2 that epoch ends at offset 2, where epoch 1 begins. Broker 1 now fetches from there."
 run until orders.placed-0 isr=1,2,3
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2

@@ -34,13 +34,14 @@ hold b1>b2:fetch                        # each of its fetches waits until we let
 start b1
 run until b1.orders.placed-0 role=follower epoch=1
 say return "Broker 1 starts as a follower." "It still has x2 to x4, dashed because the leader lacks them. Its high watermark is 2. This story holds its fetches, to show them one by one."
+focus followers high-watermark
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
 say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A follower's fetch names the epoch of its last record, so a leader can compare the logs."
 focus b1 b2 epochs
 step b1>b2
 run until b1.orders.placed-0 leo=2
-say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "In the leader's log, epoch 0 ends at 2, where the colour changes. Broker 1 has no new records yet: a leader first says only where the histories part."
+say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "In the leader's log, epoch 0 ends at 2, where epoch 1 begins. Broker 1 has no new records yet: a leader first says only where the histories part."
 focus orders.placed-0@2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms

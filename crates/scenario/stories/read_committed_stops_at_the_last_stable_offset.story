@@ -26,7 +26,7 @@ produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
 reveal
-say open "Four records are committed. careful has read only the first." "A and B, outlined, are in producer 900's open transaction. read_committed stops at its start: the last stable offset. m3 waits behind it."
+say open "Four records are committed. careful has read only the first." "A and B, marked open, are in producer 900's open transaction. read_committed stops at its start: the last stable offset. m3 waits behind it."
 focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1

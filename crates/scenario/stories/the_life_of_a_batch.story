@@ -16,7 +16,7 @@ begin
 say start "Three copies, one leader." "Broker 1 leads partition 0 of orders.placed. Brokers 2 and 3 follow: they copy its log, in its order, with its offsets. Partition 1 has its own leader, broker 2."
 focus orders.placed-0
 run 20ms
-say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Each leader parks two requests, the rings, for up to half a second. Those on broker 1 ask for 42."
+say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Each leader parks two requests, the dots, for up to half a second. Those on broker 1 ask for 42."
 expect b2.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 expect b3.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 run 20ms
@@ -60,6 +60,7 @@ expect b2.orders.placed-0 hw=42
 expect b3.orders.placed-0 hw=42
 run 10ms
 say late "The followers hear of it last." "The new high watermark travels in the answer to their next fetch. Until then broker 2 believes 42."
+focus followers high-watermark
 run until b2.orders.placed-0 hw=45 max=1s
 run until b3.orders.placed-0 hw=45 max=1s
 # Both parked for replica.fetch.wait.max.ms = 500 ms: nothing woke them.
@@ -72,7 +73,7 @@ expect orders.placed-1 leo=0 hw=0
 run 100ms
 label crashed
 crash b1
-say crash "Nobody knows yet that broker 1 is gone." "The ring counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
+say crash "Nobody knows yet that broker 1 is gone." "The bar counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
 focus b1 orders.placed-0
 run 1s
 produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
@@ -92,7 +93,7 @@ expect orders.placed-1 leader=2 epoch=0 partition-epoch=1 isr=2,3
 run until b2.orders.placed-0 role=leader
 expect b2.orders.placed-0 leo=45 hw=45 epochs=0@0,1@45
 run until order-service acknowledged=46 max=5s
-say goes-on "Writing goes on at 45." "The order service found broker 2 and sent ord-1045 there. Offsets go on where they were; the new colour is the new epoch."
+say goes-on "Writing goes on at 45." "The order service found broker 2 and sent ord-1045 there. Offsets go on where they were; the band below them shows the new epoch."
 focus orders.placed-0@45 order-service
 expect orders.placed-0@45 key=ord-1045 epoch=1 batch=45
 expect orders.placed-0 leo=46 hw=46
@@ -105,7 +106,7 @@ expect reporting.orders.placed-0 saved=30
 run 1s
 start b1
 run until b1.orders.placed-0 role=follower
-say return "The old leader comes back as a follower." "It learns of epoch 1 and fetches from 45, where its log ends. In the leader's log epoch 0 ends there too: the colour changes."
+say return "The old leader comes back as a follower." "It learns of epoch 1 and fetches from 45, where its log ends. In the leader's log epoch 0 ends there too."
 focus orders.placed-0 b1
 expect b1.orders.placed-0 epoch=1 leo=45 epochs=0@0
 run until b1.orders.placed-0 leo=46

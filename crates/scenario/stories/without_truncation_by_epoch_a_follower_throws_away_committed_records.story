@@ -14,6 +14,7 @@ run 20ms
 produce orders.placed k1 from=app
 run until app acknowledged=2
 say acknowledged "k1 is on three brokers and acknowledged." "The followers do not know yet that it is committed: to them the high watermark is 1."
+focus followers high-watermark
 expect orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=2 hw=1
 isolate b1                              # its clients still reach it

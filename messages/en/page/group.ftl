@@ -21,13 +21,8 @@ coordinator = { $coordinator ->
        *[false] broker { $coordinator } coordinates
     }
 }
-inPartition = { $words }, in { $partition }
 addMember = Add a member
-moreMembers = +{ $count } more
 
-# These three label offsets in a log, as [long form, short form]. A pending offset was saved by an open transaction.
-position = { $node } reads { $offset } next
-    .short = { $node } at { $offset }
 saved = { $group } saved { $offset }
     .short = saved { $offset }
 pending = { $offset } if the transaction commits

@@ -18,12 +18,6 @@ highWatermarkWaitsFor = { COUNT($ids) ->
    *[other] HW waits for brokers { $ids }
 }
 
-# The offset is -1 until the follower has fetched.
-leaderKnowledge = { $offset ->
-    [-1] The leader has not heard from broker { $follower } in this epoch
-   *[other] Broker { $follower }'s last fetch told the leader that it has everything below { $offset }
-}
-
 # Labels for the active controller, and for how far each broker has read the metadata log.
 active = active
 metadata = metadata

@@ -2,14 +2,14 @@
 
 title = Legend
 meanings =
-    .safe = Record C at offset 2. Its name is its key, or a letter. Filled: this broker knows that it is safe.
-    .unsafe = Outlined: stored here, but not known to be safe.
-    .epoch = Each leader epoch has its own colour.
-    .lost = Dashed: lost, or about to be cut off.
-    .flag = The high watermark, as this broker knows it. Consumers stop here.
-    .fetch = A follower asks the leader for the next offset.
-    .ring = A request that waits, or a timer.
-    .distance = How far a follower or a consumer is behind.
-    .gauge = A limited network or disk and how much is in use (purple: replication), or how much of a log is copied.
+    .safe = A committed record. Its name is its key, or a letter, and the ruler above has its offset.
+    .unsafe = Stored here, but not committed yet.
+    .lost = A lost record.
+    .diverging = The leader does not have it, so it will be cut.
+    .water = Committed records stand in water, up to the high watermark. Consumers stop there.
+    .fetch = The place for the next record. A follower fetches from here, and a dot is a fetch that waits.
+    .inFlight = A record on its way.
+    .isr = A replica in sync. The bar below the tokens is min.insync.replicas.
+    .gauge = A timer, a limited network or disk, or how much of a log is copied.
     .split = A network split. A shaded box around brokers is a rack.
     .earlier = Earlier records are out of sight.

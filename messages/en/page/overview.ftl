@@ -34,6 +34,3 @@ troubled =
     .noLeader = { $count } without a leader
     .underMinIsr = { $count } under min ISR
     .underReplicated = { $count } under-replicated
-
-# The heading of the brokers that follow the racks.
-noRack = no rack

@@ -90,3 +90,6 @@ role = { $role ->
        *[false] has no leader
     }
 }
+
+# On a broker that runs in the same process as a controller.
+sameNode = one node with { NODE($node) }

@@ -11,17 +11,10 @@ isr = { COUNT($ids) ->
     [1] in sync (ISR): broker { $ids }
    *[other] in sync (ISR): brokers { $ids }
 }
-    .short = { COUNT($ids) ->
-        [0] ISR: nobody
-        [1] ISR: broker { $ids }
-       *[other] ISR: brokers { $ids }
-    }
-    .shorter = ISR: b{ JOIN($ids, separator: " b") }
 
-# Follows the wording of `isr` of the same length. `needed` is min.insync.replicas.
-tooFew = too few, needs { $needed } copies
+# Follows those tokens. `needed` is min.insync.replicas.
+tooFew = too few, needs { $needed }
     .short = too few
-    .shorter = too few
 needs = needs { $needed }
 later = { DURATION($micros) } later
 verbs =
@@ -30,7 +23,6 @@ verbs =
     .resume = Resume
 verbOn = { $verb }: { NODE($node) }
 others = Stop, pause, power loss and more: { NODE($node) }
-linkVerbOn = { $verb }: broker { $from } to broker { $to }
 topic = Topic { $name }
 links =
     .cut = cut off from { $peers }
@@ -75,37 +67,25 @@ linkDelay = link +{ DURATION($micros) }
 logStart = deleted before { $offset }
 copiesInBursts = copies in bursts, { DURATION($micros) } left
 
-# The label of the flag that marks the high watermark.
-flag = safe up to here: high watermark
-    .short = safe: high watermark
-    .shorter = high watermark
-flagAt = high watermark { $offset }
 endsOutOfSight = ← its log ends at { $offset }
 leaderKnows = leader knows { $offset }
 sequence = #{ $number }
-lastStable = last stable offset
 
 # Introduces a record's visible text within its accessible name, so that users of voice control can say what they
 # see.
 shownAs = shown as
-onlyHere = only here
 lost = lost
 diverges = will be cut
 
 # With a rule of Kafka switched off, a diverged tail may stay.
 differs = differs
-truncated = cut
-span =
-    .lost = { $names } lost
-    .duplicate = { $names } twice
-    .reordered = { $names } out of order
-reused = { $names } lost, offset { $offset } reused
-lag = { $node } lag { $records }
+reused = lost: offset { $offset } is reused
 behind = { $records ->
     [1] { $records } record behind
    *[other] { $records } records behind
 }
-fetch = fetch { $offset }
+fetch = fetches from { $offset }
+    .short = fetch { $offset }
 fetchesWait = { $count ->
     [1] 1 fetch waits
    *[other] { $count } fetches wait
@@ -114,21 +94,21 @@ fetchHeld = fetch held
 answerHeld = answer held
 oldAnswerHeld = old answer held
 refused = refused
-ackWaits = ack waits
+ackWaits = the ack waits for copies
+    .short = ack waits
+
+# Countdowns, in whole seconds.
 session = session ends in { $seconds } s
+    .short = { $seconds } s
 lagTime = lag limit in { $seconds } s
+    .short = { $seconds } s
 
 # The follower stays in the ISR until the leader's next check.
 lagTimeOver = over the lag limit
 controller = controller
 producer = producer
 producerTo = producer → { $partition }
-consumer = consumer
 readsFrom = from broker { $broker }
-readsNext = { COUNT($positions) ->
-    [0] { "" }
-   *[other] next offset { $positions }
-}
 took = { $result } in { DURATION($micros) }
 
 # These two introduce a producer's results (`told`) and the records that a consumer has read.
@@ -187,9 +167,6 @@ stepperMore =
     .copies = More copies
     .minIsr = Raise min.insync.replicas
 
-# Countdowns, in whole seconds. The first is for when there is no space for words.
-seconds = { $seconds } s
-
 # These replace a role that does not fit.
 shortRoles =
     .leaderInOldEpoch = ★ leader
@@ -199,8 +176,73 @@ shortRoles =
     .offline = offline
 writtenOnTry = ✓ written on try { $attempts }
 
-# The buttons at a follower's fetch arrow.
+# What a press on a fetch arrow offers.
 linkVerbs =
-    .slow = slow
-    .cut = cut
-    .heal = heal
+    .slow = Slow it down
+    .cut = Cut it
+    .heal = Heal it
+
+# The label before the tokens of the ISR.
+inSync = in sync (ISR)
+    .short = in sync
+    .shorter = ISR
+
+# The label of the water. While no leader acts, nobody has a high watermark, but records stay committed.
+watermark = committed: safe to read · high watermark { $offset }
+    .short = high watermark { $offset }
+    .shorter = HW { $offset }
+committedBelow = committed below { $offset }
+    .short = committed
+ownWatermark = its own high watermark: { $offset }
+    .short = high watermark { $offset }
+offset = offset { $offset }
+partition = partition { $number }
+position = { $node } reads { $offset } next
+    .short = { $node } at { $offset }
+inPartition = { $words }, in { $partition }
+
+# The band below records, while the caption is about disks.
+onDisk = flushed to disk
+    .short = on disk
+    .shorter = disk
+inMemory = in memory only
+    .short = memory
+    .shorter = RAM
+onlyCopy = the only copy
+justCut = cut from its log
+    .short = cut
+requestHeld = request held
+refusedTimes = { $attempts ->
+    [1] ↩ refused
+   *[other] ↩ refused, { $attempts } tries
+}
+
+# What a message says, at its sender.
+saysTo = → { $receivers }: { $words }
+inTransit = { $size } on the way
+brokerLeads = broker { $broker } leads
+hasReadNothing = has read nothing
+tally =
+    .safe = safe
+    .atRisk = at risk
+    .lost = lost
+counted = { $count } { $what }
+
+# The button that opens the steppers.
+topicSettings = { $copies ->
+    [1] 1 copy · { $needed } must be in sync ▾
+   *[other] { $copies } copies · { $needed } must be in sync ▾
+}
+    .short = { $copies ->
+        [1] 1 copy · settings ▾
+       *[other] { $copies } copies · settings ▾
+    }
+    .shorter = Topic settings ▾
+moreActions = More actions …
+moreWaysToSend = More ways to send
+writeRecord = Choose key and value …
+sendTo = Switch to { $partition }
+
+# Shows the buttons of free play on a story's stage.
+takeOver = Take over
+takeOverHint = Shows the buttons with which you can crash brokers and send records

@@ -35,7 +35,4 @@ commitCell = commit
 abortCell = abort
     .short = ✕
 
-# Explain the short labels.
-commitKey = ✓ commit marker
-abortKey = ✕ abort marker
 producerId = producer { $id }

@@ -25,15 +25,8 @@ coordinator = { $coordinator ->
        *[false] broker { $coordinator } coordina
     }
 }
-# en: b8697caa
-inPartition = { $words }, en { $partition }
 # en: a3380e76
 addMember = Añadir miembro
-# en: 132c1a20
-moreMembers = +{ $count } más
-# en: 93bbdfcc
-position = { $node } leerá { $offset }
-    .short = { $node } en { $offset }
 # en: 430d80eb
 saved = { $group } guardó { $offset }
     .short = guardó { $offset }

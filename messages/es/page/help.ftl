@@ -3,11 +3,11 @@ title = Ayuda
 # en: 5b8888d7
 description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
     qué.
-# en: 46e1d192
-howToRead = En el escenario, cada fila es un broker con su copia del log, una casilla por registro. La bandera es el
-    high watermark: las casillas rellenas anteriores están confirmadas; las huecas posteriores, no. Cada casilla tiene
-    el color de su época de líder. Una flecha es un seguidor que pide un offset al líder. «Interior» añade bajo el log
-    de cada seguidor una línea que indica hasta dónde sabe el líder que ha llegado.
+# en: 0b531998
+howToRead = En el escenario, cada fila es un broker con su copia del log, una casilla por registro. Los registros
+    confirmados están rellenos y en el agua, hasta el high watermark; los huecos aún no están confirmados. El ámbar es
+    un fallo, y el rojo una pérdida o un rechazo. Una flecha es un seguidor que pide un offset al líder. «Interior»
+    añade los offsets y las épocas de cada réplica, y hasta dónde sabe el líder que ha llegado.
 # en: 173406c8
 conformance = Cómo se compara el modelo con un clúster real de Kafka
 # en: 5e89cd0f

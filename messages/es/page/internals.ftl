@@ -22,11 +22,6 @@ highWatermarkWaitsFor = { COUNT($ids) ->
     [1] HW espera a broker { $ids }
    *[other] HW espera a brokers { $ids }
 }
-# en: c94a17b9
-leaderKnowledge = { $offset ->
-    [-1] El líder no sabe nada del broker { $follower } en esta época
-   *[other] El último fetch del broker { $follower } le dijo al líder que tiene todo lo anterior a { $offset }
-}
 # en: 65c8af11
 active = activo
 # en: 78ad166e

@@ -1,15 +1,15 @@
 # en: 25347b30
 title = Leyenda
-# en: ed452664
+# en: 758cec36
 meanings =
-    .safe = El registro C en el offset 2. Su nombre es su clave o una letra. Relleno: este broker sabe que está a salvo.
-    .unsafe = Hueco: guardado aquí, pero no se sabe si está a salvo.
-    .epoch = Cada época de líder tiene su color.
-    .lost = Discontinuo: perdido o a punto de truncarse.
-    .flag = El high watermark, según lo conoce este broker. Los consumidores se detienen aquí.
-    .fetch = Un seguidor pide al líder el siguiente offset.
-    .ring = Una petición que espera, o un temporizador.
-    .distance = Cuánto retraso lleva un seguidor o un consumidor.
-    .gauge = Una red o un disco limitados y cuánto se usa (morado: replicación), o cuánto de un log está copiado.
+    .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
+    .unsafe = Guardado aquí, pero aún sin confirmar.
+    .lost = Un registro perdido.
+    .diverging = El líder no lo tiene, así que se truncará.
+    .water = Los registros confirmados están en el agua, hasta el high watermark. Los consumidores se detienen ahí.
+    .fetch = El lugar del próximo registro. Un seguidor pide desde aquí, y un punto es un fetch que espera.
+    .inFlight = Un registro en camino.
+    .isr = Una réplica al día. La barra bajo las fichas es min.insync.replicas.
+    .gauge = Un temporizador, una red o un disco limitados, o cuánto de un log está copiado.
     .split = Una división de la red. Un recuadro sombreado alrededor de brokers es un rack.
     .earlier = Los registros anteriores no están a la vista.

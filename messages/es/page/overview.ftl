@@ -43,5 +43,3 @@ troubled =
     .noLeader = { $count } sin líder
     .underMinIsr = { $count } bajo ISR mín.
     .underReplicated = { $count } subreplicada
-# en: 6ba05280
-noRack = sin rack

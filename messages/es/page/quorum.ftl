@@ -97,3 +97,5 @@ role = { $role ->
        *[false] sin líder
     }
 }
+# en: e0e619f0
+sameNode = un nodo con { NODE($node) }

@@ -41,8 +41,6 @@ usage = { $used } de { $capacity }
 # en: 231b4856
 recovery = recupera su log: { $bytes } por leer, faltan { DURATION($micros) }
     .short = recupera, faltan { DURATION($micros) }
-# en: 99622274
-sameFetch = mismo fetch
 # en: c4c07f9a
 sizeOfEach = { $size } cada uno
 # en: 74fdfaed
@@ -54,3 +52,5 @@ catchingUp = copia { $rate }/s, quedan { DURATION($micros) }
 notCatchingUp = no alcanza: copia { $rate }/s, se escriben { $writes }/s
     .short = copia { $rate }/s, entran { $writes }/s
     .shorter = no alcanza
+# en: 6ba05280
+noRack = sin rack

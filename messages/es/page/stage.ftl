@@ -8,22 +8,15 @@ filesStay = si hay archivos, siguen en disco
 morePartitions = +{ $count }
 # en: ee6e85c4
 showPartition = Mostrar { $name }
-# en: a8a8108d
+# en: e1e14fb9
 isr = { COUNT($ids) ->
     [0] al día (ISR): nadie
     [1] al día (ISR): broker { $ids }
    *[other] al día (ISR): brokers { $ids }
 }
-    .short = { COUNT($ids) ->
-        [0] ISR: nadie
-        [1] ISR: broker { $ids }
-       *[other] ISR: brokers { $ids }
-    }
-    .shorter = ISR: b{ JOIN($ids, separator: " b") }
-# en: 7c8e9c2d
-tooFew = pocas, necesita { $needed } copias
+# en: 4fa7a116
+tooFew = pocas, necesita { $needed }
     .short = pocas
-    .shorter = pocas
 # en: 225d33e2
 needs = necesita { $needed }
 # en: dc07e63a
@@ -37,8 +30,6 @@ verbs =
 verbOn = { $verb }: { NODE($node) }
 # en: 8ec7ea0c
 others = Detener, pausar, cortar la luz y más: { NODE($node) }
-# en: 415c2927
-linkVerbOn = { $verb }: del broker { $from } al broker { $to }
 # en: e7e1d6d3
 topic = Topic { $name }
 # en: 3db13cba
@@ -101,48 +92,30 @@ linkDelay = enlace +{ DURATION($micros) }
 logStart = borrado antes de { $offset }
 # en: bf8abfe0
 copiesInBursts = copia a ráfagas, quedan { DURATION($micros) }
-# en: 659349ee
-flag = seguro hasta aquí: high watermark
-    .short = seguro: high watermark
-    .shorter = high watermark
-# en: 8dcbcb3f
-flagAt = high watermark { $offset }
 # en: 91122134
 endsOutOfSight = ← su log acaba en { $offset }
 # en: a2f7a846
 leaderKnows = el líder sabe { $offset }
 # en: 37089ef8
 sequence = #{ $number }
-# en: 389c10ab
-lastStable = últ. offset estable
 # en: a71dfd61
 shownAs = se muestra como
-# en: b1edb2ee
-onlyHere = solo aquí
 # en: deb07b45
 lost = perdido
 # en: 6ac5d013
 diverges = se truncará
 # en: 602012f4
 differs = difiere
-# en: 896511d8
-truncated = truncado
-# en: d2355f5f
-span =
-    .lost = { $names } perd.
-    .duplicate = { $names } 2 veces
-    .reordered = { $names } en desorden
-# en: 25eea1ec
-reused = { $names } perd., offset { $offset } reusado
-# en: d63af5f7
-lag = { $node } lag { $records }
+# en: 7c49747d
+reused = perdido: offset { $offset } reusado
 # en: aa071839
 behind = { $records ->
     [1] { $records } registro atrás
    *[other] { $records } registros atrás
 }
-# en: cd387ab7
-fetch = fetch { $offset }
+# en: aed92564
+fetch = pide desde { $offset }
+    .short = fetch { $offset }
 # en: 5e61e6f0
 fetchesWait = { $count ->
     [1] 1 fetch espera
@@ -156,12 +129,15 @@ answerHeld = respuesta retenida
 oldAnswerHeld = respuesta vieja retenida
 # en: 4bb5da60
 refused = rechazado
-# en: f6f66d73
-ackWaits = ack espera
-# en: c0cddd24
+# en: 14e0cf8e
+ackWaits = el ack espera las copias
+    .short = ack espera
+# en: bd1f222b
 session = sesión acaba en { $seconds } s
-# en: a8157b9c
+    .short = { $seconds } s
+# en: 2a346329
 lagTime = límite de lag en { $seconds } s
+    .short = { $seconds } s
 # en: 441202b9
 lagTimeOver = supera el límite de lag
 # en: f7ee0fde
@@ -170,15 +146,8 @@ controller = controlador
 producer = productor
 # en: 1389df18
 producerTo = productor → { $partition }
-# en: 6a1f4be0
-consumer = consumidor
 # en: 0792fe2c
 readsFrom = del broker { $broker }
-# en: 2d3702e9
-readsNext = { COUNT($positions) ->
-    [0] { "" }
-   *[other] próx. offset { $positions }
-}
 # en: f6fe4441
 took = { $result } en { DURATION($micros) }
 # en: 3bd5ce25
@@ -247,8 +216,6 @@ stepperMore =
     .partitions = Más particiones
     .copies = Más copias
     .minIsr = Subir min.insync.replicas
-# en: 2bf9fb67
-seconds = { $seconds } s
 # en: 6533d03a
 shortRoles =
     .leaderInOldEpoch = ★ líder
@@ -258,8 +225,88 @@ shortRoles =
     .offline = offline
 # en: 4063bc39
 writtenOnTry = ✓ escrito (intento { $attempts })
-# en: 187f2d08
+# en: 5c618196
 linkVerbs =
-    .slow = frena
-    .cut = corta
-    .heal = sana
+    .slow = Frenarla
+    .cut = Cortarla
+    .heal = Repararla
+# en: 1dcd4c94
+inSync = al día (ISR)
+    .short = al día
+    .shorter = ISR
+# en: 402c8e41
+watermark = confirmado: se puede leer · high watermark { $offset }
+    .short = high watermark { $offset }
+    .shorter = HW { $offset }
+# en: 70c69cc9
+committedBelow = confirmado antes de { $offset }
+    .short = confirmado
+# en: 84f4d637
+ownWatermark = su propio high watermark: { $offset }
+    .short = high watermark { $offset }
+# en: 8950c226
+offset = offset { $offset }
+# en: 0d842c48
+partition = partición { $number }
+# en: 93bbdfcc
+position = { $node } leerá { $offset }
+    .short = { $node } en { $offset }
+# en: b8697caa
+inPartition = { $words }, en { $partition }
+# en: cb649737
+onDisk = volcado a disco
+    .short = en disco
+    .shorter = disco
+# en: 0b32f936
+inMemory = solo en memoria
+    .short = memoria
+    .shorter = RAM
+# en: 13039592
+onlyCopy = la única copia
+# en: 6e2242fb
+justCut = truncado de su log
+    .short = truncado
+# en: b922ce3c
+requestHeld = petición retenida
+# en: 28396f29
+refusedTimes = { $attempts ->
+    [1] ↩ rechazado
+   *[other] ↩ rechazado, { $attempts } intentos
+}
+# en: f89b47b6
+saysTo = → { $receivers }: { $words }
+# en: abbb4663
+inTransit = { $size } en camino
+# en: be11ce30
+brokerLeads = lidera el broker { $broker }
+# en: d93afd35
+hasReadNothing = no ha leído nada
+# en: 9275e56a
+tally =
+    .safe = a salvo
+    .atRisk = riesgo
+    .lost = perd.
+# en: f2aa6158
+counted = { $count } { $what }
+# en: dd5de976
+topicSettings = { $copies ->
+    [1] 1 copia · mínimo { $needed } ▾
+   *[other] { $copies } copias · mínimo { $needed } ▾
+}
+    .short = { $copies ->
+        [1] 1 copia · ajustes ▾
+       *[other] { $copies } copias · ajustes ▾
+    }
+    .shorter = Ajustes del topic ▾
+# en: 052970fc
+moreActions = Más acciones …
+# en: 6721f3e5
+moreWaysToSend = Otras formas de enviar
+# en: 1da26e77
+writeRecord = Elegir clave y valor …
+# en: 347b1f9f
+sendTo = Cambiar a { $partition }
+# en: a6785ed7
+takeOver = Tomar el control
+# en: 2e9557d7
+takeOverHint = Muestra los botones para matar brokers y enviar registros

@@ -35,9 +35,5 @@ commitCell = commit
 # en: 4fd54ea7
 abortCell = abort
     .short = ✕
-# en: 2360ffb4
-commitKey = ✓ marcador de commit
-# en: b3361491
-abortKey = ✕ marcador de aborto
 # en: 4c1d33cc
 producerId = productor { $id }

@@ -22,15 +22,8 @@ coordinator = { $coordinator ->
        *[false] Broker { $coordinator } 负责协调
     }
 }
-# en: b8697caa
-inPartition = { $words }，存于 { $partition }
 # en: a3380e76
 addMember = 添加成员
-# en: 132c1a20
-moreMembers = 另有 { $count } 个
-# en: 93bbdfcc
-position = { $node } 接着读 { $offset }
-    .short = { $node } 在 { $offset }
 # en: 430d80eb
 saved = { $group } 已存 { $offset }
     .short = 已存 { $offset }

@@ -2,8 +2,8 @@
 title = 帮助
 # en: 5b8888d7
 description = 一个模拟的 Apache Kafka 集群：播放、回退、生产自己的记录、追问原因。
-# en: 46e1d192
-howToRead = 舞台上每一行是一个 Broker 和它的日志副本，每个方框是一条记录。旗标是高水位：它之前的实心方框已提交，之后的空心方框尚未提交。方框的颜色表示它的 Leader epoch。箭头表示 Follower 向 Leader 请求某个偏移量。“内部细节”会在每个 Follower 的日志下加一条线，表示 Leader 所知的该 Follower 的进度。
+# en: 0b531998
+howToRead = 舞台上每一行是一个 Broker 和它的日志副本，每个方框是一条记录。已提交的记录是实心的，位于水中，直到高水位；空心的尚未提交。琥珀色表示故障，红色表示丢失或拒绝。箭头表示 Follower 向 Leader 请求某个偏移量。“内部细节”会加上每个副本的偏移量和 epoch，以及 Leader 所知的该副本的进度。
 # en: 173406c8
 conformance = 模型与真实 Kafka 集群的对比
 # en: 5e89cd0f

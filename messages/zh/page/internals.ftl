@@ -21,11 +21,6 @@ highWatermarkWaitsFor = { COUNT($ids) ->
     [0] HW 等待：无
    *[other] HW 等待：Broker { $ids }
 }
-# en: c94a17b9
-leaderKnowledge = { $offset ->
-    [-1] Leader 在本 epoch 还没有收到 Broker { $follower } 的消息
-   *[other] Broker { $follower } 的上一次拉取告诉 Leader：{ $offset } 之前的记录它都有了
-}
 # en: 65c8af11
 active = 活跃
 # en: 78ad166e

@@ -1,15 +1,15 @@
 # en: 25347b30
 title = 图例
-# en: ed452664
+# en: 758cec36
 meanings =
-    .safe = 偏移量 2 处的记录 C。名称是它的键或一个字母。实心：这个 Broker 知道它已安全。
-    .unsafe = 空心：已存储在这里，但还不知道是否安全。
-    .epoch = 每个 Leader epoch 有自己的颜色。
-    .lost = 虚线：已丢失，或即将被截断。
-    .flag = 这个 Broker 所知的高水位。消费者停在这里。
-    .fetch = Follower 向 Leader 请求下一个偏移量。
-    .ring = 等待中的请求，或定时器。
-    .distance = Follower 或消费者落后多少。
-    .gauge = 受限的网络或磁盘及其用量（紫色：复制），或日志已复制的比例。
+    .safe = 已提交的记录。名称是它的键或一个字母，上方的标尺是它的偏移量。
+    .unsafe = 已存储在这里，但尚未提交。
+    .lost = 丢失的记录。
+    .diverging = Leader 没有它，所以它将被截断。
+    .water = 已提交的记录位于水中，直到高水位。消费者停在那里。
+    .fetch = 下一条记录的位置。Follower 从这里拉取，圆点是等待中的拉取。
+    .inFlight = 传输中的记录。
+    .isr = 同步的副本。圆标下方的横线是 min.insync.replicas。
+    .gauge = 定时器、受限的网络或磁盘，或日志已复制的比例。
     .split = 网络分割。围住 Broker 的阴影框是一个机架。
     .earlier = 更早的记录未显示。

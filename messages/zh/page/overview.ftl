@@ -35,5 +35,3 @@ troubled =
     .noLeader = { $count } 无 Leader
     .underMinIsr = { $count } 低于最小 ISR
     .underReplicated = { $count } 副本不足
-# en: 6ba05280
-noRack = 无机架

@@ -94,3 +94,5 @@ role = { $role ->
        *[false] 无 Leader
     }
 }
+# en: e0e619f0
+sameNode = 与 { NODE($node) } 同一节点

@@ -41,8 +41,6 @@ usage = { $used } / { $capacity }
 # en: 231b4856
 recovery = 日志恢复中：待读 { $bytes }，还需 { DURATION($micros) }
     .short = 恢复中，还需 { DURATION($micros) }
-# en: 99622274
-sameFetch = 同一次拉取
 # en: c4c07f9a
 sizeOfEach = 每条 { $size }
 # en: 74fdfaed
@@ -54,3 +52,5 @@ catchingUp = 复制 { $rate }/s，还需 { DURATION($micros) }
 notCatchingUp = 追不上：复制 { $rate }/s，写入 { $writes }/s
     .short = 复制 { $rate }/s，写入 { $writes }/s
     .shorter = 追不上
+# en: 6ba05280
+noRack = 无机架

@@ -8,20 +8,14 @@ filesStay = 旧文件（如有）仍在磁盘上
 morePartitions = +{ $count }
 # en: ee6e85c4
 showPartition = 显示 { $name }
-# en: a8a8108d
+# en: e1e14fb9
 isr = { COUNT($ids) ->
     [0] 同步（ISR）：无
    *[other] 同步（ISR）：Broker { $ids }
 }
-    .short = { COUNT($ids) ->
-        [0] ISR: 无
-       *[other] ISR: Broker { $ids }
-    }
-    .shorter = ISR: b{ JOIN($ids, separator: " b") }
-# en: 7c8e9c2d
-tooFew = 不足，需 { $needed } 个副本
+# en: 4fa7a116
+tooFew = 不足，需 { $needed } 个
     .short = 不足
-    .shorter = 不足
 # en: 225d33e2
 needs = 需要 { $needed } 个
 # en: dc07e63a
@@ -35,8 +29,6 @@ verbs =
 verbOn = { $verb }: { NODE($node) }
 # en: 8ec7ea0c
 others = 停止、暂停、断电等：{ NODE($node) }
-# en: 415c2927
-linkVerbOn = { $verb }：Broker { $from } 到 Broker { $to }
 # en: e7e1d6d3
 topic = 主题 { $name }
 # en: 3db13cba
@@ -99,45 +91,27 @@ linkDelay = 连接 +{ DURATION($micros) }
 logStart = { $offset } 之前已删除
 # en: bf8abfe0
 copiesInBursts = 间歇复制，还剩 { DURATION($micros) }
-# en: 659349ee
-flag = 到此为止都安全：高水位
-    .short = 安全：高水位
-    .shorter = 高水位
-# en: 8dcbcb3f
-flagAt = 高水位 { $offset }
 # en: 91122134
 endsOutOfSight = ← 日志止于 { $offset }
 # en: a2f7a846
 leaderKnows = Leader 所知 { $offset }
 # en: 37089ef8
 sequence = #{ $number }
-# en: 389c10ab
-lastStable = 最后稳定偏移量
 # en: a71dfd61
 shownAs = 显示为
-# en: b1edb2ee
-onlyHere = 仅此处有
 # en: deb07b45
 lost = 丢失
 # en: 6ac5d013
 diverges = 将被截断
 # en: 602012f4
 differs = 不一致
-# en: 896511d8
-truncated = 截断
-# en: d2355f5f
-span =
-    .lost = { $names } 丢失
-    .duplicate = { $names } 重复
-    .reordered = { $names } 乱序
-# en: 25eea1ec
-reused = { $names } 丢失，偏移量 { $offset } 已重用
-# en: d63af5f7
-lag = { $node } 滞后 { $records }
+# en: 7c49747d
+reused = 丢失：偏移量 { $offset } 已重用
 # en: aa071839
 behind = 落后 { $records } 条记录
-# en: cd387ab7
-fetch = 拉取 { $offset }
+# en: aed92564
+fetch = 从 { $offset } 拉取
+    .short = 拉取 { $offset }
 # en: 5e61e6f0
 fetchesWait = { $count ->
     [1] 1 个拉取等待
@@ -151,12 +125,15 @@ answerHeld = 响应被扣留
 oldAnswerHeld = 旧响应被扣留
 # en: 4bb5da60
 refused = 被拒绝
-# en: f6f66d73
-ackWaits = 确认等待
-# en: c0cddd24
+# en: 14e0cf8e
+ackWaits = 确认在等待副本
+    .short = 确认等待
+# en: bd1f222b
 session = 会话剩余 { $seconds } s
-# en: a8157b9c
+    .short = { $seconds } s
+# en: 2a346329
 lagTime = 距滞后上限 { $seconds } s
+    .short = { $seconds } s
 # en: 441202b9
 lagTimeOver = 已超滞后上限
 # en: f7ee0fde
@@ -165,15 +142,8 @@ controller = 控制器
 producer = 生产者
 # en: 1389df18
 producerTo = 生产者 → { $partition }
-# en: 6a1f4be0
-consumer = 消费者
 # en: 0792fe2c
 readsFrom = 来自 broker { $broker }
-# en: 2d3702e9
-readsNext = { COUNT($positions) ->
-    [0] { "" }
-   *[other] 下个偏移量 { $positions }
-}
 # en: f6fe4441
 took = { $result }，用时 { DURATION($micros) }
 # en: 3bd5ce25
@@ -236,8 +206,6 @@ stepperMore =
     .partitions = 增加分区
     .copies = 增加副本
     .minIsr = 调高 min.insync.replicas
-# en: 2bf9fb67
-seconds = { $seconds } s
 # en: 6533d03a
 shortRoles =
     .leaderInOldEpoch = ★ Leader
@@ -247,8 +215,82 @@ shortRoles =
     .offline = 离线
 # en: 4063bc39
 writtenOnTry = ✓ 已写入（第 { $attempts } 次）
-# en: 187f2d08
+# en: 5c618196
 linkVerbs =
     .slow = 减速
     .cut = 切断
     .heal = 恢复
+# en: 1dcd4c94
+inSync = 同步（ISR）
+    .short = 同步
+    .shorter = ISR
+# en: 402c8e41
+watermark = 已提交，可读取 · 高水位 { $offset }
+    .short = 高水位 { $offset }
+    .shorter = HW { $offset }
+# en: 70c69cc9
+committedBelow = { $offset } 之前已提交
+    .short = 已提交
+# en: 84f4d637
+ownWatermark = 它自己的高水位：{ $offset }
+    .short = 高水位 { $offset }
+# en: 8950c226
+offset = 偏移量 { $offset }
+# en: 0d842c48
+partition = 分区 { $number }
+# en: 93bbdfcc
+position = { $node } 接着读 { $offset }
+    .short = { $node } 在 { $offset }
+# en: b8697caa
+inPartition = { $words }，存于 { $partition }
+# en: cb649737
+onDisk = 已刷盘
+    .short = 已刷盘
+    .shorter = 磁盘
+# en: 0b32f936
+inMemory = 仅在内存中
+    .short = 仅内存
+    .shorter = 内存
+# en: 13039592
+onlyCopy = 唯一的副本
+# en: 6e2242fb
+justCut = 已从日志中截断
+    .short = 截断
+# en: b922ce3c
+requestHeld = 请求被扣留
+# en: 28396f29
+refusedTimes = { $attempts ->
+    [1] ↩ 被拒绝
+   *[other] ↩ 被拒绝，已试 { $attempts } 次
+}
+# en: f89b47b6
+saysTo = → { $receivers }：{ $words }
+# en: abbb4663
+inTransit = { $size } 传输中
+# en: be11ce30
+brokerLeads = Broker { $broker } 是 Leader
+# en: d93afd35
+hasReadNothing = 尚未读取
+# en: 9275e56a
+tally =
+    .safe = 安全
+    .atRisk = 有风险
+    .lost = 丢失
+# en: f2aa6158
+counted = { $count } { $what }
+# en: dd5de976
+topicSettings = { $copies } 个副本 · { $needed } 个须同步 ▾
+    .short = { $copies } 个副本 · 设置 ▾
+    .shorter = 主题设置 ▾
+# en: 052970fc
+moreActions = 更多操作…
+# en: 6721f3e5
+moreWaysToSend = 更多发送方式
+# en: 1da26e77
+writeRecord = 选择键和值…
+# en: 347b1f9f
+sendTo = 切换到 { $partition }
+# en: a6785ed7
+takeOver = 接手
+# en: 2e9557d7
+takeOverHint = 显示用于让 Broker 崩溃和发送记录的按钮

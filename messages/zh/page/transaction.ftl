@@ -35,9 +35,5 @@ commitCell = 提交
 # en: 4fd54ea7
 abortCell = 中止
     .short = ✕
-# en: 2360ffb4
-commitKey = ✓ 提交标记
-# en: b3361491
-abortKey = ✕ 中止标记
 # en: 4c1d33cc
 producerId = 生产者 { $id }

@@ -1,39 +1,35 @@
-// The legend of the stage. Its samples are drawn with the stage's own CSS classes, which begin with `st-`.
+// The legend of the stage. Its samples have the stage's own looks.
 
 import { html, render, type TemplateResult } from 'lit/html.js';
 import { legendWords as words } from '../text/labels/legend';
-import { stageWords } from '../text/labels/stage';
+import type { BoxLook } from '../tokens/looks';
 import { optionsFromLabels } from './controls';
 import { icon } from './icon';
 
-/** A sample record, named C at offset 2, below or above the high watermark. */
-const record = (state: 'below' | 'above', { epoch = 0, isLost = false } = {}) =>
-  html`<span class="st-record epoch-${epoch}" data-state=${state}
-    ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
+const sample = (look: BoxLook, text = '', corners = 'cell') =>
+  html`<span class="st-sample look-${look} corners-${corners}">${text}</span>`;
 
-/** The sample that stands beside each explanation of `words.meanings`. `flag` is the symbol of the high watermark. */
-const samples = (): Record<keyof typeof words.meanings, unknown> => ({
-  safe: record('below'),
-  unsafe: record('above'),
-  epoch: record('below', { epoch: 1 }),
-  lost: record('above', { isLost: true }),
-  flag: html`<span class="st-flag"></span>`,
-  fetch: html`<span class="st-fetch">${stageWords.fetch({ offset: 3 })}</span>`,
-  ring: '◎',
-  distance: html`<span class="st-span" data-span="behind"></span>`,
+/** The sample that stands beside each explanation of `words.meanings`. */
+const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
+  safe: sample('committed', 'C'),
+  unsafe: sample('uncommitted', 'D'),
+  lost: sample('lost', 'D'),
+  diverging: sample('diverging', 'D'),
+  water: sample('water'),
+  fetch: sample('slot', '•'),
+  inFlight: sample('uncommitted', 'E', 'chip'),
+  isr: sample('inSync', '2', 'round'),
   gauge: '▰▰▱',
   split: '╍╍╍',
   earlier: '…',
-});
+};
 
 /**
  * The popover has content only while it is open, so that a query for the stage's CSS classes does not find its samples.
  */
 function fillPopover({ target, newState }: ToggleEvent): void {
   const entries = newState === 'open' ? optionsFromLabels(words.meanings) : [];
-  const rows = entries.map(
-    ([name, meaning]) => html`<dt aria-hidden="true">${samples()[name]}</dt><dd>${meaning}</dd>`,
-  );
+  const rows = entries.map(([name, meaning]) => html`<dt aria-hidden="true">${SAMPLES[name]}</dt><dd>${meaning}</dd>`);
   render(rows, target as HTMLElement);
 }
 

@@ -5,6 +5,7 @@ import type { Viewport } from '../engine/viewport';
 import type { Download } from '../model/store/downloads';
 import type { Send } from '../model/store/intent';
 import type { Entity } from '../model/subjects/entity';
+import type { Popover } from '../scene/shape';
 import { isInteractive } from './interaction';
 import { navigateByKeys } from './keyboard';
 import { onMenuRequest } from './menu_request';
@@ -27,7 +28,11 @@ export interface PictureIntents<Requested = Viewport> {
 const KINDS_WITH_MENU = ['broker', 'controller', 'partition', 'producer', 'consumer', 'group', 'connection'];
 
 /** Returns a function through which the picture must be drawn, so that the focus and the tooltip stay correct. */
-export function handleInput(root: HTMLElement, intents: PictureIntents<never>): (draw: () => void) => void {
+export function handleInput(
+  root: HTMLElement,
+  intents: PictureIntents<never>,
+  showPopover?: (popover: Popover, at: DOMRect) => void,
+): (draw: () => void) => void {
   const showTooltip = addTooltip(root);
   const hideTooltip = () => showTooltip();
   const openMenu = (event: Event, path: EventTarget[]) => {
@@ -42,9 +47,14 @@ export function handleInput(root: HTMLElement, intents: PictureIntents<never>): 
     intents.openMenu(entity, atPointer ? new DOMRect(event.x, event.y) : element.getBoundingClientRect());
   };
   const activate = (event: Event) => {
-    const { entity, opensPartition, onActivate } = event.composedPath().find(isInteractive)?.interaction ?? {};
+    const element = event.composedPath().find(isInteractive);
+    if (element === undefined) return;
+    const { entity, opensPartition, onActivate, intent, menu, popover } = element.interaction;
     const { shiftKey } = event as MouseEvent | KeyboardEvent;
     if (onActivate !== undefined) onActivate();
+    else if (intent !== undefined) intents.send(intent);
+    else if (menu !== undefined) intents.send({ kind: 'menu', target: menu, at: element.getBoundingClientRect() });
+    else if (popover !== undefined && !shiftKey) showPopover?.(popover, element.getBoundingClientRect());
     else if (opensPartition !== undefined) intents.openPartition(opensPartition);
     else if (entity && !shiftKey && KINDS_WITH_MENU.includes(entity.kind)) openMenu(event, event.composedPath());
     else if (entity) intents.send({ kind: 'select', entity, add: shiftKey });

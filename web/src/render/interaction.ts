@@ -2,21 +2,7 @@
 // listener serves a whole picture: the stage, or the overview, which shows all partitions of a large cluster as a grid.
 // A node that also has a `tabindex` can be reached with the arrow keys.
 
-import type { Entity } from '../model/subjects/entity';
-
-/** What a node does on click, Enter or hover. */
-export interface Interaction {
-  /** The broker, record or other thing that the node stands for, and that a click selects. */
-  entity?: Entity;
-  /** Clicking it brings this partition onto the stage, instead of selecting. */
-  opensPartition?: string;
-  /**
-   * Runs on click or Enter, instead of selecting. A topic's name in the overview, for example, shows that topic's
-   * partitions.
-   */
-  onActivate?: () => void;
-  tooltip?: string;
-}
+import type { Interaction } from '../scene/shape';
 
 export type Interactive = HTMLElement & { interaction: Interaction };
 

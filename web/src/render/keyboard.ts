@@ -5,7 +5,7 @@ import { type Entity, sameEntity } from '../model/subjects/entity';
 import { type Direction, nearestInDirection } from '../scene/navigate';
 import { type Interactive, isInteractive } from './interaction';
 
-const RECORD_SELECTOR = '.hw-record-stop';
+const RECORD_SELECTOR = '.st-record';
 
 /**
  * Listens for keys on `root`, whose items are its focusable nodes other than records. Returns a function that calls
@@ -54,10 +54,12 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
 function destination(key: string, focused: HTMLElement, items: HTMLElement[]): Element | null | undefined {
   const direction = key.match(/^Arrow(\w+)/)?.[1]?.toLowerCase() as Direction | undefined;
   if (key === 'Enter' || key === ' ')
-    return focused.matches('[aria-selected=true]') ? focused.querySelector(`${RECORD_SELECTOR}:last-child`) : null;
+    return focused.matches('[aria-selected=true]')
+      ? ([...focused.querySelectorAll(RECORD_SELECTOR)].at(-1) ?? null)
+      : null;
   if (focused.matches(RECORD_SELECTOR)) {
-    if (direction === 'left') return focused.previousElementSibling;
-    if (direction === 'right') return focused.nextElementSibling;
+    const sibling = direction === 'left' ? focused.previousElementSibling : focused.nextElementSibling;
+    if (direction === 'left' || direction === 'right') return sibling?.matches(RECORD_SELECTOR) ? sibling : null;
     return direction || key === 'Escape' ? focused.closest('[role=gridcell]') : undefined;
   }
   const rects = () => new Map(items.map((item) => [item, item.getBoundingClientRect()]));

@@ -19,7 +19,7 @@ import {
   overviewScene,
   tileLabel,
 } from '../scene/overview';
-import { rackDivider } from '../scene/stage/resources';
+import { rackDivider } from '../scene/stage/dividers';
 import { tileSymbols } from '../text/board';
 import { boardWords } from '../text/labels/board';
 import { overviewWords as text } from '../text/labels/overview';
@@ -28,9 +28,10 @@ import { overviewSummary, topicSummary } from '../text/overview';
 import { handleInput, type PictureIntents } from './input';
 import { adoptStyle, createElement, scaleOf } from './nodes';
 import style from './overview.css?inline';
-import { divider } from './stage/divider';
-import dividerStyle from './stage/divider.css?inline';
-import { tile } from './stage/tile';
+import { divider } from './overview_divider';
+import dividerStyle from './overview_divider.css?inline';
+import { tile } from './overview_tile';
+import tileStyle from './overview_tile.css?inline';
 import { styled } from './styled';
 
 /** A viewport says which part of the board the engine should send. These are the fields that the overview sets. */
@@ -69,7 +70,7 @@ export class OverviewView {
   constructor(host: HTMLElement, intents: PictureIntents<OverviewViewport>) {
     this.#intents = intents;
     host.append(this.#root);
-    adoptStyle(host, dividerStyle + style);
+    adoptStyle(host, dividerStyle + tileStyle + style);
     this.#redraw = handleInput(this.#root, intents);
     this.#resizeObserver.observe(this.#root);
   }
@@ -233,16 +234,13 @@ export class OverviewView {
   #row({ broker, stateLabel, tiles }: OverviewRow, previous: OverviewRow | undefined, columnEm: number) {
     const frame = this.#frame as Frame;
     const { send } = this.#intents;
-    const { id, rack, leads } = broker;
+    const { id, leads } = broker;
     const entity = { kind: 'broker', id } as const;
     const facts = stateLabel || text.leads({ count: leads });
-    const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
+    const [newRack] = rackDivider(frame.board.racks ?? [], broker, previous?.broker);
     const description = `${boardWords.broker({ id })}: ${facts}`;
-    const isFirstWithoutRack = !rack && frame.board.racks?.some(({ name }) => name === previous?.broker.rack);
-    const noRack = { title: text.noRack, state: '', controls: [], description: text.noRack };
-    const heading = newRack ? rackDivider(newRack) : isFirstWithoutRack && noRack;
-    const rackRow = heading
-      ? html`<div role="row"><div role="gridcell">${divider(heading, '', { frame, send })}</div></div>`
+    const rackRow = newRack
+      ? html`<div role="row"><div role="gridcell">${divider(newRack, frame.canAct, send)}</div></div>`
       : nothing;
     return html`${rackRow}
     <div class="ov-row" role="row" data-ov-broker=${id}>

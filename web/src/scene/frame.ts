@@ -6,6 +6,7 @@ import { emptyViewport, type Viewport } from '../engine/viewport';
 import type { ShownRun, State } from '../model/store/state';
 import type { Acks } from '../model/subjects/draft';
 import { type Entity, sameEntity } from '../model/subjects/entity';
+import { countdownSeconds } from './timer';
 
 /** The user's choices that affect the picture. */
 const OPTIONS = [
@@ -16,6 +17,7 @@ const OPTIONS = [
   'internals',
   'idleMessages',
   'diskLayer',
+  'hasTakenOver',
 ] as const;
 
 type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
@@ -62,11 +64,12 @@ function withoutSetUpTraffic(board: Board): Board {
 }
 
 /** The fields that determine a picture, apart from the time and `focus`. */
-const PICTURE_INPUTS = [...OPTIONS, 'board', 'caption', 'canAct', 'acks', 'animates'] as const;
+const PICTURE_INPUTS = [...OPTIONS, 'board', 'caption', 'canAct', 'acks', 'skipsWait'] as const;
 
-/** Whether two frames differ only in their time. */
+/** Whether two frames differ only in their time, and no countdown shows that. */
 export function isSamePicture(a: Frame, b: Frame): boolean {
-  return PICTURE_INPUTS.every((name) => a[name] === b[name]) && a.focus.join() === b.focus.join();
+  if (PICTURE_INPUTS.some((name) => a[name] !== b[name]) || a.focus.join() !== b.focus.join()) return false;
+  return countdownSeconds(a.board, a.time).join() === countdownSeconds(a.board, b.time).join();
 }
 
 /** Up to this many partitions, the whole board is requested. */

@@ -19,13 +19,9 @@ export const middle = (rect: Rect): Point => ({ x: rect.x + rect.width / 2, y: r
 export const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 export const overlaps = (a: Rect, b: Rect) => a.x < right(b) && b.x < right(a) && a.y < bottom(b) && b.y < bottom(a);
 
-/** The parts of a line that lie between obstacles, from left to right. */
-export function freeStretches(line: Rect, obstacles: readonly Rect[]): Rect[] {
-  const inLine = obstacles.filter((obstacle) => overlaps(line, obstacle));
-  const starts = [...new Set([line.x, ...inLine.map(right)])].sort((a, b) => a - b);
-  const endAfter = (x: number) =>
-    Math.min(right(line), ...inLine.flatMap((other) => (right(other) > x ? other.x : [])));
-  return starts.map((x) => ({ ...line, x, width: endAfter(x) - x })).filter(({ width }) => width > 0);
+/** A rectangle that is larger by `dx` on each side and by `dy` above and below, or smaller if they are negative. */
+export function inflate({ x, y, width, height }: Rect, dx: number, dy = dx): Rect {
+  return { x: x - dx, y: y - dy, width: Math.max(0, width + 2 * dx), height: Math.max(0, height + 2 * dy) };
 }
 
 /** The rectangle of this size whose centre is the point. */

@@ -5,8 +5,8 @@ import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '.
 import { USUAL_DELAY_MICROS } from '../model/playback/free_play';
 import { recordRange } from '../text/board';
 import { boardWords as text } from '../text/labels/board';
-import { nodeName } from '../text/phrases';
 import type { Frame } from './frame';
+import { processName } from './replica';
 import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
 import { remainingShare } from './timer';
@@ -23,9 +23,6 @@ export interface Flight {
 }
 
 export const isResponse = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
-
-export const isProduceRefusal = ({ kind, parts }: MessageView): boolean =>
-  kind === 'produce-answer' && parts.some(({ error }) => error);
 
 export function endpointsOf(message: MessageView) {
   const [requester, responder] = isResponse(message) ? [message.to, message.from] : [message.from, message.to];
@@ -50,18 +47,17 @@ export function positionAt(flight: Flight, time: number, reducedMotion: boolean)
   return { x: roundPx(x), y: roundPx(y), angle: isReversed ? angle + 180 : angle };
 }
 
-/** A fetch response without records brings only the high watermark, so it is drawn as that flag. */
-export function glyphOf(message: MessageView, part: MessagePartView | null): Glyph {
-  const { kind } = message;
-  const isAnswer = isResponse(message);
-  if (part?.error) return 'error';
-  if (kind.startsWith('produce')) return isAnswer ? 'done' : 'records';
-  if (kind.startsWith('heartbeat')) return 'smallDot';
-  if (/^(alter-partition|registration)/.test(kind)) return isAnswer ? 'done' : 'diamond';
-  if (kind.endsWith('fetch')) return 'request';
-  if (/^(consumer-)?fetch/.test(kind)) return part?.records ? 'records' : 'flag';
-  return isAnswer ? 'solidDot' : 'hollowDot';
+/** The symbol of a message that carries no records. */
+export function glyphOf(message: MessageView, part: MessagePartView | null, isRefusal: boolean): Glyph {
+  const { kind, idle } = message;
+  if (isRefusal) return 'error';
+  if (kind.startsWith('fetch')) return isResponse(message) ? fetchResponseGlyph(message, part) : 'request';
+  if (idle) return 'routine';
+  return isResponse(message) ? 'done' : 'request';
 }
+
+/** A response without records may still bring a new high watermark. */
+const fetchResponseGlyph = ({ idle }: MessageView, part: MessagePartView | null) => (idle || !part ? 'empty' : 'news');
 
 /** A short label for what a message says about one partition. Messages without a partition show their API name. */
 export function messageLabel({ kind, api }: MessageView, part: MessagePartView | null): string {
@@ -78,8 +74,8 @@ export function messageLabel({ kind, api }: MessageView, part: MessagePartView |
 export const describeMessage = (view: MessageView, part: MessagePartView | null): string =>
   text.messageDescription({
     api: view.api,
-    from: nodeName(view.from),
-    to: nodeName(view.to),
+    from: processName(view.from),
+    to: processName(view.to),
     what: messageLabel(view, part),
   });
 

@@ -1,20 +1,17 @@
-// Labels and colours for a replica and its broker, and a full description for screen readers.
+// Labels for a replica and for processes, and a full description for screen readers.
 
-import type { Board, BrokerView, PartitionView, RecordView, ReplicaView } from '../engine/view';
+import type { Board, BrokerView, PartitionView, ReplicaView } from '../engine/view';
+import { FREE_PLAY_PRODUCERS } from '../model/playback/free_play';
 import { boardWords as text } from '../text/labels/board';
-import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
+import { stageWords } from '../text/labels/stage';
+import { nodeName } from '../text/phrases';
 import type { Frame } from './frame';
 
-/** Below or above the high watermark as this replica knows it; unknown while its process is down. */
-export type RecordState = 'below' | 'above' | 'unknown';
+export const isSendButtonProducer = (node: string): boolean => FREE_PLAY_PRODUCERS.includes(node);
 
-export function recordState({ committed }: Pick<RecordView, 'committed'>): RecordState {
-  if (committed === null) return 'unknown';
-  return committed ? 'below' : 'above';
-}
-
-/** The index of a leader epoch's colour. The colours repeat. */
-export const epochColorOf = (epoch: number): number => Math.max(0, epoch) % EPOCH_COLOUR_COUNT;
+/** The send button has a producer for each value of acks. To the user they are one. */
+export const processName = (node: string): string =>
+  isSendButtonProducer(node) ? stageWords.producer : nodeName(node);
 
 /** `standing` is the replica's own view of its role, compared with the controller's metadata. */
 export function roleLabel({ standing, leaderEpoch, logStartOffset, logEndOffset }: ReplicaView, broker: BrokerView) {

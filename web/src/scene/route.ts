@@ -1,6 +1,6 @@
 // The route of a message or an arrow: a polyline with rounded corners.
 
-import { clamp, distance, type Point, type Rect, rectAround } from './geometry';
+import { clamp, distance, type Point } from './geometry';
 
 export interface Route {
   /** The route as short straight segments, with the corners rounded. */
@@ -39,13 +39,6 @@ export function pointAlong({ points, lengths }: Route, fraction: number): Point 
   const point = between(from, to, (targetPx - (lengths[segmentEnd - 1] ?? 0)) / (distance(from, to) || 1));
   return { ...point, angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
 }
-
-/** A rectangle around each straight segment, with `margin` px to its left and right. */
-export const segmentBoxes = ({ points }: Route, margin: number): Rect[] =>
-  points.slice(1).map((to, index) => {
-    const from = points[index] as Point;
-    return rectAround(between(from, to, 0.5), Math.abs(to.x - from.x) + 2 * margin, Math.abs(to.y - from.y));
-  });
 
 export function svgPath({ points }: Route): string {
   return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${roundPx(x)} ${roundPx(y)}`).join('');

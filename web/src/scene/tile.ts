@@ -1,17 +1,15 @@
 // A tile is a small box that summarises a replica: its role, its log end offset and its problems. The grid of all
-// partitions consists of tiles. The main picture also uses them, for partitions whose logs it has no room to draw.
+// partitions consists of tiles.
 
 import type { PartitionView, ReplicaView } from '../engine/view';
 import { tileSymbols } from '../text/board';
 import { boardWords as text } from '../text/labels/board';
-import { epochColorOf } from './replica';
 
 export interface TileScene {
   partition: string;
   broker: number;
   /** Leader, follower, offline, or `believes`: a former leader that still believes that it leads. */
   role: keyof typeof text.tileRole;
-  epochColor: number;
   /** From 0 to 1. The farther the replica is behind, the emptier its tile. */
   filledShare: number;
   /** Also true while it is being removed from the ISR. */
@@ -45,7 +43,6 @@ export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene
     partition: name,
     broker,
     role,
-    epochColor: epochColorOf(replica.leaderEpoch),
     filledShare: FILLED_SHARES[LAG_LIMITS.findIndex((limit) => behind <= limit)] ?? 0,
     isOutOfIsr: isrStatus === 'out' || isrStatus === 'leaving',
     diverges: replica.divergesAt !== null,

@@ -5,7 +5,7 @@ import type { Board, BrokerView, ReplicaView } from '../engine/view';
 import { clamp } from './geometry';
 
 /** Times in µs. */
-type Countdown = { since: number; until: number };
+export type Countdown = { since: number; until: number };
 
 export const remainingShare = ({ since, until }: Countdown, time: number): number =>
   until <= since ? 0 : clamp((until - time) / (until - since), 0, 1);
@@ -25,4 +25,13 @@ export function sessionCountdown({ time }: Board, broker: BrokerView): Countdown
 export function lagCountdown({ time }: Board, { caughtUpAt: since, lagEnds: until, removalBlocked }: ReplicaView) {
   if (removalBlocked || since === null || until === null) return null;
   return time - since > (until - since) * VISIBLE_AFTER.lag ? { since, until } : null;
+}
+
+export const secondsLeft = ({ until }: Countdown, time: number): number => Math.max(0, Math.ceil((until - time) / 1e6));
+
+/** The whole seconds that all countdowns of a board show at a time. */
+export function countdownSeconds(board: Board, time: number): number[] {
+  const sessions = board.brokers.map((broker) => sessionCountdown(board, broker));
+  const lags = board.partitions.flatMap(({ replicas }) => replicas.map((replica) => lagCountdown(board, replica)));
+  return [...sessions, ...lags].flatMap((countdown) => (countdown ? secondsLeft(countdown, time) : []));
 }

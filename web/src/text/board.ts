@@ -9,14 +9,6 @@ export const tileSymbols = { leader: '★', believes: '☆', preferred: '◦', e
 /** The names that labels have for the values of `acks`, since a Fluent id cannot be a number. */
 export const acksNames = { '0': 'none', '1': 'leader', all: 'all' } as const;
 
-/**
- * For a narrow column: orders-2 becomes "or2". `topic` is null if the column beside it names the topic, which gives
- * "p2".
- */
-export function shortPartitionName(topic: string | null, partition: number): string {
-  return `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`;
-}
-
 /** The variables of a message about `count` records from the offset `first` on. */
 export function recordRange(first: number | null, count: number) {
   return { first, last: (first ?? 0) + count - 1, count };

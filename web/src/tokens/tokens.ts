@@ -1,10 +1,16 @@
 // Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet`
-// are text, `wire` is a connection, and `hatch` the stripes of a pattern. `on-…` is the text on a background of that
-// colour. High-contrast mode uses the system colours, so everything that differs by colour also differs by shape. Print
-// is black on white.
+// are text, `wire` is a connection, and `hatch` a record on a broker that is down. `on-…` is the text on a background
+// of that colour. High-contrast mode uses the system colours, so everything that differs by colour also differs by
+// shape. Print is black on white.
 
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;
+
+/** Records have the accent's colour in every epoch, unless the host page sets these. */
+const epochColours = Array.from(
+  { length: EPOCH_COLOUR_COUNT },
+  (_, index) => `--hw-epoch-${index}: var(--hw-accent);`,
+).join(' ');
 
 const colours = `
   --hw-paper: light-dark(#fdfcf9, #15181d);
@@ -12,21 +18,17 @@ const colours = `
   --hw-ink: light-dark(#1b1e24, #eceae4);
   --hw-quiet: light-dark(#5a5d64, #a3a6ad);
   --hw-line: light-dark(#dedbd2, #31353d);
-  --hw-wire: light-dark(#b4b2ab, #555a64);
+  --hw-wire: light-dark(#9c9a93, #6a707b);
   --hw-accent: light-dark(#1c5ba8, #79b0f2);
   --hw-on-accent: light-dark(#ffffff, #12161c);
   --hw-panel: light-dark(#edf2f9, #1d2733);
-  --hw-hatch: light-dark(#e6e3db, #262b33);
+  --hw-hatch: light-dark(#e6e3db, #2a2f38);
   --hw-warning: light-dark(#8f4a00, #e3a458);
-  --hw-error: light-dark(#a5281b, #f2907f);
+  --hw-error: light-dark(#b3261a, #f2907f);
+  --water: light-dark(#2f86e0, #79b0f2);
   --good: light-dark(#1d7044, #5fce8d);
-  --hw-on-epoch: light-dark(#ffffff, #12161c);
-  --hw-epoch-0: light-dark(#2463ad, #79b0f2);
-  --hw-epoch-1: light-dark(#0c6e58, #58c0a2);
-  --hw-epoch-2: light-dark(#8a3b7c, #d898cd);
-  --hw-epoch-3: light-dark(#985a00, #e5a544);
-  --hw-epoch-4: light-dark(#4c5668, #aab4c5);
-  --hw-epoch-5: light-dark(#a33a1d, #f0947a);
+  --hw-on-epoch: var(--hw-on-accent);
+  ${epochColours}
   --card: color-mix(in srgb, var(--hw-paper), light-dark(#ffffff, #252a33) 60%);
 `;
 
@@ -61,9 +63,10 @@ export const tokens = `
     --hw-accent: LinkText;
     --hw-on-accent: Canvas;
     --hw-panel: Canvas;
-    --hw-hatch: GrayText;
+    --hw-hatch: Canvas;
     --hw-warning: CanvasText;
     --hw-error: CanvasText;
+    --water: CanvasText;
     --good: CanvasText;
     --hw-on-epoch: Canvas;
 ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${index}: CanvasText;`).join('\n')}
@@ -79,6 +82,7 @@ ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${ind
     --hw-line: #999999;
     --hw-wire: #555555;
     --hw-accent: #000000;
+    --water: #000000;
     --hw-panel: #f2f2f2;
     --hw-hatch: #cccccc;
     --hw-warning: #000000;

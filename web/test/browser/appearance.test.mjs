@@ -73,37 +73,31 @@ async function showOverview() {
 /** For some steps, the signs that they have: a part of each, and the property that paints it. */
 const SIGNS = {
   'the_life_of_a_batch/pulled': [
-    ['.st-record[data-state="below"]', 'background-color'],
-    ['.st-record[data-state="above"]', 'border-top-color'],
-    ['.st-flag', 'border-left-color'],
-    ['.st-flag::before', 'background-color'],
-    ['.st-arrow-line', 'stroke'],
-    ['.st-arrow-head', 'fill'],
+    ['.st-record.look-committed', 'background-color'],
+    ['.st-record.look-uncommitted', 'border-top-color'],
+    ['.st-watermark', 'background-color'],
+    ['.st-lines .path-wire', 'stroke'],
     ['.st-fetch', 'border-top-color'],
-    ['.st-span', 'border-bottom-color'],
-    ['.st-wait circle:last-child', 'stroke'],
-    ['.st-chip[data-done]', 'background-color'],
-    ['[data-state="running"] .st-name::before', 'background-color'],
-    ['.st-mover[data-glyph="request"] svg', 'background-color'],
+    ['.st-chip.look-committed', 'background-color'],
+    ['.st-token', 'background-color'],
+    ['.st-mover[data-glyph="request"] path', 'fill'],
   ],
   'the_life_of_a_batch/crash': [
-    ['.st-row[data-state="down"]', 'outline-color'],
-    ['.st-wait[data-kind="timer"] circle:last-child', 'stroke'],
+    ['.look-downCard', 'border-top-color'],
+    ['.st-bar.look-faultBar', 'background-color'],
   ],
-  'the_life_of_a_batch/fenced': [['.st-mover[data-glyph="error"] .hw-stroke', 'stroke']],
+  'the_life_of_a_batch/fenced': [['.st-mover[data-glyph="error"] path', 'fill']],
   'isolated_leader_is_a_zombie_until_it_learns/real': [
-    ['.st-record[data-doomed]', 'border-top-color'],
-    ['.st-record[data-lit]', 'box-shadow'],
-    ['.st-panel[data-standing="leads"]', 'outline-color'],
+    ['.st-record.look-lost', 'background-color'],
+    ['.st-ring', 'border-top-color'],
+    ['.look-leader', 'border-top-color'],
+    ['.look-doubtful', 'border-top-color'],
   ],
-  'a_follower_that_caught_up_joins_the_isr_again/start': [['[data-link="cut"] .st-link', 'stroke']],
-  'read_committed_stops_at_the_last_stable_offset/open': [
-    ['.st-stem', 'background-color'],
-    ['.st-mark', 'border-top-color'],
-  ],
+  'a_follower_that_caught_up_joins_the_isr_again/start': [['.path-faultStroke', 'stroke']],
+  'read_committed_stops_at_the_last_stable_offset/open': [['.st-stable', 'background-color']],
   'the_active_controller_crashes/elected': [
-    ['.st-voter[data-active]', 'outline-color'],
-    ['.st-batch[data-state="below"]', 'background-color'],
+    ['.st-voter[data-active] .look-leader', 'border-top-color'],
+    ['.st-batch.look-committed', 'background-color'],
   ],
 };
 
@@ -161,8 +155,8 @@ test('on paper the stage is black on white and keeps its filled cells, whatever 
   await surround({ media: 'print', colorScheme: 'dark' });
   await show('the_life_of_a_batch/pulled');
   const printed = await opened.page.evaluate(() => ({
-    ink: getComputedStyle(find('.st-name')).color,
-    flag: getComputedStyle(find('.st-flag')).borderLeftColor,
+    ink: getComputedStyle(find('.st-who')).color,
+    flag: getComputedStyle(find('.st-watermark')).backgroundColor,
     fills: getComputedStyle(find('.st-record')).getPropertyValue('print-color-adjust'),
   }));
   assert.deepEqual(printed, { ink: 'rgb(0, 0, 0)', flag: 'rgb(0, 0, 0)', fills: 'exact' });

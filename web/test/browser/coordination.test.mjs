@@ -50,7 +50,11 @@ test('free play gets three controllers, which vote, go on without one and stop w
     await fromClusterMenu(page, /^3$/);
     await control(page, 'Crash: controller 1').click();
     await playUntil(page, () =>
-      page.locator('.st-label').getByText('vote for me', { exact: true }).first().isVisible(),
+      page
+        .locator('.st-speech')
+        .getByText(/\bvote\sfor\sme$/)
+        .first()
+        .isVisible(),
     );
     await playUntil(page, headline(page, /Controller [23] is active/));
     await control(page, 'Crash: controller 2').click();
@@ -84,9 +88,8 @@ test('a member waits for a transaction, and 100 internal partitions leave the st
 
 test('the keyboard reaches a group, whose member can crash and return', () =>
   visit('?story=a_commit_marker_leaves_a_lag_of_1&at=stuck', async (page) => {
-    const member = page.locator('[data-variant~="member"] > div');
-    await member.press('ArrowUp');
-    await page.keyboard.press('Enter');
+    const member = page.locator('.st-member');
+    await page.locator('[data-kind="group"] .st-title').press('Enter');
     await entry(page, /^Describe/).click();
     await page
       .locator('.console')
@@ -98,7 +101,7 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
     await headline(page, 'app is down, but still counts as a member').waitFor();
     await member.press('Enter');
     await entry(page, /^Start/).click();
-    await playUntil(page, member.getByText('reads orders-0'));
+    await playUntil(page, page.locator('[data-kind="group"]').getByText('reads orders-0'));
     await toggleLayer(page);
     await control(page.locator('.st-internals'), /billing.*lag 1/).waitFor();
   }));
@@ -106,7 +109,7 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
 test('at their key moments, stories show every log and nothing covers anything', async () => {
   for (const options of [desktop, { ...phone, colorScheme: 'dark' }])
     for (const [story, sign = ''] of [
-      ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch[data-doomed]'],
+      ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch.look-diverging'],
       ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
       ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="saved"]'],
       ['an_abandoned_transaction_blocks_read_committed&at=blocked', '.st-mark[data-mark="stable"]'],
@@ -131,7 +134,7 @@ test('a pasted group is told why its lag stays, and that plays on the stage', ()
     await control(page, 'Play it on the stage').click();
     await headline(page, 'This is your cluster').waitFor();
     await page.getByLabel('Place in the run').press('End');
-    await page.locator('.st-group').getByText('lag 1').waitFor();
+    await page.locator('[data-kind="group"]').getByText('lag 1').waitFor();
   }));
 
 test('a pasted quorum opens with its controllers', () =>

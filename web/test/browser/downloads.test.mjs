@@ -110,7 +110,7 @@ const onDemand = [
   },
   ownStory('cluster brokers=2 racks=a,b\ntopic orders assignment=1,2\nbegin\nrun 1s', '.st-rack'),
   ownStory('cluster brokers=3\ntopic many partitions=60', '.ov-grid'),
-  ownStory('cluster brokers=1 controllers=3', '.st-quorum b'),
+  ownStory('cluster brokers=1 controllers=3', '.st-quorum .st-who'),
 ];
 
 /** @param {string} url */

@@ -27,9 +27,9 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
     await waitForEngine(page);
     await seek(page, 'one-of-two');
     await openTool(page, 'Internals');
-    await page.locator('.st-band').getByText('leader knows 42').waitFor();
+    await page.locator('.st-internal').getByText('leader knows 42').waitFor();
     await page.locator('.st-internals').getByText('every running broker has the newest').waitFor();
-    assert.ok(await isInViewport(page.locator('.st-panel, .st-band, .st-internals')));
+    assert.ok(await isInViewport(page.locator('.st-panel, .st-internal, .st-internals')));
     assert.deepEqual(await collisions(page), []);
     assert.equal(await seriousViolations(page), '');
 
@@ -44,7 +44,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
       .locator('.st-traffic')
       .getByText(/from order-service: waits for HW 45/)
       .click();
-    assert.equal(await page.locator('.st-wait[data-kind="produce"]').count(), 1);
+    assert.equal(await page.locator('.st-wait').count(), 1);
     await inspector
       .getByText(/purgatory|waits/i)
       .first()
@@ -54,10 +54,13 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
     await page.keyboard.press('Escape');
 
     await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-    const printed = await replica(page, 1).evaluate((panel) => {
-      const { borderLeftColor, printColorAdjust } = getComputedStyle(panel.querySelector('.st-flag'));
-      return [borderLeftColor, printColorAdjust];
-    });
+    const printed = await page
+      .locator('.st-watermark')
+      .first()
+      .evaluate((line) => {
+        const { backgroundColor, printColorAdjust } = getComputedStyle(line);
+        return [backgroundColor, printColorAdjust];
+      });
     assert.deepEqual(printed, ['rgb(0, 0, 0)', 'exact']);
   }));
 
@@ -82,7 +85,7 @@ test('arrows walk the stage and its records, Enter selects, and the focus stays 
     assert.match(await focused(page), /on broker/);
   }));
 
-test('between two positions only messages and rings change', () =>
+test('between two positions only messages change', () =>
   withPage(site, { ...desktop, reducedMotion: 'no-preference' }, async (page) => {
     await seek(page, 'sending');
     await toggleLayer(page);
@@ -108,12 +111,9 @@ test('between two positions only messages and rings change', () =>
 
 test('on a phone the other partition is a column beside the log, and the layer fits', () =>
   withPage(site, { ...phone, colorScheme: 'dark' }, async (page) => {
-    const folded = page.locator('.st-folded[data-partition="orders.placed-1"]');
-    assert.ok(await isInViewport(folded));
-    assert.match(await folded.nth(1).getAttribute('aria-label'), /on broker 2: leader/);
-    await folded.first().tap();
-    assert.equal(await page.locator('.st-panel[data-partition="orders.placed-1"]').count(), 3);
-    await page.locator('.st-folded').first().tap();
+    const other = page.locator('.st-panel[data-partition="orders.placed-1"]');
+    assert.ok(await isInViewport(other));
+    await other.nth(1).getByText('★ leader').waitFor();
     await openTool(page, 'Internals');
     await page.locator('.st-internals').waitFor();
     for (const at of ['committed', 'crash', 'fenced']) {

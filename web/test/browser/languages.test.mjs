@@ -63,14 +63,15 @@ async function lookAtStep() {
   const nameOf = (element) => [
     element.classList[0],
     element.closest('[data-broker]')?.dataset.broker,
-    element.dataset.name,
-    element.dataset.lit,
+    element.closest('[data-kind]')?.dataset.kind,
   ];
   return {
     headline: find('#headline')?.textContent,
     // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text counts
     text: root.innerText,
-    lit: [...root.querySelectorAll('[data-lit]')].map((element) => nameOf(element).join()).sort(),
+    lit: [...root.querySelectorAll('.st-glow, .st-ring, .look-litCard, .path-litWire')]
+      .map((element) => nameOf(element).join())
+      .sort(),
     faults: [
       ...illegibleTexts(stage),
       ...collisionsOn(stage),

@@ -64,22 +64,20 @@ export async function goToStep(story, id) {
 /**
  * All that is wrong with the picture that is shown.
  * @param {string} story its text
- * @param {string} [offArrows] see `illegibleTexts`
  * @returns {string[]}
  */
-export function faultsOfStep(story, offArrows) {
+export function faultsOfStep(story) {
   const stage = find('.st-stage');
   const caption = find('.caption-words').textContent ?? '';
-  return [...illegibleTexts(stage, offArrows), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
+  return [...illegibleTexts(stage), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
 }
 
 /**
  * Texts that are clipped, covered, or crossed by a line.
  * @param {HTMLElement} stage
- * @param {string} [offArrows] selects the texts behind which no arrow may pass, although they have a background
  * @returns {string[]}
  */
-export function illegibleTexts(stage, offArrows) {
+export function illegibleTexts(stage) {
   /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
   const root = /** @type {ShadowRoot} */ (stage.getRootNode());
   /** @type {Map<Element, CSSStyleDeclaration>} */
@@ -118,7 +116,7 @@ export function illegibleTexts(stage, offArrows) {
     }
   }
 
-  const elements = [...stage.querySelectorAll('*:not(svg *), .st-lines :is(path, circle)')].filter(isVisible);
+  const elements = [...stage.querySelectorAll('*:not(svg *), .st-lines path')].filter(isVisible);
   const shapes = elements
     .filter((element) => (element instanceof SVGElement ? element.matches('svg:not(.st-lines)') : isFilled(element)))
     .map((element) => ({ element, box: element.getBoundingClientRect() }));
@@ -130,7 +128,6 @@ export function illegibleTexts(stage, offArrows) {
       // A canvas tests the whole line, also where it is dashed. The value of `d` is `path("…")`.
       const local = new Path2D(d.slice(6, -2));
       const outline = new Path2D();
-      if (path instanceof SVGCircleElement) local.arc(0, 0, path.r.baseVal.value, 0, 2 * Math.PI);
       outline.addPath(local, path.getScreenCTM() ?? undefined);
       const width = Number.parseFloat(strokeWidth);
       return { path, box: path.getBoundingClientRect(), outline, width, isSolid: fill !== 'none' };
@@ -193,11 +190,8 @@ export function illegibleTexts(stage, offArrows) {
       const { path, box } = wire;
       const reach = { left: box.left - 2, right: box.right + 2, top: box.top - 2, bottom: box.bottom + 2 };
       const point = shared(ink, reach) && crossing(wire, ink);
-      const layer = /** @type {Element} */ (path.ownerSVGElement);
-      if (point && topmost(point, [layer, ...backing]) === layer)
-        faults.add(`"${words}" is crossed by ${nameOf(path)}`);
-      else if (point && offArrows && node.parentElement?.closest(offArrows) && path.closest('.st-arrow'))
-        faults.add(`"${words}" hides ${nameOf(path)}`);
+      // A message in flight rides on its line.
+      if (point && !node.parentElement?.closest('.st-mover')) faults.add(`"${words}" is crossed by ${nameOf(path)}`);
     }
   }
   return [...faults];
@@ -237,7 +231,7 @@ export function missingSubjects(picture, caption, story) {
   ];
   const partitions = words.filter((word) => topics.includes(word.replace(/-\d+$/, '')) && !topics.includes(word));
   // A topic that has no partitions yet is drawn as a cell of the metadata log.
-  const logged = [...picture.querySelectorAll('.st-batch > *')].map(({ textContent }) => textContent);
+  const logged = [...picture.querySelectorAll('.st-batch')].flatMap(({ textContent }) => textContent?.split('\n'));
   const spokenTopics = words.filter((word) => topics.includes(word) && !logged.includes(word));
   const wanted = [
     ...listed('(?:broker|node)', '\\d+\\b').map((id) => [`broker ${id}`, `[data-broker="${id}"]`]),
@@ -247,9 +241,10 @@ export function missingSubjects(picture, caption, story) {
     ...spokenTopics.map((name) => [`topic ${name}`, `[data-partition^="${name}-"]`]),
     ...records.map((name) => [`record ${name}`, `[data-name="${name}"]`]),
   ];
-  // A cell that is too small for a record's name shows only its offset.
+  // A long name may be broken into two lines, and a label may follow it.
   const showsName = (/** @type {HTMLElement} */ { dataset: { name }, textContent }) =>
-    name === undefined || (textContent ?? '').split(/\s+/).some((word) => isShortFor(word, name));
+    name === undefined ||
+    [...(textContent ?? '').split('\n'), textContent?.replace('\n', '') ?? ''].some((word) => isShortFor(word, name));
   const view = /** @type {Element} */ (picture.closest('.main')).getBoundingClientRect();
   const isInViewport = (/** @type {Element} */ element) => {
     const { top, bottom } = element.getBoundingClientRect();

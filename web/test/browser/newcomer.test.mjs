@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { playFor, playToNextChange } from './clock.mjs';
 import { click, tap, type } from './input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from './site.mjs';
-import { headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
+import { cardWith, headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
 
 let site;
 
@@ -46,8 +46,8 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         ms += await playToNextChange(page, { strideMs: 200, mostMs: seconds * 1000 - ms });
       }
     };
-    const told = (words) => page.locator('.st-told .st-list', { hasText: words });
-    const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('[data-state="below"]'));
+    const told = (words) => cardWith(page, 'producer', words);
+    const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('.look-committed'));
 
     await t.test('the first screen has few words, all of them readable, and it moves', async () => {
       const texts = await page.locator('.playground').evaluate(visibleTexts);
@@ -60,7 +60,8 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         texts.filter(({ size }) => size < 14),
         [],
       );
-      assert.deepEqual(await page.locator('.st-fetch').allTextContents(), ['fetch 3', 'fetch 3']);
+      assert.equal(await page.getByRole('button', { name: /^fetches from 3: / }).count(), 2);
+      assert.ok((await page.locator('.st-stage :is(button, input)').count()) <= 13);
       if (options.viewport.width === 1280 && !hasLargeText)
         assert.ok((await recordOn(page, 1, 2).boundingBox()).width >= 48);
       const messages = () =>
@@ -71,7 +72,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       assert.notDeepEqual(await messages(), first);
     });
 
-    await t.test('a record is seen at the leader, at the followers, and then below the flag', async () => {
+    await t.test('a record is seen at the leader, at the followers, and then in the water', async () => {
       await press('Send a record');
       await within(3, recordOn(page, 1, 3));
       assert.equal(await recordOn(page, 2, 3).count(), 0);
@@ -80,7 +81,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       await within(3, committed(1, 3));
       await within(0, headline(page, 'Record D is safe.'));
       assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 4, log end offset 4/);
-      await within(2, told(/D\s+✓ written/));
+      await within(2, told(/D✓ written/));
     });
 
     await t.test('five quick clicks are five committed records within 10 s', async () => {
@@ -95,7 +96,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     await t.test('with acks=0 the producer waits for nobody', async () => {
       await press('nobody acks=0', 'radio');
       await press('Send a record');
-      await within(1, told(/J\s+sent/));
+      await within(1, told(/Jsent/));
       await within(10, committed(1, 9));
     });
 
@@ -104,7 +105,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       async () => {
         await press('the leader acks=1', 'radio');
         await press('Send a record');
-        await within(4, told(/K\s+✓ written/));
+        await within(4, told(/K✓ written/));
         await playFor(page, 2000);
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
@@ -116,7 +117,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     await t.test('the old leader comes back, and its own tail goes', async () => {
       await press('Start it again: broker 1');
       await within(0, recordOn(page, 1, 10));
-      await within(6, rowOf(page, 1).locator('[data-state="truncated"]', { hasText: '10' }));
+      await within(6, rowOf(page, 1).locator('.st-truncated', { hasText: 'K' }));
       assert.equal(await recordOn(page, 1, 10).count(), 0);
       await within(6, headline(page, 'Broker 1 is in sync again.'));
     });

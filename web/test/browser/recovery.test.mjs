@@ -183,8 +183,9 @@ test('a panic during the warm-up restarts the engine without a word', async () =
   });
   await page.goto(site.firstStory);
   await page.waitForFunction(() => performance.getEntriesByName('trapped').length > 0, null, { polling: 50 });
+  await control(page, 'Take over').click();
   await control(page, 'Send a record').click();
-  await playUntil(page, page.locator('.st-list', { hasText: /ord-1045\s+✓ written/ }));
+  await playUntil(page, page.locator('.st-client', { hasText: /ord-1045✓ written/ }));
   assert.equal(await page.getByRole('alert').count(), 0);
   assert.deepEqual(problems, []);
   await page.close();

@@ -55,7 +55,7 @@ inFreePlay('ten quick sends are there after an immediate reload, at the same mom
   await control(page, 'Send a record').click();
   assert.equal((await actsOf(page)).length, 11);
   // Three records of the set-up and ten sent before: the letters go on.
-  await page.locator('.st-told [data-name="N"]').waitFor();
+  await page.locator('[data-kind="producer"] [data-name="N"]').waitFor();
 });
 
 inFreePlay('the last act is kept although the address changes while the reload waits for the server', async (page) => {

@@ -37,7 +37,7 @@ test('a rack is crashed, started, cut off and healed, and limits are set from th
   await tap(control(page, 'Start: rack a'));
   await playUntil(page, async () => (await states()).every((state) => state === 'running'));
   await type(control(page, 'Cut off: rack b'));
-  await playUntil(page, rack('b').getByText('cut off').and(page.locator('span')));
+  await playUntil(page, rack('b').locator('.st-note', { hasText: 'cut off' }));
   await type(control(page, 'Heal: rack b'));
   await playUntil(page, control(page, 'Cut off: rack b'));
 

@@ -144,7 +144,7 @@ test('undo goes to just before the last act and gives the story back; redo does 
 
 test('a connection is dragged aside, and its messages take longer', async () => {
   await withDetails(site, desktop, async (page) => {
-    const wire = page.locator('.st-arrow-hit').first();
+    const wire = page.locator('.path-target').first();
     const from = await wire.evaluate((path) => {
       const at = path.getPointAtLength(path.getTotalLength() * 0.3).matrixTransform(path.getScreenCTM());
       return { x: at.x, y: at.y };

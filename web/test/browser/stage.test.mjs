@@ -99,8 +99,8 @@ test('the headline says that a record is refused, and in the end that the produc
 
 test('with acks=0 nothing is called acknowledged, on the stage or in its internals', async (t) => {
   const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
-  const sensor = page.getByRole('button', { name: /^sensor/ });
-  assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent$/);
+  const sensor = page.getByRole('group', { name: 'sensor' });
+  assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent /);
   await toggleLayer(page);
   await page.locator('.st-internals').getByRole('button', { name: 'sensor acks=0 · sent 1', exact: true }).waitFor();
   await recordOn(page, 1, 3).waitFor();
@@ -116,9 +116,16 @@ for (const [width, size] of [
     for (const [broker, offset] of [
       [1, 44],
       [2, 44],
-      [3, 41],
     ])
       assert.ok(await isInViewport(recordOn(page, broker, offset)), `broker ${broker}`);
+    // The narrowest stage has no space for the last record of the log that is behind, and says where that ends.
+    const behind =
+      width > 320
+        ? recordOn(page, 3, 41)
+        : rowOf(page, 3)
+            .getByText(/3 records behind|ends at 42/)
+            .first();
+    assert.ok(await isInViewport(behind), 'broker 3');
     assert.deepEqual(await collisions(page), []);
   });
 }
@@ -142,9 +149,9 @@ for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) 
     };
     for (const part of [recordOn(page, 3, 2), page.locator('.st-fetch').last()])
       await assertWithin(part, rowOf(page, 3));
-    assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 950, 'the stage fills its place');
+    assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 700, 'the stage fills its place');
     await toggleLayer(page);
-    await assertWithin(page.locator('.st-band > span').last(), rowOf(page, 3));
+    await assertWithin(page.locator('.st-internal').last(), rowOf(page, 3));
   });
 }
 
@@ -166,9 +173,9 @@ for (const partitions of [3, 6]) {
 test('a reassignment shows which replica comes and which goes', async (t) => {
   const story = `${THREE.replace('brokers=3', 'brokers=4')}\ncut b4-b1\nreassign orders-0 replicas=1,2,4\nrun 1s`;
   const page = await embed(t, { story });
-  const roles = await page.locator('.st-role').allTextContents();
+  const roles = await page.locator('.st-row').allTextContents();
   assert.deepEqual(
-    roles.map((role) => role.match(/being \w+/)?.[0]),
+    roles.map((role) => role.match(/being (added|removed)/)?.[0]),
     [undefined, undefined, 'being removed', 'being added'],
   );
 });
@@ -208,4 +215,50 @@ test('the dock is closed at first, and stays open for who has opened it', async 
     await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
     await page.getByLabel('Pace').waitFor();
   });
+});
+
+test('a story shows the buttons of free play once the reader takes over', async (t) => {
+  const page = await embed(t, {});
+  assert.equal(await page.locator('.st-verb, .st-send').count(), 0);
+  await button(page, 'Take over').click();
+  await button(page, 'Send a record').waitFor();
+  await button(page, 'Crash: broker 1').click();
+  await playUntil(page, button(page, 'Start it again: broker 1'));
+});
+
+test('records have one colour, unless the host page gives each epoch its own', async (t) => {
+  const coloursOf = (page) =>
+    Promise.all(
+      [44, 45].map((offset) =>
+        recordOn(page, 2, offset).evaluate((cell) => {
+          const { backgroundColor, color } = getComputedStyle(cell);
+          return `${color} on ${backgroundColor}`;
+        }),
+      ),
+    );
+  const page = await embed(t, { attributes: 'at="read-on" style="height:100vh"' });
+  assert.equal(new Set(await coloursOf(page)).size, 1);
+  await page.locator('highwater-playground').evaluate(({ style }) => {
+    style.cssText += '--hw-epoch-0: rgb(1, 2, 3); --hw-epoch-1: rgb(4, 5, 6); --hw-on-epoch: rgb(250, 250, 0)';
+  });
+  assert.deepEqual(await coloursOf(page), ['rgb(250, 250, 0) on rgb(1, 2, 3)', 'rgb(250, 250, 0) on rgb(4, 5, 6)']);
+});
+
+test('a draw line leaves one log on one broker', async (t) => {
+  const page = await embed(t, { story: `${THREE}\ndraw log`, attributes: 'controls="minimal"' });
+  await recordOn(page, 1, 2).waitFor();
+  assert.equal(await wordsOf(page.locator('.st-stage')), 'orders-0 broker 1 k k k');
+});
+
+test('five brokers are in sight below the caption of a laptop', async (t) => {
+  const story = 'cluster brokers=5\ntopic orders assignment=1,2,3,4,5\nproduce orders k\nconsume orders-0\nsettle';
+  const page = await embed(t, {
+    story: `${story}\nsay five "Five copies." "Each broker has one."`,
+    width: 1366,
+    height: 768,
+  });
+  await button(page, 'Take over').click();
+  await button(page, 'Crash: broker 5').waitFor();
+  assert.ok(await isInViewport(page.locator('#headline, .st-row, .st-client, .st-water-label')));
+  assert.deepEqual(await collisions(page), []);
 });

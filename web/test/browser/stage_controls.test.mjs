@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
 import { click, tap, type } from './input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from './site.mjs';
-import { collisions, headline, isInViewport, recordOn, rowOf } from './visibility.mjs';
+import { cardWith, collisions, headline, isInViewport, recordOn, rowOf } from './visibility.mjs';
 
 let site;
 
@@ -49,26 +49,32 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         assert.ok(presses <= 5, `${presses} presses`);
         assert.deepEqual(await collisions(page), []);
       });
-    const told = (words) => page.locator('.st-told .st-list', { hasText: words });
-    const role = (broker, words) => rowOf(page, broker).locator('.st-role', { hasText: words });
+    const told = (words) => cardWith(page, 'producer', words);
+    const role = (broker, words) => rowOf(page, broker).getByText(words);
+    const isr = (brokers) => page.getByRole('img', { name: `in sync (ISR): brokers ${brokers} ·` });
+    const openSettings = () => press(/(must be in sync|settings)\s▾$/);
+    const openLink = () => press(/^fetches from \d+: Connection of broker 3 and broker 1$/);
+    const closePopover = () => page.keyboard.press('Escape');
 
     await lesson('an acks=1 record is lost although the user hesitates for 20 s', async () => {
       await press('the leader acks=1', 'radio');
       await press('Send a record');
-      await see(told(/D\s+✓ written/));
+      await see(told(/D✓ written/));
       await playFor(page, 20_000);
       assert.ok(await isInViewport(page.getByRole('button', { name: 'Let it copy' })));
       await press('Crash: broker 1');
-      await see(told(/D\s+✓ written, but lost/));
+      await see(told(/D✓ written, but lost/));
       assert.equal(await recordOn(page, 1, 3).getAttribute('data-record-mark'), 'lost');
-      await see(rowOf(page, 2).getByText('D lost'));
+      await see(rowOf(page, 2).locator('.st-chip.look-lost', { hasText: 'D' }));
     });
 
     await lesson('the leader of the second of three partitions crashes', async () => {
+      await openSettings();
       for (const count of [2, 3]) {
         await press('More partitions');
         await see(page.locator('.st-stepper', { hasText: `${count} partitions` }));
       }
+      await closePopover();
       await playFor(page, 1000);
       await press('Crash: broker 2');
       await see(rowOf(page, 3).locator('[data-partition="orders-1"][data-standing="leads"]'));
@@ -76,32 +82,44 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     });
 
     await lesson('with min.insync.replicas=3 one crash is enough for a refusal', async () => {
+      await openSettings();
       await press('Raise min.insync.replicas');
       await see(page.locator('.st-stepper', { hasText: '3 must be in sync' }));
+      await closePopover();
       await press('Crash: broker 3');
-      await see(page.locator('.st-isr', { hasText: 'too few' }));
+      await see(page.getByRole('img', { name: /too few, needs 3$/ }));
       await press('Send a record');
       await see(headline(page, 'Refused: too few copies are in sync.'));
-      await see(told(/D\s+tries again/));
+      await see(told(/Dtries again/));
+      await see(rowOf(page, 1).locator('.st-refusal'));
+      await see(
+        page
+          .locator('.st-stage')
+          .getByText(/NOT_ENOUGH_\s?REPLICAS/)
+          .first(),
+      );
       assert.equal(await recordOn(page, 1, 3).count(), 0);
     });
 
     await lesson('a follower that is cut off leaves the ISR, and returns when healed', async () => {
-      await press('cut: broker 3 to broker 1');
+      await openLink();
+      await press('Cut it');
       await press('Send a record');
       await see(page.locator('.fold-note', { hasText: 'wait shortened' }).or(role(3, 'not in sync')));
       await see(role(3, 'not in sync'));
       await see(rowOf(page, 3).getByText('1 record behind'));
-      await press('heal: broker 3 to broker 1');
-      await see(page.locator('.st-isr', { hasText: '1, 2, 3' }));
+      await openLink();
+      await press('Heal it');
+      await see(isr('1, 2, 3'));
     });
 
     await lesson('a lost answer makes a duplicate', async () => {
       await press('the leader acks=1', 'radio');
+      await press('More ways to send');
       await press('Lose the answer');
-      await see(told(/D\s+✓ written, twice/));
-      await see(rowOf(page, 1).getByText('D twice'));
-      await see(page.locator('[data-kind="consumer"] .st-list', { hasText: /D\s+again/ }));
+      await see(told(/D✓ written, twice/));
+      await see(rowOf(page, 1).getByText('twice'));
+      await see(cardWith(page, 'consumer', /Dagain/));
     });
 
     if (device === 'mouse') {
@@ -117,8 +135,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       });
 
       await lesson('a fourth copy adds a broker, and fewer partitions start the run again', async () => {
+        await openSettings();
         await press('More copies');
-        await see(page.locator('.st-isr', { hasText: '1, 2, 3, 4' }));
+        await see(isr('1, 2, 3, 4'));
         await press('More partitions');
         await see(page.locator('.st-stepper', { hasText: '2 partitions' }));
         await press('Fewer partitions (starts again)');
@@ -126,6 +145,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await see(page.locator('.st-stepper', { hasText: '4 copies' }));
         await press('Fewer copies');
         await see(rowOf(page, 4).locator('.st-empty'));
+        await closePopover();
       });
 
       await lesson('the legend and the other ways to fail are close at hand', async () => {

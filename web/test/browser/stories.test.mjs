@@ -37,30 +37,18 @@ const stories = groups
   .flatMap(({ stories }) => stories)
   .map(({ name }) => ({ name, text: readFileSync(`crates/scenario/stories/${name}.story`, 'utf8') }));
 
-/** The stories with a log so narrow that, even on a desktop, an arrow passes behind the details after a role. */
-const CROWDED = [
-  'a_new_leader_does_not_rebalance_a_group',
-  'exactly_once_covers_output_and_offsets',
-  'a_reassignment_competes_with_producers',
-];
-/** The texts that no arrow may pass behind on a desktop. A phone has too little space for that. */
-const offArrowsIn = (/** @type {string} */ name) => `.st-gauge, ${CROWDED.includes(name) ? '.st-role b' : '.st-role'}`;
-
 /**
  * Runs in the page: opens a story, presses Next up to its last step, and returns what was wrong on the way.
- * @param {{ name: string, text: string, andBack: boolean, offArrows: string }} story
+ * @param {{ name: string, text: string, andBack: boolean }} story
  */
-async function walk({ name, text, andBack, offArrows }) {
+async function walk({ name, text, andBack }) {
   const element = /** @type {any} */ (document.querySelector('highwater-playground'));
-  // The markup without what an eye would miss, such as labels for screen readers and how far a timer has run,
-  // and without the label for the time that has passed.
+  // The markup without what an eye would miss, such as labels for screen readers, and without
+  // the label for the time that has passed.
   const looks = () =>
     find('.st-stage')
       .outerHTML.replace(/<!--.*?-->/g, '')
-      .replace(
-        /<span class="(unseen|st-elapsed)">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g,
-        '',
-      );
+      .replace(/<div class="st-elapsed.*?<\/div>| (aria-\w+|title|tabindex)="[^"]*"/g, '');
 
   await openStory(name);
   const faults = [];
@@ -72,7 +60,7 @@ async function walk({ name, text, andBack, offArrows }) {
     const found = [
       ...(presses === Number(before !== '') ? [] : [`${presses} presses of Next lead here`]),
       ...(picture === before ? ['the same picture as before'] : []),
-      ...faultsOfStep(text, offArrows),
+      ...faultsOfStep(text),
     ];
     faults.push(...found.map((fault) => `${name}/${id}: ${fault}`));
   }
@@ -110,10 +98,7 @@ for (const { width, height, andBack } of [
   test(andBack ? `${claim}; going back restores the first state` : claim, () =>
     withStage(width, height, async (page) => {
       const faults = [];
-      for (const story of stories) {
-        const offArrows = width > height ? offArrowsIn(story.name) : '';
-        faults.push(...(await page.evaluate(walk, { ...story, andBack, offArrows })));
-      }
+      for (const story of stories) faults.push(...(await page.evaluate(walk, { ...story, andBack })));
       assert.deepEqual(faults, []);
     }),
   );
@@ -130,21 +115,17 @@ test('the checks notice text that is covered, clipped or crossed, and subjects t
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(css);
         adoptedStyleSheets.push(sheet);
-        const faults = illegibleTexts(stage, '.st-role');
+        const faults = illegibleTexts(stage);
         adoptedStyleSheets.pop();
         return faults.join('\n');
       }, css);
     assert.equal(await faultsWith(''), '');
-    assert.match(await faultsWith('.st-fetch { translate: -5em }'), /"41" is covered by st-fetch/);
-    assert.match(
-      await faultsWith('.st-name { display: block; width: 2em; overflow: hidden }'),
-      /"broker 1" does not fit/,
-    );
+    const covering = '.st-fetch { background: red; scale: 5 1 }';
+    assert.match(await faultsWith(covering), /1041" is covered by st-fetch/);
+    assert.match(await faultsWith('.st-who { width: 2em !important }'), /"broker 1" does not fit/);
     const hatching = Array.from({ length: 100 }, (_, line) => `M0 ${6 * line}H1280`).join('');
-    const withHatching = await faultsWith(`.st-arrow-line { d: path("${hatching}") }`);
-    assert.match(withHatching, /"41" is crossed by st-arrow-line/);
-    assert.match(withHatching, /"follower" hides st-arrow-line/);
-    assert.match(await faultsWith('.st-role { top: var(--top) !important }'), /"follower" overlaps|covered by st-role/);
+    assert.match(await faultsWith(`.path-wire { d: path("${hatching}") }`), /"follower" is crossed by path-wire/);
+    assert.match(await faultsWith('.st-role { margin-top: 2.5em }'), /overlaps "follower"/);
     const missing = await page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, story) => {
       const caption = 'Brokers 3 and 4 have ord-1041 and ord-1042, in orders.placed-1 and partition 2.';
       return missingSubjects(stage, caption, story);

@@ -33,9 +33,8 @@ export const collisions = (page) => page.locator('.st-stage').evaluate(collision
 
 /** Runs in the page: labels and records of the stage that cover each other or leave it. */
 export function collisionsOn(stage) {
-  const parts =
-    '.st-role, .st-note, .st-fetch, .st-link, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, ' +
-    '.st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
+  // Every shape with a text, and the slots. A tilted record's box is larger than the record.
+  const parts = ':is(.align-start, .align-middle):not(.st-mover, [style*="rotate"]), .st-fetch, .st-next, .st-sender';
   const boxes = [...stage.querySelectorAll(parts)].map((part) => [
     part.textContent.trim() || part.classList[0],
     part.getBoundingClientRect(),
@@ -59,3 +58,6 @@ export const recordOn = (page, broker, offset) =>
   rowOf(page, broker).getByRole('button', { name: new RegExp(`^Offset ${offset},`) });
 
 export const headline = (page, name) => page.getByRole('heading', { level: 2, name });
+
+/** The card of the producer or consumer, if it has these words. Those of a record follow its name at once. */
+export const cardWith = (page, kind, words) => page.locator(`.st-client[data-kind="${kind}"]`, { hasText: words });

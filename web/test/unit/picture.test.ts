@@ -80,9 +80,9 @@ describe('a picture of a moment', () => {
           .filter(({ name, text }) => name === 'text' && pattern.test(text))
           .map(({ attributes }) => attributes.get(axis)),
       ).size;
-    // One x and three y coordinates: a column, for the brokers' names and for the record at offset 41.
+    // One x and several y coordinates: a column, for the brokers' names and for the two copies of ord-1044.
     expect([countCoordinates(/^broker \d$/, 'x'), countCoordinates(/^broker \d$/, 'y')]).toEqual([1, 3]);
-    expect([countCoordinates(/^41$/, 'x'), countCoordinates(/^41$/, 'y')]).toEqual([1, 3]);
+    expect([countCoordinates(/^1044$/, 'x'), countCoordinates(/^1044$/, 'y')]).toEqual([1, 2]);
   });
 
   it('has the texts of the stage', () => {
@@ -146,7 +146,7 @@ describe('a picture of a moment', () => {
     const bars = allElements(parseXml(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
     // The first 32 broker names belong to the overview. The rest are on the stage: the three that hold big-4.
-    expect(texts.filter((text) => text.startsWith('broker ')).slice(32)).toEqual(['broker 5', 'broker 6', 'broker 7']);
+    expect(texts.filter((text) => /^broker \d+$/.test(text)).slice(32)).toEqual(['broker 5', 'broker 6', 'broker 7']);
     expect(svg.length).toBeLessThan(100_000);
     expect(parseXml(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });

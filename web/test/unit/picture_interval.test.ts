@@ -49,7 +49,7 @@ it('draws a controller that is not running', () => {
   const camera = cameraOf('cluster brokers=1\ntopic t assignment=1\nbegin\npause c1\nrun 1s');
   const { svg } = renderPicture([camera.shot(camera.run.timeline.end)], 'light');
   expect(svg).not.toContain('NaN');
-  expect(textsOf(parseXml(svg))).toContainEqual(expect.stringMatching(/^controller\spaused$/));
+  expect(textsOf(parseXml(svg)).join(' ')).toContain('controller paused');
 });
 
 describe('a storyboard', () => {
@@ -97,7 +97,7 @@ describe('an animation', () => {
     const speed = 8;
     const frames = captureAnimation(camera, wholeRun(camera), speed);
     // Four opaque RGBA colours of the picture's palette. The third is a mix of two.
-    const [paper = [], ...pixelColours] = ['paper', 'card', 'epoch-0 8% card', 'ink'].map((name) => [
+    const [paper = [], ...pixelColours] = ['paper', 'card', 'water 15% card', 'ink'].map((name) => [
       ...rgbOf(hexColour(name, 'light')),
       255,
     ]);

@@ -1,44 +1,69 @@
-// Tests the scene, the data from which the stage is drawn: logs, messages, timers, what is left out for lack of room,
-// and the "internals", an optional layer with offsets, metadata and single messages. A frame is a board with view
-// options; its `focus` is what the caption names. Idle messages are heartbeats and empty fetches. Times are in µs. In
-// the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is then written. In
-// `elected`, broker 1 is down and broker 2 leads. `largeBoard` takes the numbers of brokers, partitions (big-0, big-1…)
-// and messages, and `message` takes kind, sender, receiver, and the times of sending and delivery.
+// Tests the scene, the shapes from which the stage is drawn. Times are in µs. In the fixture boards, broker 1 leads,
+// every log ends at offset 42, and a batch of three records is then written. In `elected`, broker 1 is down and broker
+// 2 leads. `largeBoard` takes the numbers of brokers, partitions (big-0, big-1…) and messages, and `message` takes
+// kind, sender, receiver, and the times of sending and delivery.
 
 import { describe, expect, it } from 'vitest';
-import type { Board, Caption, LinkState, MessageView, ReplicaView } from '../../src/engine/view';
+import type {
+  Board,
+  Caption,
+  LayerName,
+  LinkState,
+  MessageView,
+  PartitionView,
+  ReplicaView,
+  SignName,
+} from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
-import { bottom, freeStretches, right } from '../../src/scene/geometry';
+import { bottom, inflate, middle, overlaps, right } from '../../src/scene/geometry';
 import { positionAt, routeProgress } from '../../src/scene/message';
 import { nearestInDirection } from '../../src/scene/navigate';
 import { pointAlong, roundedRoute } from '../../src/scene/route';
-import { bandOf, messageEntriesOf, stateEntriesOf, withInternals } from '../../src/scene/stage/internals';
-import { stageLayout } from '../../src/scene/stage/layout';
-import { messagePosition } from '../../src/scene/stage/messages';
-import { arrangeRecords } from '../../src/scene/stage/record_list';
-import type { PanelScene } from '../../src/scene/stage/replica';
-import { resourcesOf, withResourceSpace, withResources } from '../../src/scene/stage/resources';
-import { rolePieces } from '../../src/scene/stage/role';
-import { contentsOf, stageScene } from '../../src/scene/stage/scene';
-import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
-import { remainingShare } from '../../src/scene/timer';
+import { allShapes, type Shape } from '../../src/scene/shape';
+import { internalsExtension, messageEntriesOf, stateEntriesOf } from '../../src/scene/stage/internals';
+import { heightsFor, stageLayout } from '../../src/scene/stage/layout';
+import { movingShapes } from '../../src/scene/stage/messages';
+import { flow, type Note } from '../../src/scene/stage/notes';
+import { extensions as resources } from '../../src/scene/stage/resources';
+import { type StageScene, stagePlan, stageScene } from '../../src/scene/stage/scene';
+import { partitionsOnStage } from '../../src/scene/stage/selection';
+import { measureForExport as measure } from '../../src/share/picture/stage';
 import { formatBytes } from '../../src/text/quantity';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 
-/** The room for the stage, in pixels. */
-const desktop = { width: 1232, height: 600, fontSize: 14 };
-const phone = { width: 366, height: 560, fontSize: 14 };
+/** The space for the stage, in px. */
+const desktop = { width: 1300, height: 520, fontSize: 14, measure };
+const phone = { ...desktop, width: 366, height: 560 };
 
 /** Values for the parameter `reducedMotion`. */
 const FULL_MOTION = false;
 const REDUCED_MOTION = true;
 
-const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
-  stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));
-/** The drawn log of a broker's first replica. */
-const drawnLog = (board: Board, broker: number, more: Partial<Frame> = {}) =>
-  scene(board, more).rows.find((row) => row.broker.id === broker)?.replicas[0];
+function scene(board: Board, more: Partial<Frame> = {}, size = desktop) {
+  const plan = stagePlan(frame(board, more), [...resources, ...(more.internals ? [internalsExtension] : [])]);
+  return stageScene(plan, stageLayout(size, plan));
+}
+
+const partsOf = (shapes: readonly Shape[], part: string) => allShapes(shapes).filter((shape) => shape.part === part);
+const textOf = (shapes: readonly Shape[]) =>
+  allShapes(shapes)
+    .flatMap(({ text }) => text?.replaceAll('_\n', '_').replaceAll('\n', ' ') ?? [])
+    .join(' ');
+const rowOf = ({ shapes }: StageScene, broker: number) => partsOf(shapes, 'row').filter(({ key }) => key === broker);
+const cardOf = ({ shapes }: StageScene, node: string) => partsOf(shapes, 'client').filter(({ key }) => key === node);
+/** A broker's row, in a picture of the first partition alone. */
+const row = (board: Board, broker: number, more: Partial<Frame> = {}) =>
+  rowOf(scene(withPartition(board), more), broker);
+const looksOf = (shapes: Shape[], count: number) =>
+  partsOf(shapes, 'record')
+    .map(({ look }) => look)
+    .slice(-count);
+
+/** The board with only its first partition, which may be changed. */
+function withPartition(board: Board, change: Partial<PartitionView> = {}): Board {
+  return { ...board, partitions: board.partitions.slice(0, 1).map((partition) => ({ ...partition, ...change })) };
+}
 
 /** The board with one replica of its first partition changed. */
 function withReplica(board: Board, broker: number, change: Partial<ReplicaView>): Board {
@@ -51,92 +76,155 @@ function withReplica(board: Board, broker: number, change: Partial<ReplicaView>)
   return { ...board, partitions };
 }
 
+function caption(headline: string, time = 0, position = 0, signs: SignName[] = []): Caption {
+  return {
+    id: headline,
+    position,
+    time,
+    headline,
+    text: '',
+    focus: [],
+    subjects: { signs, processes: [], topics: [] },
+  };
+}
+
 describe('logs', () => {
-  it('are solid below the high watermark that each replica knows, and do not guess on a broker that is down', () => {
-    const states = (board: Board, broker: number) =>
-      drawnLog(board, broker)?.records.flatMap(({ offset, state }) => (offset > 40 ? `${offset} ${state}` : []));
-    expect(states(boards.copiedByOneFollower, 2)).toEqual(['41 below', '42 above', '43 above', '44 above']);
-    expect(states(boards.copiedByOneFollower, 3)).toEqual(['41 below']);
-    expect(states(boards.elected, 1)?.at(-1)).toBe('45 unknown');
+  it('stand in water up to the high watermark, which has one line and one label', () => {
+    const drawn = scene(withPartition(boards.copiedByOneFollower));
+    const [water, ...otherWater] = partsOf(drawn.shapes, 'water');
+    const records = partsOf(drawn.shapes, 'record');
+    expect(otherWater).toEqual([]);
+    for (const { rect, look } of records) expect(water && overlaps(water.rect, rect)).toBe(look === 'committed');
+    expect(looksOf(rowOf(drawn, 2), 4)).toEqual(['committed', 'uncommitted', 'uncommitted', 'uncommitted']);
+    expect(textOf(drawn.shapes).match(/high watermark \d+/g)).toEqual(['high watermark 42']);
+    expect(partsOf(drawn.shapes, 'watermark')).toHaveLength(1);
   });
 
-  it('colour records by their epoch, and mark those that the leader does not have', () => {
-    const last = (broker: number) => drawnLog(boards.elected, broker)?.records.slice(-2);
-    // A record is doomed if the leader does not have it.
-    expect(last(2)?.map(({ epochColor, isDoomed }) => `${epochColor} ${isDoomed}`)).toEqual(['0 false', '1 false']);
-    expect(last(1)?.map(({ isDoomed }) => isDoomed)).toEqual([false, true]);
+  it("show a follower's own high watermark and the epochs only where they are the subject", () => {
+    const about = (...signs: SignName[]) => ({ caption: caption('A', 0, 0, signs) });
+    expect(textOf(row(boards.committed, 2, about('followers', 'high-watermark')))).toContain('high watermark: 42');
+    expect(textOf(row(boards.committed, 2))).not.toContain('watermark');
+    expect(partsOf(row(boards.elected, 2, about('epochs')), 'band').map(({ text }) => text?.at(-1))).toEqual([
+      '0',
+      '1',
+    ]);
+    expect(partsOf(row(boards.elected, 2), 'band')).toEqual([]);
+  });
+
+  it('are red only for a record that is lost, and amber for one that the leader merely lacks', () => {
+    const { name = '', offset = 0 } = boards.elected.partitions[0]?.replicas[0]?.records.at(-1) ?? {};
+    expect(looksOf(row(boards.elected, 1), 2)).toEqual(['dormant', 'diverging']);
+    expect(looksOf(row(withPartition(boards.elected, { lost: [{ name, offset }] }), 1), 2)).toEqual([
+      'dormant',
+      'lost',
+    ]);
   });
 
   it('do not mark a record after the point of divergence if the leader has the same one', () => {
-    const records = drawnLog(boards.elected, 2)?.replica.records.map((record) => ({ ...record, diverges: true })) ?? [];
-    expect(drawnLog(withReplica(boards.elected, 1, { records }), 1)?.records.at(-1)?.isDoomed).toBe(false);
+    const records = boards.elected.partitions[0]?.replicas[1]?.records.map((record) => ({ ...record, diverges: true }));
+    expect(looksOf(row(withReplica(boards.elected, 1, { records: records ?? [] }), 1), 1)).toEqual(['dormant']);
   });
 
-  it('get narrower cells while the caption names a record, if the whole log then fits', () => {
-    const partitions = [boards.partition('a-0', [1], [boards.replica(1, 16, 16, { role: 'leader' })])];
-    const board = { ...boards.start, partitions };
-    expect(drawnLog(board, 1)?.grid.firstOffset).toBeGreaterThan(0);
-    expect(drawnLog(board, 1, { focus: ['a-0@15'] })?.grid.firstOffset).toBe(0);
+  it('keep the records that the caption names, and the last record of a shorter log, in sight', () => {
+    const firstOffset = (followerEnd: number, focus: string[] = []) => {
+      const replicas = [boards.replica(1, 40, 40, { role: 'leader' }), boards.replica(2, followerEnd, followerEnd)];
+      for (const record of replicas.flatMap(({ records }) => records)) record.name = 'k';
+      const board = { ...boards.start, partitions: [boards.partition('a-0', [1, 2], replicas)] };
+      return scene(board, { focus }).grids[0]?.firstOffset ?? 0;
+    };
+    const usual = firstOffset(40);
+    expect([firstOffset(usual), firstOffset(40, [`a-0@${usual - 1}`])]).toEqual([usual - 1, usual - 1]);
   });
 
   it('show what was just truncated in the place where it was', () => {
     const event = { kind: 'truncated', broker: 3, partition: 'orders.placed-0', from: 44, to: 42 } as const;
     const recentEvents = [{ position: 103, time: boards.copiedByOneFollower.time, event, rule: 'cut-where-logs-part' }];
-    expect(
-      drawnLog(boards.copiedByOneFollower, 3, { recentEvents })?.truncatedRecords.map(({ offset }) => offset),
-    ).toEqual([42, 43]);
+    const cut = [42, 43].map((offset) => ({ name: `x${offset}`, offset }));
+    const board = withReplica(boards.copiedByOneFollower, 3, { cut });
+    const xs = (broker: number, part: string) =>
+      partsOf(row(board, broker, { recentEvents }), part).map(({ rect }) => rect.x);
+    expect(xs(3, 'truncated')).toEqual(xs(1, 'record').slice(-3, -1));
   });
 
-  it('keep the last record of a shorter log in sight', () => {
-    const firstOffset = (end: number, followerEnd: number) => {
-      const replicas = [boards.replica(1, end, end, { role: 'leader' }), boards.replica(2, followerEnd, followerEnd)];
-      const board = { ...boards.start, partitions: [boards.partition('a-0', [1, 2], replicas)] };
-      return drawnLog(board, 1)?.grid.firstOffset ?? 0;
-    };
-    // The window advances by several cells at once, so for some of these lengths it has a cell to spare.
-    const cellsGivenBack = [40, 41, 42].map((end) => firstOffset(end, end) - firstOffset(end, firstOffset(end, end)));
-    expect(cellsGivenBack).toContain(1);
+  it('name a lost record at the leader, and say when another has taken its offset', () => {
+    const text = (offset: number) => textOf(row(withPartition(boards.start, { lost: [{ name: 'k', offset }] }), 1));
+    expect(text(42)).toMatch(/ k lost(?!:)/);
+    expect(text(41)).toContain('k lost: offset 41 is reused');
   });
 
-  it('bracket the offset of a lost record only until another record takes it', () => {
-    const spans = (offset: number) => {
-      const partitions = boards.start.partitions.map((partition) => ({ ...partition, lost: [{ name: 'k', offset }] }));
-      return drawnLog({ ...boards.start, partitions }, 1)?.spans.map(({ label, width }) => [label, width > 0]);
-    };
-    expect(spans(42)).toEqual([['k lost', true]]);
-    expect(spans(41)).toEqual([['k lost, offset 41 reused', false]]);
+  it('keep a refused record at its broker, with the whole error and the number of tries', () => {
+    const error = 'NOT_LEADER_OR_FOLLOWER';
+    const board = withPartition(boards.start, { refused: { broker: 2, name: 'k', error, attempts: 7 } });
+    const text = (size: typeof desktop) => textOf(rowOf(scene(board, { canAct: false }, size), 2));
+    expect(text(desktop)).toContain(`k ${error} ↩ refused, 7 tries`);
+    expect(text({ ...phone, height: 600 })).toMatch(new RegExp(`k ${error} .*7`));
+    expect(textOf(row(board, 1))).not.toContain('refused');
+  });
+
+  it('put no key into a sentence, and no direction mark onto the stage', () => {
+    const board = withPartition(boards.start, { lost: [{ name: '\u202ex', offset: 42 }] });
+    const texts = allShapes(row(board, 1)).map(({ text }) => text);
+    expect(texts).toEqual(expect.arrayContaining(['\ufffdx', 'lost']));
   });
 
   it('distinguish a replaced leader from its successor, while neither knows of the change', () => {
     const replicas = [boards.replica(1, 45, 45, { role: 'leader' }), boards.replica(2, 45, 45)];
     const partitions = [boards.partition('a-0', [1, 2], replicas, { leader: 2, leaderEpoch: 1 })];
-    const roles = [1, 2].map((broker) => drawnLog({ ...boards.start, partitions }, broker)?.role);
+    const roles = [1, 2].map((broker) =>
+      textOf(partsOf(row({ ...boards.start, partitions }, broker, { canAct: false }), 'role')),
+    );
     expect(roles).toEqual(['believes it leads, epoch 0', 'elected, not told yet']);
   });
 
-  it('stand in the order of their racks', () => {
-    const board = {
-      ...boards.start,
-      brokers: ['a', 'b', 'a'].map((rack, index) => boards.broker(index + 1, { rack })),
-    };
-    expect(scene(board).rows.map(({ broker }) => broker.id)).toEqual([1, 3, 2]);
-    expect([isRowAbove(board, 3, 2), isRowAbove(board, 2, 3)]).toEqual([true, false]);
-  });
-
   it('are read out in full, with what is flushed only where that is shown', () => {
-    expect(drawnLog(boards.confirmedByOneFollower, 1)?.description).toBe(
+    const description = (shapes: Shape[]) => partsOf(shapes, 'description')[0]?.attributes?.['aria-label'];
+    expect(description(row(boards.confirmedByOneFollower, 1))).toBe(
       'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
         'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. ' +
         'Consumer reporting is at 42.',
     );
-    const flushed = drawnLog(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
-    expect(flushed?.description).toContain('Flushed to disk below 40.');
+    const flushed = row(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
+    expect(description(flushed)).toContain('Flushed to disk below 40.');
+  });
+});
+
+describe("a story's layers", () => {
+  const drawn = (...layers: LayerName[]) => scene({ ...withPartition(boards.appended), layers }, { canAct: false });
+
+  it('begin with one log on one broker', () => {
+    const { shapes, sprites } = drawn('log');
+    const parts = allShapes(shapes).flatMap(({ part, text }) => (text ? part : []));
+    expect(new Set(parts)).toEqual(new Set(['partition', 'who', 'earlier', 'record']));
+    expect([partsOf(shapes, 'row').length, partsOf(shapes, 'water'), sprites]).toEqual([1, [], []]);
+  });
+
+  it.each([
+    ['offsets', 'offset'],
+    ['roles', 'role'],
+    ['high-watermark', 'water'],
+    ['isr', 'token'],
+    ['producer', 'client'],
+    ['consumer', 'client'],
+    ['controller', 'client'],
+    ['epochs', 'band'],
+    ['disks', 'band'],
+  ] as const)('add %s', (layer, part) => {
+    expect([drawn('log'), drawn(layer)].map(({ shapes }) => partsOf(shapes, part).length > 0)).toEqual([false, true]);
+  });
+
+  it('add the followers and then their fetches, and all is the usual picture', () => {
+    const counts = ({ plan, arrows }: StageScene) => [plan.brokers.length, arrows.length];
+    expect([drawn('followers'), drawn('followers', 'fetches')].map(counts)).toEqual([
+      [3, 0],
+      [3, 2],
+    ]);
+    expect(drawn('all').shapes).toEqual(scene(withPartition(boards.appended), { canAct: false }).shapes);
   });
 });
 
 describe('messages', () => {
   it('travel exactly as far as the time says, and stand halfway when held or when motion is reduced', () => {
-    const fetch = scene(boards.copiedByOneFollower).messages.find(({ glyph }) => glyph === 'request');
+    const fetch = scene(boards.copiedByOneFollower).sprites.find(({ glyph }) => glyph === 'request');
     if (!fetch) throw new Error('no fetch');
     // The fetch leaves at 5,000 µs and arrives at 6,000 µs.
     expect([5000, 5250, 9000].map((time) => routeProgress(fetch, time, FULL_MOTION))).toEqual([0, 0.25, 1]);
@@ -148,7 +236,7 @@ describe('messages', () => {
   });
 
   it('under a bandwidth limit advance by the share of bytes sent, and stand while nothing is transferred', () => {
-    const [fetch] = scene(boards.copiedByOneFollower).messages;
+    const [fetch] = scene(boards.copiedByOneFollower).sprites;
     if (!fetch) throw new Error('no message');
     // `progress` is in thousandths.
     const transfer = { progress: 250, bytesLeft: 750, rate: 1000, bottleneck: null };
@@ -161,11 +249,30 @@ describe('messages', () => {
     expect(routeProgress(limited(null), 3000, FULL_MOTION)).toBe(0.25);
   });
 
+  it('cover no text anywhere on their way, on any stage, and their records are smaller than stored ones', () => {
+    const covered: string[] = [];
+    for (const board of boards.allBoards.flatMap((board) => [board, withPartition(board)]))
+      for (const width of [320, 390, 688, 960, 1300, 1840]) {
+        const { shapes, sprites, plan } = scene(board, { idleMessages: true }, { ...desktop, width });
+        const texts = allShapes(shapes).filter(({ text }) => text);
+        const cellHeight = partsOf(shapes, 'record')[0]?.rect.height ?? 0;
+        for (const sprite of sprites)
+          for (let step = 0; step <= 40; step++) {
+            const view = { ...sprite.view, held: false, sentAt: 0, deliverAt: 40 };
+            const [{ rect }] = movingShapes([{ ...sprite, view }], { ...plan.frame, time: step }) as [Shape];
+            const below = texts.find((text) => overlaps(inflate(rect, -1), text.rect));
+            if (below) covered.push(`${width} px: ${view.kind} covers "${below.text}"`);
+            expect(rect.height).toBeLessThan(cellHeight);
+          }
+      }
+    expect([...new Set(covered)]).toEqual([]);
+  });
+
   it('that are idle are hidden unless asked for, and an error has its name', () => {
     const board = { ...boards.start, messages: [boards.message('heartbeat', 'b1', 'c1', 0, 10)] };
-    expect(scene(board).messages).toEqual([]);
-    expect(scene(board, { idleMessages: true }).messages.map(({ glyph }) => glyph)).toEqual(['smallDot']);
-    expect(scene(boards.followerCutOff).messages.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
+    expect(scene(board).sprites).toEqual([]);
+    expect(scene(board, { idleMessages: true }).sprites.map(({ glyph }) => glyph)).toEqual(['routine']);
+    expect(textOf(scene(boards.followerCutOff).shapes)).toContain('NOT_ENOUGH_REPLICAS');
   });
 
   it('that are held queue without overlapping, with the oldest nearest to the broker', () => {
@@ -174,29 +281,27 @@ describe('messages', () => {
       key: `p${sentAt}`,
       held: true,
     }));
-    const queue = scene({ ...boards.start, messages }).messages;
-    const xs = queue.map((message) => positionAt(message, 0, FULL_MOTION).x);
-    const gaps = queue.slice(1).map(({ cell }, index) => (xs[index] ?? 0) - (xs[index + 1] ?? 0) - cell.width);
-    expect(gaps.map((gap) => gap >= 0)).toEqual([true, true, true, true]);
+    const { sprites, plan } = scene({ ...boards.start, messages });
+    const xs = movingShapes(sprites, plan.frame).map(({ rect }) => rect.x);
+    expect(xs).toHaveLength(5);
+    expect(xs).toEqual(xs.toSorted((a, b) => b - a));
   });
 
-  it('that refuse a whole request say so', () => {
+  it('have their words at their sender, also where they refuse a whole request', () => {
     const answer = boards.message('registration-answer', 'c1', 'b1', 0, 10);
-    const glyphsAndLabels = (value: string) => {
-      const message = {
-        ...answer,
-        api: 'BrokerRegistration',
-        idle: false,
-        parts: [],
-        fields: [{ name: 'errorCode', value }],
-      };
-      return scene({ ...boards.start, messages: [message] }, { focus: ['c1'] }).messages.map(({ glyph, label }) => [
-        glyph,
-        label,
-      ]);
+    const glyphAndWords = (value: string) => {
+      const fields = [{ name: 'errorCode', value }];
+      const drawn = scene({
+        ...boards.start,
+        messages: [{ ...answer, api: 'BrokerRegistration', idle: false, parts: [], fields }],
+      });
+      return [drawn.sprites[0]?.glyph, textOf(partsOf(cardOf(drawn, 'c1'), 'speech'))];
     };
-    expect(glyphsAndLabels('NONE')).toEqual([['done', 'registered']]);
-    expect(glyphsAndLabels('DUPLICATE_BROKER_REGISTRATION')).toEqual([['error', 'DUPLICATE_BROKER_REGISTRATION']]);
+    expect(glyphAndWords('NONE')).toEqual(['done', '→ broker 1: registered']);
+    expect(glyphAndWords('DUPLICATE_BROKER_REGISTRATION')).toEqual([
+      'error',
+      '→ broker 1: DUPLICATE_BROKER_REGISTRATION',
+    ]);
   });
 
   it('follow their route at a steady pace round its corners', () => {
@@ -216,210 +321,173 @@ describe('messages', () => {
 });
 
 describe('fetch arrows', () => {
-  it('leave the stretches of a line between them free', () => {
-    const line = { x: 0, y: 0, width: 100, height: 10 };
-    const obstacles = [20, 25, 60].map((x) => ({ ...line, x, width: 10 })).concat({ ...line, y: 10 });
-    const ends = freeStretches(line, obstacles).flatMap((stretch) => [stretch.x, right(stretch)]);
-    expect(ends).toEqual([0, 20, 35, 60, 70, 100]);
-  });
-
-  it('break the line of a role, which goes on after them or below the records, and loses no detail', () => {
-    const panel = { ...(drawnLog(boards.start, 2) as PanelScene), roleDetails: ['in sync', 'epoch 2'] };
-    const { rect, grid } = panel;
-    const piecesAround = (width: number, height: number) =>
-      rolePieces({ ...panel, obstacles: [{ x: rect.x + 100, y: rect.y, width, height }] }).map(
-        ({ x, y, bold, plain }) => [bold + plain, x >= rect.x + 100 + width, y > rect.y + grid.cellsTop],
-      );
-    const role = ['follower', false, false];
-    expect(piecesAround(10, rect.height)).toEqual([role, ['in sync · epoch 2', true, false]]);
-    expect(piecesAround(rect.width, grid.cellsTop)).toEqual([role, ['in sync · epoch 2', false, true]]);
-    expect(piecesAround(rect.width, rect.height)).toEqual([['follower · in sync · epoch 2', false, false]]);
-  });
-
-  it('point at the ellipsis if their offset is out of view', () => {
-    const messages = [boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 0 })];
-    const arrow = scene({ ...boards.start, messages }).arrows.find(({ label }) => label === 'fetch 0');
-    expect(arrow?.leader.hasHiddenRecords).toBe(true);
-    expect(arrow?.route.points.at(-1)?.x).toBeLessThan(arrow?.leader.grid.xOf(0) ?? 0);
+  it('rise straight to the offset that they ask for, and pass other rows beside the logs', () => {
+    const { arrows, shapes } = scene(withPartition(boards.appended));
+    const [near, far] = arrows.map(({ line }) => line.points.map(({ x }) => x));
+    const records = partsOf(shapes, 'record');
+    const asked = records.find(({ interaction }) => interaction?.tooltip?.startsWith('Offset 42,'));
+    expect(new Set(near)).toEqual(new Set([asked && middle(asked.rect).x]));
+    expect(Math.max(...(far ?? []))).toBeGreaterThan(Math.max(...records.map(({ rect }) => right(rect))));
   });
 
   it('keep a held fetch and its label in the row of its follower', () => {
-    const followers = ['b2', 'b3'];
-    const messages = followers.map((from) => ({
+    const messages = ['b2', 'b3'].map((from) => ({
       ...boards.message('fetch', from, 'b1', 0, 10, { fetchOffset: 42 }),
       held: true,
     }));
     const drawn = scene({ ...boards.start, messages });
-    const rowAt = (y: number) => drawn.rows.find(({ card }) => card.y < y && y < bottom(card))?.broker.node;
-    expect(drawn.messages.map((message) => rowAt(messagePosition(message, drawn.frame).y))).toEqual(followers);
-    expect(drawn.messages.map(({ label }) => label)).toEqual(['fetch held', 'fetch held']);
-  });
-});
-
-describe('a countdown on the stage', () => {
-  const timers = (board: Board) =>
-    scene(board).waits.flatMap(({ kind, key, since, until }) => (kind === 'timer' ? [[key, since, until]] : []));
-
-  it('shows how long a fetch stays parked', () => {
-    const [fetch] = scene(boards.start).waits;
-    // The fetch was parked at −100 ms, and may wait for 500 ms.
-    expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
+    const rowAt = (y: number) => 1 + drawn.layout.rows.findIndex((rect) => rect.y < y && y < bottom(rect));
+    expect(movingShapes(drawn.sprites, drawn.plan.frame).map(({ rect }) => rowAt(rect.y))).toEqual([2, 3]);
+    for (const broker of [2, 3]) expect(textOf(rowOf(drawn, broker))).toContain('fetch held');
   });
 
-  it('leaves out a parked fetch that its follower has abandoned', () => {
+  it('leave out a parked fetch that its follower has abandoned', () => {
     const parked = boards.start.parked.map((request) =>
       request.from === 'b2'
         ? { ...request, parts: request.parts.map((part) => ({ ...part, abandoned: true })) }
         : request,
     );
-    const descriptions = (board: Board) => scene(board).waits.map(({ description }) => description);
-    expect(descriptions(boards.start).join()).toMatch(/from broker 2/i);
-    expect(descriptions({ ...boards.start, parked }).join()).toMatch(/from broker 3/i);
-    expect(descriptions({ ...boards.start, parked }).join()).not.toMatch(/from broker 2/i);
+    const description = (board: Board) =>
+      partsOf(scene(withPartition(board)).shapes, 'parked')[0]?.interaction?.tooltip;
+    expect(description(boards.start)).toMatch(/from broker 2/i);
+    expect(description({ ...boards.start, parked })).toMatch(/from broker 3/i);
+    expect(description({ ...boards.start, parked })).not.toMatch(/from broker 2/i);
   });
+});
+
+describe('a countdown on the stage', () => {
+  const timers = (board: Board, broker: number, time: number) => textOf(partsOf(row(board, broker, { time }), 'timer'));
 
   it('shows the session of a silent broker, until it is fenced', () => {
     const silent = boards.broker(2, { lastHeartbeat: 16_000_000, sessionEnds: 25_000_000 });
     const heard = boards.broker(3, { lastHeartbeat: 18_500_000, sessionEnds: 27_500_000 });
-    expect(timers({ ...boards.crashed, brokers: [silent, heard] })).toEqual([['timer|b2|orders.placed-0', 16e6, 25e6]]);
-    expect(timers(boards.elected)).toEqual([]);
+    const board = { ...boards.crashed, brokers: [silent, heard] };
+    expect([timers(board, 2, 20.5e6), timers(board, 3, 20.5e6)]).toEqual(['session ends in 5 s', '']);
+    expect(timers(boards.elected, 1, boards.elected.time)).toBe('');
   });
 
   it('shows the time a follower has left in the ISR, once it is behind for longer than a moment', () => {
     const behind = (caughtUpAt: number) =>
       timers(
         withReplica(boards.followerCutOff, 3, { membership: 'in', caughtUpAt, lagEnds: caughtUpAt + 30e6 }),
-      ).filter(([key]) => String(key).includes('b3'));
-    expect(behind(20e6)).toEqual([['timer|b3|orders.placed-0', 20e6, 50e6]]);
-    expect(behind(30.9e6)).toEqual([]);
+        3,
+        31e6,
+      );
+    expect([behind(20e6), behind(30.9e6)]).toEqual(['lag limit in 19 s', '']);
   });
 });
 
-describe('when the stage is short of room', () => {
-  it('on a phone, the other partitions are slim columns beside the log', () => {
-    const { headings, rows, hiddenPartitions } = scene(boards.largeBoard(3, 3, 0), { openPartition: 'big-1' }, phone);
-    expect([headings.map(({ partition }) => partition.name), hiddenPartitions]).toEqual([['big-1'], null]);
-    // One text for each broker: a tile for each other partition, with a star where the broker leads it.
-    expect(rows.map(({ tiles }) => tiles.map(({ lines, tile }) => lines[0] + tile.symbol).join(' '))).toEqual([
-      'p0★ p2',
-      'p0 p2',
-      'p0 p2★',
+describe('when the stage is short of space', () => {
+  const names = (board: Board, more: Partial<Frame>, size = desktop) =>
+    scene(board, more, size).grids.map(({ partition }) => partition.name);
+
+  it('on a phone, the picked partition gets the width that the others do not need', () => {
+    const { grids } = scene(boards.largeBoard(3, 3, 0), { openPartition: 'big-1', canAct: false }, phone);
+    expect(grids.map(({ width }) => width > 100)).toEqual([false, true, false]);
+    expect(grids.every((grid) => grid.x + grid.width <= phone.width + 0.01)).toBe(true);
+  });
+
+  it('a picked partition and those of the caption are on the stage, even if they are not neighbours', () => {
+    const more = { openPartition: 'big-4', focus: ['big-7', 'big-1'] };
+    expect(partitionsOnStage(frame(boards.largeBoard(3, 9, 0), more))).toEqual(['big-4', 'big-7', 'big-1']);
+    expect(names(boards.largeBoard(3, 9, 0), more)).toEqual(['big-1', 'big-4', 'big-7']);
+  });
+
+  it('the partition that has the records stays when the caption turns to a new one', () => {
+    const ends = [0, 0, 0, 0, 0, 3, 0, 0];
+    const partitions = ends.map((end, index) =>
+      boards.partition(`a-${index}`, [1], [boards.replica(1, end, end, { role: 'leader' })]),
+    );
+    expect(names({ ...boards.start, partitions }, { focus: ['a-1'] })).toEqual(['a-0', 'a-1', 'a-5']);
+  });
+
+  it('five brokers fit below the caption of a laptop, and three into a figure of 688 × 400 px', () => {
+    const heights = (brokers: number, width: number, more: Partial<Frame>) =>
+      heightsFor(
+        { width, fontSize: 14 },
+        stagePlan(frame({ ...withPartition(boards.start), brokers: boards.largeBoard(brokers, 1, 0).brokers }, more)),
+      );
+    expect(heights(5, 1300, { isFreePlay: true }).minimum).toBeLessThan(480);
+    expect(heights(3, 688, { canAct: false }).preferred).toBeLessThanOrEqual(400);
+  });
+
+  it('notes get shorter before the least important is left out, and old records leave an ellipsis', () => {
+    const set = (notes: Note[], width: number) =>
+      textOf(flow(notes, { x: 0, y: 0, width, height: 19 }, { em: 14, small: 14, measure }).shapes);
+    const notes = [{ wordings: ['an aside'] }, { wordings: ['a long wording', 'short'], priority: 1 }];
+    expect([250, 130, 50].map((width) => set(notes, width))).toEqual([
+      'an aside · a long wording',
+      'an aside · short',
+      'short',
     ]);
-    for (const { panels, tiles } of rows)
-      for (const { rect } of tiles) {
-        expect(panels.every((panel) => right(panel) <= rect.x) && right(rect) <= phone.width).toBe(true);
-        expect(rect.width).toBeGreaterThanOrEqual(24);
-      }
-  });
-
-  it('the partitions that a caption speaks of are on the stage, even if they are not neighbours', () => {
-    const focus = ['big-7', 'big-1'];
-    expect(partitionsOnStage(frame(boards.largeBoard(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
-  });
-
-  it('a picked partition does not displace those of the caption, except from a single column', () => {
-    const stageFrame = frame(boards.largeBoard(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
-    expect([partitionsOnStage(stageFrame), partitionsOnStage(stageFrame, 1)]).toEqual([
-      ['big-0', 'big-1', 'big-7'],
-      ['big-1'],
-    ]);
-  });
-
-  it('the controls that add a fourth broker stay on a phone that has no room for it', () => {
-    const lowPhone = { ...phone, height: 460 };
-    for (const brokers of [3, 4])
-      expect(scene(boards.largeBoard(brokers, 1, 0), { isFreePlay: true }, lowPhone).layout.topicBar).not.toBeNull();
-  });
-
-  it("a client's records that have no room leave an ellipsis, and those that the caption names stay", () => {
-    const records = [...'ABCDEF'].map((name) => ({
-      name,
-      epochColor: 0,
-      mark: null,
-      label: '',
-      isWarning: false,
-      isDone: true,
-    }));
-    const lines = (maxLines: number, namesInCaption: string[] = []) =>
-      arrangeRecords(records, { width: 90, maxLines, fontSize: 14, namesInCaption }).map(({ records, ellipsis }) => [
-        records.map(({ name }) => name).join(''),
-        ellipsis,
-      ]);
-    expect(lines(2)).toEqual([
-      ['ABC', null],
-      ['DEF', null],
-    ]);
-    expect(lines(1)).toEqual([['DEF', 'before']]);
-    expect(lines(1, ['A'])).toEqual([['ABC', 'after']]);
-  });
-
-  it("a client's lost records share a line, with their warning below it", () => {
-    const lost = { epochColor: 0, mark: 'lost', label: 'written, but lost', isWarning: true, isDone: true } as const;
-    const records = [...'ABCD'].map((name) => ({ ...lost, name }));
-    const lines = arrangeRecords(records, { width: 150, maxLines: 2, fontSize: 14 });
-    expect(lines.map(({ records, label }) => records.map(({ name }) => name).join('') + label)).toEqual([
-      'ABCD',
-      'written, but lost',
-    ]);
+    const chips = [...'ABCDEF'].map((name) => ({ name, look: 'committed' as const }));
+    expect(set([{ wordings: [''], chips }], 85)).toBe('… D E F');
   });
 
   it('of more than eight brokers, those stay that hold the partition or that the caption names', () => {
-    const { rows } = scene(boards.largeBoard(12, 12, 0), { focus: ['big-4', 'b11'] });
-    expect(rows.map(({ broker }) => broker.id)).toEqual([5, 6, 7, 11]);
+    const { brokers } = scene(boards.largeBoard(12, 12, 0), { focus: ['big-4', 'b11'] }).plan;
+    expect(brokers.map(({ id }) => id)).toEqual([5, 6, 7, 11]);
+  });
+});
+
+describe('buttons', () => {
+  it('are hidden in a story until the reader takes over', () => {
+    const timeline = { partitions: [], acts: [], captions: [caption('first')] };
+    const buttons = (more: Partial<Frame>) => {
+      const { shapes, form } = scene(boards.start, { timeline, ...more });
+      return [form !== null, ...new Set(allShapes(shapes).flatMap(({ isButton, part }) => (isButton ? part : [])))];
+    };
+    expect(buttons({})).toEqual([false, 'take-over']);
+    expect(buttons({ hasTakenOver: true })).toEqual([true, 'others', 'verb']);
+    expect(buttons({ canAct: false })).toEqual([false]);
   });
 });
 
 describe('the facts that captions state', () => {
-  const caption = (headline: string, time = 0, position = 0): Caption => {
-    const subjects = { signs: [], processes: [], topics: [] };
-    return { id: headline, position, time, headline, text: '', focus: [], subjects };
-  };
-
   it('include the time since the previous caption, once playback has reached the caption, unless it is short', () => {
     const elapsed = (micros: number, position: number) => {
       const captions = [caption('first'), caption('second', micros, position)];
-      const timeline = { partitions: [], acts: [], moments: [], captions };
-      return scene(boards.copiedByOneFollower, { timeline, caption: captions[1] ?? null }).elapsed?.label;
+      const timeline = { partitions: [], acts: [], captions };
+      return textOf(
+        partsOf(scene(boards.copiedByOneFollower, { timeline, caption: captions[1] ?? null }).shapes, 'elapsed'),
+      );
     };
     const { position } = boards.copiedByOneFollower;
-    expect(elapsed(9_200_000, position)).toBe('9 s later');
-    expect(elapsed(9_200_000, position + 1)).toBeUndefined();
-    expect(elapsed(2000, position)).toBeUndefined();
+    expect([elapsed(9_200_000, position), elapsed(9_200_000, position + 1), elapsed(2000, position)]).toEqual([
+      '9 s later',
+      '',
+      '',
+    ]);
   });
 
   it('include how a broker went down', () => {
     const ends = ['stopped', 'crashed', 'power-lost'] as const;
     const brokers = ends.map((ended, index) => boards.broker(index + 1, { state: 'down', ended }));
-    const labels = scene({ ...boards.start, brokers }).rows.map(({ stateLabel }) => stateLabel);
+    const labels = partsOf(scene({ ...boards.start, brokers }, { canAct: false }).shapes, 'state').map((shape) =>
+      textOf([shape]),
+    );
     expect(labels).toEqual(['down: stopped', 'down: crashed', 'down: no power']);
   });
 
-  it('include min.insync.replicas, but only where a caption names it', () => {
-    const isrLabel = (headline: string) =>
-      scene(boards.largeBoard(3, 1, 0), { caption: caption(headline) }).headings[0]?.isrLabel;
-    expect(isrLabel('min.insync.replicas is 2.')).toMatch(/ · needs 2$/);
-    expect(isrLabel('Three copies.')).not.toMatch(/needs/);
+  it('include the ISR as tokens, those in sync first, above a bar as long as min.insync.replicas', () => {
+    const isr = partsOf(scene(withPartition(boards.start, { isr: [3], underMinIsr: true })).shapes, 'isr').slice(0, 1);
+    const tokens = partsOf(isr, 'token');
+    expect(tokens.map(({ text, look }) => `${text} ${look}`)).toEqual(['3 inSync', '1 outOfSync', '2 outOfSync']);
+    const [bar] = partsOf(isr, 'bar');
+    expect(tokens.map(({ rect }) => bar && middle(rect).x < right(bar.rect))).toEqual([true, true, false]);
+    expect(textOf(isr)).toContain('too few');
   });
 
   it('do not call a follower joining once the ISR lists it', () => {
-    expect(
-      drawnLog(withReplica(boards.start, 3, { membership: 'joining', leaderUnaware: true }), 3)?.roleDetails,
-    ).toContain('leader unaware');
+    const board = withReplica(boards.start, 3, { membership: 'joining', leaderUnaware: true });
+    expect(textOf(row(board, 3))).toMatch(/joined the ISR.*leader unaware/);
   });
 
   it('tell a cut of one direction from a cut of both', () => {
     const outward = { from: 'b1', to: 'shop', purpose: null, state: 'cut' } as const;
-    const label = (links: Board['links']) => scene({ ...boards.start, links }).rows[0]?.stateLabel;
-    expect(label([outward])).toBe('no route to shop');
-    expect(label([outward, { ...outward, from: 'shop', to: 'b1' }])).toBe('cut off from shop');
-  });
-
-  it('name the error at the latest refusal of a producer', () => {
-    const messages = [1, 2].map((sentAt) =>
-      boards.message('produce-answer', 'b1', 'order-service', sentAt, 10, { error: 'NOT_ENOUGH_REPLICAS' }),
-    );
-    const labels = scene({ ...boards.start, messages }).messages.map(({ label }) => label);
-    expect(labels).toEqual(['refused', 'NOT_ENOUGH_REPLICAS']);
+    const text = (links: Board['links']) => textOf(row({ ...boards.start, links }, 1));
+    expect(text([outward])).toContain('no route to shop');
+    expect(text([outward, { ...outward, from: 'shop', to: 'b1' }])).toContain('cut off from shop');
   });
 
   it('tell a held fetch from a held answer, and draw neither on a cut connection', () => {
@@ -427,89 +495,62 @@ describe('the facts that captions state', () => {
       { ...boards.message('fetch', 'b2', 'b1', 0, 10, { fetchOffset: 42 }), held: true },
       { ...boards.message('fetch-answer', 'b1', 'b3', 0, 10, { records: 0 }), held: true },
     ];
-    const labels = (state: LinkState) => {
+    const drawn = (state: LinkState) => {
       const links = ['b2', 'b3'].map((from) => ({ from, to: 'b1', purpose: null, state }));
-      return scene({ ...boards.start, messages, links }).messages.map(({ label }) => label);
+      const { shapes, sprites } = scene({ ...withPartition(boards.start), messages, links });
+      return [textOf(partsOf(shapes, 'speech')), sprites.length];
     };
-    expect(labels('held')).toEqual(expect.arrayContaining(['fetch held', 'answer held']));
-    expect(labels('cut')).toEqual([]);
+    expect([drawn('held'), drawn('cut')]).toEqual([
+      ['fetch held answer held', 2],
+      ['', 0],
+    ]);
   });
 
-  it('say that an acknowledgement waits, unless an arrow from above would cross the label', () => {
-    const ackLabel = (leader: number, follower: number) => {
-      const { partitions, parked } = boards.confirmedByOneFollower;
-      const roleOf = (broker: number) =>
-        broker === leader
-          ? ({ role: 'leader', standing: 'leads' } as const)
-          : ({ role: 'follower', standing: 'follows' } as const);
-      const board = {
-        ...boards.confirmedByOneFollower,
-        partitions: partitions.slice(0, 1).map((partition) => {
-          const replicas = partition.replicas.map((replica) => ({ ...replica, ...roleOf(replica.broker) }));
-          return { ...partition, leader, replicas };
-        }),
-        parked: parked.filter(({ kind }) => kind === 'produce').map((request) => ({ ...request, broker: leader })),
-        messages: [boards.message('fetch', `b${follower}`, `b${leader}`, 0, 10, { fetchOffset: 45 })],
-      };
-      return scene(board).waits.find(({ kind }) => kind === 'produce')?.label;
-    };
-    expect(ackLabel(1, 2)).toBe('ack waits');
-    expect(ackLabel(2, 1)).toBe('');
+  it('say that an acknowledgement waits', () => {
+    expect(textOf(row(boards.confirmedByOneFollower, 1))).toMatch(/ack waits/);
   });
 
   it('call a held answer old if the engine says that it is outdated', () => {
     const answer = boards.message('fetch-answer', 'b1', 'b3', 5, null, { records: 0 });
-    const labels = (message: MessageView) =>
-      scene({ ...boards.start, messages: [message] }).messages.map(({ label }) => label);
-    expect(labels({ ...answer, outdated: true })).toEqual(['old answer held']);
-    expect(labels(answer)).toEqual(['answer held']);
+    const words = (message: MessageView) => textOf(partsOf(row({ ...boards.start, messages: [message] }, 3), 'speech'));
+    expect([words({ ...answer, outdated: true }), words(answer)]).toEqual(['old answer held', 'answer held']);
   });
 
   it('do not warn of a raw client’s failure that is outdated', () => {
     const sent = { name: 'A', n: 0, sentAt: 0, act: 0, epoch: null, attempts: 1, offset: null, mark: null };
     const told = [{ ...sent, result: 'failed', error: 'NOT_ENOUGH_REPLICAS' } as const];
-    const records = (outdated: boolean) =>
-      scene({ ...boards.start, rawClients: [{ node: 'admin', told, outdated }] }).clients.find(
-        ({ node }) => node === 'admin',
-      )?.records;
-    expect(records(false)).toMatchObject([{ label: '✕ failed', isWarning: true }]);
-    expect(records(true)).toMatchObject([{ label: '✕ failed earlier', isWarning: false }]);
+    const result = (outdated: boolean) =>
+      partsOf(
+        cardOf(scene({ ...boards.start, rawClients: [{ node: 'admin', told, outdated }] }, { canAct: false }), 'admin'),
+        'result',
+      );
+    expect([textOf(result(false)), result(false)[0]?.look]).toEqual(['✕ failed NOT_ENOUGH_REPLICAS', 'loss']);
+    expect([textOf(result(true)), result(true)[0]?.look]).toEqual(['✕ failed earlier NOT_ENOUGH_REPLICAS', 'quiet']);
   });
 });
 
 describe('the layer of internals', () => {
-  const sceneWithInternals = (board: Board, more: Partial<Frame> = {}) => {
-    const stageFrame = frame(board, { internals: true, ...more });
-    return withInternals(stageScene(stageFrame, stageLayout(desktop, contentsOf(stageFrame))));
-  };
-  // A band is the strip of internals that belongs to one replica's log. These are the bands of partition 0.
-  const bands = (board: Board) =>
-    sceneWithInternals(board)
-      .panels.map(bandOf)
-      .filter(({ panel }) => panel.partition.partition === 0);
+  const sceneWithInternals = (board: Board, more: Partial<Frame> = {}) => scene(board, { internals: true, ...more });
+  const notes = (board: Board, broker: number) =>
+    partsOf(row(board, broker, { internals: true }), 'internal').map((shape) => textOf([shape]));
   const lines = (facts: { name: string; details: string }[]) =>
     facts.map(({ name, details }) => `${name} ${details}`.trim());
 
-  it('puts what the leader knows of each follower on the scale of its offsets', () => {
-    const all = bands(boards.confirmedByOneFollower);
-    expect(all.map(({ leaderKnowledge }) => leaderKnowledge)).toEqual([
+  it('gives the offsets, and what the leader knows of each follower', () => {
+    const all = [1, 2, 3].map((broker) => notes(boards.confirmedByOneFollower, broker));
+    expect(all.map(([, knowledge]) => knowledge)).toEqual([
       'HW waits for brokers 2, 3',
       'leader knows 45',
       'leader knows 42',
     ]);
-    expect(all[0]?.offsets).toBe('LEO 45 · HW 42 · epoch 0 · preferred');
-    const third = all[2];
-    expect(third && third.rect.x + (third.knownOffsetX ?? 0)).toBeCloseTo(third?.panel.grid.xOf(42) ?? 0);
+    expect(all[0]?.[0]).toBe('LEO 45 · HW 42 · epoch 0 · preferred');
   });
 
   it('says that a follower is late, or has not been heard', () => {
-    const thirdBandWith = (change: Partial<ReplicaView>) => bands(withReplica(boards.start, 3, change))[2];
-    expect(thirdBandWith({ behindSince: boards.start.time - 3e6 })?.leaderKnowledge).toBe('leader knows 42 · late 3 s');
+    const knowledge = (change: Partial<ReplicaView>) => notes(withReplica(boards.start, 3, change), 3)[1];
+    expect(knowledge({ behindSince: boards.start.time - 3e6 })).toBe('leader knows 42 · late 3 s');
     // −1 means that the follower has not fetched in this epoch.
-    expect(thirdBandWith({ leaderKnows: -1 })).toMatchObject({
-      leaderKnowledge: 'leader has not heard from it',
-      knownOffsetX: null,
-    });
+    expect(knowledge({ leaderKnows: -1 })).toBe('leader has not heard from it');
   });
 
   it('shows metadata lag at the broker and below the stage', () => {
@@ -517,7 +558,7 @@ describe('the layer of internals', () => {
       ...boards.start,
       brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
     };
-    expect(sceneWithInternals(board).rows.map(({ stateLabel }) => stateLabel)).toEqual(['', 'metadata −2', '']);
+    expect([1, 2, 3].map((broker) => notes(board, broker)[2])).toEqual([undefined, 'metadata −2', undefined]);
     expect(lines(stateEntriesOf(sceneWithInternals(board))).join('\n')).toMatch(
       /^metadata offset \d+ · broker 2 lacks 2 records$/m,
     );
@@ -566,13 +607,11 @@ describe('arrow keys', () => {
 });
 
 describe('racks, splits and gauges', () => {
-  const sceneWithResources = (board: Board, size = desktop) => {
-    const stageFrame = frame(board);
-    const resourceViews = resourcesOf(stageFrame);
-    return withResources(
-      stageScene(stageFrame, stageLayout(size, withResourceSpace(contentsOf(stageFrame), resourceViews))),
-      resourceViews,
-    );
+  /** Each divider's first word, and the broker below it. */
+  const dividers = (board: Board) => {
+    const { shapes } = scene(board);
+    const brokerBelow = ({ rect }: Shape) => partsOf(shapes, 'row').find((below) => below.rect.y > rect.y)?.key;
+    return partsOf(shapes, 'divider').map((divider) => `${divider.children?.[0]?.text}: ${brokerBelow(divider)}`);
   };
 
   it('writes bytes with three digits, in powers of ten', () => {
@@ -586,30 +625,32 @@ describe('racks, splits and gauges', () => {
     ]);
   });
 
-  it('draws a split wherever neighbouring rows are on different sides', () => {
-    // For a network split into two sides: the broker directly below each dividing line.
-    const rowsBelow = (sides: [string[], string[]]) => {
-      const { dividers, rows } = sceneWithResources({ ...boards.start, splits: [{ sides, heal: 'heal' }] });
-      return dividers.map(({ rect }) => rows.find(({ card }) => card.y > rect.y)?.broker.id);
-    };
-    expect(rowsBelow([['b1', 'b2'], ['b3']])).toEqual([3]);
-    expect(rowsBelow([['b1', 'b3'], ['b2']])).toEqual([2, 3]);
-    // The controller is drawn above the first broker.
-    expect(rowsBelow([['c1'], ['b2']])).toEqual([1]);
+  it('puts brokers in the order of their racks, and those without one under a heading of their own', () => {
+    const brokers = ['b', null, 'a'].map((rack, index) => boards.broker(index + 1, { rack }));
+    const rack = { target: '', state: 'up', isolated: false } as const;
+    const racks = [
+      { ...rack, name: 'a', brokers: [3], controls: [] },
+      { ...rack, name: 'b', brokers: [1], controls: [] },
+    ];
+    expect(dividers({ ...boards.start, brokers, racks })).toEqual(['rack a: 3', 'rack b: 1', 'no rack: 2']);
   });
 
-  it('says how far a follower is behind and how long it needs, in fewer words on a phone', () => {
+  it('draws a split wherever neighbouring rows are on different sides', () => {
+    const ofSplit = (sides: [string[], string[]]) => dividers({ ...boards.start, splits: [{ sides, heal: 'heal' }] });
+    expect(ofSplit([['b1', 'b2'], ['b3']])).toEqual(['split: 3']);
+    expect(ofSplit([['b1', 'b3'], ['b2']])).toEqual(['split: 2', 'split: 3']);
+    // With no broker on the other side, it is drawn above the first.
+    expect(ofSplit([['c1'], ['b2']])).toEqual(['split: 1']);
+  });
+
+  it('says how far a follower is behind and how long it needs', () => {
     const endsAt = boards.start.time + 30_000_000;
     const rates = { rate: 1_500_000, writeRate: 500_000, throttled: false, bottleneck: null };
     const backlog = { ...rates, bytes: 30_000_000, outlook: 'catching-up', endsAt } as const;
     const behind = withReplica(boards.start, 3, { backlog, logBytes: 10_000_000 });
-    const board = { ...behind, partitions: behind.partitions.slice(0, 1) };
-    expect(sceneWithResources(board).gauges).toMatchObject([
-      // The bar is a quarter full: the follower has 10 of 40 MB.
-      { broker: 3, label: '30 MB behind, copies 1.5 MB/s, 30 s left', shares: [0.25] },
-    ]);
-    expect(sceneWithResources(board, { ...phone, width: 296 }).gauges[0]?.label).toBe(
-      '30 MB behind, 1.5 MB/s, 30 s left',
-    );
+    expect(textOf(partsOf(row(behind, 3), 'gauge'))).toBe('30 MB behind, copies 1.5 MB/s, 30 s left');
+    // The follower has 10 of 40 MB.
+    const [track = 0, filled = 0] = partsOf(row(behind, 3), 'bar').map(({ rect }) => rect.width);
+    expect(filled / track).toBeCloseTo(0.25);
   });
 });

@@ -2,7 +2,7 @@
 // WCAG AA (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
-import { EPOCH_COLOUR_COUNT, tokens } from '../../src/tokens/tokens';
+import { tokens } from '../../src/tokens/tokens';
 
 const themes = ['light', 'dark'] as const;
 
@@ -28,13 +28,12 @@ function contrast(first: number[], second: number[]): number {
 
 const backgrounds = ['paper', 'raised', 'panel'];
 const textColours = ['ink', 'quiet', 'accent', 'warning', 'error'];
-/** Records are coloured by their leader epoch. A token named `on-X` is the colour of text on X. */
-const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `epoch-${index}`);
 /** [text, background] */
 const pairs = [
   ...backgrounds.flatMap((background) => textColours.map((text) => [text, background])),
-  ...epochs.map((epoch) => ['on-epoch', epoch]),
-  ...epochs.map((epoch) => [epoch, 'paper']),
+  ['paper', 'error'],
+  ['paper', 'warning'],
+  ['paper', 'ink'],
   ['on-accent', 'accent'],
   ['quiet', 'hatch'],
   ['warning', 'hatch'],

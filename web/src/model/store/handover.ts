@@ -11,7 +11,16 @@ import { engineLists } from './store_part';
 
 type Kinds = readonly Intent['kind'][];
 const PLAYBACK: Kinds = ['play', 'pause', 'moment', 'next', 'back', 'at', 'scrub', 'start', 'end', 'faster', 'slower'];
-const DISPLAY: Kinds = ['open-partition', 'lane-rows', 'details', 'lanes', 'overview', 'internals', 'disk-layer'];
+const DISPLAY: Kinds = [
+  'open-partition',
+  'lane-rows',
+  'details',
+  'lanes',
+  'overview',
+  'internals',
+  'disk-layer',
+  'take-over',
+];
 const DIALOGS: Kinds = ['draft', 'produce-to', 'help', 'find-story', 'learn', 'your-cluster', 'dismiss'];
 /** A reel serves these intents only in part, so they also start the engine's download. */
 const BETTER_WITH_ENGINE: Kinds = ['select', 'ask', 'pace', 'idle-messages'];

@@ -138,6 +138,8 @@ export type Intent =
   | { kind: 'edit'; editing: Editing | null }
   /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
   | { kind: 'idle-messages' | 'disk-layer'; isOn: boolean }
+  /** Shows the buttons of free play on a story's stage. */
+  | { kind: 'take-over' }
   /** Closes the message or notice on screen. */
   | { kind: 'dismiss' }
   | { kind: 'stop-computing' }

@@ -136,6 +136,8 @@ export class State {
   /** A story that is not shipped was opened at the end of its setup. */
   isOpenedAtSetup = false;
   isFromLink = false;
+  /** The reader has asked for the stage's buttons, which a story hides until then or until the first act. */
+  hasTakenOver = false;
   selected: Entity | null = null;
   /** Brokers and controllers selected in addition to `selected`, so that one act applies to all. */
   alsoSelected: readonly Entity[] = [];

@@ -352,6 +352,7 @@ export class Store {
     internals: ({ isOn }, state) =>
       this.#presenter.set({ keepsInternals: isOn, internals: isOn || isTabOpen(state, 'internals') }),
     'idle-messages': ({ isOn }) => this.#presenter.set({ idleMessages: isOn }),
+    'take-over': () => this.#presenter.set({ hasTakenOver: true }),
     'disk-layer': ({ isOn }) => this.#presenter.set({ diskLayer: isOn }),
     console: ({ view }) => this.#openTab('console', { console: view }),
     'console-status': ({ words }, { console }) =>

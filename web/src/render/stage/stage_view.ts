@@ -1,23 +1,22 @@
-// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene, which is the
-// frame laid out, is rebuilt when the size or anything but the time changes; otherwise only messages and countdown
-// rings are redrawn.
+// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene is rebuilt
+// when the size or anything but the time changes; otherwise only the messages move.
 
 import { render } from 'lit/html.js';
 import { needsExtension } from '../../model/subjects/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
-import { heightsFor, type StageContents, type StageSize, smallFontSize, stageLayout } from '../../scene/stage/layout';
-import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';
+import { heightsFor, type StageSize, stageLayout } from '../../scene/stage/layout';
+import { movingShapes } from '../../scene/stage/messages';
+import type { Extension, StagePlan } from '../../scene/stage/plan';
+import { type StageScene, stagePlan, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import { needsResources } from '../../scene/stage/subjects';
 import { rememberLanguage } from '../../text/language';
 import { handleInput, type PictureIntents } from '../input';
 import { adoptStyle, createElement } from '../nodes';
-import { clients } from './clients';
-import { linkControls, topicControls } from './controls';
-import { keepClear } from './keep_clear';
-import type { StageBuilder } from './parts';
-import { elapsed, rows } from './rows';
-import { arrows, motion } from './traffic';
+import { measureIn } from './measure';
+import { looksStyle, painterOf } from './painter';
+import { StagePopover } from './popover';
+import { sendForm } from './send_form';
 
 /**
  * The number of records requested per log is a multiple of this, so that a small resize needs no new board. This many
@@ -25,28 +24,40 @@ import { arrows, motion } from './traffic';
  */
 const RECORDS_STEP = 8;
 
-/**
- * Separately bundled parts, loaded when a frame first needs them. Each extends the stage that the earlier ones make.
- */
-const LAYERS = [
+/** Separately bundled parts, loaded when a frame first needs them. */
+const SCRIPTS = [
   {
     name: 'extension',
     isNeeded: (frame: Frame) => needsExtension(frame.board),
-    load: () => import('./extended/extension'),
+    load: () => import('../../scene/stage/extended/extension'),
   },
-  { name: 'resources', isNeeded: needsResources, load: () => import('./resource_layer') },
+  { name: 'resources', isNeeded: needsResources, load: () => import('../../scene/stage/resources') },
   { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
 ] as const;
 
-type LayerScript = { style: string; extend(inner: StageBuilder, frame: Frame): StageBuilder };
+/** `list` is a template below the stage, and `style` its style sheet. */
+type Script = { extensions: readonly Extension[]; style?: string; list?(scene: StageScene): unknown };
 
 export class StageView {
   readonly #restoreLanguage = rememberLanguage();
-  readonly #stillParts = createElement('div', '');
-  readonly #movingParts = createElement('div', 'st-motion');
+  readonly #stillParts = createElement('div', 'st-shapes');
+  readonly #movingParts = createElement('div', 'st-shapes st-motion');
+  readonly #form = createElement('div', '');
+  readonly #lists = createElement('div', '');
   /** An element whose width is the user's font size, so that a change of it can be observed. */
   readonly #fontSizeProbe = createElement('span', 'st-ruler');
-  readonly #root = createElement('div', 'st-stage', this.#fontSizeProbe, this.#stillParts, this.#movingParts);
+  readonly #root = createElement(
+    'div',
+    'st-stage',
+    this.#fontSizeProbe,
+    this.#form,
+    this.#stillParts,
+    this.#movingParts,
+    this.#lists,
+  );
+  readonly #paintStill = painterOf(this.#stillParts);
+  readonly #paintMoving = painterOf(this.#movingParts);
+  readonly #popover: StagePopover;
   /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
@@ -58,13 +69,19 @@ export class StageView {
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
   #viewportJson = '';
   #recordsPerLog = 1;
-  /** The scripts of `LAYERS` by name; null while one is loading. */
-  readonly #layers = new Map<string, LayerScript | null>();
+  /** The scripts by name; null while one is loading. */
+  readonly #scripts = new Map<string, Script | null>();
 
   constructor(host: HTMLElement, intents: PictureIntents) {
     this.#intents = intents;
+    this.#popover = new StagePopover(intents.send);
+    this.#root.append(this.#popover.element);
     host.append(this.#root);
-    this.#redraw = handleInput(this.#root, intents);
+    adoptStyle(this.#root, looksStyle());
+    this.#redraw = handleInput(this.#root, intents, (popover, at) => {
+      this.#restoreLanguage();
+      this.#popover.show(popover, at);
+    });
     for (const element of [this.#root, this.#fontSizeProbe]) this.#resizeObserver.observe(element);
   }
 
@@ -73,22 +90,24 @@ export class StageView {
     const before = this.#frame;
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
-      const builder = this.#builder(frame);
-      const scene = builder.scene(this.#layoutFor(builder.contents));
+      const scripts = this.#scriptsFor(frame);
+      const plan = stagePlan(
+        frame,
+        scripts.flatMap(({ extensions }) => extensions),
+      );
+      const scene = stageScene(plan, this.#layoutFor(plan));
       this.#scene = null;
       this.#requestViewport(frame, scene);
       // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
       if (this.#frame !== frame) return;
-      this.#draw(frame, scene, builder);
-    } else render(motion(this.#scene, frame), this.#movingParts);
+      this.#draw(scene, scripts);
+    } else this.#paintMoving(movingShapes(this.#scene.sprites, frame));
     this.#root.toggleAttribute('data-animates', frame.animates);
-    this.#root.toggleAttribute('data-skips-wait', frame.skipsWait);
-    if (this.#scene !== null) keepClear(this.#root, this.#scene, frame);
   }
 
   /** The partitions whose logs are drawn. */
   get partitions(): string[] {
-    return this.#scene?.headings.map(({ partition }) => partition.name) ?? [];
+    return this.#scene?.grids.map(({ partition }) => partition.name) ?? [];
   }
 
   destroy(): void {
@@ -97,22 +116,20 @@ export class StageView {
     this.#frame = null;
   }
 
-  /** The plain stage, extended by those layers that the frame needs and that have loaded. */
-  #builder(frame: Frame): StageBuilder {
-    let builder: StageBuilder = { contents: contentsOf(frame), scene: (layout) => stageScene(frame, layout) };
-    for (const layer of LAYERS.filter(({ isNeeded }) => isNeeded(frame))) {
-      if (!this.#layers.has(layer.name)) void this.#load(layer);
-      builder = this.#layers.get(layer.name)?.extend(builder, frame) ?? builder;
-    }
-    return builder;
+  /** The scripts that the frame needs and that have loaded. */
+  #scriptsFor(frame: Frame): Script[] {
+    return SCRIPTS.filter(({ isNeeded }) => isNeeded(frame)).flatMap((script) => {
+      if (!this.#scripts.has(script.name)) void this.#load(script);
+      return this.#scripts.get(script.name) ?? [];
+    });
   }
 
-  async #load(layer: (typeof LAYERS)[number]): Promise<void> {
-    this.#layers.set(layer.name, null);
-    const script = await this.#intents.download<LayerScript>(layer.name, layer.load(), () => void this.#load(layer));
+  async #load(wanted: (typeof SCRIPTS)[number]): Promise<void> {
+    this.#scripts.set(wanted.name, null);
+    const script = await this.#intents.download<Script>(wanted.name, wanted.load(), () => void this.#load(wanted));
     if (script === null || this.#frame === null || !this.#root.isConnected) return;
-    this.#layers.set(layer.name, script);
-    adoptStyle(this.#root, script.style);
+    this.#scripts.set(wanted.name, script);
+    if (script.style) adoptStyle(this.#root, script.style);
     this.#scene = null;
     this.update(this.#frame);
   }
@@ -120,19 +137,17 @@ export class StageView {
   /** The size in the stage's own px, which a transform or zoom of the embedding page does not change. */
   #measure(): StageSize {
     const { clientWidth: width, clientHeight: height } = this.#root;
-    return { width, height, fontSize: this.#fontSizeProbe.clientWidth };
+    const measure = measureIn(getComputedStyle(this.#root).fontFamily);
+    return { width, height, fontSize: this.#fontSizeProbe.clientWidth, measure };
   }
 
-  /**
-   * Sets the minimum and preferred heights as CSS variables on the parent element, and lays the stage out in the size
-   * it then has.
-   */
-  #layoutFor(contents: StageContents) {
-    const { minimum, preferred } = heightsFor(this.#availableSize ?? this.#measure(), contents);
+  /** Tells the parent element the minimum and preferred heights, and lays the stage out in the size it then has. */
+  #layoutFor(plan: StagePlan) {
+    const { minimum, preferred } = heightsFor(this.#availableSize ?? this.#measure(), plan);
     this.#root.parentElement?.style.setProperty('--stage-min-height', `${minimum}`);
     this.#root.parentElement?.style.setProperty('--stage-preferred-height', `${preferred}`);
     this.#availableSize ??= this.#measure();
-    return stageLayout(this.#availableSize, contents);
+    return stageLayout(this.#availableSize, plan);
   }
 
   #resize(): void {
@@ -147,37 +162,32 @@ export class StageView {
     this.#measure();
   }
 
-  #requestViewport(frame: Frame, { panels, headings }: StageScene): void {
-    const cellCounts = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.fetchLabelWidth) / grid.cellWidth));
-    // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
+  #requestViewport(frame: Frame, { grids }: StageScene): void {
+    const cellCounts = grids.map(({ firstOffset, endOffset }) => endOffset - firstOffset + 1);
+    // The count never shrinks: each change would cost a second board.
     this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cellCounts) / RECORDS_STEP) * RECORDS_STEP;
-    const partitions = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
-    const viewport = viewportOf(frame, partitions, this.#recordsPerLog);
+    const viewport = viewportOf(frame, partitionsOnStage(frame).toSorted(), this.#recordsPerLog);
     if (JSON.stringify(viewport) === this.#viewportJson) return;
     this.#viewportJson = JSON.stringify(viewport);
     this.#intents.setViewport(viewport);
   }
 
-  #draw(frame: Frame, scene: StageScene, { drawLayers }: StageBuilder): void {
-    const { layout } = scene;
-    const context = { frame, send: this.#intents.send };
+  #draw(scene: StageScene, scripts: readonly Script[]): void {
+    const { layout, plan, shapes, sprites } = scene;
+    const { send } = this.#intents;
     this.#scene = scene;
     this.#root.style.setProperty('--em', `${layout.em}`);
-    this.#root.style.setProperty('--small-em', `${smallFontSize(layout.em)}`);
-    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlightedSubjects.join(' ') });
-    this.#root.toggleAttribute('data-compact', layout.isCompact);
-    const stillParts = [
-      elapsed(scene),
-      clients(scene, context),
-      topicControls(scene, context),
-      rows(scene, context),
-      drawLayers?.(scene, context),
-      arrows(scene),
-      linkControls(scene, context),
-    ];
+    this.#root.style.setProperty('--small-em', `${layout.small}`);
+    if (this.#root.dataset.format !== layout.format) this.#root.dataset.format = layout.format;
     this.#redraw(() => {
-      render(stillParts, this.#stillParts);
-      render(motion(scene, frame), this.#movingParts);
+      render(sendForm(scene, send), this.#form);
+      this.#paintStill(shapes);
+      this.#paintMoving(movingShapes(sprites, plan.frame));
+      render(
+        scripts.map(({ list }) => list?.(scene)),
+        this.#lists,
+      );
     });
+    this.#popover.update(shapes);
   }
 }

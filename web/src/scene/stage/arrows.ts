@@ -1,186 +1,202 @@
-// Lays out each follower's fetch arrow. The arrow stays while the fetch travels, waits and is answered, so a still
-// picture shows who fetches from whom. A panel is the box of one replica's log, and a cell the box of one record. `em`
-// is the font size in px.
+// Each follower has an empty slot for its next record, and from there an arrow to its leader. The arrow stays while
+// the fetch travels, waits and is answered, so a still picture shows who fetches from whom.
 
 import type { LinkState } from '../../engine/view';
-import type { Entity } from '../../model/subjects/entity';
 import { boardWords } from '../../text/labels/board';
-import { stageWords as text } from '../../text/labels/stage';
-import { bottom, clamp, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
+import { stageWords as words } from '../../text/labels/stage';
+import type { PathLook } from '../../tokens/looks';
+import { bottom, middle, type Point, type Rect, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
-import { pointAlong, type Route, roundedRoute, segmentBoxes } from '../route';
-import { type BaseScene, cellRect, findPanel } from './base_scene';
-import { labelWidth, smallFontSize } from './layout';
-import type { PanelScene } from './replica';
-import { detailsText } from './role';
+import { processName } from '../replica';
+import { pointAlong, type Route, roundedRoute, routeVia, svgPath } from '../route';
+import { FOCUSABLE, type Interaction, type Path, type Shape } from '../shape';
+import { arrowHead, circle, linkSymbol } from '../symbols';
+import { cellRect, truncatedRecords } from './grid';
+import { cornersOf } from './log';
+import type { Panel } from './plan';
+import { isCaptionAbout, isLayerDrawn } from './subjects';
 
-export interface ArrowLine {
-  route: Route;
-  /**
-   * `asking`: the request travels. `waiting`: the leader holds it. `answered`: the response travels. `resting`: no
-   * fetch.
-   */
+export interface Arrow {
+  follower: Panel;
+  leader: Panel;
+  /** The offset that it asks for. */
+  offset: number;
+  /** `asking`: the request travels. `waiting`: the leader holds it. `answered`: the response travels. */
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
-  linkFault: LinkState | null;
-  /** Where the symbol of `linkFault` goes. */
-  faultSymbol: Point;
-  entity: Entity;
+  fault: LinkState | null;
+  /** The line that is drawn, and the way of messages, which begins inside the slot. */
+  line: Route;
+  route: Route;
 }
 
-/** An arrow from a follower's "fetch 42" label to that offset in the leader's log. */
-export interface ArrowScene extends ArrowLine {
-  key: string;
-  follower: PanelScene;
-  leader: PanelScene;
-  /** The route for returning records, between the centres of the two cells. */
-  recordRoute: Route;
-  label: string;
-  labelRect: Rect;
-  /** In free play, the place for the buttons slow, cut and heal; null if they do not fit. */
-  controlsRect: Rect | null;
-  description: string;
+/** The empty place after a log, and after the records that it has just truncated. */
+export function slotOf({ plan, partition, replica, grid, row }: Panel): Rect {
+  return cellRect(grid, row, replica.logEndOffset + truncatedRecords(plan.frame, partition, replica).length);
 }
 
-const MIN_CLICKABLE_PX = 24;
-/** In multiples of the small font size: the largest size of a connection's buttons. */
-const MAX_CONTROLS_WIDTH = 6.4;
-const MAX_CONTROLS_HEIGHT = 1.9;
-/** In multiples of the small font size: the height of the line with the role. */
-const ROLE_HEIGHT = 1.8;
-/** How far into the leader's cell an arrow points: a share of the cell's width, but at least a minimum in em. */
-const TIP_SHARE = 0.45;
-const MIN_TIP_EM = 1.1;
-const DETOUR_TIP_SHARE = 0.8;
-const MIN_DETOUR_TIP_EM = 2;
-/** In em: the size of a fault's symbol with a gap around it. */
-const SYMBOL_SIZE = 1.6;
-/** In em: the space between an arrow and a text beside it. */
-const CLEARANCE = 0.3;
-
-/** One arrow for each follower whose leader is on the stage and online. */
-export function arrowsOf(scene: BaseScene): ArrowScene[] {
-  const { frame, panels } = scene;
-  return panels.flatMap((follower) => {
-    const fetch = fetchOf(scene, follower);
-    const leader = findPanel(panels, fetch?.node, follower.partition.name);
-    if (fetch === null || leader === undefined || leader === follower || leader.replica.role === 'offline') return [];
-    const from = follower.broker;
-    const to = leader.broker;
-    const label = text.fetch({ offset: fetch.offset });
-    const routes = arrowRoutes(scene, follower, leader, fetch.offset);
-    return {
-      ...routes,
-      key: `${follower.partition.name}|${from.node}`,
-      follower,
-      leader,
-      controlsRect: frame.isFreePlay && frame.canAct ? controlsRect(follower, leader, routes.labelRect) : null,
-      label,
-      phase: fetch.phase,
-      faultSymbol: faultSymbolOf(routes, follower.em),
-      linkFault: linkState({ links: faultyLinks(frame) }, to.node, from.node, 'fetch'),
-      entity: { kind: 'connection', from: from.node, to: to.node },
-      description: `${label}: ${boardWords.connection({ one: boardWords.broker(from), other: boardWords.broker(to) })}`,
-    };
+/** The requests that this replica's broker holds for a later answer. */
+export function parkedAt({ plan, partition, broker }: Panel, kind: 'fetch' | 'produce') {
+  const { frame } = plan;
+  return frame.board.parked.flatMap((parked) => {
+    const part = parked.parts.find((part) => part.partition === partition.name);
+    if (!part || part.abandoned || parked.broker !== broker.id || parked.kind !== kind) return [];
+    const what = boardWords.parkedRequest({ kind, offset: part.offset });
+    const description = boardWords.parkedDescription({ from: processName(parked.from), broker: broker.id, what });
+    return { entity: { kind: 'parked', key: parked.key } as const, tooltip: description };
   });
 }
 
-const faultSymbolBox = (centre: Point, em: number) => rectAround(centre, SYMBOL_SIZE * em, SYMBOL_SIZE * em);
-
-/** A fault's symbol stands just past the fetch label, so that it is in the row of the follower that it concerns. */
-function faultSymbolOf({ route, labelRect }: Pick<ArrowScene, 'route' | 'labelRect'>, em: number): Point {
-  const pointAt = (ems: number) => pointAlong(route, (ems * em) / (route.lengths.at(-1) ?? 1));
-  return overlaps(faultSymbolBox(pointAt(0.9), em), labelRect) ? pointAt(2.2) : pointAt(0.9);
-}
-
-/** The boxes that a text must keep clear of: the arrow's line and the symbol of a fault on it. */
-export const boxesAroundArrow = ({ route, linkFault, faultSymbol }: ArrowLine, em: number): Rect[] =>
-  segmentBoxes(route, CLEARANCE * em).concat(linkFault === null ? [] : faultSymbolBox(faultSymbol, em));
-
-/**
- * Places the connection's buttons on the side of the fetch label opposite the arrow. Null if they would cover other
- * text.
- */
-function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Rect | null {
-  const { rect: panel, grid, role, roleDetails, notes, em } = follower;
-  const smallEm = smallFontSize(em);
-  const width = Math.min(label.width + 1.5 * em, MAX_CONTROLS_WIDTH * smallEm);
-  const height = clamp(grid.cellHeight / 2, MIN_CLICKABLE_PX, MAX_CONTROLS_HEIGHT * smallEm);
-  const x = Math.min(label.x, right(panel) - width - 0.7 * em);
-  const cell = cellRect(follower, 0);
-  const isLeaderInNextRow = leader.row === follower.row + 1;
-  if (!isLeaderInNextRow) {
-    const y = Math.min(bottom(cell) + 0.5 * em, bottom(panel) - height);
-    return y >= bottom(label) && notes.every(({ endsAtX }) => endsAtX) ? { x, y, width, height } : null;
-  }
-  const y = Math.max(panel.y, cell.y - height - 2);
-  const isClearOfRole =
-    y > panel.y + ROLE_HEIGHT * smallEm || x > panel.x + em + labelWidth(role + detailsText(roleDetails), em);
-  return y + height <= label.y && isClearOfRole ? { x, y, width, height } : null;
+/** One arrow for each follower whose leader is on the stage and online. */
+export function arrowsOf(panels: readonly Panel[]): Arrow[] {
+  return panels.flatMap((follower): Arrow[] => {
+    const { plan, grid, broker } = follower;
+    const fetch = isLayerDrawn(plan.frame, 'fetches') && grid.trunkX !== null ? fetchOf(follower) : null;
+    const leader = panels.find((panel) => panel.grid === grid && panel.broker.node === fetch?.node);
+    if (fetch === null || leader === undefined || leader === follower || leader.replica.role === 'offline') return [];
+    const fault = linkState({ links: faultyLinks(plan.frame) }, leader.broker.node, broker.node, 'fetch');
+    return [{ follower, leader, offset: fetch.offset, phase: fetch.phase, fault, ...routesBetween(follower, leader) }];
+  });
 }
 
 /** A follower's fetch: from which node, at which offset, and its phase. Null if it does not fetch. */
-function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, replica }: PanelScene) {
+function fetchOf({ plan, broker, partition, replica }: Panel) {
+  const { board } = plan.frame;
   if (replica.role !== 'follower') return null;
-  const fetch = (node: string, phase: ArrowLine['phase'], offset = replica.logEndOffset) => ({ node, phase, offset });
+  const fetch = (node: string, phase: Arrow['phase'], offset = replica.logEndOffset) => ({ node, phase, offset });
   const isOfPartition = (part: { partition: string }) => part.partition === partition.name;
   for (const { kind, from, to, parts, held } of board.messages) {
     // A former leader's held answer does not keep the follower from fetching from the present one.
     if (held && kind === 'fetch-answer' && replica.standing === 'follows' && from !== `b${partition.leader}`) continue;
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
-    if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');
+    if (part && kind === 'fetch-answer' && to === broker.node && !part.error) return fetch(from, 'answered');
   }
-  // `parked` has the requests that brokers hold. The newest comes first, because a former leader may still hold an
-  // earlier one.
+  // The newest comes first, because a former leader may still hold an earlier one.
   for (const { kind, from, broker: parkedAt, parts } of board.parked.toSorted((a, b) => b.since - a.since)) {
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(`b${parkedAt}`, 'waiting', part.offset);
   }
-  const leader = panels.find((panel) => panel.partition === partition && panel.broker.id === partition.leader)?.broker;
-  if (leader === undefined || replica.standing !== 'follows') return null;
+  if (partition.leader === null || replica.standing !== 'follows') return null;
   // A response without news omits the partition (KIP-227), so any response from the leader counts as its answer.
-  const answers = board.messages.filter(({ kind, to }) => kind === 'fetch-answer' && to === broker.node);
-  return fetch(leader.node, answers.some(({ from }) => from === leader.node) ? 'answered' : 'resting');
+  const leader = `b${partition.leader}`;
+  const isAnswered = board.messages.some(
+    ({ kind, from, to }) => kind === 'fetch-answer' && from === leader && to === broker.node,
+  );
+  return fetch(leader, isAnswered ? 'answered' : 'resting');
 }
 
 /**
- * An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to
- * relay records.
+ * The arrow rises straight to the offset that it asks for if nothing is in its way. Otherwise it takes the trunk to
+ * the end of the leader's log, so that no follower seems to relay records.
  */
-function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
-  const { grid, em, rect: panel, replica, truncatedRecords } = follower;
-  const followerCell = cellRect(follower, offset);
-  const leaderCell = cellRect(leader, offset);
-  const { y } = middle(followerCell);
-  const height = clamp(grid.cellHeight, MIN_CLICKABLE_PX, 1.9 * em);
-  const afterLog = grid.xOf(replica.logEndOffset) + truncatedRecords.length * grid.cellWidth + 0.35 * em;
-  const labelX = Math.min(afterLog, right(panel) - grid.fetchLabelWidth);
-  const labelRect = { x: labelX, y: y - height / 2, width: grid.fetchLabelWidth, height };
-  // The arrow turns between the rows, and leaves a straight piece for its head.
-  const goesUp = leader.row < follower.row;
-  const headLength = 1.4 * em;
-  // A note below the leader's cell would hide the head.
-  const noteHeight = leader.notes.some(({ x, endsAtX }) => x === leaderCell.x && !endsAtX) ? smallFontSize(em) : 0;
-  const tipY = goesUp ? bottom(leaderCell) + noteHeight + 1 : leaderCell.y - 1;
-  const card = cards.get(leader.broker.node) as Rect;
-  const turnY = goesUp ? Math.max(bottom(card) + 0.3 * em, tipY + headLength) : card.y - 0.3 * em;
-  // An arrow for an offset that is out of view points at the ellipsis.
-  const tipX = (inCell: number) => leaderCell.x + (offset < leader.grid.firstOffset ? -0.4 * em : inCell);
-  if (Math.abs(leader.row - follower.row) === 1) {
-    const x = tipX(Math.max(leaderCell.width * TIP_SHARE, MIN_TIP_EM * em));
-    const start = { x: Math.max(x, labelX + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
-    const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
-    return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
+export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line' | 'route'> {
+  const { plan, layout, grid, replica } = follower;
+  const { em, lane, isInline } = layout;
+  const from = slotOf(follower);
+  const to = slotOf(leader);
+  const isAdjacent = Math.abs(plan.brokers.indexOf(follower.broker) - plan.brokers.indexOf(leader.broker)) === 1;
+  const isInLine = from.x === cellRect(grid, follower.row, replica.logEndOffset).x && from.x <= to.x + 1;
+  if (isInline && isAdjacent && isInLine && replica.logEndOffset >= grid.firstOffset) {
+    const { x } = middle(from);
+    const goesUp = to.y < from.y;
+    const hasRecord = from.x < to.x - 1;
+    const edge = goesUp ? bottom(to) + (hasRecord ? grid.bandHeight : 0) : to.y;
+    const direction = goesUp ? -1 : 1;
+    const at = (y: number) => ({ x, y });
+    const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - 3 * direction)], 0);
+    return { line, route: roundedRoute([middle(from), at(edge - 0.42 * lane * direction)], 0) };
   }
-  // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just
-  // truncated.
-  const x = tipX(Math.max(leaderCell.width * DETOUR_TIP_SHARE, MIN_DETOUR_TIP_EM * em));
-  const truncatedWidth = Math.max(...panels.map((other) => other.truncatedRecords.length)) * grid.cellWidth;
-  const detourX = clamp(grid.detourX + truncatedWidth, right(labelRect) + 0.4 * em, right(panel));
-  const detour = [...[y, turnY].map((cornerY) => ({ x: detourX, y: cornerY })), { x, y: turnY }];
+  const trunkX = grid.trunkX ?? right(to);
+  const edgeOf = (slot: Rect, gap: number): Point => ({ x: right(slot) + gap, y: middle(slot).y });
   return {
-    labelRect,
-    route: roundedRoute([{ x: right(labelRect), y }, ...detour, { x, y: tipY }], headLength),
-    recordRoute: roundedRoute([middle(followerCell), ...detour, middle(leaderCell)], 2 * em),
+    line: routeVia(edgeOf(from, 0), trunkX, edgeOf(to, 3), 0.6 * em),
+    route: routeVia(middle(from), trunkX, middle(to), 0.6 * em),
   };
+}
+
+/** A press on an arrow offers to slow, cut or heal its connection. Outside free play that is the connection's menu. */
+function interactionOf({ follower, leader, fault }: Arrow): Interaction {
+  const { frame, hasButtons } = follower.plan;
+  const entity = { kind: 'connection', from: follower.broker.node, to: leader.broker.node } as const;
+  const lines = frame.board.freePlay?.links.find(
+    (link) => link.follower === follower.broker.id && link.leader === leader.broker.id,
+  );
+  if (lines === undefined || !hasButtons) return { entity };
+  const verbs = (['heal', 'slow', 'cut'] as const).filter((verb) =>
+    verb === 'heal' ? fault !== null : fault !== verb && fault !== 'cut',
+  );
+  const actions = verbs.map((verb) => ({
+    label: words.linkVerbs[verb],
+    intent: { kind: 'act', line: lines[verb] } as const,
+  }));
+  const more = { label: words.moreActions, menu: entity };
+  return { entity, popover: { label: connectionName(follower, leader), actions: [...actions, more] } };
+}
+
+const connectionName = (follower: Panel, leader: Panel) =>
+  boardWords.connection({ one: boardWords.broker(follower.broker), other: boardWords.broker(leader.broker) });
+
+/** The paths of a line with its head, and the symbol of a fault on it at a share of its length. */
+export function arrowPaths(line: Route, look: PathLook, em: number, fault: LinkState | null = null, at = 0.5): Path[] {
+  const headLook = look === 'restingWire' ? 'wire' : look;
+  const symbol = pointAlong(line, at);
+  const paths: Path[] = [
+    { d: svgPath(line), look: fault === null ? look : 'faultyWire' },
+    { d: arrowHead(pointAlong(line, 1), em), look: fault !== null || look === 'faultyWire' ? 'faultStroke' : headLook },
+  ];
+  if (fault === null) return paths;
+  return [
+    ...paths,
+    { d: circle(symbol, 0.62 * em), look: 'faultDisc' },
+    { d: linkSymbol(fault, symbol, em), look: 'faultStroke' },
+  ];
+}
+
+export function fetchPaths(arrow: Arrow): Path[] {
+  const { follower, line, phase, fault } = arrow;
+  const { em } = follower.layout;
+  const usualLook = phase === 'resting' ? 'restingWire' : 'wire';
+  const look = isCaptionAbout(follower.plan.frame, 'fetches') ? 'litWire' : usualLook;
+  // On the trunk, the symbol stands in the row of the follower that it concerns.
+  const at = line.points.length > 2 ? Math.min(0.5, em / (line.lengths.at(-1) ?? em)) : 0.45;
+  const target: Path = { d: svgPath(line), look: 'target', interaction: interactionOf(arrow) };
+  return [target, ...arrowPaths(line, look, em, fault, at)];
+}
+
+/** The followers' slots, and each leader's with a dot for every fetch that waits there. */
+export function slotShapes(arrows: readonly Arrow[], panels: readonly Panel[]): Shape[] {
+  const slotStyle = (panel: Panel) => {
+    const rect = slotOf(panel);
+    const look = isCaptionAbout(panel.plan.frame, 'fetches') ? 'litSlot' : 'slot';
+    return { rect, look, corners: cornersOf(rect, panel.layout) } as const;
+  };
+  const ofFollowers = arrows.map((arrow): Shape => {
+    const { follower, leader, offset, phase, fault } = arrow;
+    const label = `${words.fetch({ offset })[0]}: ${connectionName(follower, leader)}`;
+    const attributes = { ...FOCUSABLE, 'aria-label': label, 'data-phase': phase, 'data-link': fault };
+    return {
+      part: 'fetch',
+      ...slotStyle(follower),
+      attributes,
+      interaction: { ...interactionOf(arrow), tooltip: label },
+    };
+  });
+  const hasSlot = (panel: Panel) =>
+    arrows.some(({ leader }) => leader === panel) ||
+    (panel.replica.role === 'leader' && panel.grid.trunkX !== null && isLayerDrawn(panel.plan.frame, 'fetches'));
+  const ofLeaders = panels.filter(hasSlot).flatMap((leader): Shape[] => {
+    const slot: Shape = { part: 'next', ...slotStyle(leader) };
+    const parked = parkedAt(leader, 'fetch');
+    if (parked[0] === undefined) return [slot];
+    const { width, height } = slot.rect;
+    const step = Math.min(0.7 * leader.layout.em, (width - 6) / parked.length);
+    const dots = parked.map((_, index) =>
+      circle({ x: width / 2 + (index - (parked.length - 1) / 2) * step, y: height / 2 }, 0.3 * step),
+    );
+    const tooltip = parked.map((request) => request.tooltip).join('\n');
+    const attributes = { ...FOCUSABLE, 'aria-label': tooltip };
+    const paths: Path[] = [{ d: dots.join(''), look: 'faint' }];
+    return [slot, { part: 'parked', rect: slot.rect, paths, attributes, interaction: { ...parked[0], tooltip } }];
+  });
+  return [...ofFollowers, ...ofLeaders];
 }

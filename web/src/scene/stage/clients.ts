@@ -1,306 +1,305 @@
-// Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button
-// with its choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in
-// px. `layout.body` is the area of the brokers' rows. The caption is the text that explains the picture.
+// Says what the cards of producers, consumers and a single controller hold. cards.ts places and draws them.
 
-import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
-import { FREE_PLAY_PRODUCERS } from '../../model/playback/free_play';
+import type { ConsumerView, PartitionView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
+import { isInternal } from '../../model/subjects/partition_name';
 import { boardWords } from '../../text/labels/board';
-import { stageWords as text } from '../../text/labels/stage';
-import { language } from '../../text/language';
-import { englishTextOf } from '../../text/translation';
+import { stageWords as words } from '../../text/labels/stage';
+import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { bottom, clamp, middle, type Point, type Rect, right, sum } from '../geometry';
-import { isProduceRefusal } from '../message';
-import { CLIENTS_HEIGHT, labelWidth, type StageLayout, smallFontSize } from './layout';
-import * as lists from './record_list';
-import { captionMentions, isCaptionAbout, isHighlighted } from './subjects';
+import { sum } from '../geometry';
+import { isSendButtonProducer, processName } from '../replica';
+import { FOCUSABLE, type Popover } from '../shape';
+import { type Chip, type Note, notesOf, PRIORITY } from './notes';
+import type { Card } from './plan';
+import { inBoardOrder, sendPartition } from './selection';
+import {
+  captionMentions,
+  isAnyCaptionAbout,
+  isCaptionAbout,
+  isHighlighted,
+  isLayerDrawn,
+  isLayerRequested,
+  namesInCaption,
+} from './subjects';
 
-export interface Client {
-  kind: 'producer' | 'consumer' | 'controller';
-  node: string;
-  name: string;
-  lines: string[];
-  /** The records that a producer has sent, with their results, or that a consumer has read. */
-  records?: lists.ListedRecord[];
-  /** `member` is a consumer that is drawn inside its group's card. */
-  variant?: 'member' | 'member down' | 'down';
-  /** For a consumer, the node that it fetches from. */
-  sourceBroker?: string;
+/** A record in a client's list. */
+interface Listed extends Chip {
+  label: string;
+  labelLook: BoxLook;
+  error?: string | undefined;
 }
 
-type PlacedClient = Client & { rect: Rect };
-export type ClientScene = PlacedClient & { isHighlighted: boolean; recordLines?: lists.RecordLine[] };
-
-export interface ClientsScene {
-  clients: ClientScene[];
-  sendForm: { rect: Rect; hasAcks: boolean } | null;
-  /** In free play, the results of the records sent with the send button. */
-  sendResults: { rect: Rect; recordLines: lists.RecordLine[] } | null;
-  /** Where the messages of clients that are not drawn begin and end. */
-  defaultAnchor: Point;
-}
-
-type Arrangement = Pick<ClientsScene, 'sendForm' | 'defaultAnchor'> & { placed: PlacedClient[]; resultsRect?: Rect };
-
-/** The parts of the stage that are laid out already, and the space that others have reserved. */
-export interface ClientsContext {
-  frame: Frame;
-  layout: StageLayout;
-  /** The rectangle of each broker's row, by node. */
-  cards: ReadonlyMap<string, Rect>;
-  /** The partitions on the stage. Consumers list only records of these. */
-  partitionNames: readonly string[];
-  /** The bottom edge of the cards of consumer groups. Other consumers go below it. */
-  groupsBottom?: number;
-  /** px reserved in the producers' column for the buttons of transactions. */
-  buttonsHeight?: number;
-}
-
-/** Heights in em on a wide stage. */
-const SEND_FORM_HEIGHT = { buttonOnly: 3.4, withAcks: 14.6, minInFreePlay: 13, maxInFreePlay: 17.3 };
-/** In em: the gap between two clients. */
-const CLIENT_GAP = 0.3;
-/** In em: the gap between producers and brokers. */
-const COLUMN_GAP = 1.1;
-/** In em. */
-const CONTROLLER_WIDTH = 10.6;
-/** In em of the small text. */
-const LINE_HEIGHT = 1.3;
-/** In em of the small text: a client's padding. */
-const PADDING_Y = 1.2;
-const PADDING_X = 0.6;
-const MAX_RECORD_LINES = 8;
-/** Text widths are estimates, so they are enlarged by this factor. */
-const WIDTH_SAFETY_FACTOR = 1.07;
-
-/** `reword` lets a caller change the text of each producer and consumer. */
-export function clientsScene(context: ClientsContext, reword = (client: Client) => client): ClientsScene {
-  const { frame, layout } = context;
-  const { board } = frame;
-  const { body, em, shape } = layout;
-  const hasFreePlayForm = frame.isFreePlay && frame.canAct;
-  // Free play's own producers are not drawn: the send button stands for them.
-  const formProducers = board.producers.filter(({ node }) => hasFreePlayForm && FREE_PLAY_PRODUCERS.includes(node));
-  const producers = [
-    ...board.producers.flatMap((view) => (formProducers.includes(view) ? [] : reword(producerOf(view)))),
-    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, context)),
-  ];
-  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, context)));
-  // The controller is above the brokers. On a narrow stage it is below them, between producers and consumers.
-  const controllers = controllersOf(context);
-  const controllerRect = { x: body.x, y: 0, width: CONTROLLER_WIDTH * em, height: body.y - CLIENT_GAP * em };
-  const above = shape === 'narrow' ? [] : controllers.map((client) => ({ ...client, rect: controllerRect }));
-  const below = [...producers, ...(shape === 'narrow' ? controllers : []), ...consumers];
-  const { placed, resultsRect, ...arrangement } =
-    shape === 'wide' ? placeBeside(context, producers, consumers) : placeBelow(context, below);
-
-  const fontSize = smallFontSize(em);
-  const captionText = language ? englishTextOf(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
-  const namesInCaption = frame.isFreePlay ? [] : (captionText.match(/[\w-]+/g) ?? []);
-  /** `textHeight` is what the text above the records takes, in em of the small text. */
-  const recordLinesIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = LINE_HEIGHT) => {
-    const maxLines = Math.floor((height / fontSize - textHeight) / lists.RECORD_LINE_HEIGHT + 0.01);
-    return lists.arrangeRecords(records, { width: width - PADDING_X * fontSize, maxLines, fontSize, namesInCaption });
-  };
-  const clients = [...placed, ...above].map((client): ClientScene => {
-    const { kind, node, rect, records, lines } = client;
-    const isOnlyOne = placed.filter((other) => other.kind === kind).length === 1;
-    const isSubject = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && isCaptionAbout(frame, kind));
-    const textHeight = shape === 'wide' ? (1 + lines.length) * LINE_HEIGHT + 0.7 : LINE_HEIGHT;
-    const scene = { ...client, isHighlighted: isSubject, recordLines: recordLinesIn(rect, records, textHeight) };
-    return shape === 'wide' ? scene : { ...scene, lines: linesFittingBelow(scene, layout) };
-  });
-  const results = lists.sentRecords(formProducers.flatMap(sentSinceBegin));
-  const sendResults = resultsRect ? { rect: resultsRect, recordLines: recordLinesIn(resultsRect, results) } : null;
-  return { ...arrangement, clients, sendResults };
-}
-
-/**
- * Below the brokers, a client's lines follow its name. A narrow stage has space for either the lines or the records.
- */
-function linesFittingBelow({ name, lines, rect, recordLines }: ClientScene, { shape, em }: StageLayout): string[] {
-  const fits = (label: string) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR + PADDING_X * em <= rect.width;
-  if (shape === 'narrow') return recordLines?.length ? [] : lines.filter(fits);
-  return lines.filter((_, index) => fits([name, ...lines.slice(0, index + 1)].join(' · ')));
-}
-
-/** The point on a client's edge where its messages begin and end. */
-export function clientAnchor(scene: ClientsScene & { layout: StageLayout }, node: string): Point {
-  const { rect, kind } = scene.clients.find((client) => client.node === node) ?? {};
-  const { shape, em } = scene.layout;
-  if (rect === undefined) return scene.defaultAnchor;
-  if (kind === 'controller' && shape !== 'narrow') return { x: rect.x, y: middle(rect).y };
-  if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
-  return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
-}
-
-const textHeightOf = ({ lines }: Client, em: number) =>
-  ((1 + lines.length) * LINE_HEIGHT + PADDING_Y) * smallFontSize(em);
-
-/**
- * Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for
- * records.
- */
-function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
-  const fontSize = smallFontSize(em);
-  const spareHeight = (column.height - sum(clients.map((client) => textHeightOf(client, em)))) / clients.length;
-  const space = { width: column.width - PADDING_X * fontSize, maxLines: MAX_RECORD_LINES, fontSize };
-  let y = column.y;
-  return clients.flatMap((client) => {
-    const wantedLines = Math.max(2, lists.arrangeRecords(client.records ?? [], space).length);
-    // The last client may also use what the others have left over.
-    const leftOver = client === clients.at(-1) ? bottom(column) - y - textHeightOf(client, em) : spareHeight;
-    const recordsHeight = Math.min(Math.max(spareHeight, leftOver), wantedLines * lists.RECORD_LINE_HEIGHT * fontSize);
-    const height = Math.max(2 * em, textHeightOf(client, em) + recordsHeight);
-    const rect = { ...column, y, height: height - CLIENT_GAP * em };
-    y += height;
-    return y > bottom(column) + 1 ? [] : { ...client, rect };
-  });
-}
-
-/**
- * On the right, each consumer is level with the broker that it reads from, as far as those above and below it allow.
- */
-function placeConsumers({ layout, cards, groupsBottom = 0 }: ClientsContext, consumers: Client[]): PlacedClient[] {
-  const { body, em, width, quorumWidth } = layout;
-  const sourceY = ({ sourceBroker = '' }: Client) => (cards.get(sourceBroker) ?? body).y;
-  const x = right(body) + quorumWidth + 0.4 * em;
-  let freeY = Math.max(body.y, groupsBottom);
-  const column = { x, y: freeY, width: width - x, height: bottom(body) - freeY };
-  const topFirst = consumers.toSorted((a, b) => sourceY(a) - sourceY(b));
-  return stack(topFirst, column, em).map((client, index, all) => {
-    const heightOfRest = sum(all.slice(index).map(({ rect }) => rect.height + CLIENT_GAP * em));
-    const rect = { ...client.rect, y: clamp(sourceY(client), freeY, bottom(body) - heightOfRest) };
-    freeY = bottom(rect) + CLIENT_GAP * em;
-    return { ...client, rect };
-  });
-}
-
-/**
- * On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its
- * bottom.
- */
-function placeBeside(context: ClientsContext, producers: Client[], consumers: Client[]): Arrangement {
-  const { frame, buttonsHeight = 0 } = context;
-  const { body, em } = context.layout;
-  const { buttonOnly, withAcks, minInFreePlay, maxInFreePlay } = SEND_FORM_HEIGHT;
-  const column = (y: number, height: number) => ({ x: 0, y, width: body.x - COLUMN_GAP * em, height });
-  const withProducersIn = (y: number, height: number) => ({
-    placed: [...stack(producers, column(y, height), em), ...placeConsumers(context, consumers)],
-    defaultAnchor: { x: body.x - COLUMN_GAP * em, y: body.y + (buttonOnly / 2) * em },
-  });
-  if (frame.isFreePlay && frame.canAct) {
-    const minResultsHeight = 5 * em;
-    const gap = 0.8 * em;
-    const rect = column(body.y, clamp(body.height - 1.1 * minResultsHeight, minInFreePlay * em, maxInFreePlay * em));
-    const freeHeight = bottom(body) - bottom(rect) - gap;
-    const resultsHeight = producers.length === 0 ? freeHeight : Math.min(minResultsHeight, freeHeight);
-    const resultsRect = column(bottom(rect) + gap, resultsHeight);
-    const y = bottom(resultsRect);
-    return { ...withProducersIn(y, bottom(body) - y - buttonsHeight), sendForm: { rect, hasAcks: true }, resultsRect };
+/** One note for each run of records with the same label. Failures and those that the caption names matter most. */
+function recordNotes(frame: Frame, records: readonly Listed[]): Note[] {
+  const runs: Listed[][] = [];
+  for (const record of records) {
+    const last = runs.at(-1)?.[0];
+    if (last?.label === record.label && last.error === record.error) runs.at(-1)?.push(record);
+    else runs.push([record]);
   }
-  const threeRecordLines = 3 * lists.RECORD_LINE_HEIGHT * smallFontSize(em);
-  const neededHeight = sum(producers.map((client) => textHeightOf(client, em) + threeRecordLines)) + buttonsHeight;
-  const hasAcks = body.height >= neededHeight + withAcks * em;
-  const formHeight = (hasAcks ? withAcks : buttonOnly) * em;
-  const sendForm = frame.canAct ? { rect: column(bottom(body) - formHeight, formHeight), hasAcks } : null;
-  const freeHeight = body.height - (sendForm ? formHeight : 0);
-  return { ...withProducersIn(body.y, freeHeight - (neededHeight > freeHeight ? 0 : buttonsHeight)), sendForm };
-}
-
-/** On a medium or narrow stage: one line of clients below the brokers. In free play the send form is below them. */
-function placeBelow({ frame, layout, groupsBottom = 0 }: ClientsContext, clients: Client[]): Arrangement {
-  const { body, em, width, height } = layout;
-  const hasForm = frame.isFreePlay && frame.canAct;
-  const top = Math.max(bottom(body), groupsBottom);
-  const y = top + 0.2 * em;
-  const formY = top + CLIENTS_HEIGHT * em;
-  const line = { x: 0, y, width, height: hasForm ? (CLIENTS_HEIGHT - 0.1) * em : height - y };
-  const clientsWidth = hasForm ? 9.5 * em : width;
-  const minClientWidth = 5.8 * em;
-  const visible = clients.slice(-Math.max(1, Math.floor(clientsWidth / minClientWidth)));
-  // Each client gets a share of the width in proportion to its longest text.
-  const weights = visible.map(({ name, lines, records = [] }) => {
-    const labels = records.length > 0 ? records.map(({ label }) => label) : lines;
-    const labelWidths = labels.map((label) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR);
-    return Math.max(4 * em, labelWidth(name, em, { bold: true }), ...labelWidths) + em;
+  const named = namesInCaption(frame);
+  return runs.flatMap((run, index): Note[] => {
+    const chips = run.map((record) => ({ ...record, isNamed: named.includes(record.name) }));
+    const { label, labelLook: look, error } = run[0] as Listed;
+    const isNamed = chips.some((chip) => chip.isNamed);
+    const recency = (index + 1) / (runs.length + 1);
+    const priority = PRIORITY.important + Number(look !== 'quiet') + 2 * Number(isNamed) + recency;
+    const result = { part: 'result', wordings: label === '' ? [''] : [label, ''], chips, look, priority };
+    // An error is given once for neighbours that share it.
+    const isNew = error !== runs[index + 1]?.[0]?.error;
+    return [
+      result,
+      ...notesOf([isNew && error], {
+        part: 'result',
+        look,
+        priority: PRIORITY.outcome + recency - 0.01,
+        startsLine: true,
+      }),
+    ];
   });
-  const xOf = (index: number) => width - (clientsWidth * sum(weights.slice(index))) / sum(weights);
-  const placed = visible.map((client, i) => ({ ...client, rect: { ...line, x: xOf(i), width: xOf(i + 1) - xOf(i) } }));
-  const defaultAnchor = { x: 6 * em, y: hasForm ? formY : y };
-  if (!hasForm) return { placed, defaultAnchor, sendForm: null };
-  const sendForm = { rect: { x: 0, y: formY, width, height: height - formY }, hasAcks: true };
-  return { placed, defaultAnchor, sendForm, resultsRect: { ...line, width: width - clientsWidth } };
 }
 
-/**
- * `told` has a producer's records with their results. Those of a story's set-up (before time 0) are listed only if lost
- * or the like.
- */
-export const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
-  told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null);
+const SAFETY_LOOKS = { safe: 'committed', atRisk: 'uncommitted', lost: 'lost' } as const;
 
-function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
-  const records = lists.sentRecords(told);
-  const newest = records.findLast(({ isDone }) => isDone);
-  if (newest && latency !== undefined) newest.label = text.took({ result: newest.label, micros: latency });
-  return { kind: 'producer', node, name: node, lines: [boardWords.acks({ acks })], records };
+function sentRecord(record: SentRecordView): Listed {
+  const { name, epoch, result, attempts, mark, safety } = record;
+  // An earlier refusal is past once a log has the record.
+  const refusal = safety === undefined ? record.refusal : undefined;
+  const error = record.error ?? refusal;
+  const told =
+    result === 'written' && attempts > 1 && mark === null ? words.writtenOnTry({ attempts }) : words.told[result];
+  // A lost record reads "written, but lost". After "failed" the loss is no surprise, so the "but" is dropped.
+  const fate = mark === 'lost' && result === 'failed' ? words.lost : mark && words.toldMark[mark];
+  const isRefused = result === 'failed' || refusal !== undefined;
+  const isAnomalous = mark === 'duplicate' || mark === 'reordered';
+  let look: BoxLook = isRefused ? 'refused' : 'unsent';
+  if (safety !== undefined) look = isAnomalous ? 'anomalous' : SAFETY_LOOKS[safety];
+  let labelLook: BoxLook = mark !== null || result === 'retrying' || result === 'unknown' ? 'fault' : 'quiet';
+  if (isRefused || mark === 'lost') labelLook = 'loss';
+  return { name, epoch, look, label: fate ? words.resultAndFate({ result: told, fate }) : told, labelLook, error };
 }
 
-/**
- * A raw client sends single Produce requests that a story spells out. Their acks and sequence numbers show if the
- * caption names them.
- */
-function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext): Client[] {
-  // Reads an option from the story line that sent a record. The record's `act` is the position just before that line
-  // ran.
+/** The records that a consumer has read from these partitions, or will never see. */
+export function readNotes(frame: Frame, { read = [] }: ConsumerView, partitions: readonly PartitionView[]): Note[] {
+  const records = read
+    .filter(({ partition }) => partitions.some(({ name }) => name === partition))
+    .map(({ name, epoch, mark }): Listed => {
+      if (mark === null) return { name, epoch, look: 'committed', label: '', labelLook: 'quiet' };
+      const isLoss = mark === 'lost' || mark === 'missed';
+      return {
+        name,
+        epoch,
+        label: words.readMark[mark],
+        look: isLoss ? 'lost' : 'anomalous',
+        labelLook: isLoss ? 'loss' : 'fault',
+      };
+    });
+  const isMissed = ({ label }: Listed) => label === words.readMark.missed;
+  return recordNotes(frame, [...records.filter((record) => !isMissed(record)), ...records.filter(isMissed)]);
+}
+
+const oldestFirst = (told: readonly SentRecordView[]) => told.toSorted((a, b) => a.sentAt - b.sentAt || a.act - b.act);
+
+/** The broker that a client's latest record went to while that still acts as a leader, and otherwise the leader. */
+function destination(told: readonly SentRecordView[], partitions: readonly PartitionView[]): number | null {
+  const last = told.findLast(({ partition }) => partition !== undefined);
+  const partition = last ? partitions.find(({ name }) => name === last.partition) : partitions[0];
+  const replica = partition?.replicas.find(({ broker }) => broker === last?.sentTo);
+  const isSettled = last?.result === 'written' && replica?.role !== 'leader';
+  return (isSettled ? null : replica?.broker) ?? partition?.leader ?? null;
+}
+
+const stateNotes = ({ state }: Pick<ProducerView, 'state'>) =>
+  notesOf([state && boardWords.state[state]], { look: 'fault', priority: PRIORITY.outcome + 3 });
+
+function producerCard(frame: Frame, producer: ProducerView, partitions: readonly PartitionView[]): Card {
+  const { node, acks, latency, tally, state, transaction } = producer;
+  const told = oldestFirst(producer.told ?? []);
+  const records = told.map(sentRecord);
+  const newest = records[told.findLastIndex(({ result }) => result === 'written')];
+  if (newest && latency !== undefined) newest.label = words.took({ result: newest.label, micros: latency });
+  const isAboutAcks = captionMentions(frame, 'acks=');
+  const acksStyle = isAboutAcks ? ({ look: 'strong', priority: PRIORITY.outcome + 3 } as const) : {};
+  // Every transactional producer has acks=all.
+  const notes = [...stateNotes(producer), ...notesOf([!transaction && boardWords.acks({ acks })], acksStyle)];
+  return {
+    kind: 'producer',
+    nodes: [node],
+    title: processName(node),
+    entity: { kind: 'producer', node },
+    notes: [...notes, ...recordNotes(frame, records)],
+    broker: destination(told, partitions),
+    isDown: state === 'down',
+    tally,
+  };
+}
+
+/** Lose the answer, the form for a record of one's own, and the choice of a partition. */
+function sendPopover(frame: Frame, partition: PartitionView, partitions: readonly PartitionView[]): Popover {
+  // There is no response to lose with acks=0 or without a leader.
+  const expectsResponse = frame.acks !== '0' && partition.leader !== null;
+  const lose = { kind: 'send-record', partition: partition.name, losesAnswer: true } as const;
+  const others = partitions.filter(({ name }) => name !== partition.name && !isInternal(name));
+  const actions: Popover['actions'] = [
+    { label: words.loseAnswer, hint: words.loseAnswerHint, intent: expectsResponse ? lose : undefined },
+    { label: words.writeRecord, intent: { kind: 'produce-to', partition: partition.name } },
+    ...others.map(({ name }) => ({
+      label: words.sendTo({ partition: name }),
+      intent: { kind: 'open-partition', partition: name } as const,
+    })),
+  ];
+  return { label: words.moreWaysToSend, actions };
+}
+
+/** The card with the send button. In free play it stands for that story's producers, one for each value of acks. */
+function senderCard(
+  frame: Frame,
+  producers: ProducerView[],
+  partitions: readonly PartitionView[],
+  hasButtons: boolean,
+): Card {
+  const partition = partitions.find(({ name }) => name === sendPartition(frame)) ?? partitions[0];
+  const all = producers.flatMap(({ node, told = [] }) => told.map((record) => ({ ...record, node })));
+  // The records of the set-up are listed only if something went wrong with them.
+  const told = oldestFirst(all.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const last = all.find((record) => record === told.at(-1));
+  const notes = recordNotes(frame, told.map(sentRecord));
+  if (last && frame.canAct) {
+    const question = {
+      kind: last.mark === 'lost' ? 'loss' : 'acknowledgement',
+      producer: last.node,
+      n: last.n,
+    } as const;
+    const interaction = { intent: { kind: 'ask', question } } as const;
+    notes.unshift({ part: 'why', wordings: [words.why], look: 'accent', attributes: FOCUSABLE, interaction });
+  }
+  if (last) notes.unshift({ wordings: [words.wasTold] });
+  const acks = producers.find(({ node }) => node === last?.node)?.acks;
+  if (acks && !hasButtons)
+    notes.unshift({ wordings: [boardWords.acks({ acks })], look: 'strong', priority: PRIORITY.important });
+  const tallies = producers.flatMap(({ tally }) => tally ?? []);
+  const total = (name: 'safe' | 'atRisk' | 'lost') => sum(tallies.map((tally) => tally[name]));
+  const isCounted = producers.length > 0 && tallies.length === producers.length;
+  const hasChoice = hasButtons && partitions.filter(({ name }) => !isInternal(name)).length > 1;
+  const card: Card = {
+    kind: 'producer',
+    nodes: producers.map(({ node }) => node),
+    title: hasChoice && partition ? words.producerTo({ partition: partition.name }) : words.producer,
+    entity: null,
+    notes,
+    broker: producers.length > 0 ? (partition?.leader ?? null) : null,
+    tally: isCounted ? { safe: total('safe'), atRisk: total('atRisk'), lost: total('lost') } : undefined,
+  };
+  if (!hasButtons || partition === undefined) return card;
+  return { ...card, sendsTo: partition.name, popover: sendPopover(frame, partition, partitions) };
+}
+
+/** A raw client sends single Produce requests that a story spells out. */
+function rawCard(frame: Frame, client: RawClientView, partitions: readonly PartitionView[]): Card[] {
+  // Reads an option from the story line that sent a record. The record's `act` is the position just before that line.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
-  // The label of a lost or duplicated record (one with a `mark`) is long already, so it gets its acks only if the
-  // caption names them.
-  const acksOf = ({ act, mark, result }: SentRecordView) => {
-    const acks = optionOf('acks', act);
-    const isAcksInCaption = layout.shape === 'wide' && result === 'written' && captionMentions(frame, `acks=${acks}`);
-    return mark === null || isAcksInCaption ? acks : undefined;
-  };
-  const sent = sentSinceBegin(client);
-  const records = lists.sentRecords(sent, captionMentions(frame, 'acks=') ? acksOf : undefined);
-  const isOutdated = layout.shape === 'wide' && client.outdated;
-  for (const record of records.filter(({ label }) => isOutdated && label === text.told.failed))
-    Object.assign(record, { label: text.failedEarlier, isWarning: false });
-  const lastAct = sent.at(-1)?.act;
-  const firstSequence = layout.shape === 'wide' && isCaptionAbout(frame, 'sequences') && optionOf('sequence', lastAct);
+  const told = oldestFirst(client.told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const records = told.map((record) => {
+    const listed = sentRecord(record);
+    const acks = captionMentions(frame, 'acks=') && optionOf('acks', record.act);
+    if (client.outdated && listed.label === words.told.failed)
+      Object.assign(listed, { label: words.failedEarlier, labelLook: 'quiet' });
+    return acks ? { ...listed, label: `${listed.label} (${boardWords.acks({ acks })})` } : listed;
+  });
+  const lastAct = told.at(-1)?.act;
+  const firstSequence = isCaptionAbout(frame, 'sequences') && optionOf('sequence', lastAct);
   const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
   for (const [index, record] of lastBatch.entries())
-    record.label += ` ${text.sequence({ number: Number(firstSequence) + index })}`;
-  return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
+    record.label += ` ${words.sequence({ number: Number(firstSequence) + index })}`;
+  const { node } = client;
+  const broker = client.outdated ? null : destination(told, partitions);
+  const card = {
+    kind: 'producer',
+    nodes: [node],
+    title: node,
+    entity: { kind: 'producer', node },
+    broker,
+  } satisfies Partial<Card>;
+  return records.length === 0 ? [] : [{ ...card, notes: recordNotes(frame, records) }];
 }
 
-/** A consumer's text: its next offsets, and its broker and committed offsets if the caption is about them. */
-function consumerOf(consumer: ConsumerView, { frame, partitionNames }: ClientsContext): Client {
-  const { node, partitions } = consumer;
-  const records = lists.readRecords(consumer, partitionNames);
-  const source = partitions[0]?.readsFrom;
-  const savedOffsets = isCaptionAbout(frame, 'saved-offsets') ? partitions.flatMap(({ saved }) => saved ?? []) : [];
-  const lines = [
-    records.length === 0 && node !== text.consumer ? text.consumer : '',
-    source && isCaptionAbout(frame, 'racks') ? text.readsFrom({ broker: source }) : '',
-    frame.isFreePlay ? '' : text.readsNext({ positions: partitions.flatMap(({ position }) => position ?? []) }),
-    ...savedOffsets.map((offset) => boardWords.savedOffset({ offset })),
-    records.length > 0 ? text.hasRead : '',
+function consumerCard(frame: Frame, consumer: ConsumerView, partitions: readonly PartitionView[]): Card {
+  const { node, isolation, state } = consumer;
+  const positions = consumer.partitions.filter(({ partition }) => partitions.some(({ name }) => name === partition));
+  const broker = positions[0]?.readsFrom ?? null;
+  const read = readNotes(frame, consumer, partitions);
+  const saved = isCaptionAbout(frame, 'saved-offsets') ? positions.flatMap(({ saved }) => saved ?? []) : [];
+  const subjects = [
+    broker !== null && isCaptionAbout(frame, 'racks') && words.readsFrom({ broker }),
+    ...saved.map((offset) => boardWords.savedOffset({ offset })),
+    isolation === 'read_committed' && isolation,
   ];
-  return { kind: 'consumer', node, sourceBroker: `b${source}`, name: node, lines: lines.filter(Boolean), records };
+  const heading = read.length > 0 ? words.hasRead : words.hasReadNothing;
+  const notes = [
+    ...stateNotes(consumer),
+    ...notesOf(subjects, { look: 'plain', priority: PRIORITY.important }),
+    ...notesOf([heading], { startsLine: true }),
+    ...read,
+  ];
+  return {
+    kind: 'consumer',
+    nodes: [node],
+    title: node,
+    entity: { kind: 'consumer', node },
+    notes,
+    broker,
+    isDown: state === 'down',
+  };
 }
 
-/** A single controller is drawn only while it matters. Those of a quorum are drawn by the extended stage. */
-function controllersOf({ frame, layout }: ClientsContext): Client[] {
-  const { quorum, controllers, messages } = frame.board;
-  // Refusals on their way to a producer pass the controller's box, and would seem to come from it.
-  const altersIsr = messages.some(({ kind }) => kind.startsWith('alter-partition')) && !messages.some(isProduceRefusal);
-  const isWanted = frame.idleMessages || isCaptionAbout(frame, 'controller') || altersIsr;
-  return (quorum === undefined ? controllers : []).flatMap(({ node, state }) => {
-    const lines = state === 'running' ? [] : [boardWords.state[state]];
-    const isShown = (isWanted && layout.shape !== 'narrow') || state !== 'running' || frame.focus.includes(node);
-    return isShown ? { kind: 'controller', node, name: text.controller, lines } : [];
+/** What a single controller has decided. Those of a quorum are drawn by an extension. */
+function controllerCards(frame: Frame, partitions: readonly PartitionView[]): Card[] {
+  const { quorum, controllers, consumers } = frame.board;
+  const isAlone = partitions.length === 1;
+  const leaders = inBoardOrder(frame, partitions).map(({ name, leader, leaderEpoch: epoch }): Note => {
+    const who = leader === null ? boardWords.noLeader : words.brokerLeads({ broker: leader });
+    const decision = isLayerRequested(frame, 'epochs') ? `${who}, ${boardWords.epoch({ epoch })}` : who;
+    return {
+      wordings: isAlone ? [decision] : [`${name}\n${decision}`],
+      look: leader === null ? 'fault' : 'plain',
+      startsLine: true,
+    };
+  });
+  // Several logs need the width more than a story that never speaks of the controller.
+  const isIgnored = !frame.isFreePlay && frame.timeline.captions.length > 0 && !isAnyCaptionAbout(frame, 'controller');
+  const givesWay =
+    !isAlone && isIgnored && consumers.length === 0 && controllers.every(({ state }) => state === 'running');
+  return (quorum === undefined && !givesWay ? controllers : []).map(({ node, state }) => ({
+    kind: 'controller',
+    nodes: [node],
+    title: words.controller,
+    entity: { kind: 'controller', node },
+    notes: [...(state === 'running' ? [] : stateNotes({ state })), ...leaders],
+    isDown: state !== 'running',
+    isrOf: isAlone && isLayerDrawn(frame, 'isr') ? partitions[0] : undefined,
+  }));
+}
+
+export function clientCards(frame: Frame, partitions: readonly PartitionView[], hasButtons: boolean): Card[] {
+  const { producers, rawClients = [], consumers } = frame.board;
+  const merged = frame.isFreePlay ? producers.filter(({ node }) => isSendButtonProducer(node)) : [];
+  const hasSender = merged.length > 0 || (hasButtons && partitions.some(({ name }) => !isInternal(name)));
+  const sender = hasSender ? [senderCard(frame, merged, partitions, hasButtons)] : [];
+  const others = [
+    ...producers.flatMap((producer) => (merged.includes(producer) ? [] : producerCard(frame, producer, partitions))),
+    ...rawClients.flatMap((client) => rawCard(frame, client, partitions)),
+  ];
+  const cards = [
+    ...(frame.isFreePlay ? [...sender, ...others] : [...others, ...sender]),
+    ...controllerCards(frame, partitions),
+    ...consumers.map((consumer) => consumerCard(frame, consumer, partitions)),
+  ].filter(({ kind }) => kind === 'group' || isLayerDrawn(frame, kind));
+  return cards.map((card) => {
+    const { kind, nodes } = card;
+    const isOnlyOne =
+      kind !== 'controller' && kind !== 'group' && cards.filter((other) => other.kind === kind).length === 1;
+    const isLit = nodes.some((node) => isHighlighted(frame, node)) || (isOnlyOne && isCaptionAbout(frame, kind));
+    return { ...card, isLit: isLit && !frame.isFreePlay };
   });
 }

@@ -1,170 +1,152 @@
-// Computes the columns for one partition's offsets. All its replicas share them, so the copies of a record line up
-// vertically. A panel is the box of one replica's log, a cell the box of one record, and a note a line of text below
-// the cells. `em` is the font size; all results are in px.
+// The columns for one partition's offsets. All its replicas share them, so a copy stands straight below its original.
+// After the longest log comes a slot for the next record, and then the trunk: the lane in which messages pass rows.
 
-import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import type { PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
 import { stageWords } from '../../text/labels/stage';
+import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { clamp, type Rect, right } from '../geometry';
-import { MONO_CHAR_WIDTH } from '../text_width';
-import { labelWidth, type StageLayout, smallFontSize } from './layout';
+import { clamp, type Rect } from '../geometry';
+import { printable } from '../typesetting';
+import { COLUMN_WIDTH } from './layout';
+import type { Grid, StageLayout, StagePlan } from './plan';
+import { isCaptionAbout, isLayerRequested } from './subjects';
 
-/** In px: the width of a cell's margins, borders and padding, and the minimum height for two lines of text. */
-export const CELL_EDGES = 12;
-export const TWO_LINES_HEIGHT = 37;
-/** In em: the panel heights that have space for one and two lines of notes, and the widths of kinds of panel. */
-const MIN_PANEL_HEIGHT = { oneNote: 5.7, twoNotes: 8.4 };
-/** In em: the limits of a cell's size, by the width of the stage or the panel. */
-const MIN_SIDE = 3.25;
-const MIN_SIDE_IN_NARROW_PANEL = 2.4;
-const MAX_CELL_HEIGHT = 4.4;
-const MIN_SIDE_ON_NARROW_STAGE = 1.9;
-const MAX_SIDE_ON_NARROW_STAGE = 3.6;
-const PANEL_WIDTH = { narrow: 17, wide: 28, withWaitLabel: 34 };
-/** Cells shrink, and long names are shortened, until this many cells fit into a panel, or else the whole log. */
-const MIN_CELLS = 4;
-/** The font size in a cell as a share of its height. */
-const FONT_SHARE = 0.34;
-/** The share of a panel's spare height that goes above the cells. */
-const SPARE_SHARE_ABOVE = 0.6;
-export const MAX_NAME_LENGTH = 10;
+/** In em. A cell is at most `max` high, and shrinks to `shrunk` of that before old records leave the picture. */
+const CELL = { max: 4.5, maxStacked: 3.7, maxNarrow: 3, min: 2, minStep: 2.25, maxNameWidth: 6, shrunk: 0.68 };
+const NOTES_WIDTH = { usual: 9.5, forOutcome: 15 };
+/** In em: the space between a column's edge and its first cell. */
+export const COLUMN_PADDING = 0.45;
+const ELLIPSIS_WIDTH = 0.9;
+/** The borders and padding of a cell, on both sides together. */
+export const CELL_PADDING_PX = 7;
+const MAX_GAP_SHARE = 0.14;
+/** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
+const MIN_CELLS_WITH_LONG_LABELS = 5;
 
-/**
- * Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart.
- */
-export function shortName(name: string, maxLength: number): string {
-  const chars = [...name];
-  if (chars.length <= maxLength) return name;
-  if (/\d$/.test(name)) return `…${chars.slice(1 - maxLength).join('')}`;
-  // A first word that just fits says more than its start with an ellipsis: "web" for web-first, not "we…".
-  if (chars.indexOf('-') === maxLength) return chars.slice(0, maxLength).join('');
-  return `${chars.slice(0, maxLength - 1).join('')}…`;
+/** The records that a replica has just truncated. They stay for a moment after its log's end. */
+export function truncatedRecords({ recentEvents, board }: Frame, partition: PartitionView, replica: ReplicaView) {
+  const lastChange = recentEvents.findLast(({ event }) => {
+    const changesLog = event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended';
+    return changesLog && event.partition === partition.name && event.broker === replica.broker;
+  });
+  if (lastChange?.event.kind !== 'truncated' || board.time - lastChange.time > TRUNCATED_VISIBLE_MICROS) return [];
+  return replica.cut ?? [];
 }
 
-export interface Grid {
-  /** The first visible offset. */
-  firstOffset: number;
-  cellWidth: number;
-  cellHeight: number;
-  fontSize: number;
-  /** The cells lack the height for a record's name above its offset, so the two stand side by side. */
-  isInline: boolean;
-  maxNameLength: number;
-  /** From the top of a panel to its cells. */
-  cellsTop: number;
-  /** The panel has the height for notes. */
-  hasNotes: boolean;
-  /** The width of a label such as "fetch 42". */
-  fetchLabelWidth: number;
-  /** Where arrows pass other rows: right of every log and label. */
-  detourX: number;
-  /** The left edge of an offset's column, kept within the panel. */
-  xOf(offset: number): number;
+/** The line below a record's name: its sequence number if the caption is about those, or what kind of record it is. */
+export function recordLabel({ frame, extensions }: StagePlan, record: RecordView): string[] {
+  if (record.sequence !== undefined && isCaptionAbout(frame, 'sequences'))
+    return [stageWords.sequence({ number: record.sequence })];
+  return extensions.flatMap((extension) => extension.recordLabel?.(record) ?? []);
 }
 
-/** A replica with the index of its broker's row, its panel's rectangle and its columns. */
-export interface PlacedReplica {
-  frame: Frame;
-  em: number;
-  partition: PartitionView;
-  replica: ReplicaView;
-  broker: BrokerView;
-  row: number;
-  rect: Rect;
-  grid: Grid;
+/** A long name in two lines, broken at the punctuation nearest to its middle. */
+export function halvesOf(name: string): string[] {
+  const breaks = [...name.matchAll(/[-_ .…](?=.)/g)].map(({ index }) => index + 1);
+  const [at] = breaks.sort((a, b) => Math.abs(a - name.length / 2) - Math.abs(b - name.length / 2));
+  return at === undefined ? [name] : [name.slice(0, at), name.slice(at)];
 }
 
-/** The heights above and below the cells, for the role, notes, and marks (labels that point at offsets). */
-function marginsOf({ height }: Rect, { em, markLines }: StageLayout): [above: number, below: number] {
-  const compactRoleHeight = 1.65 * em;
-  const bottomPadding = 0.3 * em;
-  if (height < MIN_PANEL_HEIGHT.oneNote * em) return [compactRoleHeight, bottomPadding];
-  const roleHeight = 2.05 * em;
-  const roleAndMarkHeight = 3.7 * em;
-  const noteHeight = 1.55 * em;
-  if (markLines === 0) return [roleHeight, noteHeight];
-  const marksHeight = (markLines > 1 && height >= MIN_PANEL_HEIGHT.twoNotes * em ? 3.8 : 2) * smallFontSize(em);
-  const hasSpaceForMarkAbove = height - marksHeight >= 6.5 * em;
-  return [hasSpaceForMarkAbove ? roleAndMarkHeight : roleHeight, marksHeight];
+function bandOf(frame: Frame): Grid['band'] {
+  if (frame.diskLayer || isLayerRequested(frame, 'disks')) return 'disks';
+  return frame.internals || isLayerRequested(frame, 'epochs') ? 'epochs' : null;
 }
 
-/** The side of a square cell that suits the panel's width. */
-function squareSide({ width }: Rect, { em, shape }: StageLayout): number {
-  const widthBesideCells = 8.2 * em;
-  const fittingSide = (width - widthBesideCells) / MIN_CELLS;
-  if (shape === 'narrow') return clamp(fittingSide, MIN_SIDE_ON_NARROW_STAGE * em, MAX_SIDE_ON_NARROW_STAGE * em);
-  return Math.max((width < PANEL_WIDTH.narrow * em ? MIN_SIDE_IN_NARROW_PANEL : MIN_SIDE) * em, width / 10);
+/** The height for a cell and its band, and whether a row has the space for the band. */
+function heightsOf({ frame, noteLines }: StagePlan, layout: StageLayout) {
+  const { em, small, isInline, format, rowPadding, rows } = layout;
+  const line = LINE_HEIGHT * small;
+  const rowHeight = rows[0]?.height ?? 0;
+  const free = rowHeight - 2 * rowPadding - (isInline ? 0 : line + 0.2 * em + 2 + noteLines * line);
+  const band = free >= CELL.min * em + line ? bandOf(frame) : null;
+  const bandHeight = band === null ? 0 : line + 2;
+  const maxStacked = (format === 'narrow' ? CELL.maxNarrow : CELL.maxStacked) * em;
+  // Stacked cells leave two lines for notes if they can, and otherwise one.
+  const leaves = (lines: number, cellHeight: number) => free - bandHeight - lines * line >= cellHeight;
+  const forNotes = (leaves(2, 2 * line + 1) ? 2 : Number(leaves(1, 1.1 * CELL.min * em))) * line;
+  const stacked = Math.min(maxStacked, free - bandHeight - (noteLines > 0 ? 0 : forNotes));
+  const inline = Math.min(CELL.max * em, Math.max(0.62 * rowHeight, 2.6 * em), free - bandHeight);
+  return { band, bandHeight, side: Math.floor(isInline ? inline : stacked) };
 }
 
-/**
- * Chooses the cell size and the window of visible offsets for a panel. `focus` names records to keep visible
- * (`orders-0@42`).
- */
-export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: StageLayout, focus: string[]): Grid {
-  const { em, shape } = layout;
-  const smallEm = smallFontSize(layout.em);
-  const endOffset = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
+/** The step at which every record's name fits its cell, and its label in the wording with this index. */
+function stepForText(
+  { replicas }: PartitionView,
+  plan: StagePlan,
+  { small, measure }: StageLayout,
+  { side, gap, wording }: Record<'side' | 'gap' | 'wording', number>,
+): number {
+  const widthOf = (record: RecordView) => {
+    const hasTwoLines = side >= 2 * LINE_HEIGHT * small;
+    const label = hasTwoLines || !record.name ? recordLabel(plan, record).at(wording) : undefined;
+    const key = printable(record.name ?? '');
+    const lines = label === undefined && hasTwoLines ? halvesOf(key) : [key, label ?? ''];
+    return Math.max(...lines.map((line) => measure(line, small, true)));
+  };
+  const textWidth = Math.max(0, ...replicas.flatMap(({ records }) => records.map(widthOf)));
+  const cellWidth = Math.min(textWidth, CELL.maxNameWidth * small) + CELL_PADDING_PX + 0.1;
+  return Math.min(cellWidth + gap, cellWidth / (1 - MAX_GAP_SHARE));
+}
+
+export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, layout: StageLayout): Grid {
+  const { frame } = plan;
+  const { em, small, lane, isInline, rowPadding, rows } = layout;
+  const { partition, x, width } = column;
+  const { replicas, name } = partition;
+  const { band, bandHeight, side } = heightsOf(plan, layout);
+  const endOf = (replica: ReplicaView) => replica.logEndOffset + truncatedRecords(frame, partition, replica).length;
+  const endOffset = Math.max(0, ...replicas.map(endOf));
   const startOffset = Math.min(endOffset, ...replicas.map(({ logStartOffset }) => logStartOffset));
-  const [above, below] = marginsOf(panel, layout);
-  const freeHeight = panel.height - above - below;
-  const side = squareSide(panel, layout);
-  const cellHeight = Math.floor(Math.min(freeHeight, MAX_CELL_HEIGHT * em, Math.max(side, TWO_LINES_HEIGHT)));
-  const isInline = cellHeight < TWO_LINES_HEIGHT;
 
-  const fetchLabelWidth =
-    labelWidth(stageWords.fetch({ offset: endOffset }), em, { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
-  const paddingAndWaitLabelWidth = (panel.width > PANEL_WIDTH.withWaitLabel * em ? 6.65 : 1.55) * em;
-  const logWidth = panel.width - fetchLabelWidth - paddingAndWaitLabelWidth;
-  const charWidth = MONO_CHAR_WIDTH * smallEm;
-  const widthBesideName = CELL_EDGES + (isInline ? (String(endOffset).length + 0.5) * charWidth : 0);
-  const maxShortWidth = Math.floor(logWidth / MIN_CELLS);
-  const isWide = panel.width > PANEL_WIDTH.wide * em;
-  const [maxNameLength, kindLabelWidth] = isWide ? [MAX_NAME_LENGTH, 4.9 * smallEm] : [5, 3.9 * smallEm];
-  // A cell also fits a word for the kind of a coordinator's record (`gist`) and, in a wide panel, of a transaction's
-  // (`nature`).
-  const widthFor = ({ name = '', gist, nature }: RecordView) => {
-    const widthOf = (maxLength: number) => Math.min(name.length, maxLength) * charWidth + widthBesideName;
-    const whole = widthOf(MAX_NAME_LENGTH);
-    const short = Math.min(widthOf(maxNameLength), maxShortWidth);
-    const staysWhole = name.length <= 2 || Math.ceil(whole) * (endOffset - startOffset) <= logWidth;
-    return Math.max(staysWhole ? whole : short, (gist ?? (isWide && nature)) ? kindLabelWidth : 0);
-  };
-  const offsetWidth = labelWidth(String(endOffset), em, { mono: true }) + 0.7 * em;
-  const recordWidths = replicas.flatMap(({ records }) => records.map(widthFor));
-  const minCellWidth = Math.ceil(Math.max(offsetWidth, ...recordWidths));
-  const usualCellWidth = Math.max(Math.ceil(Math.min(cellHeight, side)), minCellWidth);
-  // While the caption names a record, cells get narrower if that brings every log into view, with its truncated
-  // records.
-  const focusedOffsets = focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
-  const truncatedEnds = replicas.flatMap(({ cut = [] }) => cut.map(({ offset }) => offset + 1));
-  const widthToFitAll = Math.floor(logWidth / (Math.max(endOffset, ...truncatedEnds) - startOffset));
-  const canFitAll = focusedOffsets.length > 0 && widthToFitAll >= minCellWidth;
-  const cellWidth = canFitAll ? Math.min(usualCellWidth, widthToFitAll) : usualCellWidth;
+  const hasTrunk = width >= COLUMN_WIDTH.withLane * em;
+  const hasOutcome = partition.refused !== undefined || plan.noteLines > 0;
+  const notesWidth = Math.min((hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em, 0.5 * width);
+  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? lane : 0.2 * em) - (isInline ? notesWidth : 0);
+  const slots = hasTrunk ? 1 : 0;
+  const gap = clamp(0.13 * side, 4, 0.6 * em);
+  const count = endOffset - startOffset + slots;
+  const shortStep = stepForText(partition, plan, layout, { side, gap, wording: -1 });
+  const longStep = stepForText(partition, plan, layout, { side, gap, wording: 0 });
+  const textStep = longStep * Math.min(count, MIN_CELLS_WITH_LONG_LABELS) <= logWidth ? longStep : shortStep;
+  const minStep = Math.min(Math.max(CELL.minStep * em, textStep), logWidth / (1 + slots));
+  const usualStep = Math.max(minStep, Math.min(side + gap, logWidth / (2 + slots)));
+  const shrunkStep = Math.max(minStep, CELL.shrunk * usualStep);
 
-  const visibleCells = Math.max(1, Math.floor(logWidth / cellWidth));
-  const hiddenCells = Math.max(0, endOffset - startOffset - visibleCells);
-  const minFirstOffset = startOffset + hiddenCells;
-  const ellipsisWidth = hiddenCells > 0 ? clamp(logWidth - visibleCells * cellWidth + 0.2 * em, 0.2 * em, 0.6 * em) : 0;
-  const left = panel.x + 0.65 * em + ellipsisWidth;
+  // Cells shrink further only to show a short log whole in a story, or the records that the caption names and the last
+  // record of every log.
+  const focused = frame.focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
+  const lastOffsets = replicas.map(({ logEndOffset }) => Math.max(startOffset, logEndOffset - 1));
+  const stepFrom = (offset: number) =>
+    (logWidth - (offset > startOffset ? ELLIPSIS_WIDTH * em : 0)) / Math.max(1, endOffset - offset + slots);
+  const musts = [...(frame.isFreePlay ? [] : [startOffset]), ...focused, ...lastOffsets];
+  const mustFrom = Math.min(endOffset, ...musts.filter((offset) => stepFrom(offset) >= minStep));
+  const step = Math.min(usualStep, Math.max(stepFrom(startOffset), Math.min(shrunkStep, stepFrom(mustFrom))));
+
+  const hidesRecords = step > stepFrom(startOffset) + 0.01;
+  const indent = hidesRecords && logWidth > 2 * step + ELLIPSIS_WIDTH * em ? ELLIPSIS_WIDTH * em : 0;
+  const capacity = Math.max(1, Math.floor((logWidth - indent) / step + 0.01) - slots);
   // The window over a long log advances by several cells at once, so that most new records do not move the others.
-  const stride = Math.max(1, Math.floor(visibleCells / 3));
-  const firstByStride = startOffset + Math.ceil(hiddenCells / stride) * stride;
-  // A record that the caption names, and the last of each log, stay in sight as long as the end of the longest log
-  // does.
-  const lastOffsets = replicas.map(({ logEndOffset }) => logEndOffset - 1).filter((last) => last >= minFirstOffset);
-  const firstOffset = Math.max(minFirstOffset, Math.min(firstByStride, ...focusedOffsets, ...lastOffsets));
-  const xOf = (offset: number) => left + clamp(offset - firstOffset, 0, visibleCells) * cellWidth;
-  return {
-    firstOffset,
-    cellWidth,
-    cellHeight,
-    fontSize: Math.max(smallEm, cellHeight * FONT_SHARE),
-    isInline,
-    maxNameLength: Math.floor((cellWidth - widthBesideName) / charWidth),
-    cellsTop: above + (freeHeight - cellHeight) * SPARE_SHARE_ABOVE,
-    hasNotes: panel.height >= MIN_PANEL_HEIGHT.oneNote * em,
-    fetchLabelWidth,
-    detourX: Math.min(right(panel) - 0.4 * em, xOf(endOffset) + fetchLabelWidth + 2.2 * em),
-    xOf,
-  };
+  const hidden = Math.max(0, endOffset - startOffset - capacity);
+  const stride = Math.max(1, Math.floor(capacity / 3));
+  const byStride = startOffset + Math.ceil(hidden / stride) * stride;
+  const firstOffset = Math.max(startOffset + hidden, Math.min(byStride, mustFrom));
+  const left = x + COLUMN_PADDING * em + indent;
+  const xOf = (offset: number) => left + (clamp(offset, firstOffset, endOffset + 1) - firstOffset) * step;
+
+  const cellGap = Math.min(gap, MAX_GAP_SHARE * step);
+  const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, 2.7 * small)));
+  const rowHeight = rows[0]?.height ?? 0;
+  // Stacked, the role's line is above the cells. They move towards the middle if two lines still fit below them.
+  const line = LINE_HEIGHT * small;
+  const spareHeight = rowHeight - 2 * rowPadding - side - bandHeight - (3 + plan.noteLines) * line - 0.4 * em;
+  const stackedTop = rowPadding + line + 0.2 * em + clamp(spareHeight, 0, 0.9 * em) + (side - cellHeight) / 3;
+  const cellTop = isInline ? (rowHeight - cellHeight - bandHeight) / 2 : stackedTop;
+  const trunkX = isInline ? xOf(endOffset + 1) + lane / 2 : x + width - lane / 2;
+  const cells = { step, gap: cellGap, cellTop, cellHeight, bandHeight, band, xOf };
+  return { ...column, ...cells, firstOffset, endOffset, hidesRecords: indent > 0, trunkX: hasTrunk ? trunkX : null };
+}
+
+export function cellRect({ xOf, step, gap, cellTop, cellHeight }: Grid, row: Rect, offset: number): Rect {
+  return { x: xOf(offset) + gap / 2, y: row.y + cellTop, width: step - gap, height: cellHeight };
 }

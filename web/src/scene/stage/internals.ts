@@ -1,9 +1,7 @@
-// Data for the stage's Internals layer. Below each log it adds the offsets and what the leader knows of the replica.
-// Below the stage it lists the metadata, the clients' counters and every message. A panel is the box of one replica's
-// log, an entity is something that the user can select, and an idle message is routine traffic. `em` is the font size
-// in px.
+// The stage's Internals layer. It adds notes with each replica's offsets and what the leader knows of it, and lists the
+// metadata, the clients' counters and every message. An idle message is routine traffic.
 
-import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
+import type { Board, ConsumerView, GroupView, PartitionView, ProducerView, ReplicaView } from '../../engine/view';
 import { type Entity, sameEntity } from '../../model/subjects/entity';
 import { groupLagLabel, groupStateLabel } from '../../text/group_stage';
 import { boardWords } from '../../text/labels/board';
@@ -14,25 +12,11 @@ import { stageWords } from '../../text/labels/stage';
 import { transactionWords } from '../../text/labels/transaction';
 import { nodeName } from '../../text/phrases';
 import { controllerRoleLabel } from '../../text/quorum_stage';
-import { bottom, type Rect } from '../geometry';
-import { describeMessage, faultyLinks, messageLabel } from '../message';
-import { BAND_HEIGHT } from './layout';
-import { dedupeLabels } from './messages';
-import type { PanelScene } from './replica';
+import { describeMessage, faultyLinks } from '../message';
+import { processName } from '../replica';
+import { type Note, notesOf, PRIORITY } from './notes';
+import type { Extension, Subject } from './plan';
 import type { StageScene } from './scene';
-
-/** A band: the two lines of details below a replica's log. */
-export interface BandScene {
-  panel: PanelScene;
-  rect: Rect;
-  /** What the leader knows of this follower, or whom this leader waits for. */
-  leaderKnowledge: string;
-  /** `leaderKnowledge` as a full sentence. */
-  description: string;
-  /** px from the band's left edge to the offset that the leader knows. */
-  knownOffsetX: number | null;
-  offsets: string;
-}
 
 /** A line in the list below the stage. Clicking it selects the item that it describes, if there is one. */
 export interface ListEntry {
@@ -49,65 +33,66 @@ const MAX_LISTED = 40;
 const joinDetails = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
 function entry(entity: Entity | null, name: string, details = ''): ListEntry {
-  return { key: entity && 'key' in entity ? entity.key : `${entity?.kind}|${name}`, entity, name, details };
+  return { key: JSON.stringify(entity ?? name), entity, name, details };
 }
 
-/** Adds metadata lag to the brokers, and labels the messages that neither their records nor their arrow explain. */
-export function withInternals<Scene extends StageScene>(scene: Scene): Scene {
-  const rows = scene.rows.map((row) => {
-    const { state, metadataBehind } = row.broker;
-    const isBehind = state !== 'down' && metadataBehind > 0;
-    return {
-      ...row,
-      stateLabel: joinDetails(row.stateLabel, isBehind && text.metadataBehind({ count: metadataBehind })),
-    };
-  });
-  const messages = scene.messages.map((message) => {
-    const { view, part, recordLabels, label } = message;
-    const isExplained = view.idle || view.kind === 'fetch' || recordLabels.length > 0 || label !== '';
-    return isExplained ? message : { ...message, label: messageLabel(view, part) };
-  });
-  return { ...scene, rows, messages: dedupeLabels(messages) };
-}
-
-export function bandOf(panel: PanelScene): BandScene {
-  const { frame, em, partition, replica, grid } = panel;
-  const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
-  const lateness = behindSince === null ? 0 : frame.board.time - behindSince;
+/** What the leader knows of this follower, or whom this leader waits for. */
+function leaderKnowledge({ partition, replica }: Subject, time: number): string {
+  if (partition === undefined || replica === undefined) return '';
+  const { leaderKnows, behindSince, standing } = replica;
   const awaitedIds = partition.replicas.flatMap(({ counts: isAwaited, broker }) => (isAwaited ? broker : []));
-  const leaderText =
-    replica.standing === 'leads' ? text.highWatermarkWaitsFor({ ids: awaitedIds.sort((a, b) => a - b) }) : '';
-  // `leaderKnows` is a follower's log end offset as its leader knows it: -1 before the first fetch, and null on a
-  // leader.
-  const hasLeaderHeard = leaderKnows !== null && leaderKnows >= 0;
-  const knownText = hasLeaderHeard ? stageWords.leaderKnows({ offset: leaderKnows }) : text.notHeardYet;
-  const followerText = joinDetails(
-    knownText,
-    lateness >= MIN_LATENESS_MICROS && text.followerLag({ micros: lateness }),
-  );
-  return {
-    panel,
-    rect: { ...panel.rect, y: bottom(panel.rect), height: BAND_HEIGHT * em },
-    leaderKnowledge: leaderKnows === null ? leaderText : followerText,
-    description:
-      leaderKnows === null ? leaderText : text.leaderKnowledge({ follower: replica.broker, offset: leaderKnows }),
-    knownOffsetX: hasLeaderHeard ? grid.xOf(leaderKnows) - panel.rect.x : null,
-    offsets: joinDetails(
-      text.logEnd({ offset: replica.logEndOffset }),
-      highWatermark !== null && boardWords.highWatermark({ offset: highWatermark }),
-      lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable({ offset: lastStableOffset }),
-      boardWords.epoch({ epoch: replica.leaderEpoch }),
-      logStartOffset > 0 && text.logStart({ offset: logStartOffset }),
-      replica.preferred && boardWords.preferred,
-    ),
-  };
+  if (leaderKnows === null)
+    return standing === 'leads' ? text.highWatermarkWaitsFor({ ids: awaitedIds.sort((a, b) => a - b) }) : '';
+  const lateness = behindSince === null ? 0 : time - behindSince;
+  // `leaderKnows` is -1 before the follower's first fetch.
+  const known = leaderKnows >= 0 ? stageWords.leaderKnows({ offset: leaderKnows }) : text.notHeardYet;
+  return joinDetails(known, lateness >= MIN_LATENESS_MICROS && text.followerLag({ micros: lateness }));
 }
+
+function offsetsOf({
+  logEndOffset,
+  highWatermark,
+  lastStableOffset,
+  logStartOffset,
+  leaderEpoch,
+  preferred,
+}: ReplicaView): string {
+  return joinDetails(
+    text.logEnd({ offset: logEndOffset }),
+    highWatermark !== null && boardWords.highWatermark({ offset: highWatermark }),
+    lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable({ offset: lastStableOffset }),
+    boardWords.epoch({ epoch: leaderEpoch }),
+    logStartOffset > 0 && text.logStart({ offset: logStartOffset }),
+    preferred && boardWords.preferred,
+  );
+}
+
+export const internalsExtension: Extension = {
+  plan: (plan) => ({ ...plan, noteLines: plan.noteLines + 2 }),
+
+  notes(subject, { frame }): Note[] {
+    const { broker, replica, isMain } = subject;
+    const { state, metadataBehind: count } = broker;
+    const style = { part: 'internal', priority: PRIORITY.important, startsLine: true };
+    // If the offsets do not fit, the last ones are left out.
+    const offsets = replica ? offsetsOf(replica).split(' · ') : [];
+    const wordings = offsets.map((_, omitted) => offsets.slice(0, offsets.length - omitted).join(' · '));
+    return [
+      { ...style, wordings },
+      ...notesOf([leaderKnowledge(subject, frame.board.time)], style),
+      ...notesOf([isMain && state !== 'down' && count > 0 && text.metadataBehind({ count })], {
+        ...style,
+        look: 'fault',
+      }),
+    ];
+  },
+};
 
 /** The list below the stage: partitions, metadata, controllers, clients, groups and faulty connections. */
-export function stateEntriesOf({ headings, frame }: StageScene): ListEntry[] {
+export function stateEntriesOf({ grids, plan: { frame } }: StageScene): ListEntry[] {
   const { quorum, controllers, producers, consumers, groups = [] } = frame.board;
   return [
-    ...headings.map(({ partition }) => partitionEntry(partition)),
+    ...grids.map(({ partition }) => partitionEntry(partition)),
     metadataEntry(frame.board),
     ...controllers.map((controller) => {
       const { node, active, state } = controller;
@@ -120,7 +105,7 @@ export function stateEntriesOf({ headings, frame }: StageScene): ListEntry[] {
     ...consumers.map(consumerEntry),
     ...groups.map(groupEntry),
     ...faultyLinks(frame).map(({ from, to, state, purpose }) => {
-      const fault = text.connectionState({ from: nodeName(from), to: nodeName(to), state });
+      const fault = text.connectionState({ from: processName(from), to: processName(to), state });
       return entry({ kind: 'connection', from, to }, joinDetails(fault, purpose));
     }),
   ];
@@ -159,7 +144,11 @@ function producerEntry(producer: ProducerView): ListEntry {
     .filter((count) => producer[count] > 0 && (count !== 'acknowledged' || acks !== '0'))
     .map((count) => text[count]({ count: producer[count] }));
   const states = [state && boardWords.state[state], transaction?.state && transactionWords.state[transaction.state]];
-  return entry({ kind: 'producer', node }, node, joinDetails(boardWords.acks({ acks }), ...states, ...counts));
+  return entry(
+    { kind: 'producer', node },
+    processName(node),
+    joinDetails(boardWords.acks({ acks }), ...states, ...counts),
+  );
 }
 
 function consumerEntry({ node, state, partitions }: ConsumerView): ListEntry {
@@ -183,9 +172,14 @@ function groupEntry(group: GroupView): ListEntry {
  * Messages in flight, then requests that wait at brokers (`parked`). Those about no partition on the stage are left
  * out.
  */
-export function messageEntriesOf({ headings, frame: { board, idleMessages, selected } }: StageScene): ListEntry[] {
+export function messageEntriesOf({
+  grids,
+  plan: {
+    frame: { board, idleMessages, selected },
+  },
+}: StageScene): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
-    parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));
+    parts.find((part) => grids.some(({ partition }) => partition.name === part.partition));
   const messages = board.messages.flatMap((message): ListEntry[] => {
     const entity = { kind: 'message', key: message.key } as const;
     const part = partOnStage(message.parts) ?? null;
@@ -197,7 +191,7 @@ export function messageEntriesOf({ headings, frame: { board, idleMessages, selec
     const part = partOnStage(parts);
     if (part === undefined) return [];
     const name = boardWords.parkedDescription({
-      from: nodeName(from),
+      from: processName(from),
       broker,
       what: boardWords.parkedRequest({ kind, offset: part.offset }),
     });

@@ -1,229 +1,278 @@
-// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and an embedding page may
-// scale the stage. Each broker has a card (the box of its row), and in it a panel (the box of a log) for each
-// partition. Constants and reserved space are in em, multiples of the stage's font size; results are in px. Free play
-// is the mode without a story to follow.
+// Divides the stage from its size and its plan alone, so that nothing is measured in the DOM and a host page may scale
+// it. Brokers are rows and partitions are columns. Constants are in em, multiples of the stage's font size.
 
-import { MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
-import { clamp, type Rect, sum } from '../geometry';
-import { textWidth } from '../text_width';
+import type { PartitionView } from '../../engine/view';
+import { LINE_HEIGHT } from '../../tokens/looks';
+import { bottom, clamp, type Rect, sum } from '../geometry';
+import type { Measure } from '../typesetting';
+import type { Card, Format, StageLayout, StagePlan } from './plan';
+import { inBoardOrder, isWanted } from './selection';
+import { isAnyCaptionAbout } from './subjects';
 
-/** The space available to the stage and the user's font size, in px. */
-export type StageSize = Record<'width' | 'height' | 'fontSize', number>;
-
-/** What the layout has to make space for. */
-export interface StageContents {
-  brokerCount: number;
-  partitionCount: number;
-  hasConsumers: boolean;
-  /** The user can act on the cluster, so brokers have buttons. */
-  canAct: boolean;
-  isFreePlay: boolean;
-  /** The user has switched on *Internals*, so each log gets a band (two lines of details) below it. */
-  showsInternals: boolean;
-  /** The lines wanted below a leader's log for marks: labels at offsets, such as a consumer's position. */
-  markLines?: number;
-  /** The space to reserve for the parts that load on demand, given the stage's width in em. */
-  reserve?(shape: Shape, width: number): Reserved;
-}
-
-/** Space in em for the controller quorum, consumer groups, racks and gauges. */
-interface Reserved {
-  top?: number;
-  belowRows?: number;
-  quorumWidth?: number;
-  /** In multiples of `smallFontSize`. */
-  consumersWidth?: number;
-  minRowsHeight?: number;
-  /** The space above each row, for the heading of a rack or a network split. */
-  dividerHeights?: number[];
-  /** For each row, the height of the gauges (bars for disk use, bandwidth and the like) at its bottom. */
-  gaugeHeights?: number[];
-}
-
-/**
- * Clients are beside the brokers on a wide stage, and otherwise below them. A narrow one also shrinks names and
- * buttons.
- */
-export type Shape = 'wide' | 'medium' | 'narrow';
-
-export interface RowPlace {
-  card: Rect;
-  /** The part of the card with the broker's name, state and button. */
-  header: Rect;
-  gaugeStrip: Rect;
-  panels: Rect[];
-  /** The slim columns, in which a partition without space for logs shows each replica as a small tile. */
-  slimColumns: Rect[];
-}
-
-export interface StageLayout {
-  shape: Shape;
-  /** The font size in px. */
-  em: number;
+/** The space for the stage and the user's font size in px, and how wide text is. */
+export interface StageSize {
   width: number;
   height: number;
-  /** Rows have so little height that a broker's button stands beside its name instead of below it. */
-  isCompact: boolean;
-  /** In free play: the topic's controls, if there is space for them. */
-  topicBar: Rect | null;
-  headings: Rect[];
-  rows: RowPlace[];
-  /** The bounding box of all rows. */
-  body: Rect;
-  /** The width reserved for a quorum's controllers, between the rows and the consumers. */
-  quorumWidth: number;
-  markLines: number;
+  fontSize: number;
+  measure: Measure;
 }
 
 /** In px. */
 export const MIN_FONT_SIZE = 14;
-export const smallFontSize = (em: number): number => Math.max(MIN_FONT_SIZE, 0.88 * em);
-/** The width in px of a label in the small font. */
-export const labelWidth = (label: string, em: number, style?: Parameters<typeof textWidth>[2]): number =>
-  textWidth(label, smallFontSize(em), style);
-/** `labelWidth` is an estimate. A label that must not be clipped is given this much more. */
-export const LABEL_SAFETY = 1.04;
+const MIN_BUTTON_PX = 44;
+export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, 2.5 * em);
 
 /** Text is larger than the user's font size only on a stage that exceeds this size. */
-const USUAL_STAGE = { width: 76, height: 32 };
-const MIN_STAGE_WIDTH = { wide: 57, medium: 36, narrow: 21 };
-/** A panel may be narrower if that shows all three partitions, or makes space for slim columns. */
-const MIN_PANEL_WIDTH = { usual: 17.5, oneOfThree: 15, besideSlim: 13.5 };
-const SLIM_COLUMN_WIDTH = 2.4;
-export const BAND_HEIGHT = 2.6;
-export const HEADING_HEIGHT = 2.1;
-export const CLIENTS_HEIGHT = 3.2;
-const TOPIC_BAR_HEIGHT = 3.2;
-const FREE_PLAY_INITIAL_BROKERS = 3;
-const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, compactBelow: 6.4, max: 17 };
-const PREFERRED_ROW_HEIGHT = { usual: 8.4, withMarks: 11, ofFiveOrMore: 5.5 };
-const ROW_GAP = 0.8;
-const COMPACT_ROW_GAP = 0.4;
-const NAME_WIDTH = { narrow: 6.3, withoutButton: 9, buttonBelow: 10.2, buttonBeside: 15.5 };
-/** In multiples of `smallFontSize`. */
-const PRODUCERS_WIDTH = 14;
-const CONSUMERS_WIDTH = 9.2;
+const USUAL_STAGE = { width: 79, height: 30 };
+const MIN_WIDTH = { wide: 64, medium: 36, narrow: 20 };
+const LANE = 2.1;
+/** Of a record in flight. */
+export const CHIP_HEIGHT = 1.55;
+const GUTTER = 2.9;
+/** On a stage that is not wide, the arrows of clients run in margins beside the rows. */
+const ARROW_MARGIN = 1;
+const CARD_WIDTH = { min: 11.5, max: 13.75, share: 0.17, group: 14, voter: 26, minVoter: 19, minBelow: 8.2 };
+const CARD_HEIGHT = { below: 5, short: 3.7, form: 19, voterAbove: 3.3, voterBeside: 5 };
+export const CARD_GAP = 0.6;
+export const HEADING_LINE = 1.55;
+export const DIVIDER_HEIGHT = 2.2;
+const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 6.9, stacked: 7, withButtons: 9.6, inline: 12, buttons: 7.6 };
+/** A column needs `withLane` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
+export const COLUMN_WIDTH = { min: 5.8, withLane: 6.8, idle: 12, ofTwo: 17, oneLineHeading: 17, inline: 23 };
+const ROW_HEIGHT = { minInline: 3.5, minStacked: 4.2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
 
-const hasFreePlayControls = ({ isFreePlay, canAct }: StageContents) => isFreePlay && canAct;
-const topicBarHeight = (contents: StageContents) => (hasFreePlayControls(contents) ? TOPIC_BAR_HEIGHT : 0);
-
-/** The shape of a stage `width` em wide, and the space in em that it needs for everything but logs. */
-function spaceFor(width: number, contents: StageContents) {
-  const shape = (['wide', 'medium'] as const).find((name) => width >= MIN_STAGE_WIDTH[name]) ?? ('narrow' as Shape);
-  const reserved = contents.reserve?.(shape, width) ?? {};
-  const { top = 0, belowRows = 0, dividerHeights = [], gaugeHeights = [] } = reserved;
-  const extraForClients = 1.9;
-  const sendFormHeight = shape === 'narrow' ? 6.9 : 3.4;
-  const clientsHeight = CLIENTS_HEIGHT + (hasFreePlayControls(contents) ? sendFormHeight : extraForClients);
-  return {
-    ...reserved,
-    shape,
-    outsideRows: top + HEADING_HEIGHT + belowRows + (shape === 'wide' ? 0 : clientsHeight),
-    betweenRows: sum([...dividerHeights, ...gaugeHeights]),
-    // To save width, a narrow stage without buttons has a broker's name above its log.
-    nameLineHeight: shape === 'narrow' && !contents.canAct ? 1.8 : 0,
-  };
-}
-
-function nameWidthOf(shape: Shape, { canAct }: StageContents, isCompact: boolean): number {
-  if (shape === 'narrow') return canAct ? NAME_WIDTH.narrow : 0;
-  if (!canAct) return NAME_WIDTH.withoutButton;
-  return isCompact ? NAME_WIDTH.buttonBeside : NAME_WIDTH.buttonBelow;
-}
-
-/** The stage's height in px, with the topic's controls, if each broker's log is `logHeight` em high. */
-function heightFor(width: number, em: number, contents: StageContents, logHeight: number): number {
-  const { shape, outsideRows, betweenRows, nameLineHeight, minRowsHeight = 0 } = spaceFor(width / em, contents);
-  const rowHeight = Math.max(logHeight + nameLineHeight, shape === 'narrow' ? ROW_HEIGHT.minIfNarrow : 0);
-  const rowsHeight = contents.brokerCount * (rowHeight + (contents.showsInternals ? BAND_HEIGHT : 0)) + betweenRows;
-  return (outsideRows + Math.max(minRowsHeight, rowsHeight) + topicBarHeight(contents)) * em;
-}
+const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, 0.875 * em);
 
 /**
- * The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize
- * loop.
+ * Everything that does not depend on the stage's exact height, in px. A stage that `isLow` has smaller gaps and cards,
+ * and gives up the lines for marks and for the ISR in narrow columns.
  */
-export function heightsFor({ width, fontSize }: StageSize, contents: StageContents) {
-  const em = clamp(Math.max(fontSize, width / USUAL_STAGE.width), MIN_FONT_SIZE, width / MIN_STAGE_WIDTH.narrow);
-  // The minimum leaves no space for the topic's controls, unless the user may have added a broker and needs them to
-  // remove it.
-  const omittedBar = contents.brokerCount > FREE_PLAY_INITIAL_BROKERS ? 0 : topicBarHeight(contents);
-  const { usual, withMarks, ofFiveOrMore } = PREFERRED_ROW_HEIGHT;
-  const ofUpToFour = contents.markLines ? withMarks : usual;
+function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) {
+  const format = (['wide', 'medium'] as const).find((name) => width >= MIN_WIDTH[name] * em) ?? ('narrow' as Format);
+  const isWide = format === 'wide';
+  const voters = plan.cards.filter(({ isVoter }) => isVoter);
+  const isLeft = ({ kind, isVoter }: Card) => kind === 'producer' || (voters.length > 0 && !isVoter);
+  const sides = [plan.cards.filter(isLeft), plan.cards.filter((card) => !isLeft(card))];
+  const usualCardWidth = clamp(CARD_WIDTH.share * width, CARD_WIDTH.min * em, CARD_WIDTH.max * em);
+  const [leftWidth = 0, rightWidth = 0] = sides.map((cards) => {
+    if (!isWide || cards.length === 0) return 0;
+    if (cards[0]?.isVoter) return clamp(0.33 * width, CARD_WIDTH.minVoter * em, CARD_WIDTH.voter * em);
+    return cards.some(({ kind }) => kind === 'group') ? CARD_WIDTH.group * em : usualCardWidth;
+  });
+  const hasMargins = !isWide && plan.cards.length > 0 && (format === 'medium' || plan.partitions.length === 1);
+  const spaceFor = (cardWidth: number) => (cardWidth > 0 ? cardWidth + GUTTER * em : 0);
+  const margin = hasMargins ? ARROW_MARGIN * em : 0;
+  const x = spaceFor(leftWidth) + margin;
+  const bodyWidth = width - x - spaceFor(rightWidth) - margin;
+  const buttonsWidth = plan.hasButtons ? HEADER_WIDTH.buttons : 0;
+  const isInline = plan.partitions.length <= 1 && bodyWidth >= (HEADER_WIDTH.inline + COLUMN_WIDTH.inline) * em;
+  const line = LINE_HEIGHT * smallFontSize(em);
+  const lane = LANE * em;
+  // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
+  const rowGap = (isWide && !isLow ? 0.75 : 0.35) * em;
+  const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : 0.2 * em;
+  const stackedHeader = headerWidthOf(format, plan.hasButtons) * em;
+  const isCramped = columnsOf(plan, 0, bodyWidth - stackedHeader, em).some(
+    (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
+  );
+  const lines = isWide ? [] : cardLines(plan, format, width / em);
+  const lineHeights = lines.map((cards) => heightBelow(cards, format, em, isLow));
+  const markLines = Math.min(plan.markLines, format === 'narrow' ? 3 : 4);
+  // Without space beside the brokers, a quorum is above them, where a story about it is in sight.
+  const votersAbove = isWide ? [] : voters;
+  const voterStep = (CARD_HEIGHT.voterAbove + CARD_GAP / 2) * em;
   return {
-    minimum: Math.ceil(heightFor(width, MIN_FONT_SIZE, contents, ROW_HEIGHT.min) - omittedBar * MIN_FONT_SIZE),
-    preferred: Math.ceil(heightFor(width, em, contents, contents.brokerCount >= 5 ? ofFiveOrMore : ofUpToFour)),
+    format,
+    isInline,
+    lane,
+    street,
+    x,
+    bodyWidth,
+    sides: [
+      { cards: sides[0] ?? [], x: 0, width: leftWidth },
+      { cards: sides[1] ?? [], x: width - rightWidth, width: rightWidth },
+    ].filter((side) => side.width > 0),
+    lines,
+    lineHeights,
+    votersAbove,
+    voterStep,
+    aboveHeight: votersAbove.length === 0 ? 0 : (HEADING_LINE + CARD_GAP) * em + votersAbove.length * voterStep,
+    headerWidth: isInline ? HEADER_WIDTH.inline * em : stackedHeader,
+    /** What the header gains if the buttons stand beside the name; 0 if they cannot. */
+    besideWidth: format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + 16) * em ? buttonsWidth * em : 0,
+    headingHeight: (!isInline && isCramped && !isLow ? 3 : 2) * HEADING_LINE * em + street,
+    footHeight: street + (1 + (isLow ? 0 : markLines)) * line + 0.2 * em,
+    belowHeight: lines.length === 0 ? 0 : lane + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
+    dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
+    rowGap,
+    minSideHeight: isWide ? minSideHeight(plan, voters.length) * em : 0,
+    notesHeight: plan.noteLines * line,
   };
+}
+
+type Division = ReturnType<typeof divideWidth>;
+
+function headerWidthOf(format: Format, hasButtons: boolean): number {
+  if (format === 'narrow') return hasButtons ? HEADER_WIDTH.narrowWithButtons : HEADER_WIDTH.narrow;
+  return hasButtons ? HEADER_WIDTH.withButtons : HEADER_WIDTH.stacked;
+}
+
+function minSideHeight({ frame, hasButtons }: StagePlan, voterCount: number): number {
+  return Math.max(voterCount * CARD_HEIGHT.voterBeside, frame.isFreePlay && hasButtons ? CARD_HEIGHT.form : 0);
+}
+
+/** The cards below the brokers, line by line. A single controller is there only in a run that is about it. */
+function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number): Card[][] {
+  const isAboutController = !frame.isFreePlay && isAnyCaptionAbout(frame, 'controller');
+  const isShown = ({ kind, isVoter, isDown, sendsTo, nodes }: Card) => {
+    if (kind === 'controller') return !isVoter && (isDown || isAboutController || frame.idleMessages);
+    return sendsTo === undefined || nodes.length > 0 || frame.timeline.captions.length === 0;
+  };
+  const takesLine = ({ kind, sendsTo }: Card) => format === 'narrow' && (kind === 'group' || sendsTo !== undefined);
+  const shown = cards.filter(isShown);
+  const sharing = shown.filter((card) => !takesLine(card));
+  const lineCount = Math.ceil(sharing.length / Math.floor(widthEm / CARD_WIDTH.minBelow));
+  const perLine = Math.ceil(sharing.length / lineCount);
+  const shared = Array.from({ length: lineCount }, (_, line) => sharing.slice(line * perLine, (line + 1) * perLine));
+  return [...shown.filter(takesLine).map((card) => [card]), ...shared];
+}
+
+function heightBelow(cards: readonly Card[], format: Format, em: number, isLow: boolean): number {
+  const hasForm = cards.some(({ sendsTo }) => sendsTo !== undefined);
+  const hasGroup = cards.some(({ kind }) => kind === 'group');
+  const isShort = isLow || (cards.length === 1 && !hasForm && !hasGroup);
+  const height = ((isShort ? CARD_HEIGHT.short : CARD_HEIGHT.below) + (hasGroup ? 1.5 : 0)) * em;
+  return height + (hasForm ? (format === 'narrow' ? 2 : 1) * (buttonHeight(em) + 0.4 * em) : 0);
+}
+
+/** As many partitions as fit. One that is empty or, on a narrow stage, not spoken of, leaves its space to others. */
+function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, em: number): StageLayout['columns'] {
+  const fitting = width < COLUMN_WIDTH.ofTwo * em ? 1 : Math.floor(width / ((COLUMN_WIDTH.min + 0.8) * em));
+  const shown = partitions.slice(0, fitting);
+  const isTight = width / shown.length < COLUMN_WIDTH.idle * em;
+  const hasRecords = ({ replicas }: PartitionView) => replicas.some(({ logEndOffset }) => logEndOffset > 0);
+  const wanted = shown.filter((partition) => isWanted(frame, partition.name));
+  const busy = shown.filter((partition) => wanted.includes(partition) || hasRecords(partition));
+  const large = isTight && wanted.length > 0 ? wanted : busy;
+  const smallWidth = isTight ? COLUMN_WIDTH.min * em : Math.max(COLUMN_WIDTH.idle * em, (0.72 * width) / shown.length);
+  const largeWidth = (width - (shown.length - large.length) * smallWidth) / large.length;
+  let left = x;
+  return inBoardOrder(frame, shown).map((partition) => {
+    const unequalWidth = large.includes(partition) ? largeWidth : smallWidth;
+    const columnWidth = large.length === 0 ? width / shown.length : unequalWidth;
+    left += columnWidth;
+    return { partition, x: left - columnWidth, width: columnWidth, isMain: partition === (large[0] ?? shown[0]) };
+  });
+}
+
+const heightWithButtonsBelow = (em: number, isInline: boolean) => buttonHeight(em) + (isInline ? 3.9 : 2.2) * em;
+
+function minRowHeight({ isInline, besideWidth, notesHeight }: Division, em: number, plan: StagePlan): number {
+  const forLog = isInline ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + 2 * em) : ROW_HEIGHT.minStacked * em;
+  const forButtons = besideWidth > 0 ? buttonHeight(em) + 0.8 * em : heightWithButtonsBelow(em, false);
+  return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0);
+}
+
+function heightWith(rowHeight: number, division: Division, { brokers }: StagePlan): number {
+  const { headingHeight, footHeight, belowHeight, dividersHeight, rowGap, minSideHeight } = division;
+  const bodyHeight = brokers.length * (rowHeight + rowGap) - rowGap + dividersHeight;
+  return Math.ceil(
+    division.aboveHeight + headingHeight + Math.max(minSideHeight, bodyHeight + footHeight) + belowHeight,
+  );
+}
+
+function preferredRowHeight(division: Division, em: number, plan: StagePlan): number {
+  const { format, isInline, notesHeight } = division;
+  const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : ROW_HEIGHT.figure;
+  const ofFew = isInline ? inlineHeight : ROW_HEIGHT.stacked;
+  const usual = (plan.brokers.length > 4 ? Math.min(ofFew, ROW_HEIGHT.ofMany) : ofFew) * em;
+  return Math.max(usual + (isInline ? 0 : notesHeight / 2), minRowHeight(division, em, plan));
+}
+
+function minHeight(width: number, em: number, plan: StagePlan, { spareEmPerRow = 0, isLow = false } = {}): number {
+  const division = divideWidth(width, em, plan, isLow);
+  return heightWith(minRowHeight(division, em, plan) + spareEmPerRow * em, division, plan);
+}
+
+/** The stage's minimum and preferred height in px. They do not depend on its height, so they cause no resize loop. */
+export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan) {
+  const em = clamp(Math.max(fontSize, Math.floor(width / USUAL_STAGE.width)), MIN_FONT_SIZE, width / MIN_WIDTH.narrow);
+  const division = divideWidth(width, em, plan);
+  const minimum = minHeight(width, MIN_FONT_SIZE, plan, { isLow: true });
+  return { minimum, preferred: Math.max(minimum, heightWith(preferredRowHeight(division, em, plan), division, plan)) };
 }
 
 /** The font size in px: the user's, or larger on a large stage, but reduced until all logs fit. */
-function fontSizeFor({ width, height, fontSize }: StageSize, contents: StageContents): number {
-  const largestSize = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
-  let em = Math.floor(Math.min(largestSize, width / MIN_STAGE_WIDTH.narrow));
-  while (em > MIN_FONT_SIZE && heightFor(width, em, contents, ROW_HEIGHT.comfortable) > height) em -= 1;
+function fontSizeFor({ width, height, fontSize }: StageSize, plan: StagePlan): number {
+  const largest = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
+  let em = Math.floor(Math.min(largest, width / MIN_WIDTH.narrow));
+  while (em > MIN_FONT_SIZE && minHeight(width, em, plan, { spareEmPerRow: 1 }) > height) em -= 1;
   return Math.max(MIN_FONT_SIZE, em);
 }
 
-/** How many partitions get a full log in `width` em, and how many more a slim column. */
-function columnCounts(width: number, { partitionCount }: StageContents) {
-  const fitting = width >= 3 * MIN_PANEL_WIDTH.oneOfThree ? 3 : Math.floor(width / MIN_PANEL_WIDTH.usual);
-  const logCount = clamp(Math.min(partitionCount, fitting), 1, MAX_STAGE_PARTITIONS);
-  const fittingSlim = Math.floor((width - logCount * MIN_PANEL_WIDTH.besideSlim) / SLIM_COLUMN_WIDTH);
-  return { logCount, slimCount: clamp(partitionCount - logCount, 0, fittingSlim) };
-}
+export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
+  const { width, measure } = size;
+  const em = fontSizeFor(size, plan);
+  const isLow = size.height < minHeight(width, em, plan);
+  const division = divideWidth(width, em, plan, isLow);
+  const { format, isInline, lane, x, bodyWidth, headingHeight, footHeight, rowGap, lines } = division;
+  const height = Math.max(size.height, minHeight(width, em, plan, { isLow }));
+  const rowCount = Math.max(1, plan.brokers.length);
 
-/** Divides the stage into headings, one row for each broker, and in each row one panel for each partition that fits. */
-export function stageLayout(available: StageSize, contents: StageContents): StageLayout {
-  const { width } = available;
-  const { brokerCount, markLines = 0 } = contents;
-  const height = Math.max(available.height, heightsFor(available, contents).minimum);
-  const em = fontSizeFor(available, contents);
-  const space = spaceFor(width / em, contents);
-  const { shape, top = 0, dividerHeights = [], gaugeHeights = [] } = space;
-  const quorumWidth = (space.quorumWidth ?? 0) * em;
-  const barHeight = heightFor(width, em, contents, ROW_HEIGHT.min) <= height ? topicBarHeight(contents) : 0;
-  const consumersWidth = (space.consumersWidth ?? (contents.hasConsumers ? CONSUMERS_WIDTH : 0)) * smallFontSize(em);
-  const left = shape === 'wide' ? PRODUCERS_WIDTH * smallFontSize(em) : 0;
-  const headingLine = { x: 0, y: (top + barHeight) * em, width, height: HEADING_HEIGHT * em };
-  const body = {
-    x: left,
-    y: headingLine.y + headingLine.height,
-    width: shape === 'wide' ? width - left - quorumWidth - consumersWidth : width,
-    height: height - (space.outsideRows + barHeight) * em,
-  };
+  // Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again.
+  const top = division.aboveHeight + headingHeight;
+  const freeHeight = height - top - footHeight - division.belowHeight - division.dividersHeight + rowGap;
+  const comfortable = rowCount * (0.85 * preferredRowHeight(division, em, plan) + rowGap);
+  const minRows = rowCount * (minRowHeight(division, em, plan) + rowGap);
+  const growing = lines.length;
+  const growth = growing === 0 ? 0 : clamp((freeHeight - Math.max(comfortable, minRows)) / growing / 1.5, 0, 3.6 * em);
+  const maxRowHeight = ROW_HEIGHT.max * em + division.notesHeight;
+  const rowHeight = Math.min((freeHeight - growing * growth) / rowCount - rowGap, maxRowHeight);
 
-  const heightPerRow = (body.height - space.betweenRows * em) / Math.max(1, brokerCount);
-  const isCompact = shape !== 'narrow' && heightPerRow < ROW_HEIGHT.compactBelow * em;
-  const gap = (isCompact || shape === 'narrow' ? COMPACT_ROW_GAP : ROW_GAP) * em;
-  const inset = gap / 2;
-  // There is one gap fewer than there are rows, so the rows share the spare one.
-  const rowHeight = Math.min(heightPerRow - gap + gap / Math.max(1, brokerCount), ROW_HEIGHT.max * em);
-  const nameWidth = Math.max(inset, nameWidthOf(shape, contents, isCompact) * em);
-  const nameHeight = Math.max(inset, space.nameLineHeight * em);
-
-  const { logCount, slimCount } = columnCounts((body.width - nameWidth) / em, contents);
-  const logsWidth = body.width - nameWidth - slimCount * SLIM_COLUMN_WIDTH * em;
-  const columns = (count: number, x: number, step: number) =>
-    Array.from({ length: count }, (_, column) => ({ ...headingLine, x: x + column * step, width: step - inset }));
-  const logColumns = columns(logCount, left + nameWidth, logsWidth / logCount);
-  const slimColumns = columns(slimCount, left + nameWidth + logsWidth, SLIM_COLUMN_WIDTH * em);
-  const panelHeight = rowHeight - nameHeight - (contents.showsInternals ? BAND_HEIGHT * em : inset);
-  const rows = Array.from({ length: brokerCount }, (_, row): RowPlace => {
-    const extrasAbove = sum([...dividerHeights.slice(0, row + 1), ...gaugeHeights.slice(0, row)]) * em;
-    const card = { ...body, y: body.y + row * (rowHeight + gap) + extrasAbove, height: rowHeight };
-    const gaugeStrip = { ...card, y: card.y + rowHeight, height: (gaugeHeights[row] ?? 0) * em };
-    const inThisRow = (column: Rect) => ({ ...column, y: card.y + nameHeight, height: panelHeight });
-    return {
-      card: { ...card, height: rowHeight + gaugeStrip.height },
-      gaugeStrip,
-      header: space.nameLineHeight > 0 ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
-      panels: logColumns.map(inThisRow),
-      slimColumns: slimColumns.map(inThisRow),
-    };
+  const rows = plan.brokers.map((_, row) => {
+    const dividersAbove = sum(plan.dividers.slice(0, row + 1)) * DIVIDER_HEIGHT * em;
+    return { x, y: top + row * (rowHeight + rowGap) + dividersAbove, width: bodyWidth, height: rowHeight };
   });
+  const bodyHeight = rowCount * (rowHeight + rowGap) - rowGap + division.dividersHeight;
+  const body = { x, y: top, width: bodyWidth, height: bodyHeight };
+  const foot = { ...body, y: bottom(body) + division.street, height: footHeight - division.street };
+  const hasButtonsBeside = division.besideWidth > 0 && rowHeight < heightWithButtonsBelow(em, isInline);
+  const besideWidth = isInline ? division.besideWidth - 1.5 * em : division.besideWidth - 3 * em;
+  const headerWidth = division.headerWidth + (hasButtonsBeside ? besideWidth : 0);
 
-  const [barX, barGap] = shape === 'narrow' ? [0, 0] : [left + Math.min(nameWidth, NAME_WIDTH.buttonBelow * em), 0.5];
-  const topicBar = barHeight ? { x: barX, y: top * em, width: width - barX, height: (barHeight - barGap) * em } : null;
-  const headings = shape === 'narrow' ? [headingLine] : logColumns;
-  return { shape, em, width, height, isCompact, topicBar, headings, quorumWidth, markLines, rows, body };
+  let y = bottom(foot) + lane;
+  const below = lines.map((cards, index) => {
+    const lineHeight = (division.lineHeights[index] ?? 0) + growth;
+    const rect: Rect = { x: 0, y, width, height: lineHeight };
+    y += lineHeight + CARD_GAP * em;
+    return { cards, rect };
+  });
+  const above = division.votersAbove.map((card, index) => ({
+    cards: [card],
+    rect: { x: 0, y: HEADING_LINE * em + index * division.voterStep, width, height: CARD_HEIGHT.voterAbove * em },
+  }));
+  const beside = division.sides.map(({ cards, ...side }) => ({
+    cards,
+    rect: { ...side, y: body.y, height: height - body.y },
+  }));
+  return {
+    em,
+    small: smallFontSize(em),
+    measure,
+    format,
+    width,
+    height,
+    isInline,
+    hasButtonsBeside,
+    lane,
+    heading: { x, y: division.aboveHeight, width: bodyWidth, height: headingHeight - division.street },
+    body,
+    foot,
+    headerWidth,
+    rows,
+    rowGap,
+    rowPadding: format === 'wide' ? 0.45 * em : 0.3 * em,
+    columns: columnsOf(plan, x + headerWidth, bodyWidth - headerWidth, em),
+    cardAreas: [...beside, ...below, ...above],
+  };
 }

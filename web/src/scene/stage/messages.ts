@@ -1,245 +1,226 @@
-// Lays out the messages in flight: their routes, symbols (glyphs) and labels. An idle message is routine traffic
-// without news, and a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the
-// font size in px. A message has a part for each partition. Each follower has an arrow to its leader, which is
-// `resting` while no fetch is under way.
+// Routes the messages in flight along the lanes, which hold no text: the trunk of each partition and, on a wide stage,
+// the gutters beside the rows and the gaps between them. Records in flight are half-size chips, and other messages are
+// small discs. A position is a function of the time alone, so seeking is exact.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
-import { apiLabel, responseError } from '../../text/api';
-import { boardWords } from '../../text/labels/board';
-import { stageWords as text } from '../../text/labels/stage';
-import type { Frame } from '../frame';
-import { middle, right } from '../geometry';
-import { endpointsOf, type Flight, glyphOf, isProduceRefusal, isResponse, positionAt } from '../message';
-import type { RecordState } from '../replica';
-import { pointAlong, type Route, roundedRoute, routeVia, trimRoute } from '../route';
-import type { Glyph } from '../symbols';
-import type { ArrowScene } from './arrows';
-import { type BaseScene, cellRect, findPanel } from './base_scene';
-import { clientAnchor } from './clients';
-import { MIN_FONT_SIZE } from './layout';
-import { chipWidth } from './record_list';
-import { cellName, type PanelScene } from './replica';
+import { type Frame, isSelected, TOOLTIP_FIELDS } from '../frame';
+import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
+import { describeMessage, endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
+import { roundedRoute, routeVia, svgPath, trimRoute } from '../route';
+import { FOCUSABLE, type Path, type Shape } from '../shape';
+import { type Glyph, glyphPaths, glyphRadius } from '../symbols';
+import { fitsIn, printable, shorten } from '../typesetting';
+import { routesBetween, slotOf } from './arrows';
+import { cellRect } from './grid';
+import { CHIP_HEIGHT } from './layout';
+import type { Panel } from './plan';
+import type { StageWithArrows } from './rows';
+import { isAboutRecords, isRoutine, wordsOf } from './speech';
+import { isLayerDrawn } from './subjects';
 
-export interface MessageScene extends Flight {
-  key: string;
-  /** The message's entry for the partition whose column it is drawn in. */
-  part: MessagePartView | null;
-  glyph: Glyph;
-  /** The text on each record that it carries. `recordState` styles the records as below or above the high watermark. */
-  recordLabels: string[];
-  recordState: RecordState;
-  cell: { width: number; height: number; fontSize: number };
-  /** Its records must stay left of this coordinate. */
-  maxX: number;
-  epochColor: number;
-  label: string;
-  /** Whether its route is drawn as a dotted line, because it does not follow an arrow. */
+export interface Sprite extends Flight {
+  /** Its rectangle has only its size. */
+  shape: Shape;
+  /** Null if it is a chip. */
+  glyph: Glyph | null;
+  em: number;
+  /** Its route is drawn, because it follows no arrow. */
   hasTrail: boolean;
 }
 
-const MAX_RECORD_LABELS = 3;
-/** Records for a consumer are drawn smaller, to tell them from replication. */
-const CONSUMER_RECORD_SCALE = 0.7;
-/** In em: the height of held records, which are small so that they are not taken for part of a log. */
-const CHIP_HEIGHT = 1.5;
-
-const isOfClient = ({ kind }: MessageView) => /^(produce|consumer-fetch)/.test(kind);
-
-export function messagePosition(message: MessageScene, { time, reducedMotion }: Frame) {
-  const position = positionAt(message, time, reducedMotion);
-  const widthRightOfCentre = Math.max(0, message.recordLabels.length - 0.5) * message.cell.width;
-  return { ...position, x: Math.min(position.x, message.maxX - widthRightOfCentre) };
+function chipText({ records, names = [] }: MessagePartView, { layout }: StageWithArrows): string {
+  if (records > 1) return `×${records}`.length > 3 ? '…' : `×${records}`;
+  const fits = fitsIn(layout.lane - 5, layout, true);
+  const name = printable(names[0] ?? '');
+  const ending = name.match(/\d{1,2}$/)?.[0] ?? '';
+  if (name === '') return '•';
+  return fits(name) || ending === '' ? shorten(name, fits) : ending;
 }
 
-/**
- * The arrowheads of dotted routes, which show who refuses whom. That is plain for a client, whose text a head would
- * cross.
- */
-export function trailHeads(messages: readonly MessageScene[], em: number) {
-  const refusals = messages.filter(({ hasTrail, glyph, view }) => hasTrail && glyph === 'error' && !isOfClient(view));
-  const starts = refusals.map(({ route }) => pointAlong(trimRoute(route, em, 0), 0));
-  return starts.map((start) => ({ ...start, angle: start.angle + 180 }));
+function spriteOf(
+  stage: StageWithArrows,
+  view: MessageView,
+  part: MessagePartView | null,
+  flight: Pick<Flight, 'route' | 'restingProgress'>,
+  hasTrail: boolean,
+): Sprite {
+  const { plan, layout } = stage;
+  const { frame } = plan;
+  const { em, small, measure, lane } = layout;
+  const entity = { kind: 'message', key: view.key } as const;
+  const description = describeMessage(view, part);
+  const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
+  const isRefusal = part ? part.error !== null : wordsOf(view, plan).isRefusal;
+  const hasRecords = !isRefusal && part !== null && part.records > 0 && /^produce$|fetch-answer/.test(view.kind);
+  const glyph = hasRecords ? null : glyphOf(view, part, isRefusal);
+  const text = hasRecords ? chipText(part, stage) : '';
+  const attributes = {
+    ...FOCUSABLE,
+    'aria-label': `${description} ${text}`.trim(),
+    'data-glyph': glyph ?? 'records',
+    'data-name': hasRecords && part.records === 1 && text === part.names?.[0] && text,
+    'data-held': view.held,
+    'data-selected': isSelected(frame, entity),
+  };
+  const interaction = { entity, tooltip: [description, ...fields].join('\n') };
+  const side = glyph === null ? CHIP_HEIGHT * em : 2 * glyphRadius(glyph, em);
+  const width = glyph === null ? Math.min(lane - 1, Math.max(side, measure(text, small, true) + 8)) : side;
+  const rect = { x: 0, y: 0, width, height: side };
+  const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
+  const chip = {
+    look,
+    corners: 'chip',
+    epoch: part?.leaderEpoch ?? null,
+    text,
+    fontSize: small,
+    align: 'middle',
+  } as const;
+  const shape = { part: 'mover', rect, attributes, interaction, ...(glyph === null && chip) };
+  return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
 }
 
-/** The messages to draw. Idle ones are hidden unless the user asks for them, except for followers' fetches. */
-export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): MessageScene[] {
-  const { board, idleMessages } = scene.frame;
-  const messages = board.messages.flatMap((message) => {
-    if (message.kind.startsWith('fetch')) return fetchMessages(scene, message, arrows);
-    if (!isOfClient(message)) return controlMessage(scene, message);
-    const isRoutine = message.idle || message.kind === 'consumer-fetch';
-    return isRoutine && !idleMessages ? [] : message.parts.flatMap((part) => clientMessage(scene, message, part));
-  });
-  return dedupeLabels(messages);
-}
+const panelOf = ({ panels }: StageWithArrows, node: string, partition: string) =>
+  panels.find(({ broker, grid }) => broker.node === node && grid.partition.name === partition && grid.trunkX !== null);
 
-/**
- * Of several messages with the same label, one keeps it: the latest refusal of a producer, or else the one with the
- * most records. The others have none, or just "refused" in place of an error. Held messages keep one label for each
- * connection.
- */
-export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] {
-  const keyOf = ({ label, view }: MessageScene) => (view.held ? `${label}|${view.from}|${view.to}` : label);
-  const refusals = messages.filter(({ view }) => isProduceRefusal(view)).sort((a, b) => b.view.sentAt - a.view.sentAt);
-  const mostRecordsFirst = messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length);
-  const ranked = [...refusals, ...mostRecordsFirst];
-  return messages.map((message) => {
-    const keepsLabel = ranked.find((other) => keyOf(other) === keyOf(message)) === message;
-    return keepsLabel ? message : { ...message, label: message.glyph === 'error' ? text.refused : '' };
-  });
-}
-
-/** A follower's fetch or its response, drawn once on the arrow of each partition that it covers. */
-function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readonly ArrowScene[]): MessageScene[] {
+/** A follower's fetch or its response, once for each partition that it covers. */
+function fetchSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
   const { requester, responder } = endpointsOf(message);
-  const { em } = scene.layout;
-  const isAnswer = isResponse(message);
-  const arrows = allArrows.filter(
+  const arrows = stage.arrows.filter(
     ({ follower, leader, phase }) =>
       follower.broker.node === requester && leader.broker.node === responder && phase !== 'resting',
   );
-  const onArrows = arrows.flatMap(({ follower, leader, route, recordRoute, linkFault, labelRect }): MessageScene[] => {
-    // A message held on a cut connection is hidden, because it would look as if it were getting through.
-    if (linkFault === 'cut' && message.held && !scene.frame.idleMessages) return [];
+  const onArrows = arrows.map(({ follower, route }) => {
     const part = message.parts.find(({ partition }) => partition === follower.partition.name) ?? null;
-    const drawn = { ...messageScene(scene, message, part, leader, trimRoute(route, em, 1.5 * em)), hasTrail: false };
-    if (isAnswer && (message.idle || part === null)) drawn.glyph = 'hollowDot';
-    // A held message waits next to the symbol of the fault, in the row of its follower.
-    // Its records wait beyond the first corner of a detour, out of line with the log.
-    const toCorner = Math.max(...route.points.map(({ x }) => x)) - right(labelRect);
-    const gap = Math.max(2.6 * em, drawn.recordLabels.length > 0 ? toCorner + 1.5 * em : 0);
-    if (message.held) return [{ ...drawn, route: trimRoute(route, gap, 0), restingProgress: isAnswer ? 1 : 0 }];
-    // The engine adds a slow disk's delay to the response's travel time. The records spend that time at the follower.
-    const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.transfer;
-    if (drawn.recordLabels.length > 0 && isAtSlowDisk) {
-      const x = right(labelRect) + drawn.cell.width / 2 + em / 2;
-      const y = middle(labelRect).y;
-      const besideLog = [x, x + em].map((x) => ({ x, y }));
-      return [{ ...drawn, route: roundedRoute(besideLog, 0), label: text.beingWritten }];
-    }
-    return [drawn.recordLabels.length > 0 ? { ...drawn, route: recordRoute } : drawn];
+    // The engine adds a slow disk's delay to the response's travel time. The records spend it at the follower.
+    const isAtDisk = follower.broker.slowDisk > 0 && (part?.records ?? 0) > 0 && !message.held && !message.transfer;
+    const way = isAtDisk ? roundedRoute(route.points.slice(0, 1), 0) : route;
+    // A held message waits clear of the fault's symbol: a request in its slot, and an answer near the leader.
+    const restingProgress = message.held ? 0.85 * Number(isResponse(message)) : 0.5;
+    return spriteOf(stage, message, part, { route: way, restingProgress }, false);
   });
-  if (!isAnswer || message.idle) return onArrows;
   // A follower may have turned to another leader while the old one's answer is still on its way.
-  const withoutArrow = message.parts.flatMap((part) => {
-    const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
-    if (from === undefined || to === undefined || arrows.some(({ follower }) => follower === from)) return [];
-    // On a wide stage a refusal or a held answer passes left of the logs, where it cannot be taken for the new
-    // leader's.
-    const x = (part.error || message.held) && scene.layout.shape === 'wide' ? to.rect.x - em : to.grid.detourX;
-    const ends = [from, to].map((end) => ({ x, y: middle(cellRect(end, 0)).y }));
-    return messageScene(scene, message, part, to, roundedRoute(ends, 0));
+  const withoutArrow = (isResponse(message) && !message.idle ? message.parts : []).flatMap((part) => {
+    const [from, to] = [requester, responder].map((node) => panelOf(stage, node, part.partition));
+    if (!from || !to || arrows.some(({ follower }) => follower === from)) return [];
+    return spriteOf(stage, message, part, routesBetween(from, to), true);
   });
   return [...withoutArrow, ...onArrows];
 }
 
-/** A produce or consumer fetch message, between its client and a cell of the partition's log. */
-function clientMessage(scene: BaseScene, message: MessageView, part: MessagePartView): MessageScene[] {
+/** Where a card's messages begin: in the gutter beside it, or in the lane above all cards. */
+export function anchorOf({ cards, layout, plan }: StageWithArrows, node: string): Point | null {
+  const { format, body, foot, lane, em, rows } = layout;
+  const card = cards.find(({ nodes }) => nodes.includes(node));
+  if (card === undefined) return null;
+  const { rect } = card;
+  // No lane leads to the cards above the brokers.
+  if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + lane / 2 };
+  const row = rows[plan.brokers.findIndex(({ id }) => id === card.broker)] ?? rect;
+  const y = Math.max(rect.y + 1.3 * em, Math.min(middle(row).y, bottom(rect) - 1.3 * em));
+  return { x: rect.x < body.x ? right(rect) + lane / 2 : rect.x - lane / 2, y };
+}
+
+function gutterX({ layout: { body, cardAreas } }: StageWithArrows, isLeft: boolean): number | null {
+  const area = cardAreas.find(({ rect }) => rect.x < body.x === isLeft)?.rect;
+  if (area === undefined) return null;
+  return isLeft ? (right(area) + body.x) / 2 : (right(body) + area.x) / 2;
+}
+
+/** From a client to a log. Its records drop into the slot, and those for a consumer leave from below their cell. */
+function clientCorners(stage: StageWithArrows, anchor: Point, target: Panel, readFrom: number | null): Point[] {
+  const { format, isInline, rowGap, body } = stage.layout;
+  const { grid, row } = target;
+  const slot = middle(slotOf(target));
+  const trunkX = grid.trunkX ?? slot.x;
+  const alongTrunk = (y: number) => [{ x: trunkX, y }, { x: trunkX, y: slot.y }, slot];
+  if (format !== 'wide') return [anchor, ...alongTrunk(anchor.y)];
+  const x = gutterX(stage, anchor.x < body.x) ?? anchor.x;
+  // A rack's heading may stand right above a row, so the lane below it is taken then.
+  const hasDivider = (stage.plan.dividers[stage.plan.brokers.indexOf(target.broker)] ?? 0) > 0;
+  const y = readFrom === null && !hasDivider ? row.y - rowGap / 2 : bottom(row) + rowGap / 2;
+  const toLane = [anchor, { x, y: anchor.y }, { x, y }];
+  if (readFrom !== null) return [...toLane, { x: middle(cellRect(grid, row, readFrom)).x, y }];
+  return [...toLane, ...(isInline ? [{ x: slot.x, y }, slot] : alongTrunk(y))];
+}
+
+function clientSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
+  const { board } = stage.plan.frame;
   const { requester, responder } = endpointsOf(message);
-  const { em, shape, body } = scene.layout;
-  const target = findPanel(scene.panels, responder, part.partition);
-  if (target === undefined) return [];
-  const anchor = clientAnchor(scene, requester);
-  const cornerRadius = 2.5 * em;
-  const drawAlong = (route: Route) => {
-    const drawn = messageScene(scene, message, part, target, route);
-    return [message.held ? inQueue(scene, drawn) : drawn];
-  };
-  if (shape !== 'wide') {
-    // The clients are below the brokers. The route follows the right side of the card, and arrives after the last cell.
-    const x = Math.min(right(target.rect) - 1.2 * em, target.grid.detourX + 3 * em);
-    return drawAlong(routeVia(anchor, x, middle(cellRect(target, target.replica.logEndOffset)), cornerRadius));
-  }
-  // The clients are beside the brokers. The route follows the top edge of the card.
-  const offset = message.kind === 'consumer-fetch-answer' ? part.baseOffset : part.fetchOffset;
-  const cell = middle(cellRect(target, offset ?? target.replica.logEndOffset));
-  const corner = { x: anchor.x < cell.x ? body.x - 0.4 * em : anchor.x, y: target.rect.y - 0.4 * em };
-  // Held records stay outside the panel, and a response starts outside the log, so that a still picture is not misread.
-  // So do records for a follower, whose fetch arrow would seem to take them on to the leader.
-  if (message.kind === 'produce' && (message.held || target.replica.role === 'follower'))
-    return drawAlong(routeVia(anchor, corner.x, { x: target.rect.x, y: target.rect.y + 0.6 * em }, em));
-  const corners = [anchor, { ...corner, y: anchor.y }, corner, { ...corner, x: cell.x }, cell];
-  const gap = isResponse(message) ? target.grid.cellHeight * 0.9 : 0;
-  return drawAlong(trimRoute(roundedRoute(corners, cornerRadius), 0, gap));
-}
-
-/** The held messages of a connection queue around the middle of their route with the oldest in front. */
-function inQueue({ frame }: BaseScene, message: MessageScene): MessageScene {
-  const { view, route, cell } = message;
-  const queue = frame.board.messages.filter(({ held, from, to }) => held && from === view.from && to === view.to);
-  const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(view)) * (cell.width + 1);
-  return { ...message, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) };
-}
-
-/** Messages about the cluster itself travel along the left edge of the brokers. */
-function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] {
-  const { frame, clients, cards } = scene;
-  const { em, body } = scene.layout;
-  const { requester, responder } = endpointsOf(message);
-  const { idle, kind, api } = message;
-  const error = responseError(message);
-  const isDrawn = (node: string) => cards.has(node) || clients.some((box) => box.node === node);
-  const isOffStage = (node: string) => /^[bc]\d+$/.test(node) && !isDrawn(node);
-  // A greeting says nothing, and neither does the plain answer to an operator's tool, which is not drawn.
-  const isChatter = api === 'ApiVersions' || (kind === 'other-answer' && !isDrawn(requester) && error === null);
-  const isRoutine = idle || isChatter || kind.startsWith('metadata') || (frame.isFreePlay && kind.startsWith('other'));
-  if ((isRoutine && !frame.idleMessages) || isOffStage(requester) || isOffStage(responder)) return [];
-  const anchorOf = (node: string) => {
-    const card = cards.get(node);
-    return card === undefined ? clientAnchor(scene, node) : { x: card.x + em, y: card.y + em };
-  };
-  const route = routeVia(anchorOf(requester), Math.max(0.3 * em, body.x - 0.5 * em), anchorOf(responder), em);
-  const drawn = messageScene(scene, message, message.parts[0] ?? null, null, route);
-  const label = idle ? '' : (error ?? apiLabel(api, isResponse(message)));
-  if (error !== null) return [{ ...drawn, glyph: 'error', label }];
-  return [{ ...drawn, label: label && message.held && isResponse(message) ? `${label} · ${boardWords.held}` : label }];
-}
-
-function heldLabel(message: MessageView): string {
-  if (message.outdated) return text.oldAnswerHeld;
-  if (isResponse(message)) return text.answerHeld;
-  return message.kind === 'fetch' ? text.fetchHeld : boardWords.held;
-}
-
-/**
- * A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition.
- */
-export function messageScene(
-  { frame, layout }: BaseScene,
-  view: MessageView,
-  part: MessagePartView | null,
-  target: PanelScene | null,
-  route: Route,
-): MessageScene {
-  const isForConsumer = view.kind === 'consumer-fetch-answer';
-  const scale = isForConsumer && layout.shape === 'wide' ? CONSUMER_RECORD_SCALE : 1;
-  const glyph = glyphOf(view, part);
-  const count = glyph === 'records' ? (part?.records ?? 0) : 0;
-  // A record has no offset before a leader has appended it.
-  const baseOffset = view.kind === 'produce' ? null : (part?.baseOffset ?? null);
-  const fitToCell = (name = '') => (target === null ? { name: '', fontSize: 0 } : cellName(name, target));
-  const recordLabels = Array.from({ length: Math.min(count, MAX_RECORD_LABELS) }, (_, index) => {
-    if (index === MAX_RECORD_LABELS - 1 && count > MAX_RECORD_LABELS) return `+${count - index}`;
-    return fitToCell(part?.names?.[index]).name || (baseOffset === null ? '•' : String(baseOffset + index));
+  const anchor = anchorOf(stage, requester);
+  return message.parts.flatMap((part) => {
+    const target = panelOf(stage, responder, part.partition);
+    if (!anchor || !target) return [];
+    const readFrom = message.kind.startsWith('produce')
+      ? null
+      : (part.baseOffset ?? part.fetchOffset ?? target.replica.logEndOffset);
+    const route = roundedRoute(clientCorners(stage, anchor, target, readFrom), 0.5 * stage.layout.em);
+    // The held messages of a connection queue around the middle of their route, the oldest in front.
+    const queue = board.messages.filter(({ held, from, to }) => held && from === message.from && to === message.to);
+    const fromMiddle = message.held ? ((queue.length - 1) / 2 - queue.indexOf(message)) * stage.layout.lane : 0;
+    return spriteOf(
+      stage,
+      message,
+      part,
+      { route, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) },
+      true,
+    );
   });
-  const [longest = ''] = recordLabels.toSorted((a, b) => b.length - a.length);
-  const { cellWidth = 0, cellHeight = 0 } = target?.grid ?? {};
-  const fontSize = Math.max(MIN_FONT_SIZE, fitToCell(longest).fontSize * scale);
-  const cell = { width: cellWidth * (longest.length > 2 ? 1 : scale), height: cellHeight * scale, fontSize };
-  const heldWidth = Math.max(CHIP_HEIGHT * layout.em, chipWidth(longest, MIN_FONT_SIZE));
-  return {
-    key: `${view.key}|${target?.partition.name}`,
-    view,
-    part,
-    boardTime: frame.board.time,
-    glyph,
-    recordLabels,
-    recordState: isForConsumer ? 'below' : 'above',
-    cell: view.held ? { width: heldWidth, height: CHIP_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE } : cell,
-    epochColor: (target?.records.find(({ offset }) => offset === baseOffset) ?? target)?.epochColor ?? 0,
-    maxX: target !== null && view.kind === 'fetch-answer' ? right(target.rect) : layout.width,
-    label: part?.error ?? (view.held ? heldLabel(view) : ''),
-    hasTrail: true,
-    route,
+}
+
+/** Messages about the cluster travel in a gutter, or else in a trunk. */
+function controlRoute(stage: StageWithArrows, message: MessageView) {
+  const { plan, layout, grids } = stage;
+  const { requester, responder } = endpointsOf(message);
+  const ofExtension = plan.extensions.map(({ route }) => route?.(requester, responder, stage)).find(Boolean);
+  if (ofExtension) return ofExtension;
+  const rowOf = (node: string): Rect | undefined =>
+    layout.rows[plan.brokers.findIndex((broker) => broker.node === node)];
+  const [fromCard, toCard] = [requester, responder].map((node) => anchorOf(stage, node));
+  const [fromRow, toRow] = [requester, responder].map(rowOf);
+  const card = fromCard ?? toCard;
+  if (!(fromCard ?? fromRow) || !(toCard ?? toRow) || (fromCard && toCard) || requester === responder) return null;
+  const gutter = layout.format === 'wide' ? gutterX(stage, card ? card.x < layout.body.x : false) : null;
+  const x = gutter ?? grids.findLast(({ trunkX }) => trunkX !== null)?.trunkX ?? null;
+  if (x === null) return null;
+  const atRow = (row: Rect | undefined) => {
+    const { y } = middle(row ?? layout.body);
+    return { x: gutter === null ? x : x + Math.sign(layout.body.x - x) * 0.4 * layout.em, y };
   };
+  return routeVia(fromCard ?? atRow(fromRow), x, toCard ?? atRow(toRow), 0.5 * layout.em);
+}
+
+/** The messages to draw, those that matter most first. */
+export function spritesOf(stage: StageWithArrows): Sprite[] {
+  const { plan } = stage;
+  const { frame } = plan;
+  const sprites = frame.board.messages.flatMap((message): Sprite[] => {
+    if (isRoutine(message, plan) && !frame.idleMessages) return [];
+    if (message.kind.startsWith('fetch')) return isLayerDrawn(frame, 'fetches') ? fetchSprites(stage, message) : [];
+    if (isAboutRecords(message)) return clientSprites(stage, message);
+    const route = isLayerDrawn(frame, 'controller') ? controlRoute(stage, message) : null;
+    return route ? [spriteOf(stage, message, null, { route }, !message.idle)] : [];
+  });
+  const rank = ({ glyph }: Sprite) => ['done', 'error', null].indexOf(glyph);
+  // While a wait is shortened, passing messages would only flicker.
+  return sprites.filter(({ view }) => view.held || view.transfer || !frame.skipsWait).sort((a, b) => rank(b) - rank(a));
+}
+
+export const trailPaths = (sprites: readonly Sprite[]): Path[] =>
+  sprites.flatMap(({ hasTrail, route, em }) =>
+    hasTrail ? { d: svgPath(trimRoute(route, 0, 0.2 * em)), look: 'trail' as const } : [],
+  );
+
+/** The messages at a time. Where two meet, the one that matters less is left out while they pass. */
+export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {
+  const shapes: Shape[] = [];
+  for (const sprite of sprites) {
+    const { shape, glyph, em } = sprite;
+    const { width, height } = shape.rect;
+    const position = positionAt(sprite, time, reducedMotion);
+    const rect = rectAround(position, width, height);
+    if (shapes.some((other) => overlaps(other.rect, rect))) continue;
+    const paths = glyph && glyphPaths(glyph, { x: width / 2, y: height / 2 }, Math.round(position.angle), em);
+    shapes.push({ ...shape, rect, ...(paths && { paths }) });
+  }
+  return shapes;
 }

@@ -6,16 +6,10 @@ import { isInternal } from '../../model/subjects/partition_name';
 import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
-import { isHighlighted } from './subjects';
+import { isHighlighted, isLayerDrawn } from './subjects';
 
 /** The brokers, sorted by rack and id. Brokers without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
-
-/** Whether the row of broker `id` is above that of `otherId`. True if either broker does not exist. */
-export function isRowAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
-  const [upper, lower] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
-  return upper === undefined || lower === undefined || byRack(upper, lower) < 0;
-}
 
 function byRack(a: BrokerView, b: BrokerView): number {
   if (a.rack === b.rack) return a.id - b.id;
@@ -33,37 +27,62 @@ export function allPartitions({ board, timeline: { partitions } }: Frame): reado
   return all.some(isInternal) ? [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)] : all;
 }
 
+/** The partition that the send button sends to: the one that the user has picked, or else the first. */
+export function sendPartition(frame: Frame): string | undefined {
+  const ordinary = allPartitions(frame).filter((name) => !isInternal(name));
+  return ordinary.find((name) => name === frame.openPartition) ?? ordinary[0];
+}
+
+/** Whether the user has picked a partition, or the caption is about it. */
+export function isWanted({ openPartition, focus, caption }: Frame, name: string): boolean {
+  const isOfNamedTopic = caption?.subjects.topics.some((topic) => name.startsWith(`${topic}-`)) ?? false;
+  return name === openPartition || focus.includes(name) || isOfNamedTopic;
+}
+
 /**
- * Up to `count` partitions: those that the user picked or the caption mentions (`frame.focus`), and their neighbours.
- * An internal partition is shown only if picked or mentioned, in the last column.
+ * The partitions for the stage, the most important first: the one that the user picked, those that the caption is
+ * about, those that have records, and then their neighbours. An internal one is shown only if it is wanted.
  */
-export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): string[] {
+export function partitionsOnStage(frame: Frame): string[] {
+  const { board, openPartition, focus, isFreePlay } = frame;
   const all = allPartitions(frame);
-  const picked = all.filter((name) => name === frame.openPartition);
-  // With only one column, the user's pick wins even over an internal topic that the caption mentions.
-  const wanted = picked.length === count ? picked : [...picked, ...frame.focus.filter((name) => all.includes(name))];
   const ordinary = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
-  const internal = wanted.filter((name) => !ordinary.includes(name)).slice(0, 1);
-  const ordinaryCount = count - internal.length;
-  if (ordinaryCount === 0) return internal;
-  const wantedIndexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
-  // Neighbours fill the remaining columns. They come from the page (group of `ordinaryCount`) with the first wanted
-  // partition.
-  const [firstWanted = 0] = wantedIndexes;
-  const pageStart = clamp(firstWanted - (firstWanted % ordinaryCount), 0, ordinary.length - ordinaryCount);
-  const neighbours = Array.from({ length: ordinaryCount }, (_, column) => pageStart + column);
-  const chosen = [...new Set([...wantedIndexes, ...neighbours])].slice(0, ordinaryCount).sort((a, b) => a - b);
-  return [...chosen.flatMap((index) => ordinary[index] ?? []), ...internal];
+  const picked = isFreePlay ? [openPartition, sendPartition(frame)] : [openPartition];
+  const named = [...picked, ...focus].flatMap((name) => (name && all.includes(name) ? name : []));
+  // A topic that the caption merely names gets a column only beside a single other partition.
+  const ofNamedTopics = ordinary.length > 1 ? [] : all.filter((name) => isWanted(frame, name));
+  const wanted = [...named, ...ofNamedTopics];
+  const internal = wanted.find((name) => !ordinary.includes(name));
+  // Which partitions a large cluster's board has depends on this choice, so it cannot depend on them.
+  const listed = board.topics.length > 0 ? [] : board.partitions;
+  const withRecords = listed.flatMap(({ name, replicas }) =>
+    replicas.some(({ logEndOffset }) => logEndOffset > 0) ? name : [],
+  );
+  const first = Math.max(0, ordinary.indexOf(wanted.find((name) => ordinary.includes(name)) ?? ''));
+  const pageStart = clamp(first - (first % MAX_STAGE_PARTITIONS), 0, ordinary.length - MAX_STAGE_PARTITIONS);
+  const neighbours = ordinary.slice(pageStart, pageStart + MAX_STAGE_PARTITIONS);
+  const candidates = [...new Set([...wanted, ...withRecords, ...neighbours])];
+  return candidates.filter((name) => name === internal || ordinary.includes(name)).slice(0, MAX_STAGE_PARTITIONS);
+}
+
+/** From left to right. */
+export function inBoardOrder(frame: Frame, partitions: readonly PartitionView[]): PartitionView[] {
+  const all = allPartitions(frame);
+  return partitions.toSorted((a, b) => all.indexOf(a.name) - all.indexOf(b.name));
 }
 
 export const partitionViews = ({ board }: Frame, names: readonly string[]): PartitionView[] =>
   names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
 
-/** A large cluster shows only the brokers of one partition, and those that the caption mentions. */
-export function brokersOnStage(frame: Frame): BrokerView[] {
+/**
+ * A large cluster shows only the brokers of one partition, and those that the caption mentions. Without the layer of
+ * followers, only those that lead are left.
+ */
+export function brokersOnStage(frame: Frame, partitions: readonly PartitionView[]): BrokerView[] {
   const all = brokersInOrder(frame.board);
+  if (partitions.length > 0 && !isLayerDrawn(frame, 'followers'))
+    return all.filter(({ id }) => partitions.some(({ leader, assigned }) => id === (leader ?? assigned[0])));
   if (all.length <= MAX_STAGE_BROKERS) return all;
-  const [partition] = partitionViews(frame, partitionsOnStage(frame, 1));
-  const ids = partition?.replicas.map(({ broker }) => broker) ?? all.slice(0, MAX_STAGE_BROKERS).map(({ id }) => id);
+  const ids = partitions[0]?.assigned ?? all.slice(0, MAX_STAGE_BROKERS).map(({ id }) => id);
   return all.filter(({ id, node }) => ids.includes(id) || isHighlighted(frame, node));
 }

@@ -2,7 +2,9 @@
 // draws some only then. The story language calls a subject a sign if it is a kind of element, such as `epochs` or
 // `racks` (docs/stories.md).
 
-import type { RackView, SignName } from '../../engine/view';
+import type { LayerName, RackView, SignName } from '../../engine/view';
+import { language } from '../../text/language';
+import { englishTextOf } from '../../text/translation';
 import type { Frame } from '../frame';
 
 export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.subjects.signs.includes(sign) ?? false;
@@ -17,6 +19,20 @@ export const isAnyCaptionAbout = ({ timeline }: Frame, sign: SignName): boolean 
 /** Whether a story's caption names one of Kafka's settings. Such names are the same in every language. */
 export const captionMentions = ({ caption, isFreePlay }: Frame, setting: string): boolean =>
   !isFreePlay && `${caption?.headline} ${caption?.text}`.includes(setting);
+
+/** The words of a story's caption, among which are the names of the records that it speaks of. */
+export function namesInCaption({ caption, isFreePlay }: Frame): string[] {
+  const text = language ? englishTextOf(caption) : `${caption?.headline} ${caption?.text}`;
+  return isFreePlay ? [] : (text.match(/[\w-]+/g) ?? []);
+}
+
+/** Whether a layer that the stage usually has is drawn. A story's `draw` line may leave it out. */
+export const isLayerDrawn = ({ board: { layers }, internals }: Frame, layer: LayerName): boolean =>
+  layers === undefined || internals || layers.includes(layer) || layers.includes('all');
+
+/** Whether a layer that the stage usually lacks is drawn: the caption is about it, or a `draw` line names it. */
+export const isLayerRequested = (frame: Frame, layer: LayerName & SignName): boolean =>
+  frame.board.layers?.includes(layer) || (isCaptionAbout(frame, layer) && isLayerDrawn(frame, 'all'));
 
 /** Whether the caption mentions a process, given by its node name such as `b1`. */
 export const isHighlighted = ({ caption, focus }: Frame, node: string): boolean =>

@@ -45,9 +45,7 @@ const MAX_SAMPLES = 100;
  */
 export function frameWithRecords(owner: { viewport: Viewport }, makeFrame: () => Frame): Frame {
   const frame = makeFrame();
-  const inCaption = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
-  const partitions = [...partitionsOnStage(frame), ...inCaption.map(({ name }) => name)];
-  const viewport = viewportOf(frame, partitions, RECORDS_PER_LOG);
+  const viewport = viewportOf(frame, partitionsOnStage(frame).toSorted(), RECORDS_PER_LOG);
   if (JSON.stringify(viewport) === JSON.stringify(owner.viewport)) return frame;
   owner.viewport = viewport;
   return makeFrame();

@@ -4,12 +4,12 @@
 
 import type { Board } from '../../engine/view';
 import { emptyViewport } from '../../engine/viewport';
-import { middle, type Rect } from '../../scene/geometry';
+import { inflate, middle, type Rect } from '../../scene/geometry';
 import { healthMapPaths, overviewScene, tileLabel } from '../../scene/overview';
 import type { TileScene } from '../../scene/tile';
 import { boardWords } from '../../text/labels/board';
 import { topicSummary } from '../../text/overview';
-import { inset, type Pen, translation } from './pen';
+import { type Pen, translation } from './pen';
 
 /** Sizes in px. */
 const FONT_SIZE = 13;
@@ -34,7 +34,7 @@ export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): numb
     pen.text(topicSummary(topic), rowPart(width / 2, y, width / 2), { anchor: 'end', size: FONT_SIZE });
     const transform = translation({ x: 0, y: y + ROW_HEIGHT });
     const degraded = underReplicated + underMinIsr;
-    pen.path(healthy, { fill: 'epoch-0', opacity: 0.3 }, { transform });
+    pen.path(healthy, { fill: 'accent', opacity: 0.3 }, { transform });
     pen.path(degraded, { fill: 'warning', stroke: 'warning' }, { transform, 'fill-rule': 'evenodd' });
     pen.path(leaderless, { stroke: 'error', strokeWidth: 2 }, { transform });
     y += ROW_HEIGHT + Math.ceil(topic.health.length / cellsPerLine) * MAP_CELL + MAP_GAP;
@@ -61,21 +61,21 @@ export function drawTileGrid(pen: Pen, board: Board, width: number): number {
     const name = `${boardWords.broker({ id: broker.id })} ${stateLabel}`.trim();
     pen.text(name, rowPart(0, y, NAMES_WIDTH), { size: FONT_SIZE, colour: stateLabel ? 'warning' : 'ink' });
     for (const { column, tile } of tiles)
-      drawTile(pen, tile, cell(column, y), [tileLabel(tile, columnWidth / FONT_SIZE)]);
+      drawTile(pen, tile, cell(column, y), tileLabel(tile, columnWidth / FONT_SIZE));
     y += ROW_HEIGHT;
   }
   return y;
 }
 
 /** The role `believes` is a former leader that still believes that it leads. */
-export function drawTile(pen: Pen, tile: TileScene, rect: Rect, lines: string[]): void {
-  const { role, isOutOfIsr, diverges, recordsBehind, epochColor } = tile;
-  const box = inset(rect, 1);
+function drawTile(pen: Pen, tile: TileScene, rect: Rect, label: string): void {
+  const { role, isOutOfIsr, diverges, recordsBehind } = tile;
+  const box = inflate(rect, -1);
   const isLeader = role === 'leader';
   const dashed = isOutOfIsr || role === 'believes';
-  const bar = recordsBehind > 0 ? { fill: 'warning', opacity: 0.35 } : { fill: `epoch-${epochColor}`, opacity: 0.2 };
+  const bar = recordsBehind > 0 ? { fill: 'warning', opacity: 0.35 } : { fill: 'accent', opacity: 0.2 };
   if (role === 'offline') bar.fill = 'wire';
   pen.box({ ...box, width: box.width * tile.filledShare }, 'chip', isLeader ? { fill: bar.fill } : bar);
-  const style = { stroke: dashed ? 'warning' : 'wire', dashed, size: FONT_SIZE, colour: isLeader ? 'on-epoch' : 'ink' };
-  pen.badge(box, 'chip', diverges ? { ...style, stroke: 'error' } : style, ...lines.map((text) => ({ text })));
+  pen.box(box, 'chip', { stroke: dashed || diverges ? 'warning' : 'wire', strokeWidth: diverges ? 2 : 1, dashed });
+  pen.text(label, middle(box), { anchor: 'middle', size: FONT_SIZE, colour: isLeader ? 'on-accent' : 'ink' });
 }

@@ -12,11 +12,11 @@ export type Theme = 'light' | 'dark';
 const COLOUR_TOKEN = /--(?:hw-)?(?<name>[\w-]+): .*light-dark\((?<light>#\w+), (?<dark>#\w+)\)(?: (?<percent>\d+)%)?/g;
 const colourTokens = new Map([...tokens.matchAll(COLOUR_TOKEN)].map(({ groups }) => [groups?.name, groups]));
 
-/** Returns `#rrggbb` for the name of a token, such as `epoch-0`, or for a mix of two, such as `epoch-0 8% card`. */
+/** Returns `#rrggbb` for the name of a token, such as `ink`, or for a mix of two, such as `accent 8% card`. */
 export function hexColour(name: string, theme: Theme): string {
   const [, top, percent, background] = name.match(/^(\S+) (\d+)% (\S+)$/) ?? [];
   if (top && background) return mix(hexColour(top, theme), Number(percent), hexColour(background, theme));
-  const token = colourTokens.get(name);
+  const token = colourTokens.get(name === 'on-epoch' ? 'on-accent' : name);
   if (!token?.[theme]) throw new Error(`There is no colour ${name}`);
   return token.percent ? mix(token[theme], Number(token.percent), hexColour('paper', theme)) : token[theme];
 }

@@ -3,10 +3,8 @@
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { pictureLimitWords } from '../../text/labels/picture_limit';
-import { EPOCH_COLOUR_COUNT } from '../../tokens/tokens';
 import { type AnimationFrames, FRAME_MS, LAST_FRAME_MS } from './interval';
 import { hexColour, rgbOf, type Theme } from './palette';
-import { HIGHLIGHT } from './pen';
 import { commonSizes, type Picture, renderPicture, type Shot } from './picture';
 
 /** Safari cannot draw a canvas above the PNG limit. */
@@ -96,11 +94,12 @@ function frameIndexer(colours: number[][]): (rgba: Uint8Array | Uint8ClampedArra
  * backgrounds.
  */
 function colourTable(theme: Theme): number[][] {
-  const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `epoch-${index}`);
-  const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error', 'good', ...epochs];
+  const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error'];
+  const grounds = ['paper', 'card', 'raised', 'panel', 'line', 'hatch'];
   const names = [
-    ...['paper', 'card', 'raised', 'panel', 'line', 'hatch', 'on-epoch', HIGHLIGHT, ...inks],
-    ...epochs.flatMap((epoch) => ['8% card', '14% paper', '20% paper', '40% paper'].map((mix) => `${epoch} ${mix}`)),
+    ...[...grounds, 'on-accent', ...inks],
+    // The water is translucent.
+    ...[...grounds, 'ink'].map((ground) => `water 15% ${ground}`),
     ...inks.flatMap((ink) => [25, 40, 55, 70, 85].map((percent) => `${ink} ${percent}% card`)),
   ];
   return [...new Set(names.map((name) => hexColour(name, theme)))].map(rgbOf);

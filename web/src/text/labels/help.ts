@@ -6,7 +6,7 @@ import { text } from '../phrases';
 export const helpWords = labelFile('help', {
   title: "Help",
   description: "A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.",
-  howToRead: "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. Internals adds a line under each follower's log that says how far the leader knows it to be.",
+  howToRead: "On the stage each row is a broker with its copy of the log, a box per record. Committed records are filled and stand in water, up to the high watermark; outlined ones are not committed yet. Amber is a fault, and red a loss or a refusal. An arrow is a follower asking the leader for an offset. Internals adds each replica's offsets and epochs, and how far the leader knows it to be.",
   conformance: "How the model compares with a real Kafka cluster",
   gallery: "Every story, with the code to embed it",
   globalKeys: "Keys that work anywhere",

@@ -14,7 +14,6 @@ export const internalsWords = labelFile('internals', {
   notHeardYet: "leader has not heard from it",
   followerLag: ($: { micros: number }) => (text`late ${functions.DURATION($.micros)}`),
   highWatermarkWaitsFor: ($: { ids: readonly (number | string)[] }) => ((functions.COUNT($.ids) === 0 ? "HW waits for no follower" : functions.COUNT($.ids) === 1 ? text`HW waits for broker ${$.ids}` : text`HW waits for brokers ${$.ids}`)),
-  leaderKnowledge: ($: { offset: Value; follower: Value }) => (($.offset === -1 ? text`The leader has not heard from broker ${$.follower} in this epoch` : text`Broker ${$.follower}'s last fetch told the leader that it has everything below ${$.offset}`)),
   active: "active",
   metadata: "metadata",
   metadataOffset: ($: { offset: Value }) => (text`offset ${$.offset}`),

@@ -28,5 +28,4 @@ export const overviewWords = labelFile('overview', {
     underMinIsr: text`${$.count} under min ISR`,
     underReplicated: text`${$.count} under-replicated`,
   }),
-  noRack: "no rack",
 });

@@ -32,9 +32,9 @@ export const resourceWords = labelFile('resource', {
   halted: ($: { usage: Value }) => ([text`halted, disk full: ${$.usage}`, "halted: disk full"] as [string, string]),
   usage: ($: { used: Value; capacity: Value }) => (text`${$.used} of ${$.capacity}`),
   recovery: ($: { micros: number; bytes: Value }) => ([text`recovering its log: ${$.bytes} to read, ${functions.DURATION($.micros)} left`, text`recovering, ${functions.DURATION($.micros)} left`] as [string, string]),
-  sameFetch: "same fetch",
   sizeOfEach: ($: { size: Value }) => (text`${$.size} each`),
   behind: ($: { bytes: Value }) => (text`${$.bytes} behind`),
   catchingUp: ($: { rate: Value; micros: number }) => ([text`copies ${$.rate}/s, ${functions.DURATION($.micros)} left`, text`${$.rate}/s, ${functions.DURATION($.micros)} left`] as [string, string]),
   notCatchingUp: ($: { rate: Value; writes: Value }) => ([text`not catching up: copies ${$.rate}/s, writes add ${$.writes}/s`, text`copies ${$.rate}/s, writes ${$.writes}/s`, "not catching up"] as [string, string, string]),
+  noRack: "no rack",
 });

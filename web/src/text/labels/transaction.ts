@@ -23,7 +23,5 @@ export const transactionWords = labelFile('transaction', {
   openCell: "open",
   commitCell: ["commit", "✓"] as [string, string],
   abortCell: ["abort", "✕"] as [string, string],
-  commitKey: "✓ commit marker",
-  abortKey: "✕ abort marker",
   producerId: ($: { id: Value }) => (text`producer ${$.id}`),
 });

@@ -1,135 +1,183 @@
-// Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage,
-// and below them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
+// Adds consumer groups and transactions to the stage: a card for each group with its members, the state and the buttons
+// of a transactional producer, the marks of saved offsets, and the last stable offset.
 
-import type { Board, GroupView, Question } from '../../../engine/view';
-import { groupLagLabel, groupStateLabel, memberLines } from '../../../text/group_stage';
-import { groupWords as text } from '../../../text/labels/group';
-import type { Frame } from '../../frame';
-import { bottom, clamp, type Rect, right } from '../../geometry';
-import type { ClientScene } from '../clients';
-import { type Shape, type StageLayout, smallFontSize } from '../layout';
-import { arrangeRecords, RECORD_LINE_HEIGHT, readRecords } from '../record_list';
-import { isAnyCaptionAbout, isHighlighted } from '../subjects';
+import type { GroupView, PartitionView, ProducerView, Question } from '../../../engine/view';
+import { isForCoordinator, messageLabel } from '../../../text/coordination';
+import {
+  coordinatorRecordLabel,
+  groupLagLabel,
+  groupStateLabel,
+  lastStableLabels,
+  memberLines,
+  transactionCellLabels,
+} from '../../../text/group_stage';
+import { labelFor } from '../../../text/label_file';
+import { groupWords as words } from '../../../text/labels/group';
+import { stageWords } from '../../../text/labels/stage';
+import { transactionWords } from '../../../text/labels/transaction';
+import { isSelected } from '../../frame';
+import { FOCUSABLE, type Shape } from '../../shape';
+import { readNotes } from '../clients';
+import { type Note, notesOf } from '../notes';
+import type { Card, Extension, Mark, StagePlan } from '../plan';
+import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../subjects';
 
-export interface GroupScene {
-  group: GroupView;
-  card: Rect;
-  head: Rect;
-  title: string;
-  lag: string;
-  /** What the "Why?" button beside the lag asks. */
-  question: Question | undefined;
-  /** Lines that name its coordinator and any unusual state. */
-  status: string[];
-  isWarning: boolean;
-  members: ClientScene[];
-  /** The button that adds a member, and the story lines that it runs. */
-  addButton: { rect: Rect; lines: string } | null;
-}
-
-type CardLayout = Pick<GroupScene, 'card' | 'head' | 'members' | 'addButton'>;
-
-/** Only the newest groups are shown. The Internals layer lists all. */
+/** Only the newest groups are shown. Internals lists all. */
 const MAX_GROUPS = 2;
-const MAX_RECORD_LINES = 2;
-/** The width of a card beside the brokers, and the heights of its parts, in em of the small text. */
-export const GROUP_WIDTH = 13.4;
-const HEIGHT_BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
-/**
- * For a card below the brokers, in em: the heights of its heading and of the whole card, and the spacing of its
- * members.
- */
-const SIZE_BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
-const GAP = 0.4;
+/** Above every record that a member has read. */
+const MEMBER_PRIORITY = 6;
 
-export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
-
-/** The height in em that so many groups need below the brokers. */
-export const heightOfGroups = (count: number, shape: Shape) => (shape === 'wide' ? 0 : count * (SIZE_BELOW.card + GAP));
-
-/** `height` is the height available to all cards on a wide stage. */
-export function groupScenes(frame: Frame, { body, em, quorumWidth, width, shape }: StageLayout, height: number) {
-  const groups = groupsOnStage(frame.board);
-  const x = right(body) + quorumWidth + 2 * GAP * em;
-  let y = shape === 'wide' ? body.y : bottom(body) + GAP * em;
-  return groups.map((group): GroupScene => {
-    const column = { x, y, width: width - x, height: height / groups.length - GAP * em };
-    const places =
-      shape === 'wide'
-        ? placeBeside(frame, group, column, smallFontSize(em))
-        : placeBelow(frame, group, { x: 0, y, width, height: SIZE_BELOW.card * em }, em);
-    y = bottom(places.card) + GAP * em;
-    const hiddenMemberCount = group.members.length - places.members.length;
-    const epoch = isAnyCaptionAbout(frame, 'generation') ? text.epochLabel(group) : '';
-    const detail =
-      groupStateLabel(group) || (hiddenMemberCount > 0 ? text.moreMembers({ count: hiddenMemberCount }) : epoch);
-    return {
-      ...places,
-      group,
-      title: text.name({ name: group.name }),
-      lag: groupLagLabel(group),
-      question: frame.canAct ? lagQuestion(group) : undefined,
-      status: [text.coordinator(group), detail].filter(Boolean),
-      isWarning: group.coordinator === null || groupStateLabel(group) !== '',
-    };
-  });
-}
-
-/** A tall card with its members one below the other, and a button to add one if there is space. */
-function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): CardLayout {
-  const gap = GAP * fontSize;
-  const buttonHeight = HEIGHT_BESIDE.button * fontSize;
-  const head = { ...column, height: HEIGHT_BESIDE.head * fontSize };
-  const inner = { x: column.x + gap, width: column.width - 2 * gap };
-  const slot = (y: number, height: number) => ({ ...inner, y, height: height - gap });
-  const freeHeight = column.height - head.height;
-  const spareEms = (freeHeight - buttonHeight) / group.members.length / fontSize - HEIGHT_BESIDE.member;
-  const maxLines = clamp(Math.floor(spareEms / RECORD_LINE_HEIGHT), 0, MAX_RECORD_LINES);
-  const wantedHeight = (HEIGHT_BESIDE.member + maxLines * RECORD_LINE_HEIGHT) * fontSize;
-  const memberHeight = clamp(wantedHeight, HEIGHT_BESIDE.minMember * fontSize, freeHeight / group.members.length);
-  const count = Math.floor(freeHeight / memberHeight + 0.01);
-  const partitions = frame.board.partitions.map(({ name }) => name);
-  const members = membersOf(frame, group, count).map(({ consumer, ...member }, index) => {
-    const rect = slot(bottom(head) + index * memberHeight, memberHeight);
-    const space = { width: rect.width - 0.6 * fontSize, maxLines, fontSize };
-    return { ...member, rect, recordLines: consumer ? arrangeRecords(readRecords(consumer, partitions), space) : [] };
-  });
-  const membersBottom = bottom(head) + members.length * memberHeight;
-  const lines = frame.canAct && membersBottom + buttonHeight <= bottom(column) ? group.addMember : null;
-  const addButton = lines === null ? null : { rect: slot(membersBottom, buttonHeight), lines };
-  const card = { ...column, height: membersBottom - column.y + (addButton ? buttonHeight : 0) };
-  return { card, head, members, addButton };
-}
-
-/** A wide card with its members side by side. */
-function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): CardLayout {
-  const head = { ...card, height: SIZE_BELOW.head * em };
-  const padding = SIZE_BELOW.padding * em;
-  const fittingMembers = membersOf(frame, group, Math.floor(card.width / (SIZE_BELOW.minMemberWidth * em)));
-  const step = (card.width - padding) / fittingMembers.length;
-  const slot = { y: bottom(head), width: step - padding, height: card.height - head.height - padding };
-  const members = fittingMembers.map((member, index) => ({ ...member, rect: { ...slot, x: padding + index * step } }));
-  return { card, head, members, addButton: null };
-}
-
-/** The first `count` members as clients that still need a place, each with its consumer. */
-function membersOf(frame: Frame, group: GroupView, count: number) {
-  return group.members.slice(0, Math.max(0, count)).map((member) => {
-    const { node } = member;
-    const consumer = frame.board.consumers.find((candidate) => candidate.node === node);
-    const lines = consumer === undefined ? [] : memberLines(consumer, member);
-    if (consumer?.isolation === 'read_committed' && lines.length === 1) lines.push(consumer.isolation);
-    // A consumer has a `state` only while it is not running.
-    const variant = consumer?.state === undefined ? 'member' : 'member down';
-    const client = { kind: 'consumer', node, name: node, lines, variant } as const;
-    return { ...client, isHighlighted: isHighlighted(frame, node), consumer };
-  });
-}
-
-/**
- * Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance.
- */
+/** Asks why a group lags, preferably on a partition that does. Without offsets it asks about the rebalance. */
 function lagQuestion({ name: group, offsets }: GroupView): Question {
   const partition = (offsets.find(({ lag }) => lag !== 0) ?? offsets[0])?.partition;
   return partition === undefined ? { kind: 'rebalance', group } : { kind: 'lag', group, partition };
 }
+
+function memberNotes({ frame, partitions }: StagePlan, member: GroupView['members'][number]): Note[] {
+  const { node } = member;
+  const consumer = frame.board.consumers.find((candidate) => candidate.node === node);
+  if (consumer === undefined) return [];
+  const entity = { kind: 'consumer', node } as const;
+  const attributes = { ...FOCUSABLE, 'data-selected': isSelected(frame, entity) };
+  const look = isHighlighted(frame, node) ? 'strongAccent' : 'strong';
+  const isHealthy = consumer.state === undefined && member.polling;
+  return [
+    {
+      part: 'member',
+      wordings: [node],
+      look,
+      startsLine: true,
+      priority: MEMBER_PRIORITY,
+      attributes,
+      interaction: { entity },
+    },
+    ...notesOf(memberLines(consumer, member), { look: isHealthy ? 'plain' : 'fault', priority: MEMBER_PRIORITY - 0.5 }),
+    ...notesOf([consumer.isolation === 'read_committed' && consumer.isolation]),
+    ...readNotes(frame, consumer, partitions),
+  ];
+}
+
+function groupCard(plan: StagePlan, group: GroupView): Card {
+  const { frame, hasButtons } = plan;
+  const { name, members, coordinator, loading, addMember } = group;
+  const state = groupStateLabel(group);
+  const why: Note = {
+    part: 'why',
+    wordings: frame.canAct ? [stageWords.why] : [],
+    look: 'accent',
+    attributes: { ...FOCUSABLE, 'aria-label': words.whyLag({ name }) },
+    interaction: { intent: { kind: 'ask', question: lagQuestion(group) } },
+  };
+  const priority = MEMBER_PRIORITY - 1;
+  const notes = [
+    ...notesOf([groupLagLabel(group)], { part: 'lag', look: 'plain', priority }),
+    why,
+    ...notesOf([words.coordinator({ coordinator, loading })], {
+      look: coordinator === null ? 'fault' : 'quiet',
+      priority,
+    }),
+    ...notesOf([state], { look: 'fault', priority }),
+    ...notesOf([isAnyCaptionAbout(frame, 'generation') && words.epochLabel(group)], { priority }),
+    ...members.flatMap((member) => memberNotes(plan, member)),
+  ];
+  const buttons =
+    hasButtons && addMember ? [{ label: words.addMember, description: words.addMember, line: addMember }] : [];
+  const nodes = members.map(({ node }) => node);
+  const broker =
+    plan.cards.find((card) => card.nodes.some((node) => nodes.includes(node)) && card.broker)?.broker ?? null;
+  const isAlone = members.length === 1;
+  return {
+    kind: 'group',
+    nodes,
+    title: words.name({ name }),
+    entity: { kind: 'group', name },
+    notes,
+    buttons,
+    broker: isAlone ? broker : null,
+  };
+}
+
+function withTransaction(card: Card, { node, transaction, controls = [] }: ProducerView, hasButtons: boolean): Card {
+  const { state, exception } = transaction ?? {};
+  const notes = [
+    ...notesOf([state && transactionWords.state[state]], { look: 'plain', priority: MEMBER_PRIORITY }),
+    ...notesOf([exception], { look: 'loss', priority: MEMBER_PRIORITY, startsLine: true }),
+  ];
+  const buttons = (hasButtons ? controls : []).map(({ command, line }) => {
+    const verb = labelFor(transactionWords.buttons, command.replace('transaction ', '')) ?? command;
+    return { label: verb, description: transactionWords.buttonLabel({ verb, node }), line };
+  });
+  return { ...card, notes: [...notes, ...card.notes], buttons };
+}
+
+/** The leader's last stable offset while an open transaction holds it back. */
+function heldBack({ replicas }: PartitionView) {
+  const { holder, lastStableOffset: offset = null } = replicas.find(({ standing }) => standing === 'leads') ?? {};
+  return holder === undefined || offset === null ? null : { holder, offset };
+}
+
+export const groupsAndTransactions: Extension = {
+  plan(plan) {
+    const { frame, hasButtons } = plan;
+    const { groups = [], producers } = frame.board;
+    const groupCards = isLayerDrawn(frame, 'consumer')
+      ? groups.slice(-MAX_GROUPS).map((group) => groupCard(plan, group))
+      : [];
+    const isMember = ({ kind, nodes }: Card) =>
+      kind === 'consumer' && groupCards.some((group) => group.nodes.includes(nodes[0] ?? ''));
+    const cards = plan.cards.flatMap((card) => {
+      const producer = producers.find(({ node, transaction }) => transaction && card.nodes.includes(node));
+      if (producer) return withTransaction(card, producer, hasButtons);
+      return isMember(card) ? [] : card;
+    });
+    const firstConsumer = cards.findIndex(({ kind }) => kind === 'consumer');
+    const hasTransactions = producers.some(({ transaction }) => transaction);
+    const memberCount = groupCards.flatMap(({ nodes }) => nodes).length;
+    // A partition is read by one member of each group.
+    const markLines = Math.max(0, plan.markLines - memberCount) + 2 * groupCards.length + Number(hasTransactions);
+    return {
+      ...plan,
+      markLines,
+      cards: cards.toSpliced(firstConsumer < 0 ? cards.length : firstConsumer, 0, ...groupCards),
+    };
+  },
+
+  marks(partition, { frame }) {
+    const { name } = partition;
+    const held = heldBack(partition);
+    const question = { kind: 'last-stable-offset', partition: name } as const;
+    const stable: Mark[] = held
+      ? [{ kind: 'stable', offset: held.offset, wordings: lastStableLabels(held.holder), question }]
+      : [];
+    const saved = (frame.board.groups ?? []).flatMap(({ name: group, offsets }) =>
+      (['saved', 'pending'] as const).flatMap((kind): Mark[] => {
+        const offset = offsets.find((entry) => entry.partition === name)?.[kind] ?? null;
+        const question = { kind: 'lag', group, partition: name } as const;
+        return offset === null ? [] : [{ kind, offset, question, wordings: words[kind]({ offset, group }) }];
+      }),
+    );
+    return [...stable, ...saved];
+  },
+
+  /** What a coordinator's record stores, or a record's part in a transaction. */
+  recordLabel({ gist, nature }) {
+    return [...(gist ? [coordinatorRecordLabel(gist)] : []), ...(nature ? transactionCellLabels(nature) : [])];
+  },
+
+  messageLabel: (message) => (isForCoordinator(message) ? messageLabel(message) : undefined),
+
+  draw({ panels }) {
+    const above = panels.flatMap(({ partition, replica, grid, row }): Shape[] => {
+      const held = replica.standing === 'leads' ? heldBack(partition) : null;
+      if (held === null || held.offset < grid.firstOffset) return [];
+      const rect = {
+        x: grid.xOf(held.offset) - 1.5,
+        y: row.y + grid.cellTop - 4,
+        width: 3,
+        height: grid.cellHeight + 8,
+      };
+      return [{ part: 'stable', rect, look: 'faultBar' }];
+    });
+    return { above };
+  },
+};

@@ -1,0 +1,84 @@
+// The controls that are one press away on the stage: the topic's steppers, the faults of a fetch arrow, and the other
+// ways to send. The popover stays open while a stepper is used, and follows the board.
+
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import type { Stepper, StepperAction } from '../../engine/view';
+import type { Send } from '../../model/store/intent';
+import { clamp } from '../../scene/geometry';
+import { allShapes, type Popover, type Shape } from '../../scene/shape';
+import { stageWords as words } from '../../text/labels/stage';
+import { createElement, scaleOf } from '../nodes';
+
+const GAP_PX = 6;
+
+/** A button at its limit stays focusable, so that the keyboard does not lose its place. */
+function stepper({ name, value, decrease, increase }: Stepper, send: Send): TemplateResult {
+  const button = (symbol: string, label: string, action: StepperAction | null) =>
+    html`<button type="button" aria-label=${label} title=${label} aria-disabled=${action === null}
+      @click=${() => action && send(action)}>${symbol}</button>`;
+  return html`<div class="st-stepper">
+    ${button('−', words.stepperLess[name], decrease)}
+    <span><b>${value}</b> ${words.stepperUnits({ count: value })[name]}</span>
+    ${button('+', words.stepperMore[name], increase)}
+  </div>`;
+}
+
+export class StagePopover {
+  readonly element = createElement('div', 'st-popover');
+  /** The label of the popover that is open, and the rectangle on screen that it belongs to. */
+  #open: { label: string; at: DOMRect } | null = null;
+
+  constructor(private readonly send: Send) {
+    const { element } = this;
+    element.popover = 'auto';
+    element.role = 'dialog';
+    element.addEventListener('beforetoggle', ({ newState }) => {
+      if (newState === 'closed') this.#open = null;
+    });
+    // The stage's own keys and clicks do not apply in here.
+    for (const type of ['click', 'keydown']) element.addEventListener(type, (event) => event.stopPropagation());
+  }
+
+  show(popover: Popover, at: DOMRect): void {
+    const { element } = this;
+    element.togglePopover(false);
+    this.#open = { label: popover.label, at };
+    this.#draw(popover, at);
+    element.showPopover();
+    const { width, height } = element.getBoundingClientRect();
+    const top = at.bottom + GAP_PX + height > innerHeight ? at.top - GAP_PX - height : at.bottom + GAP_PX;
+    const scale = scaleOf(element);
+    element.style.left = `${clamp(at.left, GAP_PX, innerWidth - width - GAP_PX) / scale}px`;
+    element.style.top = `${Math.max(GAP_PX, top) / scale}px`;
+    element.querySelector('button')?.focus();
+  }
+
+  /** Shows what the new picture offers under the same label. If it offers nothing, the popover closes. */
+  update(shapes: readonly Shape[]): void {
+    if (this.#open === null) return;
+    const { label, at } = this.#open;
+    const popover = allShapes(shapes).find(({ interaction }) => interaction?.popover?.label === label)?.interaction
+      ?.popover;
+    if (popover) this.#draw(popover, at);
+    else this.element.togglePopover(false);
+  }
+
+  #draw({ label, steppers = [], actions }: Popover, at: DOMRect): void {
+    const action = ({ label, hint, intent, menu }: Popover['actions'][number]) => {
+      const chosen = menu ? ({ kind: 'menu', target: menu, at } as const) : intent;
+      const run = () => {
+        if (chosen === undefined) return;
+        this.element.hidePopover();
+        this.send(chosen);
+      };
+      return html`<button type="button" title=${hint ?? nothing} aria-disabled=${chosen === undefined}
+        @click=${run}>${label}</button>`;
+    };
+    this.element.ariaLabel = label;
+    render(
+      html`<b class="st-popover-title">${label}</b>
+        ${steppers.map((setting) => stepper(setting, this.send))}${actions.map(action)}`,
+      this.element,
+    );
+  }
+}

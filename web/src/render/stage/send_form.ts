@@ -1,0 +1,32 @@
+// Renders the send button with its choice of acks, in the place that the producer's card keeps for it.
+
+import { live } from 'lit/directives/live.js';
+import { html, nothing } from 'lit/html.js';
+import type { Send } from '../../model/store/intent';
+import type { Acks } from '../../model/subjects/draft';
+import { buttonHeight } from '../../scene/stage/layout';
+import type { StageScene } from '../../scene/stage/scene';
+import { acksNames } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as words } from '../../text/labels/stage';
+import { styled } from '../styled';
+
+export function sendForm({ form, plan: { frame }, layout }: StageScene, send: Send): unknown {
+  if (form === null) return nothing;
+  const { rect, partition } = form;
+  const height = buttonHeight(layout.em);
+  const hasAcks = layout.format !== 'wide' || rect.height > height + 1;
+  const choice = (acks: Acks) => html`<label>
+    <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)}
+      @change=${() => send({ kind: 'draft', change: { acks } })} />
+    <b>${words.acks[acksNames[acks]]}</b> <span>${boardWords.acks({ acks })}</span>
+  </label>`;
+  return html`<div class="st-sender"
+    ${styled(`left:${rect.x}px;top:${rect.y}px;width:${rect.width}px;height:${rect.height}px`)}>
+    <button type="button" class="st-send" ${styled(`height:${height}px`)}
+      @click=${() => send({ kind: 'send-record', partition })}>${words.send}</button>
+    <div class="st-acks" role="radiogroup" aria-label=${words.waitFor} ?hidden=${!hasAcks}>
+      <span aria-hidden="true">${words.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
+    </div>
+  </div>`;
+}

@@ -1,0 +1,75 @@
+// A picture of the stage is a tree of shapes: boxes, texts and paths at known places. The page draws them as DOM nodes
+// and an export as SVG, and neither decides anything about them. Lengths are px from the stage's top left corner.
+
+import type { Stepper } from '../engine/view';
+import type { Intent } from '../model/store/intent';
+import type { Entity } from '../model/subjects/entity';
+import type { MenuTarget } from '../model/subjects/target';
+import type { BoxLook, cornerRadii, PathLook } from '../tokens/looks';
+import type { Rect } from './geometry';
+
+/** What a node does on click, Enter or hover. The first of the actions that is present wins over `entity`. */
+export interface Interaction {
+  /** The broker, record or other thing that the node stands for, and that a click selects. */
+  entity?: Entity;
+  onActivate?: () => void;
+  intent?: Intent;
+  menu?: MenuTarget;
+  popover?: Popover;
+  /** Clicking it brings this partition onto the stage. */
+  opensPartition?: string;
+  tooltip?: string;
+}
+
+/** The controls that are one press away. */
+export interface Popover {
+  /** Also tells it from the stage's other popovers. */
+  label: string;
+  steppers?: readonly Stepper[];
+  /** An action with neither `intent` nor `menu` is disabled. */
+  actions: { label: string; hint?: string; intent?: Intent | undefined; menu?: MenuTarget }[];
+}
+
+/** `d` is SVG path data, relative to the top left corner of its shape. */
+export interface Path {
+  d: string;
+  look: PathLook;
+  interaction?: Interaction;
+}
+
+export interface Shape {
+  /** What it is. On the page it has the class `st-PART`. */
+  part: string;
+  rect: Rect;
+  /** Tells it from siblings of the same part, so that it keeps its node. By default their order does. */
+  key?: string | number;
+  /** A shape with children has no look of its own. */
+  look?: BoxLook;
+  corners?: keyof typeof cornerRadii;
+  /** The leader epoch whose colour is `data`. */
+  epoch?: number | null;
+  /** In degrees, around its middle. */
+  rotation?: number;
+  /** Lines are separated by `\n`, and centred vertically. */
+  text?: string;
+  fontSize?: number;
+  align?: 'start' | 'middle' | 'end';
+  paths?: Path[];
+  children?: Shape[];
+  /** The rest is for the page only. An export leaves out buttons. */
+  isButton?: boolean;
+  attributes?: Record<string, string | number | boolean | null | undefined>;
+  interaction?: Interaction;
+}
+
+/** The attributes of a shape that the arrow keys reach and Enter activates. */
+export const FOCUSABLE = { role: 'button', tabindex: -1 };
+
+/** Every shape of a tree, parents first. */
+export const allShapes = (shapes: readonly Shape[]): Shape[] =>
+  shapes.flatMap((shape) => [shape, ...allShapes(shape.children ?? [])]);
+
+/** A button with a label in the middle. `rest` has at least what it does. */
+export function button(part: string, rect: Rect, text: string, fontSize: number, rest: Partial<Shape>): Shape {
+  return { part, rect, text, fontSize, look: 'button', corners: 'cell', align: 'middle', isButton: true, ...rest };
+}

@@ -1,0 +1,133 @@
+// Racks and network splits get a divider: a heading above a broker's row, with buttons for the whole rack or split.
+
+import type { BrokerView, Control, RackView, SplitView } from '../../engine/view';
+import { labelFor } from '../../text/label_file';
+import { boardWords } from '../../text/labels/board';
+import { resourceWords as text } from '../../text/labels/resource';
+import { nodeName } from '../../text/phrases';
+import { bottom, inflate, type Rect, right } from '../geometry';
+import { button, type Shape } from '../shape';
+import { DIVIDER_HEIGHT } from './layout';
+import { flow, notesOf, PRIORITY } from './notes';
+import type { Extension, PlacedStage, StagePlan } from './plan';
+import { racksOnStage } from './subjects';
+
+export interface Divider {
+  /** A split has no rack, and neither has the heading of the brokers without one. */
+  rack?: string;
+  isSplit?: boolean;
+  title: string;
+  state: string;
+  description: string;
+  controls: readonly Control[];
+}
+
+/** The heading for the rack that begins with this broker, if one does. Brokers without a rack come last. */
+export function rackDivider(
+  racks: readonly RackView[],
+  broker: BrokerView,
+  previous: BrokerView | undefined,
+): Divider[] {
+  if (racks.length === 0 || broker.rack === previous?.rack) return [];
+  const rack = racks.find(({ name }) => name === broker.rack);
+  if (rack === undefined) return [{ title: text.noRack, state: '', description: text.noRack, controls: [] }];
+  const title = boardWords.rack({ rack: rack.name });
+  const states = [text.rackState[rack.state], rack.isolated && text.isolated].filter(Boolean);
+  const description = [title, ...states].join(', ');
+  return [{ rack: rack.name, title, state: states.join(', '), controls: rack.controls, description }];
+}
+
+function splitDivider({ sides, heal }: SplitView): Divider {
+  const [one = '', other = ''] = sides.map((side) => side.map(nodeName).join(', '));
+  const state = sides.map((side) => side.join(' ')).join(' | ');
+  const description = text.splitDescription({ one, other });
+  return { isSplit: true, title: text.split, state, controls: [{ command: 'heal', line: heal }], description };
+}
+
+/**
+ * The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first
+ * row.
+ */
+function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
+  // A side is 0 or 1, so `1 - side` is the opposite one. -1 means that the broker is on neither side.
+  const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
+  const sideAbove = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);
+  const rows = sides.flatMap((side, row) => (side >= 0 && sideAbove(row) === 1 - side ? row : []));
+  return rows.length > 0 ? rows : [0];
+}
+
+/** The dividers above each row. */
+function dividersOf({ frame, brokers }: StagePlan): Divider[][] {
+  const racks = racksOnStage(frame);
+  const { splits = [] } = frame.board;
+  // A rack's own heading already says that it is cut off.
+  const isWholeRack = (side: string[]) =>
+    racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
+  const drawnSplits = splits.filter(({ sides }) => !sides.some(isWholeRack));
+  return brokers.map((broker, row) => [
+    ...drawnSplits.filter((split) => rowsBelowSplit(split, brokers).includes(row)).map(splitDivider),
+    ...rackDivider(racks, broker, brokers[row - 1]),
+  ]);
+}
+
+/** The title is in the first stretch that no arrow crosses, and the buttons that fit are at the end of the widest. */
+function dividerShape(divider: Divider, rect: Rect, { plan, layout, freeStretches }: PlacedStage): Shape {
+  const { em, small, measure } = layout;
+  const { rack, title, state, description, controls } = divider;
+  const line = { y: rect.y + 0.1 * em, height: Math.max(24, rect.height - 0.6 * em) };
+  const [first = rect] = freeStretches;
+  const [widest = rect] = freeStretches.toSorted((a, b) => b.width - a.width);
+  const menu = {
+    label: '…',
+    name: text.moreActions,
+    interaction: { menu: { kind: 'rack', name: rack ?? '' } },
+  } as const;
+  const commands = controls.map(({ command, line }) => {
+    const label = labelFor(text.controls, command) ?? command;
+    return { label, name: label, interaction: { intent: { kind: 'act', line } } as const };
+  });
+  const start = widest.x + (widest === first ? measure(title, small, true) + 1.2 * em : 0);
+  let x = widest.x + widest.width - 0.3 * em;
+  const offered = plan.hasButtons ? [...commands, ...(rack === undefined ? [] : [menu])] : [];
+  const buttons = offered.toReversed().flatMap(({ label, name, interaction }): Shape[] => {
+    const width = measure(label, small, true) + 1.1 * em;
+    if (x - width < start) return [];
+    x -= width + 0.3 * em;
+    const attributes = { 'aria-label': `${name}: ${title}` };
+    return [
+      button('verb', { ...line, x: x + 0.3 * em, width }, label, small, { corners: 'chip', attributes, interaction }),
+    ];
+  });
+  const notes = [
+    ...notesOf([title], { look: divider.isSplit ? 'fault' : 'strong', priority: PRIORITY.outcome }),
+    ...notesOf([state], { look: 'fault' }),
+  ];
+  const left = first.x + 0.7 * em;
+  const box = { ...line, x: left, width: (widest === first ? x : first.x + first.width) - left };
+  const texts = flow(notes, box, layout, { isCentred: true }).shapes;
+  const attributes = { role: 'group', 'aria-label': description, 'data-rack': rack };
+  return { part: 'divider', rect, children: [...texts, ...buttons.toReversed()], attributes };
+}
+
+export const dividers: Extension = {
+  plan: (plan) => ({ ...plan, dividers: dividersOf(plan).map(({ length }) => length) }),
+
+  draw(stage) {
+    const { plan, layout } = stage;
+    const height = DIVIDER_HEIGHT * layout.em;
+    const behind: Shape[] = [];
+    const above = dividersOf(plan).flatMap((ofRow, index) =>
+      ofRow.map((divider, position) => {
+        const row = layout.rows[index] as Rect;
+        const rect = { ...row, y: row.y - (ofRow.length - position) * height, height };
+        const lastRow = layout.rows[plan.brokers.findLastIndex(({ rack }) => rack === divider.rack)];
+        const area = lastRow && inflate({ ...rect, height: bottom(lastRow) - rect.y }, 2);
+        if (area) behind.push({ part: 'rack', rect: area, look: 'rack', corners: 'card' });
+        const paths = [{ d: `M0 0H${right(rect) - rect.x}`, look: 'faultyWire' } as const];
+        if (divider.isSplit) behind.push({ part: 'split', rect: { ...rect, y: rect.y - 1, height: 1 }, paths });
+        return dividerShape(divider, rect, stage);
+      }),
+    );
+    return { behind, above };
+  },
+};

@@ -1,0 +1,241 @@
+// Draws the strip above the rows: each partition's name and ISR, and the buttons that concern the whole stage.
+
+import { captionStop } from '../../engine/timeline';
+import type { PartitionView } from '../../engine/view';
+import { isInternal } from '../../model/subjects/partition_name';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as words } from '../../text/labels/stage';
+import { roundedMicros } from '../../text/quantity';
+import { LINE_HEIGHT } from '../../tokens/looks';
+import type { Frame } from '../frame';
+import { inflate, type Rect, right } from '../geometry';
+import { button, FOCUSABLE, type Shape } from '../shape';
+import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
+import { COLUMN_PADDING } from './grid';
+import { HEADING_LINE } from './layout';
+import type { StageLayout, StagePlan } from './plan';
+import { allPartitions } from './selection';
+import { captionMentions, isCaptionAbout, isLayerDrawn } from './subjects';
+
+/** Shorter times between two captions are not mentioned. */
+const MIN_ELAPSED_MICROS = 400_000;
+/** In multiples of the small font size. */
+const TOKEN = { size: 1.4, gap: 0.2 };
+/** In em. */
+const MORE_WIDTH = 2.8;
+const MAX_NAME_WIDTH = 16;
+
+export function isrDescription({ isr, leader, underMinIsr, effectiveMinInsyncReplicas: needed }: PartitionView) {
+  const members = words.isr({ ids: isr.toSorted((a, b) => a - b) });
+  if (leader === null) return `${members} · ${boardWords.noLeader}`;
+  return `${members} · ${underMinIsr ? words.tooFew({ needed })[0] : words.needs({ needed })}`;
+}
+
+/**
+ * A token for each replica, those in sync first. A bar below the first tokens marks how many min.insync.replicas asks
+ * for, so that a shortage shows as an empty token above it.
+ */
+export function isrShape(partition: PartitionView, line: Rect, frame: Frame, type: Type): Shape {
+  const { small, measure } = type;
+  const { isr, assigned, leader, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
+  const ids = assigned.toSorted((a, b) => Number(isr.includes(b)) - Number(isr.includes(a)) || a - b);
+  const size = Math.max(TOKEN.size * small, line.height - 5);
+  const gap = TOKEN.gap * small;
+  const widths = ids.map((id) => Math.max(size, measure(`${id}`, small, true) + 0.5 * small));
+  const tokensWidth = widths.reduce((total, width) => total + width + gap, 0);
+  const isFault = leader === null || underMinIsr;
+  const usualRemark = needed > 1 || captionMentions(frame, 'min.insync.replicas') ? [words.needs({ needed })] : [];
+  const faultRemarks = leader === null ? [boardWords.noLeader] : words.tooFew({ needed });
+  const remark = (isFault ? faultRemarks : usualRemark).find(fitsIn(line.width - tokensWidth - gap, type, isFault));
+  const remarkWidth = remark === undefined ? 0 : measure(remark, small, isFault) + gap + 1;
+  const label = words.inSync.find((text) => measure(text, small) + 2 * gap < line.width - tokensWidth - remarkWidth);
+
+  const children: Shape[] = [];
+  let x = line.x;
+  const add = (shape: Omit<Shape, 'rect'>, width: number) => {
+    children.push({ ...shape, rect: { x, y: line.y, width, height: size }, fontSize: small });
+    x += width + gap;
+  };
+  if (label) add({ part: 'note', look: 'quiet', text: label }, measure(label, small) + gap);
+  const barX = x;
+  let barEnd = x;
+  for (const [index, id] of ids.entries()) {
+    const look = isr.includes(id) ? 'inSync' : 'outOfSync';
+    add({ part: 'token', look, corners: 'round', text: `${id}`, align: 'middle' }, widths[index] ?? size);
+    if (index < needed) barEnd = x - gap;
+  }
+  const bar = { x: barX, y: line.y + size + 2, width: barEnd - barX, height: 2 };
+  children.push({ part: 'bar', rect: bar, look: isFault ? 'faultBar' : 'inkBar' });
+  x += gap;
+  if (remark) add({ part: 'note', look: isFault ? 'fault' : 'quiet', text: remark }, remarkWidth - gap);
+  const rect = { ...line, width: Math.min(line.width, x - line.x - gap) };
+  if (isCaptionAbout(frame, 'isr'))
+    children.unshift({ part: 'glow', rect: inflate(rect, 3, 1), look: 'glow', corners: 'chip' });
+  // Some of the tokens would be a wrong ISR.
+  const fits = tokensWidth - gap <= line.width + 1;
+  return {
+    part: 'isr',
+    rect,
+    children: fits ? children : [],
+    attributes: { role: 'img', 'aria-label': isrDescription(partition) },
+  };
+}
+
+/** A partition's name if it fits. Otherwise, beside another column of its topic, its number is enough. */
+function nameLines(
+  { name, topic, partition: number }: PartitionView,
+  fits: Fits,
+  maxLines: number,
+  hasSibling: boolean,
+) {
+  const wordings = hasSibling ? [name, words.partition({ number })] : [name];
+  const candidates = [...wordings.map((wording) => [wording]), ...wordings.map((wording) => wrap(wording, fits))];
+  const fitting = candidates.find((lines) => lines.length <= maxLines && lines.every(fits));
+  return fitting ?? [`${shorten(topic, (start) => fits(`${start}-${number}`))}-${number}`];
+}
+
+/** A heading for each column. `hasIsrOnCard`: the controller's card shows the ISR. */
+export function headingShapes(plan: StagePlan, layout: StageLayout, hasIsrOnCard: boolean): Shape[] {
+  const { frame } = plan;
+  const { em, small, measure, heading, columns, isInline } = layout;
+  const height = HEADING_LINE * em;
+  const hasOwnIsrLine = heading.height > 2.5 * height;
+  const hasMore = allPartitions(frame).length > columns.length;
+  return columns.map(({ partition, x, width }, index): Shape => {
+    const { name } = partition;
+    const left = x + COLUMN_PADDING * em;
+    const end = x + width - (hasMore && index === columns.length - 1 ? MORE_WIDTH * em : 3);
+    const nameX = isInline ? heading.x + 0.2 * em : left;
+    const nameWidth = Math.min((isInline && !hasIsrOnCard ? x : end) - nameX, MAX_NAME_WIDTH * em);
+    const fontSize = measure(name, em, true) < Math.min(nameWidth, 12 * em) ? em : small;
+    // A long name may take the line of an ISR that is healthy and not the subject.
+    const maxLines = hasOwnIsrLine && !partition.underReplicated && !isCaptionAbout(frame, 'isr') ? 2 : 1;
+    const hasSibling = columns.some(
+      (other) => other.partition !== partition && other.partition.topic === partition.topic,
+    );
+    const lines = nameLines(partition, fitsIn(nameWidth, layout, true, fontSize), maxLines, hasSibling);
+    const text = lines.join('\n');
+    const textWidth = Math.max(...lines.map((line) => measure(line, fontSize, true)));
+    const nameRect = { x: nameX, y: heading.y, width: textWidth + 1, height: lines.length * height };
+    const label = text === name ? name : `${lines.join(' ')}: ${name}`;
+    const attributes = { ...FOCUSABLE, 'aria-label': label, title: name };
+    const interaction = { entity: { kind: 'partition', name } } as const;
+    const children: Shape[] = [
+      { part: 'partition', rect: nameRect, look: 'strong', text, fontSize, attributes, interaction },
+    ];
+    if (!hasIsrOnCard && lines.length === 1 && isLayerDrawn(frame, 'isr')) {
+      const isrX = isInline || hasOwnIsrLine ? left : right(nameRect) + 0.7 * em;
+      const isrEnd = isInline ? end - 7 * em : end;
+      const line = {
+        x: isrX,
+        y: heading.y + (hasOwnIsrLine ? height : 0),
+        width: (hasOwnIsrLine ? x + width : isrEnd) - isrX,
+        height,
+      };
+      children.push(isrShape(partition, line, frame, layout));
+    }
+    return {
+      part: 'heading',
+      key: name,
+      rect: { ...heading, x, width },
+      children,
+      attributes: { role: 'columnheader' },
+    };
+  });
+}
+
+/** The topic's settings in free play, "Take over" in a story, more partitions, and the time since the last step. */
+export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
+  const { frame, hasButtons } = plan;
+  const { em, small, measure, heading, columns, isInline, headerWidth, format, width } = layout;
+  const height = HEADING_LINE * em;
+  const corner = { ...heading, width: headerWidth - 0.2 * em };
+  const shapes: Shape[] = [];
+  const addButton = (part: string, wordings: readonly string[], area: Rect, rest: Partial<Shape>) => {
+    const fits = fitsIn(area.width - 0.6 * em, layout, true);
+    const lines = wrap(wordings.find(fits) ?? wordings.at(-1) ?? '', fits);
+    const textWidth = Math.max(...lines.map((line) => measure(line, small, true)));
+    const buttonWidth = Math.min(area.width, textWidth + 1.6 * em);
+    const x = area.x === heading.x ? area.x : right(area) - buttonWidth;
+    const rect = {
+      x,
+      y: area.y,
+      width: buttonWidth,
+      height: Math.max(area.height, lines.length * LINE_HEIGHT * small + 4),
+    };
+    shapes.push(button(part, rect, lines.join('\n'), small, rest));
+  };
+  const buttonArea = { ...corner, height: Math.min(heading.height - 2, 44) };
+
+  const partition = columns.find(({ partition }) => !isInternal(partition.name))?.partition;
+  const steppers = frame.board.freePlay?.topics.find(({ topic }) => topic === partition?.topic)?.steppers;
+  if (partition && steppers && hasButtons) {
+    const more = { label: words.moreActions, menu: { kind: 'partition', name: partition.name } } as const;
+    const interaction = { popover: { label: words.topic({ name: partition.topic }), steppers, actions: [more] } };
+    const attributes = { 'aria-haspopup': 'dialog' };
+    const copies = steppers.find(({ name }) => name === 'copies')?.value ?? 0;
+    const wordings = words.topicSettings({ copies, needed: partition.effectiveMinInsyncReplicas });
+    const text = wordings.find(fitsIn(headerWidth + 0.5 * em, layout)) ?? '';
+    const rect = {
+      x: heading.x + 0.2 * em,
+      y: heading.y + height,
+      width: measure(text, small) + 1,
+      height: Math.max(24, height),
+    };
+    if (isInline)
+      shapes.push(button('settings', rect, text, small, { look: 'accent', align: 'start', attributes, interaction }));
+    else addButton('settings', wordings.slice(-1), buttonArea, { attributes, interaction });
+  }
+
+  const all = allPartitions(frame);
+  const hidden = all.filter((name) => !columns.some(({ partition }) => partition.name === name));
+  const moreWidth = hidden.length > 0 ? MORE_WIDTH * em : 0;
+  const lastShown = all.indexOf(frame.openPartition ?? columns.at(-1)?.partition.name ?? '');
+  const next = hidden.find((name) => all.indexOf(name) > lastShown) ?? hidden[0];
+  if (next !== undefined) {
+    const text = words.morePartitions({ count: hidden.length });
+    const title = words.showPartition({ name: next });
+    const area = { x: right(heading) - moreWidth, y: heading.y, width: moreWidth, height: Math.max(24, height) };
+    const interaction = { opensPartition: next };
+    addButton('more', [text], area, {
+      text,
+      rect: area,
+      attributes: { title, 'aria-label': `${text} ${title}` },
+      interaction,
+    });
+  }
+
+  if (frame.canAct && !hasButtons) {
+    const hasRightColumn =
+      format === 'wide' && right(heading) < width - em && !plan.cards.some(({ isVoter }) => isVoter);
+    const end = hasRightColumn ? width : right(heading) - moreWidth;
+    const area = hasRightColumn || isInline ? { ...buttonArea, x: end - 7 * em, width: 7 * em } : buttonArea;
+    const attributes = { title: words.takeOverHint };
+    addButton('take-over', [words.takeOver], area, {
+      look: 'strongAccent',
+      attributes,
+      interaction: { intent: { kind: 'take-over' } },
+    });
+  }
+
+  const elapsed = elapsedLabel(frame);
+  const hasLeftColumn = format === 'wide' && heading.x > em;
+  if (elapsed !== null && (hasLeftColumn || isInline)) {
+    const rect = {
+      x: hasLeftColumn ? 0 : heading.x + 0.2 * em,
+      y: heading.y + height,
+      width: measure(elapsed, small) + 1,
+      height,
+    };
+    shapes.push({ part: 'elapsed', rect, look: 'quiet', text: elapsed, fontSize: small });
+  }
+  return shapes;
+}
+
+/** Such as "30 s later", where playback stops for a caption. */
+function elapsedLabel({ timeline, caption, board }: Frame): string | null {
+  const stops = timeline.captions.map((entry) => ({ ...captionStop(entry), headline: entry.headline }));
+  const index = stops.findIndex((stop) => stop.position === board.position && stop.headline === caption?.headline);
+  const micros = index < 1 ? 0 : (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
+  return micros < MIN_ELAPSED_MICROS ? null : words.later({ micros: roundedMicros(micros) });
+}

@@ -1,0 +1,173 @@
+// Draws one replica's log: a cell for each record, and below the cells a band with their epochs or what is flushed.
+
+import type { PartitionView, RecordView } from '../../engine/view';
+import { recordFacts } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as words } from '../../text/labels/stage';
+import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
+import { isSelected } from '../frame';
+import { bottom, inflate, type Rect } from '../geometry';
+import { FOCUSABLE, type Shape } from '../shape';
+import { fitsIn, printable, shorten, type Type } from '../typesetting';
+import { CELL_PADDING_PX, cellRect, halvesOf, recordLabel, truncatedRecords } from './grid';
+import type { Panel } from './plan';
+import { isCaptionAbout, isLayerDrawn } from './subjects';
+
+/** The font size in a cell as a share of its height. */
+const FONT_SHARE = 0.44;
+const TRUNCATED_TILT_DEGREES = 8;
+
+export const isLost = ({ lost = [] }: PartitionView, { name, offset }: { name?: string; offset: number }): boolean =>
+  lost.some((record) => record.name === name && record.offset === offset);
+
+/** What will become of a record that the leader's log does not have. */
+export function doomOf({ partition, replica }: Panel, record: RecordView): 'lost' | 'diverging' | null {
+  if (record.mark === 'lost') return 'lost';
+  // While the leader is down, another replica may be elected.
+  const leader = partition.replicas.find(({ named, role }) => named && role !== 'offline');
+  if (leader === undefined || leader === replica || !(record.diverges || isLost(partition, record))) return null;
+  // With a safety rule switched off, a log may go on with the leader's records after the point where it diverges.
+  const atLeader = leader.records.find(({ offset }) => offset === record.offset);
+  if (atLeader?.epoch === record.epoch && isSameRecord(atLeader, record)) return null;
+  return isLost(partition, record) ? 'lost' : 'diverging';
+}
+
+/** A record is identified by its producer and its number `n` among that producer's records. */
+export const isSameRecord = (a: RecordView, b: RecordView) => a.producer === b.producer && a.n === b.n;
+
+function recordLook(panel: Panel, record: RecordView): BoxLook {
+  const { plan, partition, replica } = panel;
+  const doom = doomOf(panel, record);
+  if (doom !== null) return doom;
+  if (replica.role === 'offline') return 'dormant';
+  if (record.mark === 'duplicate' || record.mark === 'reordered') return 'anomalous';
+  if (record.nature === 'aborted') return 'aborted';
+  if (record.nature?.endsWith('marker')) return 'marker';
+  const isCommitted = record.offset < (partition.committed ?? 0) || !isLayerDrawn(plan.frame, 'high-watermark');
+  return isCommitted ? 'committed' : 'uncommitted';
+}
+
+/** A record's name in the largest type that fits its cell, above its label if it has one. */
+function cellText(name: string, labels: readonly string[], cell: Rect, type: Type) {
+  const { small, measure } = type;
+  const width = cell.width - CELL_PADDING_PX;
+  const fits = fitsIn(width, type, true);
+  const hasTwoLines = cell.height >= 2 * LINE_HEIGHT * small;
+  const key = printable(name);
+  const label = labels.find(fits) ?? '';
+  if (key === '' || (label !== '' && hasTwoLines))
+    return { text: [shorten(key, fits), label].filter(Boolean).join('\n'), fontSize: small };
+  const fittingSize = (0.85 * small * width) / measure(key, small, true);
+  const fontSize = Math.floor(Math.max(small, Math.min(FONT_SHARE * cell.height, fittingSize)));
+  const lines = fits(key) || !hasTwoLines ? [key] : halvesOf(key);
+  return { text: lines.map((line) => shorten(line, fits)).join('\n'), fontSize };
+}
+
+export const visibleRecords = ({ replica, grid }: Panel): RecordView[] =>
+  replica.records.filter(({ offset }) => offset >= grid.firstOffset);
+
+export function recordShapes(panel: Panel): Shape[] {
+  const { plan, layout, partition, replica, grid, row } = panel;
+  return visibleRecords(panel).map((record): Shape => {
+    const { offset, name = '', epoch, mark, nature } = record;
+    const rect = cellRect(grid, row, offset);
+    const entity = { kind: 'record', partition: partition.name, broker: replica.broker, offset } as const;
+    const facts = recordFacts(record);
+    const text = cellText(name, recordLabel(plan, record), rect, layout);
+    const attributes = {
+      ...FOCUSABLE,
+      // Users of voice control say the text that they see, so that is part of the label.
+      'aria-label': `${facts.join(', ')}; ${words.shownAs} ${text.text}`,
+      'data-name': record.name,
+      'data-record-mark': mark,
+      'data-nature': nature,
+      'data-selected': isSelected(plan.frame, entity),
+    };
+    const interaction = { entity, tooltip: facts.join('\n') };
+    const style = { look: recordLook(panel, record), corners: cornersOf(rect, layout), epoch };
+    return {
+      part: 'record',
+      key: offset - grid.firstOffset,
+      rect,
+      ...style,
+      ...text,
+      align: 'middle',
+      attributes,
+      interaction,
+    };
+  });
+}
+
+export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' => (width < 2.6 * em ? 'chip' : 'cell');
+
+/** What else is in line with the records. Screen readers get it from the replica's description. */
+export function logDecorations(panel: Panel): Shape[] {
+  const { plan, layout, partition, replica, grid, row } = panel;
+  const { frame } = plan;
+  const { em, small } = layout;
+  const shapes: Shape[] = [];
+  for (const { offset } of visibleRecords(panel)) {
+    if (!frame.focus.includes(`${partition.name}@${offset}`)) continue;
+    const cell = cellRect(grid, row, offset);
+    const rect = inflate(cell, Math.min(4, grid.gap / 2 + 1));
+    shapes.push({ part: 'ring', rect, look: 'ring', corners: cornersOf(cell, layout) });
+  }
+  for (const record of truncatedRecords(frame, partition, replica)) {
+    if (record.offset < grid.firstOffset) continue;
+    const rect = cellRect(grid, row, record.offset);
+    const look = isLost(partition, record) ? 'lostAndTruncated' : 'truncated';
+    const style = { look, corners: cornersOf(rect, layout), rotation: TRUNCATED_TILT_DEGREES } as const;
+    const attributes = { 'data-name': record.name };
+    shapes.push({
+      part: 'truncated',
+      rect,
+      ...style,
+      ...cellText(record.name, [], rect, layout),
+      align: 'middle',
+      attributes,
+    });
+  }
+  const first = cellRect(grid, row, grid.firstOffset);
+  if (grid.hidesRecords && replica.logStartOffset < Math.min(grid.firstOffset, replica.logEndOffset)) {
+    const rect = { ...first, x: grid.xOf(grid.firstOffset) - 2 - 1.05 * em, width: 1.05 * em };
+    shapes.push({ part: 'earlier', rect, look: 'quiet', text: '…', fontSize: small, align: 'middle' });
+  }
+  const own = ownHighWatermark(panel);
+  if (own !== null && own >= grid.firstOffset) {
+    const rect = { x: grid.xOf(own) - 1.5, y: first.y - 3, width: 3, height: first.height + 6 };
+    shapes.push({ part: 'own-watermark', rect, look: 'inkBar' });
+  }
+  return [...shapes, ...bandShapes(panel)];
+}
+
+/** A replica's own high watermark where it is the subject: of a follower, or of a leader that has been replaced. */
+export function ownHighWatermark({ plan: { frame }, replica }: Panel): number | null {
+  const isInCaption =
+    !frame.isFreePlay && isCaptionAbout(frame, 'high-watermark') && isCaptionAbout(frame, 'followers');
+  const isSubject = frame.internals || isInCaption || (!frame.isFreePlay && replica.standing === 'believes-to-lead');
+  return isSubject && replica.standing !== 'leads' && isLayerDrawn(frame, 'high-watermark')
+    ? replica.highWatermark
+    : null;
+}
+
+/** One segment for each run of records with the same epoch, or that are all flushed or all not. */
+function bandShapes(panel: Panel): Shape[] {
+  const { layout, grid, row } = panel;
+  if (grid.band === null) return [];
+  const segmentOf = ({ epoch, flushed }: RecordView) => (grid.band === 'epochs' ? epoch : Number(flushed));
+  const records = visibleRecords(panel);
+  const starts = records.filter(
+    (record, index) => index === 0 || segmentOf(record) !== segmentOf(records[index - 1] ?? record),
+  );
+  return starts.map((start, index): Shape => {
+    const end = starts[index + 1]?.offset ?? panel.replica.logEndOffset;
+    const cell = cellRect(grid, row, start.offset);
+    const width = grid.xOf(end) - grid.xOf(start.offset) - grid.gap;
+    const rect = { x: cell.x, y: bottom(cell) + 3, width, height: grid.bandHeight - 2 };
+    const ofDisk = start.flushed ? words.onDisk : words.inMemory;
+    const wordings = grid.band === 'epochs' ? [boardWords.epoch(start), `${start.epoch}`] : ofDisk;
+    const text = wordings.find(fitsIn(width - 4, layout)) ?? '';
+    const look = segmentOf(start) % 2 === 0 ? 'band' : 'otherBand';
+    return { part: 'band', rect, look, corners: 'chip', text, fontSize: layout.small, align: 'middle' };
+  });
+}

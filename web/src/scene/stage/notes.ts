@@ -1,0 +1,241 @@
+// A note is a short phrase on the stage, which may begin with chips: small boxes with the names of records. `flow` sets
+// notes into a box that holds nothing else, so no text ever has to dodge. If they do not all fit, it uses shorter
+// wordings, and then leaves out the least important.
+
+import { type BoxLook, boxLooks, LINE_HEIGHT, type Look } from '../../tokens/looks';
+import { bottom, type Rect, right } from '../geometry';
+import type { Shape } from '../shape';
+import { fitsIn, printable, shorten, type Type, wrap } from '../typesetting';
+
+export interface Chip {
+  name: string;
+  look: BoxLook;
+  epoch?: number | null;
+  /** The caption speaks of it. */
+  isNamed?: boolean;
+}
+
+export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'interaction'> {
+  /** From the longest to the shortest. */
+  wordings: readonly string[];
+  look?: BoxLook;
+  /** Oldest first. The oldest that are not named are left out first. */
+  chips?: readonly Chip[];
+  priority?: number;
+  /** Without this, it follows the note before it if it fits on that line. */
+  startsLine?: boolean;
+  /** An outcome, which is set in large type if there is space. */
+  isLarge?: boolean;
+  /** The filled parts of a bar below it, each with its share from 0 to 1. */
+  bar?: readonly { share: number; look: BoxLook }[];
+}
+
+/** An `outcome` gets its longest wording before any other note gets its shortest. */
+export const PRIORITY = { aside: -1, usual: 0, important: 1, outcome: 2 };
+
+/** A note for each text that is not empty or false. */
+export function notesOf(texts: readonly (string | false | null | undefined)[], style: Partial<Note> = {}): Note[] {
+  return texts.flatMap((text) => (text ? { ...style, wordings: [text] } : []));
+}
+
+/** One way to set a note. */
+interface Variant {
+  note: Note;
+  text: string;
+  isLarge: boolean;
+  chipLines: number;
+}
+
+export interface FlowOptions {
+  /** The height of a chip, in multiples of the small font size. */
+  chipSize?: number;
+  isCentred?: boolean;
+  /** A note with chips may follow another on its line. */
+  isDense?: boolean;
+}
+
+export interface Flow {
+  shapes: Shape[];
+  height: number;
+  omitted: Note[];
+}
+
+/** In multiples of the small font size. */
+const CHIP = { size: LINE_HEIGHT, largeSize: 2.6, padding: 0.55, gap: 0.25, maxWidth: 6.5 };
+const BAR = { height: 0.3, gap: 0.15, maxWidth: 14 };
+const LARGE_TEXT = 1.15;
+const MAX_CHIP_LINES = 2;
+const REFUSAL_TILT_DEGREES = -10;
+
+export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
+  const set = (chosen: readonly (Variant | undefined)[]) => {
+    const result = typeset(
+      chosen.flatMap((variant) => variant ?? []),
+      box,
+      type,
+      options,
+    );
+    return result !== null && result.height <= box.height + 0.5 ? result : null;
+  };
+  const variants = notes.map(variantsOf);
+  let chosen = variants.map((list): Variant | undefined => list[0]);
+  let result = set(chosen);
+  if (result === null) {
+    chosen = notes.map(() => undefined);
+    const priorityOf = (index: number) => notes[index]?.priority ?? PRIORITY.usual;
+    const order = [...notes.keys()].sort((a, b) => priorityOf(b) - priorityOf(a));
+    const choose = (index: number, candidates: readonly Variant[] = []) => {
+      chosen[index] = candidates.find((variant) => set(chosen.with(index, variant)) !== null) ?? chosen[index];
+    };
+    for (const index of order)
+      choose(index, priorityOf(index) >= PRIORITY.outcome ? variants[index] : variants[index]?.toReversed());
+    for (const index of order) if (variants[index]?.[0] !== chosen[index]) choose(index, variants[index]);
+    result = set(chosen) ?? { shapes: [], height: 0 };
+  }
+  if (options.isCentred) for (const { rect } of result.shapes) rect.y += (box.height - result.height) / 2;
+  return { ...result, omitted: notes.filter((_, index) => chosen[index] === undefined) };
+}
+
+function variantsOf(note: Note): Variant[] {
+  const plain = note.wordings.map((text) => ({ note, text, isLarge: false, chipLines: 1 }));
+  const [best] = plain;
+  if (best === undefined) return [];
+  if (note.isLarge) return [{ ...best, isLarge: true }, ...plain];
+  return (note.chips?.length ?? 0) > 1 ? [{ ...best, chipLines: MAX_CHIP_LINES }, ...plain] : plain;
+}
+
+/** Null if a word is wider than the box. */
+function typeset(variants: readonly Variant[], box: Rect, type: Type, { chipSize = CHIP.size, isDense }: FlowOptions) {
+  const shapes: Shape[] = [];
+  let y = box.y;
+  /** The end of the last note, while another may follow it on its line. */
+  let open: { rect: Rect; hasChips: boolean } | null = null;
+  for (const variant of variants) {
+    const { note, text, isLarge } = variant;
+    const hasChips = (note.chips?.length ?? 0) > 0;
+    const isSimple = !isLarge && note.bar === undefined;
+    const isOneLine = (block: Shape[]) =>
+      block.every(({ rect, text }) => rect.y === block[0]?.rect.y && !text?.includes('\n'));
+    let block: Shape[] | null = null;
+    if (open !== null && isSimple && !note.startsLine && (isDense || !(hasChips || open.hasChips))) {
+      const separator = hasChips || note.part === 'why' ? '' : '· ';
+      const x = right(open.rect) + (separator === '' ? 0.5 : 0.15) * type.small;
+      const rest = { x, y: open.rect.y, width: right(box) - x, height: 0 };
+      const next = setNote({ ...variant, text: separator + text, chipLines: MAX_CHIP_LINES }, rest, chipSize, type);
+      // It may follow only if nothing of it has to be shortened or left out for that.
+      if (
+        next !== null &&
+        isOneLine(next) &&
+        !next.some(({ rect, text }) => right(rect) > right(box) + 1 || text?.includes('…'))
+      )
+        block = next;
+    }
+    block ??= setNote(variant, { ...box, y }, chipSize, type);
+    if (block === null) return null;
+    shapes.push(...block);
+    const last = block.at(-1)?.rect;
+    // Chips that have lost their label would seem to share the next one.
+    const hasLostLabel = text === '' && note.wordings[0] !== '';
+    open = last && isSimple && !hasLostLabel && isOneLine(block) ? { rect: last, hasChips } : null;
+    const gap = hasChips && chipSize > CHIP.size ? (isDense ? 0.1 : CHIP.gap) * type.small : 0;
+    y = Math.max(y, ...block.map(({ rect }) => bottom(rect) + gap));
+    if (note.bar === undefined) continue;
+    const { small } = type;
+    shapes.push(
+      ...barShapes(note.bar, {
+        x: box.x,
+        y,
+        width: Math.min(box.width, BAR.maxWidth * small),
+        height: BAR.height * small,
+      }),
+    );
+    y += (BAR.height + BAR.gap) * small;
+  }
+  return { shapes, height: Math.max(box.y, ...shapes.map(({ rect }) => bottom(rect))) - box.y };
+}
+
+/** One note's chips and text, from the top left corner of `box`. Null if a word is wider than that. */
+function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSize: number, type: Type): Shape[] | null {
+  const { small, measure } = type;
+  const { look = 'quiet', part = 'note', attributes = {}, interaction } = note;
+  const isBold = (boxLooks[look] as Look).bold;
+  const fontSize = isLarge ? LARGE_TEXT * small : small;
+  const chips = setChips(
+    note.chips ?? [],
+    { ...box, height: (isLarge ? CHIP.largeSize : chipSize) * small },
+    chipLines,
+    type,
+  );
+  if (text === '') return chips;
+  const textFrom = (x: number, y: number, minHeight: number): Shape | null => {
+    const fits = fitsIn(right(box) - x, type, isBold, fontSize);
+    const lines = wrap(text, fits);
+    const width = Math.max(...lines.map((line) => measure(line, fontSize, isBold))) + 1;
+    const rect = { x, y, width, height: Math.max(minHeight, lines.length * LINE_HEIGHT * fontSize) };
+    const shape = {
+      part,
+      rect,
+      look,
+      text: lines.join('\n'),
+      fontSize,
+      attributes,
+      ...(interaction && { interaction }),
+    };
+    return lines.every(fits) ? shape : null;
+  };
+  // The text stands beside the chips if it fits on their line. Beside an outcome's chip it may take several.
+  const chip = chips.at(-1)?.rect;
+  const beside = chip && textFrom(right(chip) + (isLarge ? 0.8 : 0.45) * small, chip.y, chip.height);
+  if (chip && beside && (note.isLarge || !beside.text?.includes('\n'))) {
+    if (isLarge) chip.y += (beside.rect.height - chip.height) / 2;
+    return [...chips, beside];
+  }
+  const below = textFrom(box.x, chip ? bottom(chip) : box.y, 0);
+  return below && [...chips, below];
+}
+
+function barShapes(parts: NonNullable<Note['bar']>, track: Rect): Shape[] {
+  let x = track.x;
+  const filled = parts.map(({ share, look }): Shape => {
+    const rect = { ...track, x, width: Math.min(share * track.width, right(track) - x) };
+    x = right(rect);
+    return { part: 'bar', rect, look };
+  });
+  return [{ part: 'bar', rect: track, look: 'lineBar' }, ...filled];
+}
+
+/** The chips that fit into so many lines, of which `line` is the first. An ellipsis stands for the others. */
+function setChips(chips: readonly Chip[], line: Rect, maxLines: number, type: Type): Shape[] {
+  const { small, measure } = type;
+  const fontSize = Math.max(small, 0.5 * line.height);
+  const gap = CHIP.gap * small;
+  const padding = CHIP.padding * fontSize;
+  const fits = fitsIn(Math.min(CHIP.maxWidth * fontSize, line.width - small) - padding, type, true, fontSize);
+  const all = chips.map(({ name, look, epoch = null }): Shape => {
+    const text = shorten(printable(name), fits);
+    const rect = { ...line, width: Math.max(line.height, measure(text, fontSize, true) + padding) };
+    const rotation = look === 'refused' && line.height > 2 * small ? REFUSAL_TILT_DEGREES : 0;
+    const attributes = { 'data-name': name };
+    return { part: 'chip', rect, look, corners: 'chip', epoch, text, fontSize, align: 'middle', rotation, attributes };
+  });
+  const ellipsis: Shape = { part: 'note', rect: { ...line, width: small }, look: 'quiet', text: '…', fontSize };
+  const omissionOrder = [...chips.keys()].sort(
+    (a, b) => Number(chips[a]?.isNamed ?? 0) - Number(chips[b]?.isNamed ?? 0),
+  );
+  for (let omitted = 0; ; omitted += 1) {
+    const gone = omissionOrder.slice(0, omitted);
+    const kept = all.flatMap((shape, index) => {
+      if (!gone.includes(index)) return shape;
+      return gone.includes(index - 1) ? [] : ellipsis;
+    });
+    let { x } = line;
+    let row = 0;
+    const placed = kept.map((shape) => {
+      if (x > line.x + small + gap && x + shape.rect.width > right(line)) [x, row] = [line.x, row + 1];
+      const rect = { ...shape.rect, x, y: line.y + row * (line.height + gap) };
+      x = right(rect) + (shape === ellipsis ? 0 : gap);
+      return { ...shape, rect };
+    });
+    if (row < maxLines || omitted >= all.length - 1) return placed;
+  }
+}

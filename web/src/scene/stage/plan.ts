@@ -1,0 +1,161 @@
+// The stage is made in three steps: the plan says what a frame puts on it, the layout gives each part a place, and then
+// the parts are turned into shapes. Extensions add what few clusters have; each is a script of its own on the page.
+
+import type { BrokerView, MessageView, PartitionView, Question, RecordView, ReplicaView } from '../../engine/view';
+import type { Entity } from '../../model/subjects/entity';
+import type { Frame } from '../frame';
+import type { Rect } from '../geometry';
+import type { Route } from '../route';
+import type { Popover, Shape } from '../shape';
+import type { Type } from '../typesetting';
+import type { Note } from './notes';
+
+/** A client, a group or a controller. Cards stand beside the brokers on a wide stage, and otherwise below them. */
+export interface Card {
+  kind: 'producer' | 'consumer' | 'controller' | 'group';
+  /** The processes whose messages begin and end here. */
+  nodes: string[];
+  title: string;
+  entity: Entity | null;
+  notes: Note[];
+  /** The broker that its arrow joins it to. */
+  broker?: number | null;
+  isLit?: boolean;
+  isDown?: boolean;
+  tally?: Record<'safe' | 'atRisk' | 'lost', number> | undefined;
+  /** It holds the send button, which sends to this partition. */
+  sendsTo?: string;
+  popover?: Popover;
+  buttons?: { label: string; description: string; line: string }[];
+  /** The partition whose ISR it shows. */
+  isrOf?: PartitionView | undefined;
+  /** It is a controller of a quorum, which its extension draws. */
+  isVoter?: boolean;
+}
+
+/** A label below the logs that points at an offset, such as a consumer's position. */
+export interface Mark {
+  kind: 'position' | 'saved' | 'pending' | 'stable';
+  offset: number;
+  wordings: readonly string[];
+  question: Question;
+}
+
+/** A replica, or a broker's empty place in a column. Notes about the whole broker go to its main panel. */
+export interface Subject {
+  broker: BrokerView;
+  partition: PartitionView | undefined;
+  replica: ReplicaView | undefined;
+  isMain: boolean;
+}
+
+export interface StagePlan {
+  frame: Frame;
+  /** The most important first. The layout may have no space for the last. */
+  partitions: PartitionView[];
+  brokers: BrokerView[];
+  /** Brokers have buttons, and there is one to send a record. */
+  hasButtons: boolean;
+  cards: Card[];
+  /** The lines to keep free for marks below the logs, and for further notes in each row. */
+  markLines: number;
+  noteLines: number;
+  /** For each row, the number of headings above it. */
+  dividers: number[];
+  extensions: readonly Extension[];
+}
+
+/**
+ * Cards are beside the brokers on a wide stage, and otherwise below them. A narrow one also has less space for names
+ * and buttons.
+ */
+export type Format = 'wide' | 'medium' | 'narrow';
+
+/** Where the parts of a plan go. A lane is a strip that holds no text, in which messages travel. */
+export interface StageLayout extends Type {
+  format: Format;
+  width: number;
+  height: number;
+  /** There is one partition and much space, so roles stand with the brokers' names, and notes beside the logs. */
+  isInline: boolean;
+  /** The rows are too low for a button below a broker's name. */
+  hasButtonsBeside: boolean;
+  /** The width of a lane. */
+  lane: number;
+  /** The strip above the rows, the box around them, and the strip below them. */
+  heading: Rect;
+  body: Rect;
+  foot: Rect;
+  /** The width at the left of each row for the broker's name. */
+  headerWidth: number;
+  rows: Rect[];
+  rowGap: number;
+  /** The space that text keeps from a row's top and bottom. */
+  rowPadding: number;
+  /** From left to right. */
+  columns: { partition: PartitionView; x: number; width: number; isMain: boolean }[];
+  /** Where cards go: two columns, or else lines below the foot and, for a quorum, above the heading. */
+  cardAreas: { cards: Card[]; rect: Rect }[];
+}
+
+/** The columns for one partition's offsets. */
+export interface Grid {
+  partition: PartitionView;
+  /** The column of the stage that the partition has. */
+  x: number;
+  width: number;
+  isMain: boolean;
+  firstOffset: number;
+  /** The offset after the longest log, with the records that were just truncated. */
+  endOffset: number;
+  hidesRecords: boolean;
+  /** From one offset to the next, and the part of that between two cells. */
+  step: number;
+  gap: number;
+  /** From a row's top to its cells, their height, and the height of the band below them. */
+  cellTop: number;
+  cellHeight: number;
+  bandHeight: number;
+  band: 'epochs' | 'disks' | null;
+  /** The middle of the trunk; null if the column is too narrow for one. */
+  trunkX: number | null;
+  /** The left edge of an offset's column, kept within the visible ones. */
+  xOf(offset: number): number;
+}
+
+/** A replica with its place: its broker's row, and its partition's columns. */
+export interface Panel {
+  plan: StagePlan;
+  layout: StageLayout;
+  broker: BrokerView;
+  partition: PartitionView;
+  replica: ReplicaView;
+  row: Rect;
+  grid: Grid;
+}
+
+export interface PlacedStage {
+  plan: StagePlan;
+  layout: StageLayout;
+  grids: readonly Grid[];
+  panels: readonly Panel[];
+  cards: readonly (Card & { rect: Rect })[];
+  /** The stretches of the rows' width that no arrow or message crosses. */
+  freeStretches: readonly Pick<Rect, 'x' | 'width'>[];
+  /** The words of the messages that a process has sent. A broker says each in the panel of its partition. */
+  speechOf(node: string, partition?: string, isMain?: boolean): Note[];
+}
+
+export interface Extension {
+  plan?(plan: StagePlan): StagePlan;
+  notes?(subject: Subject, plan: StagePlan): Note[];
+  marks?(partition: PartitionView, plan: StagePlan): Mark[];
+  /** Wordings for a line below a record's name. */
+  recordLabel?(record: RecordView): string[];
+  /** The words for a message that the plain stage does not know, and whether it refuses something. */
+  messageLabel?(message: MessageView, frame: Frame): { label: string; isRefusal: boolean } | undefined;
+  /** The route between two of its cards. */
+  route?(requester: string, responder: string, stage: PlacedStage): Route | undefined;
+  /** `behind` is drawn before the rows, and `above` after them. */
+  draw?(stage: PlacedStage): { behind?: Shape[]; above: Shape[] };
+}

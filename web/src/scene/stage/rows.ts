@@ -1,0 +1,226 @@
+// Draws the brokers. Each is a row with a header for its name and buttons, and a panel for each partition. For screen
+// readers the rows form a table, in which each panel has a full description.
+
+import type { BrokerView, Control } from '../../engine/view';
+import { labelFor } from '../../text/label_file';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as words } from '../../text/labels/stage';
+import { LINE_HEIGHT } from '../../tokens/looks';
+import { isSelected } from '../frame';
+import { bottom, inflate, type Rect, right } from '../geometry';
+import { describeReplica } from '../replica';
+import { button, FOCUSABLE, type Shape } from '../shape';
+import { fitsIn, type Type, wrap } from '../typesetting';
+import type { Arrow } from './arrows';
+import { COLUMN_PADDING } from './grid';
+import { buttonHeight } from './layout';
+import { logDecorations, recordShapes } from './log';
+import { flow, type Note, notesOf, PRIORITY } from './notes';
+import type { Grid, Panel, PlacedStage, StageLayout } from './plan';
+import { outcomeNotes, sessionNotes, statusNotes } from './remarks';
+import { delayNotes, linkNotes, roleNotes, stateNotes } from './role';
+import { isHighlighted } from './subjects';
+
+/** The stage with its fetch arrows. */
+export interface StageWithArrows extends PlacedStage {
+  arrows: readonly Arrow[];
+}
+
+/** In em. */
+const BUTTONS = { gap: 0.4, verb: 5, more: 2.75, narrowMore: 1.8 };
+const NAME_SIZE = 1.12;
+
+/** The cards behind the rows. Those of brokers that are down go above the water, and the others below it. */
+export function rowCards({ plan, layout, panels }: StageWithArrows, areDown: boolean): Shape[] {
+  return plan.brokers.flatMap(({ id, state }, index): Shape[] => {
+    if ((state === 'down') !== areDown) return [];
+    const rect = layout.rows[index] as Rect;
+    const outlines = panels.flatMap((panel) => (panel.broker.id === id ? leaderOutline(panel) : []));
+    return [{ part: 'card', key: id, rect, look: areDown ? 'downCard' : 'card', corners: 'card' }, ...outlines];
+  });
+}
+
+function leaderOutline({ layout, replica, row, grid }: Panel): Shape[] {
+  const { standing } = replica;
+  if (standing !== 'leads' && standing !== 'believes-to-lead') return [];
+  const isAlone = layout.columns.length === 1;
+  const rect = isAlone ? row : { ...row, x: grid.x, width: grid.width - 2 };
+  return [{ part: 'outline', rect, look: standing === 'leads' ? 'leader' : 'doubtful', corners: 'card' }];
+}
+
+/** A button for each of a process's commands, such as Crash. */
+export function commandButtons(controls: readonly Control[], node: string, area: Rect, type: Type): Shape[] {
+  const width = area.width / controls.length;
+  return controls.map(({ command, line }, index) => {
+    const verb = labelFor(words.verbs, command) ?? command;
+    const text = wrap(verb, fitsIn(width - 6, type, true)).join('\n');
+    const attributes = { 'aria-label': words.verbOn({ verb, node }), 'data-verb': command };
+    const rect = { ...area, x: area.x + index * width, width };
+    return button('verb', rect, text, type.small, { attributes, interaction: { intent: { kind: 'act', line } } });
+  });
+}
+
+function brokerButtons(broker: BrokerView, area: Rect, layout: StageLayout): Shape[] {
+  const { em, small, format } = layout;
+  const { id, node, state, controls } = broker;
+  // The button that starts or resumes a broker needs the whole width.
+  if (state === 'down' || state === 'paused') return commandButtons(controls, node, area, layout);
+  const moreWidth = (format === 'narrow' ? BUTTONS.narrowMore : BUTTONS.more) * em;
+  const gap = (format === 'narrow' ? 0.2 : BUTTONS.gap) * em;
+  const title = words.others({ node });
+  const more = button('others', { ...area, x: right(area) - moreWidth, width: moreWidth }, '…', small, {
+    attributes: { 'aria-label': title, title, 'aria-haspopup': 'dialog' },
+    interaction: { entity: { kind: 'broker', id } },
+  });
+  return [...commandButtons(controls, node, { ...area, width: area.width - moreWidth - gap }, layout), more];
+}
+
+/** The name, the notes that fit below it, and the buttons. The other notes are returned. */
+function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: StageWithArrows) {
+  const { frame, hasButtons } = plan;
+  const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
+  const padding = (format === 'narrow' ? 0.4 : 1) * em;
+  const inner = inflate({ ...row, width: headerWidth + padding - 0.15 * em }, -padding, -rowPadding);
+  const buttonsWidth = Math.min(inner.width, (BUTTONS.verb + BUTTONS.more) * em);
+  const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + 0.3 * em : 0;
+  const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + 0.3 * em : 0);
+  const text = boardWords.broker(broker);
+  const sizes = format === 'narrow' ? [em, small] : [NAME_SIZE * em, em, small];
+  const fontSize = sizes.find((size) => measure(text, size, true) < textWidth) ?? small;
+  const wrapped = wrap(text, fitsIn(textWidth, layout, true, fontSize));
+  // A long id stands alone if the row is too low for two lines.
+  const lines = wrapped.length * LINE_HEIGHT * fontSize > inner.height - below ? wrapped.slice(-1) : wrapped;
+  const nameHeight = lines.length * LINE_HEIGHT * fontSize;
+  const box = { x: inner.x, y: 0, width: textWidth, height: inner.height - nameHeight - below };
+  const { shapes, height, omitted } = flow(notes, box, layout);
+  const air = below > 0 ? Math.min(0.35 * em, box.height - height) : 0;
+  const y = inner.y + (box.height - height - air) / 2;
+  for (const { rect } of shapes) rect.y += y + nameHeight;
+
+  const entity = { kind: 'broker', id: broker.id } as const;
+  const width = Math.max(...lines.map((line) => measure(line, fontSize, true))) + 1;
+  const name: Shape = {
+    part: 'who',
+    rect: { x: inner.x, y, width, height: nameHeight },
+    look: broker.state === 'down' ? 'faded' : 'strong',
+    text: lines.join('\n'),
+    fontSize,
+    attributes: {
+      ...FOCUSABLE,
+      'aria-label': text,
+      'aria-haspopup': frame.canAct && 'dialog',
+      'data-selected': isSelected(frame, entity),
+    },
+    interaction: { entity },
+  };
+  const glow: Shape = { part: 'glow', rect: inflate(name.rect, 4, 0), look: 'glow', corners: 'chip' };
+  const buttonsAt = hasButtonsBeside
+    ? { x: right(inner) - buttonsWidth, y: row.y + (row.height - buttonHeight(em)) / 2 }
+    : { x: inner.x, y: y + nameHeight + height + 0.3 * em + air };
+  const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
+  const buttons = hasButtons ? brokerButtons(broker, buttonArea, layout) : [];
+  const children = [...(isHighlighted(frame, broker.node) ? [glow] : []), name, ...shapes, ...buttons];
+  const attributes = { role: 'rowheader', 'aria-selected': isSelected(frame, entity) && 'true' };
+  const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
+  return { shape, omitted };
+}
+
+/** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
+function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
+  const { em, lane, isInline, rowPadding, headerWidth } = layout;
+  const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
+  const isBeside = isInline && trunkX !== null;
+  const left = isBeside ? trunkX + lane / 2 + 0.2 * em : x + COLUMN_PADDING * em + 2;
+  const end = isBeside || trunkX === null ? x + width - (isBeside ? 0.3 * em : 3) : trunkX - lane / 2;
+  return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding };
+}
+
+/** Whether a note that does not fit its usual place is tried in another. */
+const isWorthMoving = ({ priority = PRIORITY.usual }: Note) => priority > PRIORITY.aside;
+
+/** In a column of its own a replica has its role above its cells, and the other notes below them. */
+function stackedNotes({ grid, row, layout }: Panel, role: Note[], notes: Note[]): Shape[] {
+  const box = textBox(grid, row, layout);
+  const line = LINE_HEIGHT * layout.small;
+  const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - 0.35 * layout.em), height: line };
+  const y = row.y + grid.cellTop + grid.cellHeight + grid.bandHeight + 4;
+  const below = { ...box, y, height: bottom(box) + 2 - y };
+  const sameLine = (note: Note) => ({ ...note, startsLine: false });
+  const roleLine = flow(role, above, layout);
+  const rest = flow([...roleLine.omitted.filter(isWorthMoving), ...notes], below, layout);
+  const leftOver = rest.omitted.filter((note) => notes.includes(note)).map(sameLine);
+  const kept = role.filter((note) => !roleLine.omitted.includes(note) || rest.omitted.includes(note));
+  return [...(leftOver.length === 0 ? roleLine : flow([...kept, ...leftOver], above, layout)).shapes, ...rest.shapes];
+}
+
+function panelShape(panel: Panel, role: Note[], notes: Note[]): Shape {
+  const { plan, layout, broker, partition, replica, row, grid } = panel;
+  const { frame } = plan;
+  const rect = { ...row, x: grid.x, width: grid.width };
+  const entity = { kind: 'replica', partition: partition.name, broker: broker.id } as const;
+  const texts = layout.isInline
+    ? flow([...role, ...notes], textBox(grid, row, layout), layout, { isCentred: true }).shapes
+    : stackedNotes(panel, role, notes);
+  const description = { role: 'img', 'aria-label': describeReplica(frame, partition, replica, broker).join(' ') };
+  const children: Shape[] = [
+    { part: 'description', rect, attributes: description, children: logDecorations(panel) },
+    ...recordShapes(panel),
+    ...texts,
+  ];
+  const attributes = {
+    role: 'gridcell',
+    tabindex: -1,
+    'aria-selected': isSelected(frame, entity) && 'true',
+    'data-partition': partition.name,
+    'data-standing': replica.standing,
+  };
+  return { part: 'panel', rect, children, attributes, interaction: { entity } };
+}
+
+/** A broker that is down may still have the logs of a deleted topic. */
+function emptyLabel({ state, ended }: BrokerView, grid: Grid | undefined): string {
+  if (grid !== undefined) return boardWords.noReplica;
+  return state === 'down' && ended !== 'disk-lost' ? words.filesStay : words.noTopic;
+}
+
+export function rowShapes(stage: StageWithArrows): Shape[] {
+  const { plan, layout, grids, panels, arrows, speechOf } = stage;
+  const { frame, extensions } = plan;
+  return plan.brokers.map((broker, index): Shape => {
+    const row = layout.rows[index] as Rect;
+    const own = panels.filter((panel) => panel.broker === broker);
+    const [only] = own;
+    const head = header(
+      broker,
+      row,
+      [...stateNotes(broker), ...(layout.isInline && only ? roleNotes(only) : [])],
+      stage,
+    );
+    const main = (own.find(({ grid }) => grid.isMain) ?? only)?.grid ?? grids.find(({ isMain }) => isMain);
+    const cells = (grids.length > 0 ? grids : [undefined]).map((grid): Shape => {
+      const panel = own.find((candidate) => candidate.grid === grid);
+      const isMain = grid === main;
+      const subject = { broker, partition: grid?.partition, replica: panel?.replica, isMain };
+      const ofBroker = isMain ? [...sessionNotes(frame, broker), ...linkNotes(frame, broker)] : [];
+      const added = extensions.flatMap((extension) => extension.notes?.(subject, plan) ?? []);
+      const speech = speechOf(broker.node, grid?.partition.name, isMain);
+      const fromHeader = isMain ? head.omitted.filter(isWorthMoving) : [];
+      if (panel) {
+        const arrow = arrows.find(({ follower }) => follower === panel);
+        const status = [...ofBroker, ...added, ...speech, ...delayNotes(panel), ...statusNotes(panel, arrow)];
+        const role = layout.isInline ? fromHeader : [...roleNotes(panel), ...fromHeader];
+        return panelShape(panel, role, [...outcomeNotes(panel), ...status]);
+      }
+      const notes = [...notesOf([emptyLabel(broker, grid)]), ...fromHeader, ...ofBroker, ...added, ...speech];
+      const { shapes } = flow(notes, textBox(grid, row, layout), layout, { isCentred: true });
+      const rect = {
+        ...row,
+        x: grid?.x ?? right(head.shape.rect),
+        width: grid?.width ?? row.width - layout.headerWidth,
+      };
+      return { part: 'empty', rect, children: shapes, attributes: { role: 'gridcell' } };
+    });
+    const attributes = { role: 'row', 'data-broker': broker.id, 'data-state': broker.state };
+    return { part: 'row', key: broker.id, rect: row, children: [head.shape, ...cells], attributes };
+  });
+}

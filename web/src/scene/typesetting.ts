@@ -1,0 +1,49 @@
+// Fits text to a width. The page measures with its own font, and an export with the widest font that a viewer may have.
+
+/** The width in px of one line at a font size in px. */
+export type Measure = (text: string, fontSize: number, isBold?: boolean) => number;
+
+/** The font sizes in px: `em` for names and as the unit of lengths, `small` for all other text. */
+export interface Type {
+  em: number;
+  small: number;
+  measure: Measure;
+}
+
+export type Fits = (line: string) => boolean;
+
+export function fitsIn(width: number, { measure, small }: Type, isBold = false, fontSize = small): Fits {
+  return (line) => measure(line, fontSize, isBold) <= width;
+}
+
+/** A line may break after a space, hyphen, dot or underscore, after a Chinese character, and within CamelCase. */
+const BREAK =
+  /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$)|(?<= )(?=\d)|(?<=[\u2e80-\ud7ff，：])(?![，：、）])|(?<=[a-z]{2})(?=[A-Z])/;
+
+/** The lines of a text. A word that is wider than a line gets a line of its own, which does not fit. */
+export function wrap(text: string, fits: Fits): string[] {
+  return text.split('\n').flatMap((paragraph) => {
+    if (fits(paragraph)) return paragraph;
+    const lines: string[] = [];
+    for (const word of paragraph.split(BREAK)) {
+      const continues = lines.length > 0 && fits(`${lines.at(-1)}${word}`.trimEnd());
+      lines.push(continues ? lines.pop() + word : word);
+    }
+    return lines.map((line) => line.trimEnd());
+  });
+}
+
+/** Cuts a name to fit. One that ends in a digit keeps its end, which tells neighbours apart. */
+export function shorten(name: string, fits: Fits): string {
+  if (fits(name)) return name;
+  const characters = [...name];
+  const keepsEnd = /\d$/.test(name);
+  const withLength = (length: number) =>
+    keepsEnd ? `…${characters.slice(-length).join('')}` : `${characters.slice(0, length).join('')}…`;
+  let length = 1;
+  while (length < characters.length - 1 && fits(withLength(length + 1))) length += 1;
+  return fits(withLength(length)) ? withLength(length) : '…';
+}
+
+/** A record's key without the control characters that would reverse or break the text around it. */
+export const printable = (key: string): string => key.replace(/[\p{Cc}\p{Bidi_Control}]/gu, '\ufffd');

@@ -1,0 +1,95 @@
+// How the shapes of the stage look. The page turns these tables into CSS, and an exported picture into SVG attributes.
+// Blue is data, amber a fault, and red a loss or a refusal.
+
+/**
+ * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is the colour of a
+ * record's leader epoch, which is the accent unless the host page sets `--hw-epoch-N`.
+ */
+export interface Look {
+  fill?: string;
+  stroke?: string;
+  /** In px; 1 by default. */
+  strokeWidth?: number;
+  dashed?: boolean;
+  /** Of the text. */
+  colour?: string;
+  bold?: boolean;
+  struck?: boolean;
+}
+
+const record = { strokeWidth: 2, bold: true };
+
+export const boxLooks = {
+  quiet: { colour: 'quiet' },
+  plain: { colour: 'ink' },
+  strong: { colour: 'ink', bold: true },
+  faded: { colour: 'quiet', bold: true },
+  accent: { colour: 'accent' },
+  strongAccent: { colour: 'accent', bold: true },
+  fault: { colour: 'warning', bold: true },
+  loss: { colour: 'error', bold: true },
+
+  card: { fill: 'card', stroke: 'line' },
+  litCard: { fill: 'card', stroke: 'accent', strokeWidth: 2 },
+  downCard: { fill: 'raised', stroke: 'wire', dashed: true },
+  leader: { stroke: 'ink', strokeWidth: 2 },
+  doubtful: { stroke: 'warning', strokeWidth: 2, dashed: true },
+  rack: { fill: 'panel' },
+  water: { fill: 'water 15% transparent' },
+  glow: { fill: 'water 15% transparent' },
+  ring: { stroke: 'ink', strokeWidth: 2 },
+  button: { fill: 'card', stroke: 'wire', colour: 'ink', bold: true },
+
+  committed: { ...record, fill: 'data', stroke: 'data', colour: 'on-epoch' },
+  uncommitted: { ...record, fill: 'card', stroke: 'data', colour: 'data' },
+  unsent: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet' },
+  dormant: { ...record, fill: 'hatch', stroke: 'hatch', colour: 'quiet' },
+  aborted: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet', struck: true },
+  marker: { ...record, fill: 'card', stroke: 'ink', colour: 'ink' },
+  anomalous: { ...record, fill: 'warning', stroke: 'warning', colour: 'paper' },
+  diverging: { ...record, fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
+  truncated: { ...record, stroke: 'warning', dashed: true, colour: 'warning', struck: true },
+  lost: { ...record, fill: 'error', stroke: 'error', colour: 'paper' },
+  lostAndTruncated: { ...record, fill: 'error', stroke: 'error', colour: 'paper', struck: true },
+  refused: { ...record, fill: 'card', stroke: 'error', colour: 'error' },
+  slot: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
+  litSlot: { stroke: 'ink', strokeWidth: 1.5, dashed: true },
+  band: { fill: 'card', stroke: 'wire', colour: 'ink' },
+  otherBand: { fill: 'ink', colour: 'paper' },
+
+  inSync: { fill: 'ink', stroke: 'ink', colour: 'paper', bold: true },
+  outOfSync: { stroke: 'warning', dashed: true, colour: 'warning', bold: true },
+
+  lineBar: { fill: 'line' },
+  inkBar: { fill: 'ink' },
+  accentBar: { fill: 'accent' },
+  faultBar: { fill: 'warning' },
+} satisfies Record<string, Look>;
+
+export const pathLooks = {
+  wire: { stroke: 'wire', strokeWidth: 1.5 },
+  restingWire: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
+  litWire: { stroke: 'ink', strokeWidth: 2 },
+  faultyWire: { stroke: 'warning', strokeWidth: 2, dashed: true },
+  faultStroke: { stroke: 'warning', strokeWidth: 2 },
+  faultDisc: { fill: 'card', stroke: 'warning', strokeWidth: 2 },
+  trail: { stroke: 'accent', strokeWidth: 1.5, dashed: true },
+  /** Widens the target of a thin line. */
+  target: { stroke: 'transparent', strokeWidth: 16 },
+  solid: { fill: 'ink' },
+  faint: { fill: 'quiet' },
+  hollow: { fill: 'card', stroke: 'quiet', strokeWidth: 1.5 },
+  disc: { fill: 'accent' },
+  errorDisc: { fill: 'error' },
+  onDisc: { stroke: 'paper', strokeWidth: 2 },
+} satisfies Record<string, Look>;
+
+export type BoxLook = keyof typeof boxLooks;
+export type PathLook = keyof typeof pathLooks;
+
+/** The radius of a box's corners, in multiples of the stage's font size. */
+export const cornerRadii = { chip: 0.35, cell: 0.6, card: 0.85, round: 9 };
+/** The distance between two lines of text, in multiples of their font size. */
+export const LINE_HEIGHT = 1.3;
+/** In px. */
+export const DASHES = '5 4';
