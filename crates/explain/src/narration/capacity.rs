@@ -1,10 +1,12 @@
 //! What the narration says about full disks, log recovery, followers that need time to catch up, and retention.
 
 use replication::base::id::{BrokerId, NodeId};
+use replication::broker::quota::Side;
 use scenario::language::command::Command;
 use simulation::bandwidth::TransferStatus;
 use view::board::backlog::transfer_bottleneck;
-use view::board::{BacklogView, Bottleneck, Outlook, PartitionView, ReplicaRole};
+use view::board::read::as_broker;
+use view::board::{BacklogView, Bottleneck, BottleneckKind, Outlook, PartitionView, ReplicaRole};
 use view::event::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
@@ -57,7 +59,13 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering | Rank::Lost) {
         return;
     }
-    caption.text.extend(situation.user_partitions().map(backlogs).find(|all| !all.is_empty()).unwrap_or_default());
+    caption.text.extend(
+        situation
+            .user_partitions()
+            .map(|partition| backlogs(situation, partition))
+            .find(|all| !all.is_empty())
+            .unwrap_or_default(),
+    );
     let latest = |kind| situation.consequences.iter().rfind(|one| one.kind == kind);
     let Some(change) = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)) else { return };
     let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));
@@ -69,11 +77,23 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
 
 /// A sentence for each limit that holds back followers of a partition. It names all of them, so that it stays the same
 /// while they take turns.
-fn backlogs(partition: &PartitionView) -> Vec<Message> {
+fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Message> {
     // The limit and whether they fall further behind, with the followers.
     let mut groups: Vec<((Bottleneck, bool), Vec<i32>)> = Vec::new();
     for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
         let Some(BacklogView { bottleneck: Some(limit), outlook, .. }) = &replica.backlog else { continue };
+        // The bottleneck comes from a run ahead, which may see a throttle that its broker does not have yet.
+        let cluster = situation.cluster();
+        let process = cluster.slot(NodeId::Broker(BrokerId(limit.broker))).and_then(as_broker);
+        let rate = |side| Some(process?.quota(side, cluster.now)?.limit);
+        let current = match limit.kind {
+            BottleneckKind::LeaderThrottle => rate(Side::Leader),
+            BottleneckKind::FollowerThrottle => rate(Side::Follower),
+            _ => Some(limit.limit),
+        };
+        if current != Some(limit.limit) {
+            continue;
+        }
         let key = (*limit, *outlook == Outlook::NotCatchingUp);
         match groups.iter_mut().find(|(known, _)| *known == key) {
             Some((_, brokers)) => brokers.push(replica.broker),

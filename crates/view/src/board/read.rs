@@ -571,7 +571,11 @@ fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     first
 }
 
+/// The batch decides, because after a crash the epoch cache can lack entries.
 fn epoch_at(log: &Log, offset: Offset) -> Option<LeaderEpoch> {
+    if let Some(batch) = log.batch_at(offset) {
+        return Some(batch.leader_epoch);
+    }
     let entries = log.epochs.entries();
     let above = entries.partition_point(|entry| entry.start_offset <= offset);
     above.checked_sub(1).map(|at| entries[at].epoch)

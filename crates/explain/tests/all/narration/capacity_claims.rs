@@ -5,10 +5,12 @@
 
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
+use replication::broker::quota::Side;
 use replication::message::Api;
 use simulation::cluster::End;
 use simulation::network::Path;
 use view::board::Outlook;
+use view::board::read::as_broker;
 
 use super::claims::{Checker, Verdict, number, short_id, word, words};
 
@@ -106,7 +108,10 @@ impl Checker<'_> {
                 view::board::backlog::throttle(cluster, *id).is_none() || !cluster.metadata().unwrap().is_active(*id)
             }),
             // A line for a rack takes one step per broker, and is narrated from the first on.
-            "bandwidth-text" => named().any(|id| gives_limit(message, "rate", cluster.limits(id).network)),
+            "bandwidth-text" => named().any(|id| {
+                let limits = cluster.limits(id);
+                gives_limit(message, "rate", if self.line.contains("only=disk") { limits.disk } else { limits.network })
+            }),
             "capacity-text" => named().any(|id| gives_limit(message, "size", cluster.capacity(id))),
             _ => return Some(Verdict::Unknown),
         };
@@ -117,11 +122,12 @@ impl Checker<'_> {
     fn is_limit_between(&self, message: &Message, ends: [NodeId; 2]) -> Option<bool> {
         let Arg::Message(limit) = message.arg("limit")? else { return None };
         let broker = BrokerId(number(limit, "broker")? as i32);
-        let (limits, throttles) =
-            (self.cluster().limits(broker), self.cluster().metadata()?.dynamic_broker_config(broker));
+        // A throttle counts from when its broker has learnt of it.
+        let (limits, process) = (self.cluster().limits(broker), self.cluster().slot(NodeId::Broker(broker)));
+        let throttle = |side| Some(as_broker(process?)?.quota(side, self.cluster().now)?.limit);
         let configured = match &*word(limit, "kind")? {
-            "leader-throttle" => Some(throttles.leader_throttled_rate as u64),
-            "follower-throttle" => Some(throttles.follower_throttled_rate as u64),
+            "leader-throttle" => throttle(Side::Leader),
+            "follower-throttle" => throttle(Side::Follower),
             "disk" => limits.disk,
             _ => limits.network,
         };

@@ -136,8 +136,12 @@ impl Checker<'_> {
             }
         }
         for fact in &self.facts {
-            let names =
-                |message: &Message| fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it));
+            // A sentence names only its first partitions, and counts the rest.
+            let names = |message: &Message| {
+                let has_more =
+                    matches!(message.arg("partitions"), Some(Arg::Message(it)) if number(it, "more") > Some(0));
+                has_more || fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it))
+            };
             if !reported.iter().any(|message| reports(message, fact) && names(message))
                 && !self.is_in_empty_internal_partition(fact)
             {
@@ -478,7 +482,12 @@ impl Checker<'_> {
             self.facts.iter().copied().filter(own).any(|fact| error.is_none_or(|error| fact.reasons == [error]))
         };
         Some(Verdict::Is(match short_id(message) {
-            "safe" | "safe-now" => is_committed()? && is_named()?,
+            "safe" | "safe-now" => {
+                let (row, start) =
+                    (self.row()?, self.world.truth.partitions.get(&self.partition()?.0)?.deleted_below.0);
+                let has_expired = row.committed_at.is_some() && row.places.iter().any(|place| place.offset < start);
+                (has_expired || is_committed()?) && is_named()?
+            }
             "safe-why" => {
                 word(message, "everywhere")? == "false"
                     || self.partition()?.1.isr.iter().all(|it| holders().unwrap().contains(it))

@@ -38,7 +38,7 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 3] = [340, 475, 956];
+const ONCE_FAILED: [u64; 5] = [340, 475, 956, 990, 1315];
 
 fn seeds() -> Range<u64> {
     let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..60 };
