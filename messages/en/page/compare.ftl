@@ -22,3 +22,12 @@ next = Next
 seconds = { $clock } s
 firstDifference = First difference
 switchOff = Switch it off
+figures = Figures
+
+# Above a run that differs in a safety rule. `theRule` states that rule.
+ruleLabel = { $state ->
+    [on] with the rule
+    [off] without the rule
+   *[both] partly without the rule
+}
+theRule = The rule: { $statement }

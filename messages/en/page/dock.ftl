@@ -13,8 +13,6 @@ tabs =
     .console = Console
     .story = Story text
     .change = Change
-internalsIntroduction = The stage now shows what the leader knows of each follower, and below it the metadata
-    and every message. Press one to inspect it.
 layers = Also on the stage
 layerNames =
     .internals = the internals, after I leave this tab

@@ -37,3 +37,13 @@ seconds = { $clock } s
 firstDifference = Primera diferencia
 # en: 23a62707
 switchOff = Desactivarla
+# en: bc0b710c
+figures = Cifras
+# en: 80c82ea2
+ruleLabel = { $state ->
+    [on] con la regla
+    [off] sin la regla
+   *[both] en parte sin la regla
+}
+# en: 2d730af3
+theRule = La regla: { $statement }

@@ -14,9 +14,6 @@ tabs =
     .console = Consola
     .story = Texto
     .change = Cambiar
-# en: d06cc00b
-internalsIntroduction = El escenario muestra ahora lo que el líder sabe de cada seguidor y, debajo, los
-    metadatos y todos los mensajes. Pulsa uno para examinarlo.
 # en: f190d7d2
 layers = También en el escenario
 # en: 221e49a5

@@ -45,6 +45,7 @@ outcome = { $isSameOutcome ->
     [true] El resultado en este momento coincide con el guardado en el enlace.
    *[false] El resultado en este momento difiere del guardado en el enlace, así que su autor vio otra cosa.
 }
+# en: 9385cd03
 moved =
     .title = El momento de este enlace ocurre ahora en otro instante.
     .text = Estaba en { $before } s y ahora está en { $now } s, con los mismos líderes, logs y resultados de los clientes.

@@ -37,3 +37,13 @@ seconds = { $clock } s
 firstDifference = 第一处差异
 # en: 23a62707
 switchOff = 关闭
+# en: bc0b710c
+figures = 数据
+# en: 80c82ea2
+ruleLabel = { $state ->
+    [on] 有此规则
+    [off] 无此规则
+   *[both] 部分时间无此规则
+}
+# en: 2d730af3
+theRule = 规则：{ $statement }

@@ -14,8 +14,6 @@ tabs =
     .console = 控制台
     .story = 故事文本
     .change = 修改
-# en: d06cc00b
-internalsIntroduction = 舞台现在显示 Leader 所知的各 Follower 进度，下方是元数据和每条消息。点按即可查看。
 # en: f190d7d2
 layers = 舞台上还显示
 # en: 221e49a5

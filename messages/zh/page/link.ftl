@@ -44,6 +44,7 @@ outcome = { $isSameOutcome ->
     [true] 这一时刻的结果与链接中保存的一致。
    *[false] 这一时刻的结果与链接中保存的不同，所以它的作者看到的是另一种结果。
 }
+# en: 9385cd03
 moved =
     .title = 此链接的时刻现在出现在另一个时间。
     .text = 它原来在 { $before } s，现在在 { $now } s；Leader、日志和客户端结果都相同。

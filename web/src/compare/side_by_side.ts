@@ -89,7 +89,9 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (me
     setLanguage(store.language);
     const { comparison, whatIfResult } = state;
     render(
-      comparison ? comparisonView(comparison, send) : whatIfResult && changeList(whatIfResult, state, send),
+      comparison
+        ? comparisonView(comparison, state.rules.switches, send)
+        : whatIfResult && changeList(whatIfResult, state, send),
       panel,
     );
     for (const [side, element] of panel.querySelectorAll<HTMLElement>('.what-if-stage').entries()) {

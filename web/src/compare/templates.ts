@@ -6,6 +6,7 @@ import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Arg, WhatIf, WhatIfSetting, WhatIfSide } from '../engine/explain';
+import type { RuleListing } from '../engine/view';
 import type { Intent, Send } from '../model/store/intent';
 import type { ShownComparison, State } from '../model/store/state';
 import { isInternal } from '../model/subjects/partition_name';
@@ -50,11 +51,16 @@ export function changeList({ settings, problem }: WhatIf, state: State, send: Se
 }
 
 /** Both runs with their outcomes, above one time bar. The panel draws a stage into each `.what-if-stage`. */
-export function comparisonView(comparison: ShownComparison, send: Send): TemplateResult {
-  return html`${guard([comparison.partition], () => bothRuns(comparison, send))}${timeBar(comparison, send)}`;
+export function comparisonView(comparison: ShownComparison, rules: readonly RuleListing[], send: Send): TemplateResult {
+  return html`${guard([comparison.partition], () => bothRuns(comparison, rules, send))}${timeBar(comparison, send)}`;
 }
 
-function bothRuns({ compared: { report, runs }, partition }: ShownComparison, send: Send): TemplateResult {
+function bothRuns(
+  { compared: { report, runs }, partition }: ShownComparison,
+  rules: readonly RuleListing[],
+  send: Send,
+): TemplateResult {
+  const rule = rules.find(({ name }) => name === ruleIn(report.sides[0]?.label)?.name);
   const partitions = runs[0].timeline.partitions.filter((name) => !isInternal(name) || name === partition);
   const openPartition = (partition: string) => send({ kind: 'open-partition', partition });
   return html`<div class="what-if-title">
@@ -64,8 +70,11 @@ function bothRuns({ compared: { report, runs }, partition }: ShownComparison, se
           ? dropDown(words.partitionSelector, asOptions(partitions), partition ?? '', openPartition)
           : nothing
       }
+      <button type="button" class="plain suggestion what-if-figures" aria-expanded="false"
+        @click=${toggleExpanded}>${words.figures}</button>
     </div>
-    <p class="caption-text">${say(report.summary)}</p>
+    <p class="caption-text">${say(report.summary)}
+      ${rule ? words.theRule({ statement: rule.says }) : nothing}</p>
     <div class="what-if-sides">
       ${report.sides.map((side, index) => runColumn(side, { isChanged: index > 0 }, send))}
     </div>
@@ -78,6 +87,18 @@ function bothRuns({ compared: { report, runs }, partition }: ShownComparison, se
     }`;
 }
 
+/** The style sheet shows the figures of both runs while this button is expanded, or where it is not needed. */
+function toggleExpanded({ currentTarget }: Event): void {
+  const button = currentTarget as HTMLElement;
+  button.setAttribute('aria-expanded', String(button.getAttribute('aria-expanded') !== 'true'));
+}
+
+/** The arguments of a run's label, if that is about a safety rule. The rule's `name` is not for display. */
+const ruleIn = (label: Arg | undefined) =>
+  typeof label === 'object' && label !== null && 'id' in label && label.id === 'compare-label-rule'
+    ? label.args
+    : undefined;
+
 /** Whether an outcome has a sentence about a lost record. Any other harm, such as a duplicate, is not shown in red. */
 function reportsLoss(outcome: Arg): boolean {
   if (outcome === null || typeof outcome !== 'object') return false;
@@ -87,18 +108,20 @@ function reportsLoss(outcome: Arg): boolean {
 }
 
 function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = false }, send: Send): TemplateResult {
+  const rule = ruleIn(label);
+  const name = rule ? words.ruleLabel({ state: String(rule.state) }) : say(label);
   const setting = isChanged
-    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange({ setting: say(label) })}
-      @click=${() => send(compareWith(null))}>${say(label)}</button>`
-    : html`<span class="what-if-setting">${say(label)}</span>`;
+    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange({ setting: name })}
+      @click=${() => send(compareWith(null))}>${name}</button>`
+    : html`<span class="what-if-setting">${name}</span>`;
   return html`<div class="what-if-side" role="group" aria-label=${isChanged ? words.changedRun : words.originalRun}>
     <div class="what-if-outcome">
       ${setting}<p><span class="quiet">${words.outcomePrefix}</span>
         <b ?data-harmed=${harmed} ?data-lost=${reportsLoss(outcome)}>${say(outcome)}</b></p>
     </div>
-    <b class="what-if-label" aria-hidden="true">${say(label)}</b>
+    <b class="what-if-label" aria-hidden="true">${name}</b>
     <div class="what-if-stage"></div>
-    <dl>${facts.map(([name, value]) => html`<dt>${say(name)}</dt><dd>${say(value)}</dd>`)}</dl>
+    <dl>${facts.map(([fact, value]) => html`<dt>${say(fact)}</dt><dd>${say(value)}</dd>`)}</dl>
   </div>`;
 }
 

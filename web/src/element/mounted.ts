@@ -39,6 +39,7 @@ import { PageHistory } from './page_history';
 import { followPageTheme } from './page_theme';
 import { listenForPastes } from './pastes';
 import { mountPicture } from './picture_host';
+import { fitPaperWhenPrinting } from './printing';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
@@ -141,6 +142,7 @@ export class MountedPlayground {
     setLanguageOnEvents(this.#root, this.#language, signal);
     followPageTheme(this.#root, signal);
     containKeys(this.#root, signal);
+    fitPaperWhenPrinting(this.#root, signal);
     listenForPastes(this.#host, (intent) => this.send(intent), signal);
     panelDownload.addEventListener('change', this.draw, { signal });
     const updateMotion = () => this.store?.set({ reducedMotion: this.#reducedMotion.matches });

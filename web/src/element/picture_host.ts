@@ -60,6 +60,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
       if (wantsOverview) void loadOverview();
     }
     const frame = frameOf(state, state.shownRun, canAct());
+    stage.placeLists(state.internals ? root.querySelector('.internals-lists') : null);
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then
     // stale.

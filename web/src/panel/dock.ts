@@ -34,6 +34,8 @@ export function dock(state: StateWithRun, send: Send): TemplateResult {
     produce: shownRun.lesson !== 'challenge',
   };
   const tabs = optionsFromLabels(words.tabs).filter(([name]) => isOffered[name] ?? true);
+  // The stage draws these lists. They stay beside the selection, so that the item that was pressed keeps the focus.
+  const showsLists = state.internals && (tab === 'internals' || tab === 'inspector');
   const choose = (tab: Tab) => send({ kind: 'tab', tab });
   return html`<section class="side on-${tab}" part="side" aria-label=${words.title}>
     <div class="tab-line">
@@ -46,6 +48,7 @@ export function dock(state: StateWithRun, send: Send): TemplateResult {
       ${eventLog(state, send)}
       ${whyPanel(state, send)}
       ${inspectorPanel(state, send)}
+      ${showsLists ? html`<div class="internals-lists"></div>` : nothing}
       ${TAB_CONTENTS[tab]?.(state, send)}
     </div>
     ${positionsTable(state)}
@@ -65,8 +68,7 @@ const TAB_CONTENTS: Partial<Record<Tab, (state: StateWithRun, send: Send) => unk
 function internalsTab(state: StateWithRun, send: Send): TemplateResult {
   const layer = (kind: keyof typeof words.layerNames, isOn: boolean) =>
     layerCheckbox(words.layerNames[kind], kind, isOn, send);
-  return html`<p class="quiet">${words.internalsIntroduction}</p>
-    <fieldset class="layers">
+  return html`<fieldset class="layers">
       <legend>${words.layers}</legend>
       ${layer('internals', state.keepsInternals)}
       ${layer('idle-messages', state.idleMessages)}

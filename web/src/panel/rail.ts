@@ -59,7 +59,7 @@ function dotsAndNames(moments: readonly PlacedMoment[]): TemplateResult[] {
   const byColumn = new Map(byRank.toReversed().map((moment) => [Math.round(moment.x * DOT_COLUMNS), moment]));
   const dots = byRank.filter((moment) => byColumn.get(Math.round(moment.x * DOT_COLUMNS)) === moment);
   const layouts = RAIL_WIDTHS_EM.map((widthEm) => placeNames(dots, widthEm));
-  return dots.map((dot) => {
+  return dots.toReversed().map((dot) => {
     const shifts = layouts.map((names) => names.get(dot));
     const fits = shifts.map((shift, index) => (shift === undefined ? '' : `fits-${index}`));
     const style = shifts.map((shift = 0, index) => `;--shift-${index}:${shift}`);

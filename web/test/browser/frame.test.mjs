@@ -68,6 +68,29 @@ test('the console and the story text stay open while the user acts, and follow t
     assert.equal(copy, (await editor(page).inputValue()).split('\n')[0], 'the highlighted copy matches the text');
   }));
 
+test('the lists of Internals are in their tab, and stay beside what is selected in them', () =>
+  inFreePlay(async (page) => {
+    await control(page, 'Pause').click();
+    await openTool(page, 'Internals');
+    await page.locator('.side .st-traffic [role=button]').first().press('Enter');
+    await page.locator('.inspector').waitFor();
+    assert.equal(await page.locator('.side .st-internals :focus').count(), 1);
+    assert.equal(await page.locator('.board .st-internals').count(), 0);
+    assert.equal(await page.locator('.side .st-internals [role=button][tabindex="0"]').count(), 1);
+  }));
+
+test('a comparison states a safety rule, and does not show its name', () =>
+  inFreePlay(async (page) => {
+    await openTool(page, 'What if …?');
+    await page.locator('.what-if summary').click();
+    await control(page, 'Switch it off').first().click();
+    await page
+      .locator('.what-if .caption-text')
+      .getByText(/The rule: \w+/)
+      .waitFor();
+    assert.deepEqual(await page.locator('.what-if-setting').allTextContents(), ['with the rule', 'without the rule']);
+  }));
+
 test('every headline of a send stays for 2 s', () =>
   inFreePlay(async (page) => {
     await control(page, 'Send a record').click();
@@ -107,6 +130,20 @@ test('a suggested loss leaves acks as chosen, is named on the time line, and sho
       await openTool(page, tab);
       assert.doesNotMatch(await page.locator('.side-scroll').textContent(), /producer-acks/, tab);
     }
+  }));
+
+test('the rail is whole after a partition is added', () =>
+  inFreePlay(async (page) => {
+    await control(page, 'Send a record').click();
+    await playFor(page, 3000);
+    await openTool(page, 'Console');
+    await page.getByLabel('Kafka command').fill('kafka-topics --alter --topic orders --partitions 2');
+    await page.keyboard.press('Enter');
+    await playUntil(page, page.locator('.board').getByText('orders-1'));
+    const [[rail], [played], [playhead]] = await Promise.all(
+      ['.rail', '.rail-played', '.playhead'].map((part) => boxesOf(page.locator(part))),
+    );
+    assert.ok(played.width > 0 && Math.abs(played.left - rail.left) < 1 && Math.abs(played.right - playhead.left) < 1);
   }));
 
 test('the last step of a story answers its question and leads to the next story', () =>

@@ -44,6 +44,9 @@ export class StageView {
   readonly #movingParts = createElement('div', 'st-shapes st-motion');
   readonly #form = createElement('div', '');
   readonly #lists = createElement('div', '');
+  /** The same lists, for a place outside the stage (`placeLists`). */
+  readonly #listsOutside = createElement('div', '');
+  readonly #redrawOutside: (draw: () => void) => void;
   /** An element whose width is the user's font size, so that a change of it can be observed. */
   readonly #fontSizeProbe = createElement('span', 'st-ruler');
   readonly #root = createElement(
@@ -63,6 +66,8 @@ export class StageView {
   readonly #intents: PictureIntents;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
+  /** Printing does not wait for the observer. */
+  readonly #beforePrint = () => this.#resize();
   #availableSize: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
@@ -82,7 +87,9 @@ export class StageView {
       this.#restoreLanguage();
       this.#popover.show(popover, at);
     });
+    this.#redrawOutside = handleInput(this.#listsOutside, intents);
     for (const element of [this.#root, this.#fontSizeProbe]) this.#resizeObserver.observe(element);
+    addEventListener('beforeprint', this.#beforePrint);
   }
 
   update(frame: Frame): void {
@@ -105,12 +112,21 @@ export class StageView {
     this.#root.toggleAttribute('data-animates', frame.animates);
   }
 
+  /** From the next update on, draws the lists of Internals into `container`, or with null below the stage. */
+  placeLists(container: Element | null): void {
+    if (this.#listsOutside.parentElement === container) return;
+    if (container === null) this.#listsOutside.remove();
+    else container.append(this.#listsOutside);
+    this.#scene = null;
+  }
+
   /** The partitions whose logs are drawn. */
   get partitions(): string[] {
     return this.#scene?.grids.map(({ partition }) => partition.name) ?? [];
   }
 
   destroy(): void {
+    removeEventListener('beforeprint', this.#beforePrint);
     this.#resizeObserver.disconnect();
     this.#root.remove();
     this.#frame = null;
@@ -179,15 +195,15 @@ export class StageView {
     this.#root.style.setProperty('--em', `${layout.em}`);
     this.#root.style.setProperty('--small-em', `${layout.small}`);
     if (this.#root.dataset.format !== layout.format) this.#root.dataset.format = layout.format;
+    const lists = scripts.map(({ list }) => list?.(scene));
+    const areListsOutside = this.#listsOutside.isConnected;
     this.#redraw(() => {
       render(sendForm(scene, send), this.#form);
       this.#paintStill(shapes);
       this.#paintMoving(movingShapes(sprites, plan.frame));
-      render(
-        scripts.map(({ list }) => list?.(scene)),
-        this.#lists,
-      );
+      render(areListsOutside ? null : lists, this.#lists);
     });
+    if (areListsOutside) this.#redrawOutside(() => render(lists, this.#listsOutside));
     this.#popover.update(shapes);
   }
 }

@@ -1,6 +1,6 @@
 // Written by `npm run labels` from messages/en/page/compare.ftl.
 
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
 import { text } from '../phrases';
 
 export const compareWords = labelFile('compare', {
@@ -27,4 +27,7 @@ export const compareWords = labelFile('compare', {
   seconds: ($: { clock: Value }) => (text`${$.clock} s`),
   firstDifference: "First difference",
   switchOff: "Switch it off",
+  figures: "Figures",
+  ruleLabel: ($: { state: Value }) => ((selects($.state, 'on') ? "with the rule" : selects($.state, 'off') ? "without the rule" : "partly without the rule")),
+  theRule: ($: { statement: Value }) => (text`The rule: ${$.statement}`),
 });
