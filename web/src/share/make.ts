@@ -24,7 +24,8 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
       return { ...content, at: { ...content.at, caption: null }, byHand };
     }
     const time = Math.min(MAX_TIME_MICROS, Math.floor(failedCall.until) - run.timeline.begin.time);
-    return { ...content, at: { time, back: 0, caption: null } };
+    // The outcome at that time is unknown. With the one on screen, the link would open at the moment on screen.
+    return { ...content, outcome: '0'.repeat(content.outcome.length), at: { time, back: 0, caption: null } };
   });
   const link = content && (await writeLink(content));
   return link !== null && link.length <= MAX_PACKED_LENGTH ? link : null;
