@@ -54,7 +54,7 @@ run until second error=NONE
 run until eager.orders.placed-0 position=6
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=2 result=abort as=aborted
 run until careful.orders.placed-0 position=7 max=5s
-say aborted "A second transaction is aborted. Its record C stays in the log." "The cross at offset 6 is the abort marker. careful leaves C out, but eager had read it before."
+say aborted "A second transaction is aborted. Its record C stays in the log." "Offset 6 holds the abort marker. careful leaves C out, but eager had read it before."
 focus orders.placed-0@5
 expect orders.placed-0@5 value=u5 producer-id=900 producer-epoch=1 sequence=0
 expect orders.placed-0@6 control=abort

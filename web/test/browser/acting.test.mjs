@@ -40,14 +40,14 @@ test('by keyboard alone the leader is crashed, the new one is seen, the old one 
     for (let i = 0; i < 60 && !/^st-(who|panel|partition)/.test(await focused(page)); i++)
       await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Home');
-    assert.match(await focused(page), /^st-who broker 1/);
+    assert.match(await focused(page), /^st-who .*broker 1/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     assert.match(await focused(page), /^entry Crash/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
     await playUntilLogged(page, /Leader 1 → 2/);
-    assert.match(await focused(page), /^st-who broker 1/);
+    assert.match(await focused(page), /^st-who .*broker 1/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     assert.match(await focused(page), /^entry Start/);
@@ -68,7 +68,7 @@ test('a menu is walked by arrows, and closes where it was opened', async () => {
     assert.match(await focused(page), /Connections/);
     await page.keyboard.press('Escape');
     await menu(page).waitFor({ state: 'hidden' });
-    assert.match(await focused(page), /^st-who broker 2/);
+    assert.match(await focused(page), /^st-who .*broker 2/);
     await page.locator('.st-panel').first().focus();
     await page.keyboard.press('Shift+F10');
     await entry(page, /^Elect a leader: preferred/).waitFor();
@@ -163,7 +163,7 @@ test('by touch: a tap on a broker, a long press on a replica', async () => {
     await menu(page).getByRole('button', { name: 'Close' }).tap();
     await menu(page).waitFor({ state: 'hidden' });
     const at = { pointerType: 'touch', bubbles: true, composed: true, clientX: 100, clientY: 300 };
-    const replica = page.locator('.st-panel').nth(1);
+    const replica = page.locator('.st-row').nth(1).locator('.st-panel').first();
     await replica.dispatchEvent('pointerdown', at);
     await entry(page, /^Crash/).waitFor();
     await replica.dispatchEvent('pointerup', at);

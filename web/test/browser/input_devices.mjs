@@ -24,7 +24,17 @@ export async function type(target) {
       if (wanted.matches(':focus')) return 'Enter';
       if (wanted.closest('[role=radiogroup]:focus-within')) return 'ArrowDown';
       const focused = /** @type {ShadowRoot} */ (wanted.getRootNode()).activeElement;
-      const isPast = focused !== null && focused.compareDocumentPosition(wanted) & Node.DOCUMENT_POSITION_PRECEDING;
+      // The stage is one stop for Tab, and arrows move between its items.
+      if (wanted.matches('.st-stage [tabindex]') && focused?.matches('.st-stage [tabindex]')) {
+        const [from, to] = [focused.getBoundingClientRect(), wanted.getBoundingClientRect()];
+        if (to.top >= from.bottom) return 'ArrowDown';
+        if (to.bottom <= from.top) return 'ArrowUp';
+        return to.left > from.left ? 'ArrowRight' : 'ArrowLeft';
+      }
+      const stop = wanted.matches('[tabindex="-1"]')
+        ? wanted.closest('.st-stage')?.querySelector('[tabindex="0"]')
+        : null;
+      const isPast = focused && focused.compareDocumentPosition(stop ?? wanted) & Node.DOCUMENT_POSITION_PRECEDING;
       return isPast ? 'Shift+Tab' : 'Tab';
     });
     if (key === undefined) element = await target.elementHandle();

@@ -71,6 +71,8 @@ async function lookAtStep() {
     text: root.innerText,
     lit: [...root.querySelectorAll('.st-glow, .st-ring, .look-litCard, .path-litWire')]
       .map((element) => nameOf(element).join())
+      // How many of the highlighted records fit into a row depends on the width of their labels.
+      .filter((name, index, names) => names.indexOf(name) === index)
       .sort(),
     faults: [
       ...illegibleTexts(stage),

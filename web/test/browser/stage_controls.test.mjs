@@ -107,7 +107,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Send a record');
       await see(page.locator('.fold-note', { hasText: 'wait shortened' }).or(role(3, 'not in sync')));
       await see(role(3, 'not in sync'));
-      await see(rowOf(page, 3).getByText('1 record behind'));
+      assert.equal(await recordOn(page, 3, 3).count(), 0);
+      // Below a long caption, a phone's row has no line left for notes.
+      if (device !== 'touch') await see(rowOf(page, 3).getByText('1 record behind'));
       await openLink();
       await press('Heal it');
       await see(isr('1, 2, 3'));

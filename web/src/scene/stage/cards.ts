@@ -183,8 +183,13 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   const fontSize = sizes.find((size) => measure(card.title, size, true) < titleWidth) ?? small;
   const text = shorten(card.title, fitsIn(titleWidth, layout, true, fontSize));
   const titleRect = { ...inner, width: measure(text, fontSize, true) + 1, height: titleHeightOf(layout) };
+  // A screen reader gets every note in full, also those for which the card has no space.
+  const spoken = card.notes.map(({ chips = [], wordings }) =>
+    [...chips.map(({ name }) => name), wordings[0]].join(' '),
+  );
+  const label = [card.title, ...spoken].join('; ');
   const selection = entity && {
-    attributes: { ...FOCUSABLE, title: card.title, 'data-selected': isSelected(frame, entity) },
+    attributes: { ...FOCUSABLE, title: card.title, 'aria-label': label, 'data-selected': isSelected(frame, entity) },
     interaction: { entity },
   };
   const usualLook = card.isLit ? 'litCard' : 'card';

@@ -23,6 +23,8 @@ export const CELL_PADDING_PX = 7;
 const MAX_GAP_SHARE = 0.14;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
 const MIN_CELLS_WITH_LONG_LABELS = 5;
+/** In a story, logs whose ends are this many records apart are drawn without names if only that shows every end. */
+const BARE = { minSpread: 5, minStep: 1.1 };
 
 /** The records that a replica has just truncated. They stay for a moment after its log's end. */
 export function truncatedRecords({ recentEvents, board }: Frame, partition: PartitionView, replica: ReplicaView) {
@@ -121,7 +123,11 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
     (logWidth - (offset > startOffset ? ELLIPSIS_WIDTH * em : 0)) / Math.max(1, endOffset - offset + slots);
   const musts = [...(frame.isFreePlay ? [] : [startOffset]), ...focused, ...lastOffsets];
   const mustFrom = Math.min(endOffset, ...musts.filter((offset) => stepFrom(offset) >= minStep));
-  const step = Math.min(usualStep, Math.max(stepFrom(startOffset), Math.min(shrunkStep, stepFrom(mustFrom))));
+  const namedStep = Math.min(usualStep, Math.max(stepFrom(startOffset), Math.min(shrunkStep, stepFrom(mustFrom))));
+  const earliestLast = Math.min(endOffset, ...lastOffsets);
+  const bareStep = Math.max(stepFrom(earliestLast), stepFrom(startOffset));
+  const isBare = !frame.isFreePlay && endOffset - earliestLast > BARE.minSpread && bareStep >= BARE.minStep * em;
+  const step = isBare ? Math.min(namedStep, bareStep) : namedStep;
 
   const hidesRecords = step > stepFrom(startOffset) + 0.01;
   const indent = hidesRecords && logWidth > 2 * step + ELLIPSIS_WIDTH * em ? ELLIPSIS_WIDTH * em : 0;
@@ -130,7 +136,7 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const hidden = Math.max(0, endOffset - startOffset - capacity);
   const stride = Math.max(1, Math.floor(capacity / 3));
   const byStride = startOffset + Math.ceil(hidden / stride) * stride;
-  const firstOffset = Math.max(startOffset + hidden, Math.min(byStride, mustFrom));
+  const firstOffset = Math.max(startOffset + hidden, Math.min(byStride, mustFrom, isBare ? earliestLast : mustFrom));
   const left = x + COLUMN_PADDING * em + indent;
   const xOf = (offset: number) => left + (clamp(offset, firstOffset, endOffset + 1) - firstOffset) * step;
 

@@ -60,7 +60,9 @@ function cellText(name: string, labels: readonly string[], cell: Rect, type: Typ
   const fittingSize = (0.85 * small * width) / measure(key, small, true);
   const fontSize = Math.floor(Math.max(small, Math.min(FONT_SHARE * cell.height, fittingSize)));
   const lines = fits(key) || !hasTwoLines ? [key] : halvesOf(key);
-  return { text: lines.map((line) => shorten(line, fits)).join('\n'), fontSize };
+  const shown = lines.map((line) => shorten(line, fits));
+  // Nothing of the name is left, and an empty cell is calmer than a row of dots.
+  return { text: shown.every((line) => line === '…') ? '' : shown.join('\n'), fontSize };
 }
 
 export const visibleRecords = ({ replica, grid }: Panel): RecordView[] =>

@@ -112,7 +112,9 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
       interaction: produce,
     });
   }
-  if (arrow?.fault === 'cut' || arrow?.fault === 'held')
+  // A message that is held has a note of its own, which says more.
+  const isHolding = frame.board.messages.some(({ held, from, to }) => held && [from, to].includes(panel.broker.node));
+  if (arrow?.fault === 'cut' || (arrow?.fault === 'held' && !isHolding))
     notes.push(...notesOf([words.linksBriefly[arrow.fault]], FAULT));
   const isSubject = isCaptionAbout(frame, 'fetches');
   if (!isLayerDrawn(frame, 'fetches') || !(layout.isInline || isSubject)) return notes;

@@ -93,7 +93,7 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
   const corner: Shape = {
     part: 'corner',
     rect: { ...layout.heading, width: layout.headerWidth },
-    attributes: { role: 'columnheader', 'aria-label': boardWords.brokers },
+    attributes: { role: 'gridcell', 'aria-label': boardWords.brokers },
   };
   const headings = layer([corner, ...headingShapes(plan, layout, hasIsrOnCard)], { role: 'row' });
   const paths = [...clientPaths(stage), ...trailPaths(sprites), ...stage.arrows.flatMap(fetchPaths)];
