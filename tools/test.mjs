@@ -41,6 +41,7 @@ const checks = [
   repository('Imports follow the layers and form no cycle', 'imports'),
   repository('No line is longer than 120 columns', 'line_length'),
   repository('Labels are compiled and in use', 'labels'),
+  repository('Translations keep to their glossaries', 'glossary'),
   repository('Paths and scripts in the docs exist', 'docs'),
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),

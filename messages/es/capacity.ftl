@@ -350,9 +350,9 @@ narration-copying = { COUNT($brokers) ->
 } copiando { $partition }; el cuello de botella es { $limit }.
 # en: 6f4c47e3
 narration-not-catching-up = { COUNT($brokers) ->
-    [1] El broker { $brokers } no se pone
-   *[other] Los brokers { AND($brokers) } no se ponen
-} al día en { $partition }; el cuello de botella es { $limit }.
+    [1] El broker { $brokers } no se pone al día
+   *[other] Los brokers { AND($brokers) } no se ponen al día
+} en { $partition }; el cuello de botella es { $limit }.
 # en: ba706722
 narration-transfer = Los registros desde { NODE($from) } hacia { NODE($to) } están limitados por { $limit }.
 # en: 59d9c003

@@ -222,7 +222,7 @@ event-elr-changed = { COUNT($to) ->
 event-leader-elected = { $to ->
     [none] Líder { $from } → ninguno en la época { $epoch }. Ninguna réplica puede liderar: la partición está offline.
    *[other] { $unclean ->
-        [true] Líder { $from } → { $to }, en la época { $epoch }. No estaba al día: pueden perderse registros confirmados.
+        [true] Líder { $from } → { $to }, en la época { $epoch }. No estaba sincronizado: pueden perderse registros confirmados.
        *[false] Líder { $from } → { $to }, en la época { $epoch }.
     }
 }
@@ -391,7 +391,7 @@ event-vote-answered = { $verdict ->
     [granted] { CAPITAL_NODE($voter) } concedió { event-vote } que pidió { NODE($candidate) }.
     [has-leader] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: aún tiene líder.
     [already-voted] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: ya votó en esta época.
-    [log-behind] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más al día.
+    [log-behind] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más actualizado.
    *[other] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }.
 }
 # en: 921baf8d

@@ -236,7 +236,7 @@ value-not-heard = aún sin fetch
 # en: eeb76086
 means-leader-knows = Su posición según la conoce el líder: el offset de su último fetch.
 # en: 1725d8b5
-means-caught-up = Cuándo la vio al día el líder por última vez. Tras replica.lag.time.max.ms sale del ISR.
+means-caught-up = Cuándo la vio ponerse al día el líder por última vez. Tras replica.lag.time.max.ms sale del ISR.
 # en: 3a664db4
 value-epochs = { COUNT($epochs) ->
     [0] vacío

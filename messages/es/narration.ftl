@@ -46,7 +46,7 @@ narration-no-controller = Solo el controlador puede nombrar uno, y no está en m
 # en: 101bd2b2
 narration-elected = Ahora lidera el broker { $broker }.
 # en: f3c3a275
-narration-elected-unclean = No estaba al día: es una elección no limpia, y lo que le falte se pierde.
+narration-elected-unclean = No estaba sincronizado: es una elección no limpia, y lo que le falte se pierde.
 # en: d1d30abe
 narration-elected-last-known = De ninguna copia se sabía que estuviera completa, así que se eligió al último líder. Lo que le falte se pierde.
 # en: dd76c6cf
@@ -67,7 +67,7 @@ narration-brokers-are = { COUNT($brokers) ->
    *[other] Los brokers { AND($brokers) } están
 }
 # en: 4a68154e
-narration-too-few = Hay menos de { $needed } copias al día (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
+narration-too-few = Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
 # en: 5435d507
 narration-unnoticed = { narration-brokers-are } fuera de servicio, pero aún en el ISR.
 # en: 7325c038
@@ -77,13 +77,13 @@ narration-left-isr = { narration-brokers-are } ahora fuera del ISR.
 # en: e9018bc6
 narration-lagged = El líder dejó fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: d3572049
-narration-writing-goes-on = El líder solo espera a las copias al día (el ISR), así que se sigue escribiendo.
+narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
 # en: 1c7d3788
-narration-all-in-sync = Todas las copias están al día.
+narration-all-in-sync = Todas las copias están sincronizadas.
 # en: b75634d4
 narration-any-could-lead = Cualquiera podría liderar.
 # en: b80fef3c
-narration-joined-isr = { narration-brokers-are } ya al día.
+narration-joined-isr = { narration-brokers-are } ya en el ISR.
 # en: 844289ba
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
@@ -107,9 +107,9 @@ narration-leader-decides = Manda el log del líder, no el más largo. Luego copi
 # en: f6a6cd06
 narration-back-as-follower = El broker { $broker } volvió, como seguidor.
 # en: 8ccd9366
-narration-catches-up = Lidera el broker { $leader }. Una copia cuenta como al día cuando su fetch muestra que lo alcanzó.
+narration-catches-up = Lidera el broker { $leader }. Una copia cuenta como sincronizada cuando su fetch muestra que lo alcanzó.
 # en: 0857af79
-narration-back-in-sync = El broker { $broker } vuelve a estar al día.
+narration-back-in-sync = El broker { $broker } vuelve a estar sincronizado.
 # en: 1908e357
 narration-tail-gone = { $alone ->
     [true] Lo que solo él tenía se perdió para siempre.
@@ -128,7 +128,7 @@ narration-waits-for-former-leader = El productor espera a que el broker { $broke
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
     [1] Con acks=1, el productor espera al líder.
-   *[all] Con acks=all, el productor espera a todas las copias al día.
+   *[all] Con acks=all, el productor espera a todas las copias sincronizadas.
 }
 # en: 36a1a706
 narration-turned-away = Un broker lo rechazó, así que el productor busca al líder y reintenta.
@@ -155,7 +155,7 @@ narration-done-without-copy = Con acks={ $acks }, el productor ya terminó, aunq
 # en: e0071d4f
 narration-fetch-tells = Un seguidor dice al líder que tiene un registro al pedir el siguiente.
 # en: 2ec6eb28
-narration-stands-still = Hay muy pocas copias al día: el high watermark se detiene, y ningún consumidor puede leerlo.
+narration-stands-still = Hay muy pocas copias sincronizadas: el high watermark se detiene, y ningún consumidor puede leerlo.
 # en: dfcbde2d
 narration-counts-on = No está a salvo mientras el líder aún espere por { broker-list }.
 # en: f545108d
@@ -173,7 +173,7 @@ narration-not-at-leader = El líder que nombró el controlador no lo tiene.
 narration-safe = El registro { $name } está a salvo.
 # en: 0110f38e
 narration-safe-why = { $everywhere ->
-    [true] Todas las copias al día lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.
+    [true] Todas las copias sincronizadas lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.
    *[false] El high watermark lo pasó, así que los consumidores pueden leerlo.
 }
 # en: d083dd0a
@@ -211,7 +211,7 @@ narration-overtaken = El orden en { $partition } ha cambiado: el registro { $nam
 narration-overtaken-why = Se escribió antes un lote posterior. { $producer } no es idempotente, así que el líder no
     comprueba el orden.
 # en: 1bc46822
-narration-refused = Rechazado: hay muy pocas copias al día.
+narration-refused = Rechazado: hay muy pocas copias sincronizadas.
 # en: 0a1f3125
 narration-refused-why = acks=all necesita { $needed } (min.insync.replicas). No se escribió nada; el productor sigue intentándolo.
 # en: 9eb65d01
@@ -318,7 +318,7 @@ narration-change-left-elr = { CAPITAL_NODE($node) } salió del ELR de { $partiti
 # en: 1f893665
 narration-change-joined-isr = { $why ->
     [available] { CAPITAL_NODE($node) } entró al ISR de { $partitions }, como su nuevo líder.
-   *[other] { CAPITAL_NODE($node) } entró al ISR de { $partitions }: su fetch mostró que estaba al día.
+   *[other] { CAPITAL_NODE($node) } entró al ISR de { $partitions }: su fetch mostró que estaba sincronizado.
 }
 # en: 6050c1b7
 narration-change-created = { $node ->

@@ -183,7 +183,7 @@ why-fetch-waits-for-bytes = Hay registros, pero no llegan a lo que pide { NODE($
 # en: 0d8157ce
 why-in-isr = { $caught_up_ago ->
     [none] El broker { $broker } está en el ISR de { $partition }. Su posición es { $log_end_offset }.
-   *[other] El broker { $broker } está en el ISR de { $partition }: el líder lo vio al día por última vez hace { DURATION($caught_up_ago) }. Su posición es { $log_end_offset }; no importa cuántos registros le falten.
+   *[other] El broker { $broker } está en el ISR de { $partition }: el líder lo vio ponerse al día por última vez hace { DURATION($caught_up_ago) }. Su posición es { $log_end_offset }; no importa cuántos registros le falten.
 }
 # en: 710d6352
 why-not-in-isr = El broker { $broker } no está en el ISR de { $partition }.
@@ -196,7 +196,7 @@ why-joining = El broker { $broker } va a entrar al ISR de { $partition }. Ya cue
 # en: afa0f92e
 why-leaving = { $caught_up_ago ->
     [none] El broker { $broker } va a salir del ISR de { $partition }: no se ha puesto al día en esta época.
-   *[other] El broker { $broker } va a salir del ISR de { $partition }: estuvo al día por última vez hace { DURATION($caught_up_ago) }.
+   *[other] El broker { $broker } va a salir del ISR de { $partition }: se puso al día por última vez hace { DURATION($caught_up_ago) }.
 } { $log_end_offset ->
     [-1] El líder no conoce su posición.
    *[other] Su posición es { $log_end_offset }.
@@ -230,7 +230,7 @@ why-may-lag = { $ends_in ->
    *[other] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms): le quedan { DURATION($ends_in) }.
 }
 # en: 3836c49a
-why-at-leaders-end = Tiene todo lo que tiene el líder, y sigue al día mientras no se escriba nada. Tras una escritura puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
+why-at-leaders-end = Tiene todo lo que tiene el líder, y sigue sincronizado mientras no se escriba nada. Tras una escritura puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: bf4f13a8
 why-will-leave-isr = { $lag_ends_in ->
     [0] El broker { $broker } lleva más de replica.lag.time.max.ms sin ponerse al día.
@@ -364,7 +364,7 @@ why-old-session = El proceso anterior del broker { $broker } sigue registrado, y
 why-needs-own-registration = Será readmitido cuando lea su propia alta, en el { $registration_offset } del log de metadatos. Está en { $metadata_offset }.
 # en: fe32cd1c
 why-metadata-behind = { $records ->
-    [0] El broker { $broker } leyó los metadatos hasta { $newest }, y no los aplica hasta que el controlador confirme que está al día.
+    [0] El broker { $broker } leyó los metadatos hasta { $newest }, y no los aplica hasta que el controlador confirme que se ha puesto al día.
    *[other] El broker { $broker } leyó los metadatos hasta { $metadata_offset } de { $newest }: va { n-records } por detrás.
 }
 # en: c3c0bffd

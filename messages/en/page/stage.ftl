@@ -107,6 +107,7 @@ lagTime = lag limit in { $seconds } s
 lagTimeOver = over the lag limit
 controller = controller
 producer = producer
+consumer = consumer
 producerTo = producer → { $partition }
 readsFrom = from broker { $broker }
 took = { $result } in { DURATION($micros) }

@@ -93,7 +93,7 @@ markLate = Marcar atrasado
 # en: 9a1b91b0
 markDown = Marcar caído
 # en: 0612af36
-markCaughtUp = Marcar al día
+markCaughtUp = Marcar que se puso al día
 # en: c0ff3463
 replicaCaughtUp = { $role }: { $partition } en el broker { $id }. Pulsa cuando se haya puesto al día.
 # en: cc255c2a

@@ -7,7 +7,7 @@ currentSetting = Esta ejecución: { $setting }
 # en: ea7086c1
 settings =
     .acks = A qué espera el productor
-    .min-insync-replicas = Copias que deben estar al día
+    .min-insync-replicas = Copias que deben estar sincronizadas
     .copies = Copias de cada partición
     .enable-idempotence = Se reconocen los reintentos (idempotencia)
     .unclean-leader-election-enable = Una copia atrasada puede liderar (elección no limpia)

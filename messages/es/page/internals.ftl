@@ -31,7 +31,7 @@ metadataOffset = offset { $offset }
 # en: e652ed70
 metadataBehind = metadatos −{ $count }
 # en: 18657e3e
-everyBrokerHasMetadata = todo broker en marcha está al día
+everyBrokerHasMetadata = todo broker en marcha los tiene
 # en: 916dada8
 brokerBehind = { $count ->
     [1] broker { $id }: { $count } registro menos

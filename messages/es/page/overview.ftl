@@ -6,7 +6,7 @@ find = buscar partición
 onlyTroubled = solo con problemas
 # en: 102b3e49
 health =
-    .w = todas las réplicas al día
+    .w = todas las réplicas sincronizadas
     .u = subreplicada
     .m = bajo ISR mín.
     .n = sin líder
@@ -19,7 +19,7 @@ next = Particiones siguientes
 # en: 82d20bc4
 leads = lidera { $count }
 # en: 3802e15c
-inSync = { $count } de { $of } al día
+inSync = { $count } de { $of } sincronizadas
 # en: f0302e4b
 recordsBehind = −{ $count }
 # en: ddf98c78

@@ -42,7 +42,7 @@ firstLine = { $change ->
     [topic] topic
     [deleted] borrar
     [leader] { $subject }
-    [isr] al día
+    [isr] ISR
     [replicas] asignar
     [config] ajuste
    *[producer-ids] ids de

@@ -7,7 +7,7 @@ rackState =
 isolated = aislado
 # en: 9d217b04
 controls =
-    .crash = Matar
+    .crash = Tumbar
     .start = Iniciar
     .isolate = Aislar
     .heal = Reparar

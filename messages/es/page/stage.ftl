@@ -10,9 +10,9 @@ morePartitions = +{ $count }
 showPartition = Mostrar { $name }
 # en: e1e14fb9
 isr = { COUNT($ids) ->
-    [0] al día (ISR): nadie
-    [1] al día (ISR): broker { $ids }
-   *[other] al día (ISR): brokers { $ids }
+    [0] sincronizados (ISR): nadie
+    [1] sincronizados (ISR): broker { $ids }
+   *[other] sincronizados (ISR): brokers { $ids }
 }
 # en: 4fa7a116
 tooFew = pocas, necesita { $needed }
@@ -23,7 +23,7 @@ needs = necesita { $needed }
 later = { DURATION($micros) } después
 # en: a70bffa6
 verbs =
-    .crash = Matar
+    .crash = Tumbar
     .start = Iniciar
     .resume = Seguir
 # en: 8416f794
@@ -56,14 +56,14 @@ down = caído
 # en: e641aab6
 downBy =
     .stopped = caído: parado
-    .crashed = caído: falló
-    .power-lost = caído: apagón
+    .crashed = caído: tumbado
+    .power-lost = caído: sin luz
     .disk-lost = caído: sin disco
     .halted = caído
 # en: df69d93a
 membership =
-    .in = al día
-    .out = no al día
+    .in = en el ISR
+    .out = fuera del ISR
     .joining = entra al ISR
     .leaving = sale del ISR
 # en: 9d668735
@@ -144,6 +144,8 @@ lagTimeOver = supera el límite de lag
 controller = controlador
 # en: 5d27de75
 producer = productor
+# en: 6a1f4be0
+consumer = consumidor
 # en: 1389df18
 producerTo = productor → { $partition }
 # en: 0792fe2c
@@ -205,7 +207,7 @@ stepperUnits =
         [1] copia
        *[other] copias
     }
-    .minIsr = mínimo al día
+    .minIsr = exigidas en el ISR
 # en: d71f63e2
 stepperLess =
     .partitions = Menos particiones (empieza de nuevo)
@@ -231,8 +233,8 @@ linkVerbs =
     .cut = Cortarla
     .heal = Repararla
 # en: 1dcd4c94
-inSync = al día (ISR)
-    .short = al día
+inSync = sincronizadas (ISR)
+    .short = sincronizadas
     .shorter = ISR
 # en: 402c8e41
 watermark = confirmado: se puede leer · high watermark { $offset }
@@ -309,4 +311,4 @@ sendTo = Cambiar a { $partition }
 # en: a6785ed7
 takeOver = Tomar el control
 # en: 2e9557d7
-takeOverHint = Muestra los botones para matar brokers y enviar registros
+takeOverHint = Muestra los botones para tumbar brokers y enviar registros

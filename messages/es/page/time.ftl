@@ -48,7 +48,7 @@ leads = { $leader ->
    *[other] lidera el broker { $leader }
 }
 # en: 799aa4ce
-inSync = { $count } al día
+inSync = { $count } en el ISR
 # en: 137c8294
 moments =
     .refused = rechazo

@@ -156,8 +156,8 @@ rateLabels =
 # en: 0b95be8b
 rateExamples =
     .bandwidth = 例如 1 Gbit/s
-    .writeRate = e.g. 20 MB/s
-    .throttle = e.g. 50 MB/s
+    .writeRate = 例如 20 MB/s
+    .throttle = 例如 50 MB/s
 # en: 85aac5a7
 securedCluster = 在第一行填入你的地址。如果使用 TLS 或 SASL，在第二行填入 --command-config 所用的文件。
 # en: 415ef303

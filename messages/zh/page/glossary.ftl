@@ -37,7 +37,7 @@ min-insync-replicas = ISR 成员少于此值时，acks=all 被拒绝，高水位
 # en: a51244b6
 replica-lag-time-max-ms = Follower 多久没追上就会被 Leader 移出 ISR：默认 30 s。
 # en: 28954c35
-preferred-leader = 分配列表中的第一个副本。Leader 再均衡时，Leader 身份会交还给它。
+preferred-leader = 分配列表中的第一个副本。Leader 重平衡时，Leader 身份会交还给它。
 # en: b4261905
 fenced = 控制器收不到某个 Broker 的心跳时就会隔离它：它不能担任 Leader，也不能加入 ISR。
 # en: b059f129

@@ -20,7 +20,7 @@ nextTimer = 下一个定时器：
 goToTimer = 前往
 # en: ffdfb23f
 processActs =
-    .crash = 强杀 { $processes }
+    .crash = 崩溃 { $processes }
     .stop = 停止 { $processes }
     .start = 启动 { $processes }
     .pause = 暂停 { $processes }

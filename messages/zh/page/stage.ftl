@@ -140,6 +140,8 @@ lagTimeOver = 已超滞后上限
 controller = 控制器
 # en: 5d27de75
 producer = 生产者
+# en: 6a1f4be0
+consumer = 消费者
 # en: 1389df18
 producerTo = 生产者 → { $partition }
 # en: 0792fe2c

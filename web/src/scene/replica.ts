@@ -10,8 +10,10 @@ import type { Frame } from './frame';
 export const isSendButtonProducer = (node: string): boolean => FREE_PLAY_PRODUCERS.includes(node);
 
 /** The send button has a producer for each value of acks. To the user they are one. */
-export const processName = (node: string): string =>
-  isSendButtonProducer(node) ? stageWords.producer : nodeName(node);
+export function processName(node: string): string {
+  if (isSendButtonProducer(node)) return stageWords.producer;
+  return node === 'consumer' ? stageWords.consumer : nodeName(node);
+}
 
 /** `standing` is the replica's own view of its role, compared with the controller's metadata. */
 export function roleLabel({ standing, leaderEpoch, logStartOffset, logEndOffset }: ReplicaView, broker: BrokerView) {

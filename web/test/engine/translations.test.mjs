@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { runnerImport } from 'vite';
 import { compileLabels } from '../../../tools/translations/compile_labels.mjs';
 import { fluentEntries, updateFluent } from '../../../tools/translations/fluent.mjs';
+import { avoidedWords, rulesOf } from '../../../tools/translations/glossary.mjs';
 import { entriesOf } from '../../../tools/translations/languages.mjs';
 
 const load = async (file) =>
@@ -94,4 +95,16 @@ test('Fluent messages are stamped, become outdated with their English, and are c
 
   write('es', `leads = Sigue { $broker }.\nnew = { Nuevo\n${choice('   *[false] no')}`);
   assert.deepEqual(states(), ['unknown variable $broker', 'Fluent cannot parse it', 'missing variant true']);
+});
+
+test('a word that the glossary avoids is found in prose, and not in names, keys or exceptions', () => {
+  const rules = rulesOf(`| crash | tumbar |\n## Words to avoid\n| avoid | write | except in |\n| --- | --- | --- |
+| matar, producer, 强杀 | tumbar | |\n| al día | sincronizado | pon* al día |`);
+  const found = (file, text) => avoidedWords(file, text, rules).map(({ line, word }) => `${line} ${word}`);
+  const fluent = `# matar\nproducer = Matar al producer.\nb = { $producer } [producer] kafka-console-producer rematar
+c = Se pone\n    al día, y está al día.\nd = 被强杀了`;
+  assert.deepEqual(found('a.ftl', fluent), ['2 Matar', '2 producer', '5 al día', '6 强杀']);
+  const json = JSON.stringify({ 'a keywords': { kill: 'matar' }, a: { 'The producer': 'El producer' } }, null, 2);
+  assert.deepEqual(found('a.json', json), ['6 producer']);
+  assert.deepEqual(found('a.es.md', '`producer`\n```\nproducer p\n```\n# Matar'), ['5 Matar']);
 });

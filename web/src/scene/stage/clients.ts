@@ -245,7 +245,7 @@ function consumerCard(frame: Frame, consumer: ConsumerView, partitions: readonly
   return {
     kind: 'consumer',
     nodes: [node],
-    title: node,
+    title: processName(node),
     entity: { kind: 'consumer', node },
     notes,
     broker,

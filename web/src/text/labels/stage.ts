@@ -84,6 +84,7 @@ export const stageWords = labelFile('stage', {
   lagTimeOver: "over the lag limit",
   controller: "controller",
   producer: "producer",
+  consumer: "consumer",
   producerTo: ($: { partition: Value }) => (text`producer → ${$.partition}`),
   readsFrom: ($: { broker: Value }) => (text`from broker ${$.broker}`),
   took: ($: { result: Value; micros: number }) => (text`${$.result} in ${functions.DURATION($.micros)}`),
