@@ -151,10 +151,11 @@ struct CommittedBatches {
 
 impl CommittedBatches {
     /// Forgets the batches unless they are still committed in this world.
-    fn move_to(&mut self, world: &World) {
+    fn move_to(&mut self, world: &World, ledger: &Ledger<'_>) {
         let cluster = &world.cluster;
-        let leader_of = |id| cluster.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
-        let leaders = Vec::from_iter(cluster.partitions().into_iter().map(|id| (id, leader_of(id))));
+        // The leader of a deleted topic holds its records until it learns of the deletion. Only the ledger knows it.
+        let leader_of = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
+        let leaders = Vec::from_iter(world.truth.partitions.keys().map(|id| (*id, leader_of(*id))));
         let losses = world.truth.losses.len();
         if cluster.steps < self.position || losses != self.losses || leaders != self.leaders {
             self.first_to_check = Map::new();
@@ -233,7 +234,7 @@ pub fn misplaced_since(history: &History, after: Position) -> Vec<Misplaced> {
 fn lost_in(world: &World, history: &History, committed: &mut CommittedBatches) -> Losses {
     let ledger = Ledger::new(world, history.track());
     let mut losses = Losses { batches: Vec::new(), is_complete: true };
-    committed.move_to(world);
+    committed.move_to(world, &ledger);
     for (client, sender) in &world.truth.senders {
         let count = sender.batches.len();
         losses.is_complete &= count <= NEWEST_BATCHES;
