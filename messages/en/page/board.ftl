@@ -101,7 +101,6 @@ parkedRequest = { $kind ->
     [produce] waits for HW { $offset }
    *[other] fetch at { $offset } waits
 }
-timeLeft = at most { DURATION($micros) } more
 parkedDescription = Parked on broker { $broker }, from { $from }: { $what }
 messageDescription = { $api } from { $from } to { $to }: { $what }
 

@@ -130,8 +130,6 @@ parkedRequest = { $kind ->
     [produce] espera HW { $offset }
    *[other] fetch en { $offset } espera
 }
-# en: f554a7f2
-timeLeft = máximo { DURATION($micros) } más
 # en: db562e74
 parkedDescription = En espera en el broker { $broker }, de { $from }: { $what }
 # en: 7e431ca9

@@ -127,8 +127,6 @@ parkedRequest = { $kind ->
     [produce] 等待 HW { $offset }
    *[other] 拉取 { $offset } 等待中
 }
-# en: f554a7f2
-timeLeft = 最多再等 { DURATION($micros) }
 # en: db562e74
 parkedDescription = 挂起在 Broker { $broker } 上，来自 { $from }：{ $what }
 # en: 7e431ca9

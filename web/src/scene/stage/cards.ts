@@ -187,7 +187,7 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   const spoken = card.notes.map(({ chips = [], wordings }) =>
     [...chips.map(({ name }) => name), wordings[0]].join(' '),
   );
-  const label = [card.title, ...spoken].join('; ');
+  const label = [...new Set([text, card.title]), ...spoken].join('; ');
   const selection = entity && {
     attributes: { ...FOCUSABLE, title: card.title, 'aria-label': label, 'data-selected': isSelected(frame, entity) },
     interaction: { entity },

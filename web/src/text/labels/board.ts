@@ -65,7 +65,6 @@ export const boardWords = labelFile('board', {
   addedLatency: ($: { one: Value; other: Value; ms: Value }) => (text`${$.one} to ${$.other} and back: each message ${$.ms} ms longer`),
   connection: ($: { one: Value; other: Value }) => (text`Connection of ${$.one} and ${$.other}`),
   parkedRequest: ($: { kind: Value; offset: Value }) => ((selects($.kind, 'produce') ? text`waits for HW ${$.offset}` : text`fetch at ${$.offset} waits`)),
-  timeLeft: ($: { micros: number }) => (text`at most ${functions.DURATION($.micros)} more`),
   parkedDescription: ($: { broker: Value; from: Value; what: Value }) => (text`Parked on broker ${$.broker}, from ${$.from}: ${$.what}`),
   messageDescription: ($: { api: Value; from: Value; to: Value; what: Value }) => (text`${$.api} from ${$.from} to ${$.to}: ${$.what}`),
   recordPlace: ($: { offset: Value; epoch: Value }) => (text`Offset ${$.offset}, epoch ${$.epoch}`),
