@@ -138,10 +138,10 @@ pub struct Reader {
 }
 
 /// Batches that need no check for a loss. A committed one stays in its leader's log, or expires there, as long as that
-/// broker leads and no log loses records.
+/// broker leads, no log loses records and no topic is deleted.
 #[derive(Clone, Debug, Default)]
 struct CommittedBatches {
-    /// Where they were found committed, and the number of losses and the acting leaders there.
+    /// Where they were found committed, and there the number of losses and deleted partitions, and the acting leaders.
     position: Position,
     losses: usize,
     leaders: Vec<(TopicPartition, Option<(BrokerId, LeaderEpoch)>)>,
@@ -156,7 +156,8 @@ impl CommittedBatches {
         // The leader of a deleted topic holds its records until it learns of the deletion. Only the ledger knows it.
         let leader_of = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
         let leaders = Vec::from_iter(world.truth.partitions.keys().map(|id| (*id, leader_of(*id))));
-        let losses = world.truth.losses.len();
+        let deletions = world.truth.partitions.values().filter(|it| it.deleted_at.is_some()).count();
+        let losses = world.truth.losses.len() + deletions;
         if cluster.steps < self.position || losses != self.losses || leaders != self.leaders {
             self.first_to_check = Map::new();
         }
