@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { ListedStory } from '../src/engine/story_card';
 import { escapeMarkup } from '../src/share/picture/markup.ts';
-import { tokens } from '../src/tokens/tokens.ts';
+import { pageTokens } from '../src/tokens/page_tokens.ts';
 
 /** The gallery's files: their contents by file name. */
 export function galleryFiles(stories: ListedStory[]): Record<string, string> {
@@ -22,9 +22,7 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
   };
   return {
     'gallery.html': read('gallery.html').replace(/<!-- (\w+) -->/g, (_, part) => parts[part]?.join('\n') ?? ''),
-    // `tokens` is the CSS with the shared design values. It is written for a shadow root, so `:host` becomes `:root`.
-    'gallery.css':
-      tokens.replace(/:host(\(.*?\))?/g, (_, filter) => (filter ? `:root:is${filter}` : ':root')) + read('gallery.css'),
+    'gallery.css': pageTokens + read('gallery.css'),
     'gallery.js': read('gallery.js'),
   };
 }

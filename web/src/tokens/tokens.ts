@@ -90,3 +90,11 @@ ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${ind
   }
 }
 `;
+
+/** The CSS for the name of a colour, such as `ink`, or for a mix of two, such as `accent 8% card`. */
+export function cssColour(name: string): string {
+  const [, top, share, background] = name.match(/^(\S+) (\d+%) (\S+)$/) ?? [];
+  if (top && background) return `color-mix(in srgb,${cssColour(top)} ${share},${cssColour(background)})`;
+  if (name === 'transparent') return name;
+  return ['card', 'data', 'water'].includes(name) ? `var(--${name})` : `var(--hw-${name})`;
+}

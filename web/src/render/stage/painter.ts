@@ -1,20 +1,16 @@
 // Draws shapes as DOM nodes. A shape takes over the node of the one that had its part and key in the last picture, and
 // only what differs is written. Nothing here reads the layout.
+//
+// Most of a seek is the browser's style, layout and paint. Containment of cells, `will-change`, and doing without
+// flexbox, rounded corners or kerning were each measured, and make no difference.
 
 import type { Point } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';
 import type { Interaction, Path, Shape } from '../../scene/shape';
 import { boxLooks, cornerRadii, DASHES, LINE_HEIGHT, type Look, pathLooks } from '../../tokens/looks';
-import { EPOCH_COLOUR_COUNT } from '../../tokens/tokens';
+import { cssColour, EPOCH_COLOUR_COUNT } from '../../tokens/tokens';
 
 const SVG = 'http://www.w3.org/2000/svg';
-
-function cssColour(name: string): string {
-  const [, top, share, background] = name.match(/^(\S+) (\d+%) (\S+)$/) ?? [];
-  if (top && background) return `color-mix(in srgb,${cssColour(top)} ${share},${cssColour(background)})`;
-  if (name === 'transparent') return name;
-  return ['card', 'data', 'water'].includes(name) ? `var(--${name})` : `var(--hw-${name})`;
-}
 
 function boxRule([name, { fill, stroke, strokeWidth = 1, dashed, colour, bold, struck }]: [string, Look]): string {
   const declarations = [

@@ -5,6 +5,7 @@
 import { inflate, type Point, type Rect, sum } from '../../scene/geometry';
 import { MIN_FONT_SIZE } from '../../scene/stage/layout';
 import { cornerRadii, DASHES, LINE_HEIGHT } from '../../tokens/looks';
+import { cssColour } from '../../tokens/tokens';
 import { type Attributes, element, type Markup } from './markup';
 import { fontFamily, hexColour, type Theme } from './palette';
 import { type FontStyle, truncate } from './text';
@@ -39,14 +40,19 @@ export class Pen {
   /** The font size of text that has no other. */
   readonly small = MIN_FONT_SIZE;
 
+  /** With the theme `page`, the shapes take their colours from the custom properties of the page that they stand in. */
   constructor(
-    readonly theme: Theme,
+    readonly theme: Theme | 'page',
     readonly em = 16,
   ) {}
 
+  #colour(name: string): string {
+    return this.theme === 'page' ? cssColour(name) : hexColour(name, this.theme);
+  }
+
   shape(name: string, geometry: Attributes, { fill, stroke, strokeWidth = 1, dashed, opacity }: ShapeStyle): void {
-    const outline = stroke && { stroke: hexColour(stroke, this.theme), 'stroke-width': strokeWidth };
-    const paint = { fill: fill ? hexColour(fill, this.theme) : 'none', 'fill-opacity': opacity ?? null, ...outline };
+    const outline = stroke && { stroke: this.#colour(stroke), 'stroke-width': strokeWidth };
+    const paint = { fill: fill ? this.#colour(fill) : 'none', 'fill-opacity': opacity ?? null, ...outline };
     this.shapes.push(element(name, { 'stroke-dasharray': dashed ? DASHES : null, ...geometry, ...paint }));
   }
 
@@ -79,7 +85,7 @@ export class Pen {
     if (text === '') return;
     const place = { x, y: y + BASELINE * size, 'text-anchor': anchor === 'start' ? null : anchor, 'font-size': size };
     const font = { 'font-weight': style.bold ? 700 : null, 'font-family': style.mono ? fontFamily('mono') : null };
-    this.shapes.push(element('text', { ...place, ...font, fill: hexColour(colour, this.theme) }, text));
+    this.shapes.push(element('text', { ...place, ...font, fill: this.#colour(colour) }, text));
   }
 
   /** Writes lines one below the other from the top of `area`, and returns their bottom edge. */

@@ -24,13 +24,13 @@ const FULL_STAGE_WIDTH = 1232;
 
 export const measureForExport: Measure = (text, fontSize, bold = false) => measureText(text, fontSize, { bold });
 
-/** The page's plan without its buttons. */
-function planOf(frame: Frame) {
+/** The page's plan. Buttons are never drawn, but it may leave their places free. */
+function planOf(frame: Frame, leavesRoomForButtons = false) {
   const extensions = [
     ...(needsExtension(frame.board) ? coordination : []),
     ...(needsResources(frame) ? resources : []),
   ];
-  return stagePlan({ ...frame, canAct: false, internals: false, reducedMotion: false }, extensions);
+  return stagePlan({ ...frame, canAct: leavesRoomForButtons, internals: false, reducedMotion: false }, extensions);
 }
 
 export const stageWidth = (frame: Frame): number =>
@@ -87,8 +87,14 @@ function drawShapes(pen: Pen, shapes: readonly Shape[]): void {
 }
 
 /** Draws the stage, and returns its sentences for screen readers. */
-export function drawStage(picturePen: Pen, frame: Frame, width: number, height: number): string[] {
-  const plan = planOf(frame);
+export function drawStage(
+  picturePen: Pen,
+  frame: Frame,
+  width: number,
+  height: number,
+  { leavesRoomForButtons = false } = {},
+): string[] {
+  const plan = planOf(frame, leavesRoomForButtons);
   const scene = stageScene(plan, stageLayout({ width, height, fontSize: FONT_SIZE, measure: measureForExport }, plan));
   const pen = new Pen(picturePen.theme, scene.layout.em);
   drawShapes(pen, [...scene.shapes, ...movingShapes(scene.sprites, plan.frame)]);
