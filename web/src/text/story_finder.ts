@@ -4,13 +4,14 @@
 export const fillerWords: ReadonlySet<string> = new Set(
   `a an and are at be by can did do does for get gets getting got happen happens has have how i if in is it its kafka me
   my of on or our s see should so t that the there to was we were what when where which who why will with go goes went
-  need use work works`.split(/\s+/),
+  need use work works each while mean means this from after about`.split(/\s+/),
 );
 
 /** Phrases that the search replaces with one keyword. URP is short for under-replicated partitions. */
 export const phrases: readonly (readonly [RegExp, string])[] = [
   [/data[ -]cent(er|re)s?|availability zones?/g, 'zone'],
   [/under[ -]?replicat\w+/g, 'urp'],
+  [/\bset(ting)? up\b/g, 'setup'],
   [/two times|more than once/g, 'twice'],
 ];
 
@@ -30,6 +31,8 @@ export const synonyms: readonly (readonly string[])[] = [
   'fail fails failed failing failure failures broken',
   'refused refuse refuses refusing reject rejects rejected',
   'retry retries retried retrying',
+  'reassignment reassignments reassign reassigning move moves moved moving',
+  'model simulator simulation',
   'lag lags lagging',
   'truncation truncate truncates truncated',
 ].map((words) => words.split(' '));
