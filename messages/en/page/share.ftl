@@ -32,6 +32,7 @@ copyButtons =
 localFileNote = This link names a file on your computer. The part that begins with # opens in any copy of the
     playground.
 copied = Copied.
+storyPage = This story also has a page, with its answer and every step:
 notCopied = The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.
 preview = What it looks like
 from = From

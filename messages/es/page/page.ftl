@@ -16,6 +16,14 @@ learn = Aprender
 stories = Historias
 # en: 238e2a36
 yourCluster = Tu clúster
+# en: 90d73129
+manual = Manual
+# en: 5a60042e
+search = Buscar en el sitio
+# en: 506ddaaf
+searchPlaceholder = Buscar preguntas y errores
+# en: 84d254f7
+comparedWithKafka = Comparado con Kafka
 # en: 3ac8c9c6
 share = Compartir
 # en: 0adaffef

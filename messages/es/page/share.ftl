@@ -39,6 +39,8 @@ localFileNote = Este enlace apunta a un archivo de tu equipo. La parte que empie
     Highwater.
 # en: b1f54f3d
 copied = Copiado.
+# en: ab63c47e
+storyPage = Esta historia también tiene una página, con su respuesta y todos sus pasos:
 # en: 2c8b58f0
 notCopied = El navegador no permitió copiar. Está seleccionado: pulsa Ctrl+C, o ⌘C en un Mac.
 # en: d1f17ff5

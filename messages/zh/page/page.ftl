@@ -16,6 +16,14 @@ learn = 学习
 stories = 故事
 # en: 238e2a36
 yourCluster = 你的集群
+# en: 90d73129
+manual = 手册
+# en: 5a60042e
+search = 搜索本站
+# en: 506ddaaf
+searchPlaceholder = 搜索问题、错误和设置
+# en: 84d254f7
+comparedWithKafka = 与 Kafka 的对比
 # en: 3ac8c9c6
 share = 分享
 # en: 0adaffef

@@ -34,6 +34,8 @@ copyButtons =
 localFileNote = 此链接指向你电脑上的文件。以 # 开头的部分可在任何一份 Highwater 中打开。
 # en: b1f54f3d
 copied = 已复制。
+# en: ab63c47e
+storyPage = 这个故事还有自己的页面，上面有答案和每一步：
 # en: 2c8b58f0
 notCopied = 浏览器不允许复制。内容已选中：请按 Ctrl+C，Mac 上按 ⌘C。
 # en: d1f17ff5

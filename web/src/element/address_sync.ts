@@ -42,6 +42,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const { state } = store;
     const { playing, hasInteracted, shownRun, story, problem, clusterOpen } = state;
     if (problem !== before.problem && problem?.kind === 'engine-stopped') void offerPanicLink(host, store);
+    if (host.hasAttribute('data-free-play') && story !== before.story) document.title = tabTitle(state);
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
     if (needsHistoryEntry(before, state)) {
       cancelWrite();
@@ -71,6 +72,11 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const isWorthALink = latestAct !== undefined || (playing === null && !isPlainFreePlay);
     if (differsFromQuery && isWorthALink) writeTimer = setTimeout(() => void writeLink(store), WRITE_DELAY_MS);
   };
+}
+
+function tabTitle({ story }: State): string {
+  const isTitled = story?.title && story.title !== pageWords.freePlay;
+  return isTitled ? `${story.title} · ${pageWords.name}` : pageWords.documentTitle;
 }
 
 /**

@@ -28,6 +28,7 @@ import { fitRemTo, sharedStyleSheet } from '../render/sheet';
 import { pageWords } from '../text/labels/page';
 import { inLanguage, type Language, setLanguage, setLanguageOnEvents, withLabels } from '../text/language';
 import { type Problem, partLoading, partMissing, problemText } from '../text/problem';
+import { isOnSite } from '../text/site_pages';
 import { tokens } from '../tokens/tokens';
 import { createAddressSync, type LinkedElement } from './address_sync';
 import { containKeys } from './contain_keys';
@@ -90,7 +91,8 @@ export class MountedPlayground {
       onPrecomputedActsLoaded: () => this.store?.precomputedActsLoaded(),
     });
     const isFullPlayground = this.#isFullPage && !this.#isMinimal;
-    // The full playground always needs the engine, so request that now, while the network is idle.
+    // The full playground always needs the engine, so request that now, while the network is idle. Requesting it before
+    // this script has arrived would delay the first picture, and the engine would come no sooner.
     if (isFullPlayground) void this.#loader.loadEngine();
     // A page in a frame stores nothing, like an embed.
     this.#storage = isFullPlayground && window === window.top ? tabStorage : noStorage;
@@ -374,7 +376,7 @@ export class MountedPlayground {
     this.#drawnState = state;
     if (lazyPanels !== null) adoptStyle(this.#root, lazyPanels.style);
     const onOpenInFull = canOpenInFull(this.#host) ? () => void openInFull(this.#host, store) : null;
-    render(playground(state, this.#isMinimal, this.#sendFromPanel, onOpenInFull), this.#root);
+    render(playground(state, this.#isMinimal, this.#sendFromPanel, onOpenInFull, isOnSite(this.#host)), this.#root);
     this.#syncAddress(store, before);
     this.#dialogs ??= createDialogs(this.#host, this.#root, store, (link) => this.#history.replaceLink(link));
     for (const dialog of this.#dialogs) dialog.update(state);

@@ -1,19 +1,22 @@
-// The header: the main navigation, Help and Share. The CSS class `way` gives a button the header's flat look.
+// The header: the main navigation, Help and Share. The CSS class `way` gives a button or link the header's flat look.
+// On the site (`hasSite`) it links to the other pages, like site/_includes/header.njk. Elsewhere it opens dialogs.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { pageWords as words } from '../text/labels/page';
+import { language } from '../text/language';
+import { sitePage } from '../text/site_pages';
 import { iconButton } from './controls';
 import { icon } from './icon';
 
 type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
 
 /** The header is drawn again only when something in it changes, not on every frame. */
-export function header(state: State, send: Send): unknown {
+export function header(state: State, send: Send, hasSite: boolean): unknown {
   const { clusterOpen, story, shownRun } = state;
-  return guard([clusterOpen, story, shownRun?.isFreePlay], () => headerContent(state, send));
+  return guard([clusterOpen, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite));
 }
 
 function currentSection({ clusterOpen, story, shownRun }: State): Section {
@@ -22,23 +25,61 @@ function currentSection({ clusterOpen, story, shownRun }: State): Section {
   return story?.level ? 'learn' : 'stories';
 }
 
-function headerContent(state: State, send: Send): TemplateResult {
-  const current = currentSection(state);
-  const sectionButton = (section: Section, intent: Intent) =>
-    html`<button type="button" class="way" aria-current=${section === current ? 'page' : nothing}
+/** Free play that is already running is not started again: this only closes "Your cluster", which may cover it. */
+const toFreePlay = ({ shownRun }: State): Intent =>
+  shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
+
+function dialogButtons(state: State, send: Send): TemplateResult {
+  const button = (section: Section, intent: Intent) =>
+    html`<button type="button" class="way" aria-current=${section === currentSection(state) ? 'page' : nothing}
       @click=${() => send(intent)}>${words[section]}</button>`;
-  // Free play that is already running is not started again: the button only closes "Your cluster", which may cover it.
-  const toFreePlay: Intent = state.shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
+  return html`<div class="ways-in" role="group" aria-label=${words.navigation}>
+    ${button('learn', { kind: 'learn', page: '' })}
+    ${button('freePlay', toFreePlay(state))}
+    ${button('stories', { kind: 'find-story', open: true })}
+    ${button('yourCluster', { kind: 'your-cluster', open: true })}
+  </div>`;
+}
+
+function siteLinks(state: State, send: Send): TemplateResult {
+  /** A plain click on a link with an intent is handled in this page, so that the run is kept. */
+  const link = (section: Section, href: string, intent?: Intent) => {
+    const onClick = (event: MouseEvent) => {
+      if (intent === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      send(intent);
+    };
+    return html`<a class="way" href=${href} aria-current=${section === currentSection(state) ? 'page' : nothing}
+      @click=${onClick}>${words[section]}</a>`;
+  };
+  const home = language ? `./?lang=${language.code}` : './';
+  const homeWith = (parameter: string) => `${home}${language ? '&' : '?'}${parameter}`;
+  // Within the course, Learn leads back to its list of levels.
+  const learn = state.story?.level
+    ? link('learn', homeWith('learn'), { kind: 'learn', page: '' })
+    : link('learn', sitePage('learn/'));
+  return html`<nav class="ways-in" aria-label=${words.navigation}>
+    ${learn}
+    ${link('freePlay', home, toFreePlay(state))}
+    ${link('stories', sitePage('stories/'))}
+    ${link('yourCluster', homeWith('cluster'), { kind: 'your-cluster', open: true })}
+    <a class="way if-room" href="manual/">${words.manual}</a>
+  </nav>`;
+}
+
+const searchForm = () => html`<form class="site-search if-room" role="search" action=${sitePage('search/')}>
+  <input type="search" name="q" aria-label=${words.search} placeholder=${words.searchPlaceholder}
+    autocapitalize="off" spellcheck="false" /></form>`;
+
+function headerContent(state: State, send: Send, hasSite: boolean): TemplateResult {
+  const current = currentSection(state);
+  const comparison = hasSite ? html`<a class="way" href="conformance.html">${words.comparedWithKafka}</a>` : nothing;
   return html`<div class="header" part="header">
     <h1><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
       ${words.name}</h1>
-    <div class="ways-in" role="group" aria-label=${words.navigation}>
-      ${sectionButton('learn', { kind: 'learn', page: '' })}
-      ${sectionButton('freePlay', toFreePlay)}
-      ${sectionButton('stories', { kind: 'find-story', open: true })}
-      ${sectionButton('yourCluster', { kind: 'your-cluster', open: true })}
-    </div>
-    <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : nothing}</span>
+    ${hasSite ? siteLinks(state, send) : dialogButtons(state, send)}
+    <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : comparison}</span>
+    ${hasSite ? searchForm() : nothing}
     ${iconButton('question', words.help, () => send({ kind: 'help', open: true }), 'way help-button')}
     <button type="button" class="boxed share-button" aria-haspopup="dialog" aria-label=${words.share}
       ?disabled=${state.shownRun === null} @click=${() => send({ kind: 'share', open: true })}

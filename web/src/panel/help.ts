@@ -7,20 +7,22 @@ import type { State } from '../model/store/state';
 import { allTerms, definitionOf, headingOf } from '../text/glossary';
 import { type KeyHelp, keyHelp } from '../text/help';
 import { helpWords as words } from '../text/labels/help';
+import { pageWords } from '../text/labels/page';
 import { leftOut } from '../text/left_out';
+import { sitePage } from '../text/site_pages';
 import { closeButton, collapsible, setModal, whenChanged } from './controls';
 import { languageChoice } from './language_choice';
 import { withCode } from './terms';
 
-export function helpDialog({ helpOpen }: State, send: Send): TemplateResult {
+export function helpDialog({ helpOpen }: State, send: Send, hasSite: boolean): TemplateResult {
   const close = () => send({ kind: 'help', open: false });
   const openOrClose = (dialog: HTMLDialogElement) => setModal(dialog, helpOpen);
   return html`<dialog class="help" ${whenChanged([helpOpen], openOrClose)} aria-labelledby="help-title" @close=${close}>
-    ${helpOpen ? helpContent(close) : nothing}
+    ${helpOpen ? helpContent(close, hasSite) : nothing}
   </dialog>`;
 }
 
-function helpContent(close: () => void): TemplateResult {
+function helpContent(close: () => void, hasSite: boolean): TemplateResult {
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
   const glossary = allTerms.map((term) => html`<dt>${headingOf(term)}</dt><dd>${definitionOf(term)}</dd>`);
@@ -30,6 +32,7 @@ function helpContent(close: () => void): TemplateResult {
     ${languageChoice()}
     <p>${words.description}</p>
     <p>${words.howToRead}</p>
+    ${hasSite ? [link('manual/', pageWords.manual), link(sitePage('search/'), pageWords.search)] : nothing}
     ${
       isServedFromPackage ? [link('conformance.html', words.conformance), link('gallery.html', words.gallery)] : nothing
     }

@@ -23,9 +23,15 @@ const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 
 /**
  * `isMinimal` is an embed with only the caption, the stage and the time bar. `openInFull` opens its run on the full
- * page.
+ * page. With `hasSite`, the site's other pages are there to link to.
  */
-export function playground(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
+export function playground(
+  state: State,
+  isMinimal: boolean,
+  send: Send,
+  openInFull: (() => void) | null,
+  hasSite: boolean,
+) {
   const fullPageOnly: typeof onDemand = (isOpen, draw) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
   const showsCluster = !isMinimal && state.clusterOpen && !isClusterLoading && state.progressPercent === null;
@@ -33,7 +39,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
   return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'}
       aria-label=${pageWords.playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
     @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
-      ${isMinimal ? nothing : header(state, send)}
+      ${isMinimal ? nothing : header(state, send, hasSite)}
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
       <div class="main">
         ${notices(state, isMinimal, send)}
@@ -54,7 +60,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
     ${definitionPopover}
     ${fullPageOnly(state.rule !== null, ({ rulePopover }) => rulePopover(state, send))}
     ${fullPageOnly(state.menu !== null, ({ menuDialog }) => menuDialog(state, send))}
-    ${onDemand(state.helpOpen, ({ helpDialog }) => helpDialog(state, send))}`;
+    ${onDemand(state.helpOpen, ({ helpDialog }) => helpDialog(state, send, hasSite))}`;
 }
 
 function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {

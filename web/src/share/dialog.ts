@@ -2,11 +2,14 @@
 // has names from a cluster that the user has pasted, the dialog first offers to replace them.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { packageUrl } from '../engine/package_url';
+import { lastUserAct } from '../model/run/branch';
 import type { Store } from '../model/store/store';
 import { button, choiceButtons, copyText, optionsFromLabels } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { pastedNamesWords } from '../text/labels/pasted_names';
 import { shareWords as words } from '../text/labels/share';
+import { isOnSite, sitePage } from '../text/site_pages';
 import { pageAddress } from './address';
 import style from './dialog.css?inline';
 import { embedTab, rememberedChoices } from './embed_tab';
@@ -106,11 +109,18 @@ export class ShareDialog {
   #makeContent(shared: SharedRun): TabContent {
     const { format, embed, picture } = this.choices;
     const choosePicture = (change: Partial<PictureChoices>) => this.#choose({ picture: { ...picture, ...change } });
-    if (format === 'link') return linkTab(pageAddress(this.element), shared.link);
+    if (format === 'link') return linkTab(pageAddress(this.element), shared.link, this.#storyPage());
     if (format === 'embed') return embedTab(shared, embed, (embed) => this.#choose({ embed }));
     if (format === 'story') return { text: this.store.storyText ?? '' };
     if (format === 'picture') return pictureTab(shared, picture, choosePicture, this.#files);
     return this.#textOrDiagramTab(shared);
+  }
+
+  /** The address of the site's page about the story on screen, unless the user has changed its run. */
+  #storyPage(): string | null {
+    const { story, shownRun, comparison } = this.store.state;
+    const isUnchanged = story?.name && shownRun && !lastUserAct(shownRun.timeline) && comparison === null;
+    return isUnchanged && isOnSite(this.element) ? packageUrl(sitePage(`stories/${story.name}/`)) : null;
   }
 
   #textOrDiagramTab(shared: SharedRun): TabContent {
@@ -190,9 +200,13 @@ export class ShareDialog {
 }
 
 /** `fragment` is empty while the link is being made, and null if the link would be too long. */
-function linkTab(page: string, fragment: string | null): TabContent {
+function linkTab(page: string, fragment: string | null, storyPage: string | null): TabContent {
   const note = page.startsWith('file:') ? html`<p class="share-about">${words.localFileNote}</p>` : nothing;
-  return { text: fragment ? page + fragment : '', error: fragment === null && words.tooLong, above: note };
+  const below =
+    storyPage &&
+    html`<p class="share-about share-page">${words.storyPage}
+    <a href=${storyPage}>${storyPage}</a></p>`;
+  return { text: fragment ? page + fragment : '', error: fragment === null && words.tooLong, above: note, below };
 }
 
 /**
