@@ -27,6 +27,7 @@ const sections = [
   'planner',
   'loss',
   'memory',
+  'build',
 ];
 /** These come out the same every time, so one round is enough. */
 const repeatable = ['bytes', 'memory'];
@@ -34,7 +35,7 @@ const repeatable = ['bytes', 'memory'];
 const usage = `npm run budget -- [SECTION…] [--against FOLDER] [--all-sizes] [--rounds N] [--no-build]
 npm run budget -- --check
 
-SECTION           ${sections.join(', ')}; all by default
+SECTION           ${sections.join(', ')}; by default all but build, which takes minutes
 --against FOLDER  also measure another checkout, which must be built, and print ratios
 --all-sizes       measure the other checkout at the largest sizes too, which may take minutes each
 --rounds N        how often each build is measured; 3 by default
@@ -51,7 +52,7 @@ await script(async () => {
   if (unknown !== undefined) throw new Stop(`There is no section "${unknown}".\n\n${usage}`);
   // npm runs scripts in the top folder, and names the folder in which it was called.
   const other = values.against === undefined ? null : built(resolve(process.env.INIT_CWD ?? '.', values.against));
-  const wanted = positionals.length > 0 ? positionals : sections;
+  const wanted = positionals.length > 0 ? positionals : sections.filter((name) => name !== 'build');
   if (!values['no-build']) {
     setup({ tests: true });
     build();

@@ -7,6 +7,8 @@ import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 const types = {
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
   '.wasm': 'application/wasm',

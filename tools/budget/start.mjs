@@ -1,6 +1,6 @@
 // @ts-check
-// How soon the page shows its first picture, answers a first act and runs its engine, with an empty cache. Times are by
-// the clock.
+// How soon the page shows its first picture and its live stage, answers a first act and runs its engine, with an empty
+// cache. The first picture is the still, or the live stage in a build without one. Times are by the clock.
 
 import { element, engineReady, withSite } from './site.mjs';
 
@@ -22,11 +22,13 @@ export const figures = (build) =>
     const act = await visit(site, site.address, true, firstAct);
     const embed = await visit(site, site.hosting(element(OWN_STORY, 'controls="minimal"')), true, firstPicture);
     return [
-      { what: 'first picture', value: fast.picture, unit: 'ms', target: '≤ 350 ms' },
+      { what: 'first picture', value: fast.first, unit: 'ms' },
+      { what: 'live stage', value: fast.picture, unit: 'ms', target: '≤ 350 ms' },
       { what: 'engine ready', value: fast.engine, unit: 'ms' },
-      { what: 'first picture, 4× CPU, 1.6 Mbit/s', value: slow.picture, unit: 'ms', target: '≤ 1,250 ms' },
+      { what: 'first picture, 4× CPU, 1.6 Mbit/s', value: slow.first, unit: 'ms' },
+      { what: 'live stage, 4× CPU, 1.6 Mbit/s', value: slow.picture, unit: 'ms', target: '≤ 1,250 ms' },
       { what: 'first act under way, 4× CPU, 1.6 Mbit/s', value: act.act, unit: 'ms' },
-      { what: '  as a multiple of the first picture', value: act.act / act.picture, unit: '', target: '≤ 1.3' },
+      { what: '  as a multiple of the live stage', value: act.act / act.picture, unit: '', target: '≤ 1.3' },
       { what: 'engine ready, 4× CPU, 1.6 Mbit/s', value: slow.engine, unit: 'ms' },
       { what: 'embed with its own story: first picture, 4× CPU, 1.6 Mbit/s', value: embed, unit: 'ms' },
     ];
@@ -44,12 +46,17 @@ async function timeOfMark(tab, name) {
 const firstPicture = (tab) => timeOfMark(tab, 'picture');
 
 /** @param {Page} tab */
-const loading = async (tab) => ({ engine: await engineReady(tab), picture: await firstPicture(tab) });
+async function loading(tab) {
+  const engine = await engineReady(tab);
+  const picture = await firstPicture(tab);
+  const still = await tab.evaluate(() => performance.getEntriesByName('still')[0]?.startTime ?? Infinity);
+  return { engine, picture, first: Math.min(still, picture) };
+}
 
 /** Send is pressed as soon as the first picture is painted. @param {Page} tab */
 const firstAct = async (tab) => ({ act: await timeOfMark(tab, 'act'), picture: await firstPicture(tab) });
 
-/** Runs in the page. Marks the paint of the first picture, and of the first one in which the record has been sent. */
+/** Runs in the page. Marks the paints of the still, of the live stage, and of the first with a record sent. */
 function markPaints(/** @type {boolean} */ sends) {
   /** @param {() => void} then */
   const afterPaint = (then) => requestAnimationFrame(() => setTimeout(then));
@@ -65,6 +72,12 @@ function markPaints(/** @type {boolean} */ sends) {
       performance.mark('picture');
       if (sends) send(/** @type {Playground} */ (target));
     });
+  // The parser has passed the whole still once it has reached what follows it.
+  const awaitStill = () => {
+    if (document.querySelector('.first-picture + *')) setTimeout(() => performance.mark('still'));
+    else if (document.readyState === 'loading') requestAnimationFrame(awaitStill);
+  };
+  requestAnimationFrame(awaitStill);
   addEventListener('highwater-ready', ready, { capture: true, once: true });
 }
 
