@@ -1,5 +1,10 @@
-// Builds the engine as WebAssembly into web/engine and the page into dist, a static site that works from any path.
-// `--quick` builds the engine incrementally and with little optimisation. `--engine-only` leaves dist as it is.
+// Builds the engine as WebAssembly into web/engine, and the playground and the site's pages into dist, which works from
+// any path.
+//
+// --quick        builds the engine incrementally and with little optimisation
+// --engine-only  leaves dist as it is
+// --no-site      builds the playground as the npm package has it, without the site's pages
+// --previews     adds the pictures that a chat shows for a link to a page
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,6 +16,7 @@ import { engineProfile } from './engine_profile.mjs';
 import { crateNotices, ENGINE_NOTICES } from './licenses.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
+import { BUILD_PLAYGROUND } from './site/playground_files.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const node = process.execPath;
@@ -33,19 +39,18 @@ function compileModules({ name, env }) {
   writeFileSync(ENGINE_NOTICES, JSON.stringify(crateNotices(selection)));
 }
 
-export function build({ quick = false } = {}) {
+export function build({ quick = false, site = true, previews = false } = {}) {
   buildEngine({ quick });
-  must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
+  must(node, site ? ['tools/site/build.mjs', ...(previews ? ['--previews'] : [])] : BUILD_PLAYGROUND);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
-    const options = /** @type {const} */ ({ quick: { type: 'boolean' }, 'engine-only': { type: 'boolean' } });
-    const { values } = parseArgs({ options, strict: false });
+    const { values } = parseArgs({ strict: false });
     const quick = values.quick === true;
     setup();
     if (values['engine-only']) return buildEngine({ quick });
-    build({ quick });
+    build({ quick, site: !values['no-site'], previews: values.previews === true });
     console.log('Built dist: copy it to any path of any web server.');
   });
 }

@@ -8,6 +8,7 @@ import { build } from './build.mjs';
 import { must, output, root, Stop, script } from './command.mjs';
 import { packageDocs } from './package_docs.mjs';
 import { setup } from './setup.mjs';
+import { copyPlayground } from './site/playground_files.mjs';
 
 const folder = join(root, 'dist-package');
 
@@ -20,12 +21,11 @@ for (const key of ['private', 'engines', 'files', 'scripts', 'dependencies', 'de
 
 export const packedName = `${manifest.name}-${manifest.version}.tgz`;
 
-/**
- * Fills dist-package from the last build. Everything in dist goes in, so whatever the page loads or links to is there.
- */
+/** Fills dist-package from the last build: all that the playground loads or links to, and none of the site's pages. */
 export function assemblePackage() {
   rmSync(folder, { recursive: true, force: true });
-  const sources = { dist: '.', 'web/package': '.', LICENSE: 'LICENSE' };
+  copyPlayground(folder);
+  const sources = { 'web/package': '.', LICENSE: 'LICENSE' };
   for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });
   for (const { name, text } of packageDocs()) writeFileSync(join(folder, name), text);
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
@@ -50,7 +50,7 @@ export function packElement() {
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
     setup();
-    build();
+    build({ site: false });
     const packed = packElement();
     console.log(`
 The package is ${packed}

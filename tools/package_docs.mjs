@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { root } from './command.mjs';
 
 /** The links that lead elsewhere in the package than in the repository. @type {Record<string, string>} */
-const MOVED = { 'embedding.md': 'README.md', '../web/conformance.html': 'conformance.html' };
+const MOVED = { 'README.md': 'manual.md', 'embedding.md': 'README.md', '../web/conformance.html': 'conformance.html' };
 const RELATIVE_LINK = /\[([^\]]*)\]\((?!\w+:|#)([^)#\s]+)(#[^)]*)?\)/g;
 
 /** Each page's name in the package, and its text. A link to a source file becomes plain text. */

@@ -17,7 +17,7 @@ if (isDependency || process.env.npm_command === 'pack') {
   await script(() => {
     try {
       setup();
-      build();
+      build({ site: false });
       assemblePackage();
     } catch (error) {
       if (!(error instanceof Stop)) throw error;

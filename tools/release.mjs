@@ -21,7 +21,7 @@ const { version } = JSON.parse(read('package.json'));
 /** The site as a zip, the npm package and highwater.html. */
 function web() {
   setup({ tests: true });
-  build();
+  build({ previews: true });
   const site = stage(`highwater-site-${version}`, { dist: '.' });
   must('sh', ['-c', 'cd "$0" && zip -qr "$1" "$2"', staging, join(folder, `${site}.zip`), site]);
   cpSync(packElement(), join(folder, packedName));

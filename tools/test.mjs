@@ -12,7 +12,7 @@ import { outcomeLine, runSteps } from './steps.mjs';
 /** @typedef {import('./steps.mjs').Step & { part: string, quick?: boolean }} Check */
 
 /** @type {Check} */
-const build = { part: '', name: 'Build', lane: 'build', command: 'node tools/build.mjs' };
+const build = { part: '', name: 'Build', lane: 'build', command: 'node tools/build.mjs --previews' };
 
 /** The types of the engine's glue are the same in every profile, so `npm run check` takes them from the quick one. */
 const quickEngine = { ...build, name: 'Quick engine', command: 'node tools/build.mjs --quick --engine-only' };
@@ -54,6 +54,7 @@ const checks = [
   types('Web types', 'web'),
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),
+  types('Site types', 'site'),
   afterBuild('repo', 'Downloads are within web/budget.json', 'node tools/budget.mjs --check'),
   afterBuild('repo', 'No translation is broken', 'node tools/translations.mjs --quiet'),
   afterBuild('web', 'Web unit tests', 'vitest run --config web/vite.config.mjs'),

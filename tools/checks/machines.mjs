@@ -2,7 +2,7 @@
 
 import { files, place, read, report } from './files.mjs';
 
-const text = /\.(rs|toml|lock|mjs|ts|json|jsonl|md|html|css|story|svg|txt|py|xml)$|(^|\/)(\.\w+|LICENSE|run)$/;
+const text = /\.(rs|toml|lock|mjs|ts|json|jsonl|md|njk|html|css|story|svg|txt|py|xml)$|(^|\/)(\.\w+|LICENSE|run)$/;
 // Kafka's default for log.dirs is the same on every machine.
 const forbidden = [
   {

@@ -16,7 +16,7 @@ const stampOf = (source) => createHash('sha256').update(source.replace(/\s+/g, '
 const messagesIn = (file) =>
   new Map([...read(file).matchAll(MESSAGE)].map(([, stamp, source, id]) => [id, { stamp, source }]));
 
-/** The paths of the Fluent files within a language's folder: the engine's sentences, and in `page` the labels. */
+/** The paths of a language's Fluent files: the engine's sentences, the labels in `page`, and the pages of `site`. */
 const englishFiles = (messages) =>
   readdirSync(join(messages, 'en'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ftl'))

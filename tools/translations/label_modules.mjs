@@ -57,7 +57,7 @@ export function writeLabelModules() {
 function moduleOf(name, path) {
   const code = compiledFile(path);
   const uses = (/** @type {Record<string, RegExp>} */ names) =>
-    Object.keys(names).filter((key) => names[key].test(code));
+    Object.keys(names).filter((key) => names[key]?.test(code));
   const fromLabelFile = ['labelFile', ...uses({ selects: /selects\(/, 'type Value': /: Value\b/ })];
   const fromPhrases = uses({ functions: /functions\.[A-Z]/, text: /text`/ });
   return [

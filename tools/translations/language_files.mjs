@@ -38,7 +38,7 @@ export function translationOf(language) {
     const source = translation ?? english?.replaceAll('[one]', '[1]') ?? '';
     fluent.set(file, `${fluent.get(file) ?? ''}${source}\n`);
   }
-  const sentences = [...fluent].flatMap(([file, source]) => (file.startsWith('page/') ? [] : source)).join('');
+  const sentences = [...fluent].flatMap(([file, source]) => (file.includes('/') ? [] : source)).join('');
   return { language, stories, lists, fluent, sentences };
 }
 

@@ -6,9 +6,9 @@
 // it.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { playgroundFiles } from '../../../tools/site/playground_files.mjs';
 import { broker, control, desktop, editor, menu, openTool } from './controls.mjs';
 import { of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
@@ -235,12 +235,10 @@ const stepOf = await tour();
 const packed = 'highwater-playground.wasm.xz';
 const plain = 'highwater-playground.wasm';
 /** Other pages, their files and the licences. All stories' reels load alike, so one test below stands for them. */
-const notOfThePage = /\.html$|^LICENSES\.txt$|^gallery\.|^stories$|^stories\/(?!free_play).*\.reel$/;
+const notOfThePage = /\.html$|^LICENSES\.txt$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
-const files = readdirSync('dist', { recursive: true })
-  .map((name) => String(name).replaceAll('\\', '/'))
-  .filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));
+const files = playgroundFiles().filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));
 
 test('the module of the search for a lost record comes only with that search', () => {
   const [search, planner] = ['loss', 'planner'].map((name) => stepOf.get(`highwater-playground.${name}.wasm`));

@@ -2,15 +2,20 @@
 // Serves dist on loopback under a sub-path, as a plain static host does. Vite's preview server would do, but importing
 // it and compressing each response take a tenth of the browser tests' time.
 //
+// `address` has the playground's three pages as the npm package ships them, whose header opens dialogs. `siteAddress`
+// has them as the site does, with links to its other pages. All other files are at both.
+//
 // One file differs from dist. Decompressing the engine would take a fifth of each page load, so its xz file is served
 // with the same module stored uncompressed. `packed_engine.test.mjs` loads the file that ships.
 
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
+import { playgroundPath } from '../../../tools/site/playground_files.mjs';
 import { storedXz } from './stored_xz.mjs';
 
 const BASE = '/some/where/';
+const SITE_BASE = '/the/site/';
 /** @type {Record<string, string>} */
 const TYPES = {
   '.css': 'text/css',
@@ -38,16 +43,19 @@ async function startServer() {
   /** @type {Map<string, { headers: Record<string, string>, body: string }>} */
   const ownPages = new Map();
   const engine = storedXz(await readFile('dist/highwater-playground.wasm'));
-  /** @param {string} file */
-  const read = (file) =>
-    file === 'highwater-playground.wasm.xz' ? engine : readFile(join('dist', file)).catch(() => null);
+  /** @param {string} file @param {string} base */
+  const read = (file, base) => {
+    if (file === 'highwater-playground.wasm.xz') return engine;
+    return readFile(base === BASE ? playgroundPath(file) : join('dist', file)).catch(() => null);
+  };
 
   const server = createServer(async ({ url = '' }, response) => {
     // Parsing resolves any `..` in the path.
     const { pathname } = new URL(url, 'http://127.0.0.1');
-    const file = pathname.slice(BASE.length) || 'index.html';
+    const base = pathname.startsWith(SITE_BASE) ? SITE_BASE : BASE;
+    const file = pathname.replace(/\/$/, '/index.html').slice(base.length);
     const ownPage = ownPages.get(file);
-    const body = pathname.startsWith(BASE) ? (ownPage?.body ?? (await read(file))) : null;
+    const body = pathname.startsWith(base) ? (ownPage?.body ?? (await read(file, base))) : null;
     const headers = {
       'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
       ...(ownPage?.headers ?? { 'cache-control': 'max-age=3600' }),
@@ -60,6 +68,7 @@ async function startServer() {
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   return {
     address: `http://127.0.0.1:${port}${BASE}`,
+    siteAddress: `http://127.0.0.1:${port}${SITE_BASE}`,
     /**
      * Adds a page beside the files of dist, or replaces the one of that name. Playwright's `route` would do, but it
      * slows every request of the page and switches the cache off.

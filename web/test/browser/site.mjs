@@ -11,12 +11,13 @@ const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
 
 /** Serves dist and opens a browser; `close` closes the pages and releases the browser. */
 export async function openSite() {
-  const { address, servePage } = await serveDist();
+  const { address, siteAddress, servePage } = await serveDist();
   const { browser, release } = await useChromium();
   /** @type {import('playwright-core').Page[]} */
   const pages = [];
   return {
     address,
+    siteAddress,
     firstStory: `${address}?story=the_life_of_a_batch`,
     browser,
     servePage,

@@ -10,6 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { GifReader } from 'omggif';
 import { oneFilePage } from '../../../tools/one_file.mjs';
+import { playgroundFiles } from '../../../tools/site/playground_files.mjs';
 import { generators } from '../docs/generators.mjs';
 import { installPackage } from '../docs/installed.mjs';
 import { story } from '../docs/pages.mjs';
@@ -202,13 +203,19 @@ test('a check that finds nothing does not pass', () => {
   assert.deepEqual([command(cwd, 'check', 'a.md').status, command(cwd, 'check', '*.mdx').status], [1, 2]);
 });
 
-test('copy brings every file of the built page, and overwrites no other site', () => {
+test('copy brings every file of the playground and no page of the site, and overwrites no other site', () => {
   const cwd = folderWith({ 'index.html': 'mine' });
   assert.match(command(cwd, 'copy', '.').stderr, /index.html would be overwritten/);
   assert.equal(readFileSync(join(cwd, 'index.html'), 'utf8'), 'mine');
   assert.deepEqual([command(cwd, 'copy', 'a/b').status, command(cwd, 'copy', 'a/b').status], [0, 0]);
   const all = { recursive: true };
-  assert.deepEqual(readdirSync(join(cwd, 'a/b'), all).sort(), [...readdirSync('dist', all), 'LICENSE'].sort());
+  const copied = readdirSync(join(cwd, 'a/b'), all).map(String).sort();
+  assert.deepEqual(copied, [...playgroundFiles(), 'stories', 'LICENSE'].sort());
+  assert.deepEqual(
+    copied.filter((file) => /\.(html|png|xml)$/.test(file)),
+    ['conformance.html', 'gallery.html', 'index.html'],
+  );
+  assert.equal(readFileSync(join(cwd, 'a/b/index.html'), 'utf8'), readFileSync('index.html', 'utf8'));
 });
 
 test('plan answers one question, and its exit status is the verdict', () => {

@@ -1,0 +1,180 @@
+// @ts-check
+// The stories, errors and settings that have a page, with the links between them. The links come from the English
+// texts, so they are the same in every language.
+//
+// A story is *about* an error or a setting if its question, answer or captions name it. It only *has* one that is in
+// its script or its traffic.
+
+import { cards, content } from './built.mjs';
+import { kafkaErrors, meaningOf } from './errors/errors.mjs';
+import { dictionary, hasMessage, say } from './words.mjs';
+
+const RELATED_COUNT = 4;
+
+/** These switch off one of Kafka's rules, or bring an old one back. @param {{ text: string }} story */
+const isNotKafka = ({ text }) => /^rule .* off$/m.test(text);
+
+/** A name without a dot, such as `retries`, is a setting only before `=`. @param {string} name */
+function settingPattern(name) {
+  const end = name.includes('.') ? '(?!\\.?\\w)' : '(?==)';
+  return new RegExp(`(?<![\\w.])${name.replaceAll('.', '\\.')}${end}`);
+}
+
+/** The values that a story's commands give a setting. @param {string} text @param {string} name */
+function valuesIn(text, name) {
+  const commands = text.replace(/^\s*(#|say |expect ).*/gm, '');
+  const assignments = commands.matchAll(new RegExp(`${settingPattern(name).source}=([^\\s"]+)`, 'g'));
+  return [...new Set([...assignments].map(([, value]) => value))];
+}
+
+const settingNames = [...new Set(content.settings.map(({ name }) => name))].sort();
+
+const facts = content.stories.flatMap((story) => {
+  const card = cards.find(({ name }) => name === story.name);
+  if (card === undefined) return [];
+  const { name, question = card.title, keywords = '' } = card;
+  const answer = hasMessage(name) ? say(name, 'en') : card.summary;
+  const captions = (story.steps.en ?? []).map(({ headline, text }) => `${headline} ${text}`);
+  /** How much the story is about something: most if its question names it. @param {RegExp} pattern */
+  const weight = (pattern) =>
+    8 * Number(pattern.test(question)) +
+    4 * Number(pattern.test(answer)) +
+    Math.min(3, captions.filter((caption) => pattern.test(caption)).length);
+  const errors = kafkaErrors.flatMap(({ name }) => {
+    const pattern = new RegExp(`\\b${name}\\b`);
+    const about = weight(pattern) + Number(pattern.test(keywords));
+    const isThere = about > 0 || story.namesInTraffic.includes(name) || pattern.test(story.text);
+    return isThere ? { name, pattern, about } : [];
+  });
+  const settings = settingNames.flatMap((name) => {
+    const pattern = settingPattern(name);
+    const about = weight(pattern);
+    const values = valuesIn(story.text, name);
+    return about > 0 || values.length > 0 ? { name, pattern, about, values } : [];
+  });
+  return { ...story, card, question, keywords, captions, errors, settings, isNotKafka: isNotKafka(story) };
+});
+
+/** @typedef {(typeof facts)[number]} Facts */
+
+/**
+ * The stories that have an error or setting, those about it first.
+ * @param {'errors' | 'settings'} kind @param {string} name
+ */
+function usesOf(kind, name) {
+  const uses = facts.flatMap((story) => {
+    const { about, pattern } = story[kind].find((one) => one.name === name) ?? {};
+    if (about === undefined || (about === 0 && story.isNotKafka)) return [];
+    return { story, about, step: story.captions.findIndex((caption) => pattern?.test(caption)) };
+  });
+  return uses.sort((a, b) => Number(a.story.isNotKafka) - Number(b.story.isNotKafka) || b.about - a.about);
+}
+
+const shownErrors = kafkaErrors
+  .map((error) => ({ ...error, uses: usesOf('errors', error.name) }))
+  .filter(({ name, uses }) => uses.length > 0 && meaningOf(name, 'en') !== '')
+  .sort((a, b) => (a.name < b.name ? -1 : 1));
+
+/** A setting that stories only use to set their scene has no page. */
+const shownSettings = settingNames
+  .map((name) => ({ name, uses: usesOf('settings', name) }))
+  .filter(({ uses }) => uses.some(({ about }) => about > 0));
+
+/**
+ * Stories are related by their group and by the errors and settings that both are about, a rare one counting more.
+ * Neighbours in the catalogue win a tie.
+ * @param {Facts} story
+ */
+function relatedTo(story) {
+  const subjects = [...shownErrors, ...shownSettings]
+    .map(({ uses }) => uses.filter(({ about }) => about > 0).map((use) => use.story))
+    .filter((stories) => stories.includes(story));
+  /** @param {Facts} other */
+  const score = (other) =>
+    Number(other.card.group === story.card.group) +
+    subjects.reduce((sum, stories) => sum + (stories.includes(other) ? 3 / stories.length : 0), 0) -
+    Math.abs(facts.indexOf(other) - facts.indexOf(story) - 0.5) / 1000;
+  const others = facts.filter((other) => other !== story).map((other) => ({ name: other.name, score: score(other) }));
+  return others.sort((a, b) => b.score - a.score).slice(0, RELATED_COUNT);
+}
+
+/** Everything in one language. Pictures are left out, because Eleventy copies its data. @param {string} lang */
+export function catalogueIn(lang) {
+  const inStories = dictionary(lang, 'stories');
+  const inEngine = dictionary(lang, 'engine');
+
+  /** @param {Facts} story */
+  const listing = ({ name, card, question, keywords, steps, isNotKafka }) => ({
+    name,
+    path: `/stories/${name}/`,
+    question: inStories(name, question),
+    title: inStories(name, card.title),
+    answer: hasMessage(name) ? say(name, lang) : inStories(name, card.summary),
+    keywords: [...new Set([inStories(`${name} keywords`, keywords), keywords])].join(' '),
+    group: card.group ? inStories('groups', card.group) : say('site-other-stories', lang),
+    groupId: (card.group ?? 'more').toLowerCase().match(/\w+/g)?.join('-'),
+    minutes: card.minutes ?? 1,
+    isNotKafka,
+    steps: (steps[lang] ?? []).map(({ id, headline, text }) => ({ id, headline, text })),
+  });
+  const listings = new Map(facts.map((story) => [story.name, listing(story)]));
+
+  /** @param {ReturnType<typeof usesOf>} uses */
+  const storiesOf = (uses) => {
+    const all = uses.map(({ story, about, step }) => {
+      const listed = listing(story);
+      return { ...listed, about, step: listed.steps[step] };
+    });
+    return {
+      about: all.filter(({ about }) => about > 0),
+      others: all.filter(({ about }) => about === 0),
+      first: all[0],
+    };
+  };
+
+  /** A name may be a setting of several kinds of process. Those that agree share a row. @param {string} name */
+  const rowsOf = (name) => {
+    const all = content.settings.filter((setting) => setting.name === name);
+    const keyOf = (/** @type {(typeof all)[number]} */ row) => `${row.default} ${row.meaning} ${row.dynamic}`;
+    const distinct = all.filter((row, index) => all.findIndex((other) => keyOf(other) === keyOf(row)) === index);
+    return distinct.map((row) => ({
+      ...row,
+      meaning: inEngine('settings', row.meaning),
+      scopes: all.filter((other) => keyOf(other) === keyOf(row)).map(({ scope }) => say(`site-scope-${scope}`, lang)),
+    }));
+  };
+
+  const errors = shownErrors.map(({ uses, ...error }) => ({
+    ...error,
+    lang,
+    path: `/errors/${error.name}/`,
+    meaning: meaningOf(error.name, lang),
+    stories: storiesOf(uses),
+  }));
+  const settings = shownSettings.map(({ name, uses }) => ({
+    name,
+    lang,
+    path: `/settings/${name}/`,
+    rows: rowsOf(name),
+    stories: storiesOf(uses),
+  }));
+  /** @type {(a: { about: number }, b: { about: number }) => number} */
+  const byWeight = (a, b) => b.about - a.about;
+  const stories = facts.map((story) => ({
+    ...listing(story),
+    lang,
+    related: relatedTo(story).map(({ name }) => listings.get(name)),
+    errors: story.errors.toSorted(byWeight).flatMap(({ name }) => errors.find((error) => error.name === name) ?? []),
+    settings: story.settings.toSorted(byWeight).map(({ name, values }) => ({
+      name,
+      values,
+      path: settings.find((setting) => setting.name === name)?.path,
+      row: rowsOf(name)[0],
+    })),
+  }));
+  const groups = [...new Set(stories.map(({ groupId }) => groupId))].map((id) => {
+    const members = stories.filter(({ groupId }) => groupId === id);
+    return { id, title: members[0]?.group, stories: members };
+  });
+  return { stories, groups, errors, settings };
+}

@@ -1,0 +1,38 @@
+// Draws the stage as inline SVG, in the current language. Lengths are in px.
+
+import type { Frame } from '../../web/src/scene/frame';
+import { element } from '../../web/src/share/picture/markup';
+import { Pen } from '../../web/src/share/picture/pen';
+import { drawStage, stageHeight } from '../../web/src/share/picture/stage';
+import type { Still } from './content';
+
+/** The column of text on a laptop and on a phone. */
+const COLUMN_WIDTH = { wide: 740, narrow: 358 };
+/** The playground's stage in a window of 1366 × 768 and of 390 × 844. */
+const PLAYGROUND_STAGE = { wide: { width: 1306, height: 536 }, narrow: { width: 370, height: 590 } };
+
+type Format = keyof typeof COLUMN_WIDTH;
+type Size = { width: number; height: number };
+
+function draw(frame: Frame, sizeOf: (format: Format) => Size, leavesRoomForButtons: boolean): Still {
+  const drawIn = (format: Format) => {
+    const { width, height } = sizeOf(format);
+    const pen = new Pen('page');
+    const sentences = drawStage(pen, frame, width, height, { leavesRoomForButtons });
+    const attributes = { class: format, viewBox: `0 0 ${width} ${height}`, 'aria-hidden': 'true' };
+    return { svg: element('svg', attributes, ...pen.shapes).markup, sentences };
+  };
+  const wide = drawIn('wide');
+  return { wide: wide.svg, narrow: drawIn('narrow').svg, description: wide.sentences.join(' ') };
+}
+
+export function stillInColumn(frame: Frame): Still {
+  const sizeOf = (format: Format) => {
+    const width = COLUMN_WIDTH[format];
+    return { width, height: stageHeight(frame, width) };
+  };
+  return draw(frame, sizeOf, false);
+}
+
+/** Laid out like the live stage, so that little moves when that takes its place. */
+export const stillOfPlayground = (frame: Frame): Still => draw(frame, (format) => PLAYGROUND_STAGE[format], true);

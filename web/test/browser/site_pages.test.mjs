@@ -1,0 +1,139 @@
+// @ts-check
+// The site's pages as built, under a sub-path: their links and metadata, and what they show without scripts.
+
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { after, test } from 'node:test';
+import { shippedStories } from '../../../tools/shipped_stories.mjs';
+import { loadAxe } from './accessibility.mjs';
+import { crawl, fileOf } from './crawl.mjs';
+import { openPage, openSite, shown } from './site.mjs';
+
+const site = await openSite();
+after(() => site.close());
+const top = site.siteAddress;
+const { pages, dead } = await crawl(top);
+
+const STORY = 'stories/min_isr_refuses_before_the_append/';
+const laptop = { width: 1366, height: 768 };
+const phone = { width: 390, height: 844 };
+/** @param {string} path */
+const sourceOf = (path) => readFileSync(`dist/${path}index.html`, 'utf8');
+
+test('no link or anchor is dead, and links lead to every page', () => {
+  assert.deepEqual(dead, []);
+  const built = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.html'));
+  assert.deepEqual([...pages.keys()].sort(), built.map((file) => fileOf(top + file)).sort());
+});
+
+test('each page has a title and a description of its own, an icon, and a link to the comparison with Kafka', () => {
+  const seen = new Map();
+  for (const [address, { title, meta, links, ids }] of pages) {
+    for (const text of [`title: ${title}`, `description: ${meta.description ?? ''}`]) {
+      assert.match(text, /: \S.{3}/, address);
+      assert.equal(seen.get(text), undefined, `${address} repeats the ${text}`);
+      seen.set(text, address);
+    }
+    for (const file of ['assets/icon.svg', 'conformance.html']) assert.ok(links.includes(top + file), address);
+    assert.equal(new Set(ids).size, ids.length, `${address} repeats an id`);
+  }
+});
+
+test('the translations of a page name each other, and no address is invented', () => {
+  assert.deepEqual(pages.get(top + STORY)?.alternates, {
+    en: top + STORY,
+    es: `${top}es/${STORY}`,
+    'zh-Hans': `${top}zh/${STORY}`,
+    'x-default': top + STORY,
+  });
+  for (const [address, { alternates, lang }] of pages) {
+    if (Object.keys(alternates).length > 0) assert.equal(alternates[lang], address);
+    for (const other of Object.values(alternates)) assert.deepEqual(pages.get(fileOf(other))?.alternates, alternates);
+  }
+  assert.doesNotMatch(sourceOf(STORY), /canonical|og:url/);
+});
+
+test("every story's page has each caption with its picture, in each language", () => {
+  for (const { listing, text } of shippedStories()) {
+    const ids = [...text.matchAll(/^say (\S+)/gm)].map(([, id]) => id);
+    for (const language of ['', 'es/', 'zh/']) {
+      const path = `${language}stories/${listing.name}/`;
+      const steps = [...sourceOf(path).matchAll(/<li id="step-(.*?)">\s*<h3>.+<\/h3>[\s\S]*?<\/li>/g)];
+      const pictured = steps.filter(([step]) => /class="wide".*<rect.*class="narrow".*<rect/.test(step));
+      assert.deepEqual(
+        pictured.map(([, id]) => id),
+        ids,
+        path,
+      );
+    }
+  }
+});
+
+test("a story's page is read and printed without JavaScript", async () => {
+  const { page } = await openPage(site, { javaScriptEnabled: false, viewport: laptop });
+  await page.goto(top + STORY);
+  assert.equal(await page.title(), 'Why do I get NOT_ENOUGH_REPLICAS? · Highwater');
+  assert.equal(await page.locator('.player .still svg:visible').count(), 1);
+  for (const media of /** @type {const} */ (['screen', 'print'])) {
+    await page.emulateMedia({ media });
+    // biome-ignore lint/performance/useDomNodeTextContent: only the text that is rendered counts.
+    const text = await page.locator('main').innerText();
+    const parts = [
+      'fewer in-sync replicas than min.insync.replicas',
+      'k2 with acks=all is refused, and nothing was written.',
+      // Source: Errors.NOT_ENOUGH_REPLICAS.
+      'NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.',
+      'Is min.insync.replicas=3 the safest choice?',
+    ];
+    for (const part of parts) assert.ok(text.includes(part), `${media}: ${part}`);
+    assert.equal(await page.locator('.steps .still svg:visible').count(), 4);
+  }
+  await page.close();
+});
+
+test("the pages of an error and a setting have Kafka's facts, and a setting that sets a scene has none", () => {
+  const text = (/** @type {string} */ path) => sourceOf(path).replace(/<[^>]*>/g, '');
+  // Source: Errors in 4.3.1 and 2.5.1; ReplicationConfigs.REPLICA_LAG_TIME_MAX_MS_DEFAULT.
+  assert.match(text('errors/NOT_LEADER_OR_FOLLOWER/'), /NotLeaderOrFollowerException.*NotLeaderForPartitionException/s);
+  assert.match(text('settings/replica.lag.time.max.ms/'), /default\s+30000 ms.*Why did the ISR shrink\?/s);
+  assert.equal(pages.has(`${top}settings/linger.ms/`), false);
+});
+
+const KINDS = [
+  '',
+  'stories/',
+  STORY,
+  `zh/${STORY}`,
+  'errors/',
+  'es/errors/NOT_LEADER_OR_FOLLOWER/',
+  'settings/',
+  'settings/acks/',
+  'manual/',
+  'manual/pictures/',
+  'search/?q=isr',
+];
+
+for (const [colorScheme, viewport] of /** @type {const} */ ([
+  ['light', laptop],
+  ['dark', phone],
+])) {
+  test(`axe finds nothing on any kind of page, and none scrolls sideways: ${colorScheme}`, async () => {
+    const { page, problems } = await openPage(site, { colorScheme, viewport, reducedMotion: 'reduce', driven: true });
+    for (const path of KINDS) {
+      await page.goto(top + path);
+      if (path === '' || path.endsWith(STORY)) await shown(page);
+      if (path.startsWith('search')) await page.locator('#results a').first().waitFor();
+      await loadAxe(page);
+      const { violations, overflow } = await page.evaluate(async () => {
+        const overflow = document.documentElement.scrollWidth - innerWidth;
+        // The later cards and steps are made like the first.
+        for (const repeated of document.querySelectorAll(':is(.cards, .steps) > :nth-child(n + 2)')) repeated.remove();
+        return { ...(await globalThis.axe.run({ resultTypes: ['violations'] })), overflow };
+      });
+      const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
+      assert.deepEqual({ path, found, overflow }, { path, found: [], overflow: 0 });
+    }
+    assert.deepEqual(problems, []);
+    await page.close();
+  });
+}

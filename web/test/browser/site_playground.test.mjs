@@ -1,0 +1,104 @@
+// @ts-check
+// index.html as the site has it: its still picture, and the links of its header.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { control, desktop, phone } from './controls.mjs';
+import { of, openPage, openSite, shown, waitForEngine } from './site.mjs';
+
+const site = await openSite();
+after(() => site.close());
+const top = site.siteAddress;
+
+/** @import { Page } from 'playwright-core' */
+
+/** @param {Page} page */
+const still = (page) => page.locator('.first-picture svg.wide');
+/** @param {Page} page @param {string} name */
+const link = (page, name) => page.locator('.header').getByRole('link', { name, exact: true });
+
+test("the still is there before the element's script, but only if the address names its run", async () => {
+  const { page } = await openPage(site, desktop);
+  await page.route('**/highwater-playground*.js', (route) => route.abort());
+  const isShownAt = {
+    '': true,
+    'index.html?lang=en&utm_source=chat': true,
+    '?story=replication_factor_one': false,
+    '?at=3s': false,
+    '?learn': false,
+    '?cluster': false,
+    '?lang=es&x=1': false,
+    '?x=2#v1.AAAA': false,
+  };
+  for (const [address, expected] of Object.entries(isShownAt)) {
+    await page.goto(top + address);
+    assert.equal(await still(page).isVisible(), expected, address);
+    const { y = Infinity } = (await page.getByRole('alert').boundingBox()) ?? {};
+    assert.ok(y < desktop.viewport.height - 20, `${address}: the failure is out of sight`);
+  }
+  await page.close();
+});
+
+test('without JavaScript the still says what it is, and leads to the stories', async () => {
+  const { page } = await openPage(site, { javaScriptEnabled: false });
+  await page.goto(top);
+  assert.match((await still(page).textContent()) ?? '', /broker 1.*leader/);
+  await page.locator('noscript').getByRole('link', { name: 'Stories' }).click();
+  await page.waitForURL(`${top}stories/`);
+  await page.close();
+});
+
+test('the live stage takes over, the header links to the site, and Back returns to the run', async () => {
+  const { page, problems } = await openPage(site, desktop);
+  await page.goto(top);
+  await waitForEngine(page);
+  assert.equal(await still(page).isVisible(), false);
+  const targets = (/** @type {string} */ header) =>
+    page.locator(`${header} nav a`).evaluateAll((links) => links.map((a) => `${a.textContent} ${Object(a).href}`));
+  assert.deepEqual(await targets('.header'), await targets('.site-header'));
+
+  await page.locator('.st-send').click();
+  const text = await of(page, 'text');
+  await link(page, 'Your cluster').click();
+  await page.locator('.cluster-page textarea').waitFor();
+  await link(page, 'Free play').click();
+  assert.equal(await of(page, 'text'), text);
+  await page.getByRole('searchbox').fill('acks');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`${top}search/?q=acks`);
+  await page.locator('#results a').first().waitFor();
+  await page.goBack();
+  await waitForEngine(page);
+  assert.equal(await of(page, 'text'), text);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test("a story's page opens it in the playground, whose title follows it and whose Share offers the page", async () => {
+  const { page } = await openPage(site, desktop);
+  const storyPage = `${top}es/stories/replication_factor_one/`;
+  await page.goto(storyPage);
+  await page.locator('#step-gone').getByRole('link', { name: 'Reproducir desde aquí' }).click();
+  await waitForEngine(page);
+  assert.match(await page.title(), /réplica.* · Highwater$/i);
+  await control(page, 'Compartir').click();
+  assert.equal(await page.locator('.share-page a').getAttribute('href'), storyPage);
+  await page.keyboard.press('Escape');
+  await link(page, 'Modo libre').click();
+  await page.waitForFunction(() => document.title.startsWith('Highwater: cómo'));
+  await control(page, 'Compartir').click();
+  await page.locator('.share textarea').waitFor();
+  assert.equal(await page.locator('.share-page').count(), 0);
+  await page.close();
+});
+
+test('on a phone the header is one line, and its link to Your cluster opens that from any page', async () => {
+  const { page } = await openPage(site, phone);
+  await page.goto(`${top}manual/`);
+  await page.locator('.site-header').getByRole('link', { name: 'Your cluster' }).click();
+  await page.locator('.cluster-page textarea').waitFor();
+  await link(page, 'Free play').click();
+  await shown(page);
+  assert.equal((await page.locator('.header').boundingBox())?.height, 44);
+  await page.close();
+});

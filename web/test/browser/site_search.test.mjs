@@ -1,0 +1,71 @@
+// @ts-check
+// The site's search. The searches of site_searches.json are model-written, and are older than the ranking.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import searches from '../fixtures/site_searches.json' with { type: 'json' };
+import { openPage, openSite } from './site.mjs';
+
+const site = await openSite();
+after(() => site.close());
+const top = site.siteAddress;
+const { page, problems } = await openPage(site);
+
+/** @param {string} path */
+async function openSearch(path) {
+  await page.goto(top + path);
+  await page.locator('#results a').first().waitFor();
+}
+
+/** Types each query, and returns the paths of its first three results. @param {string[]} queries */
+async function firstThree(queries) {
+  const found = await page.evaluate((queries) => {
+    const input = /** @type {HTMLInputElement} */ (document.querySelector('main input'));
+    return queries.map((query) => {
+      input.value = query;
+      input.dispatchEvent(new Event('input'));
+      return [...document.querySelectorAll('#results a')].slice(0, 3).map((link) => `${link.getAttribute('href')}`);
+    });
+  }, queries);
+  return found.map((links) => links.map((link) => link.slice(top.length).replace(/#.*/, '')));
+}
+
+test('at least 27 of thirty searches have the right page among the first three', async (context) => {
+  await openSearch('search/?q=isr');
+  const found = await firstThree(Object.keys(searches));
+  const missed = Object.entries(searches).flatMap(([query, wanted], index) =>
+    wanted.some((path) => found[index]?.includes(path)) ? [] : `${query}: ${found[index]}`,
+  );
+  context.diagnostic(`${found.length - missed.length} of ${found.length}. ${missed.join('; ')}`);
+  assert.equal(found.length, 30);
+  assert.ok(missed.length <= 3, missed.join('\n'));
+});
+
+test("an error's whole name comes first, however it is written", async () => {
+  await openSearch('search/?q=isr');
+  const queries = ['not_enough_replicas', '“NOT_ENOUGH_REPLICAS”', '\ufeff NotEnoughReplicasException\u00a0'];
+  for (const [first] of await firstThree(queries)) assert.equal(first, 'errors/NOT_ENOUGH_REPLICAS/');
+  assert.deepEqual(await firstThree(['giraffe', ' why is ? ']), [[], []]);
+});
+
+test("the header's field searches in the page's language, and the query stays in the address", async () => {
+  await page.goto(`${top}es/errors/`);
+  await page.getByRole('searchbox').fill('disco lleno');
+  await page.keyboard.press('Enter');
+  await page.getByRole('link', { name: /disco/ }).first().click();
+  await page.waitForURL(`${top}es/stories/a_disk_fills_up/`);
+  await openSearch(`zh/search/?q=${encodeURIComponent('磁盘满了怎么办')}`);
+  assert.equal(await page.locator('#results a').first().getAttribute('href'), `${top}zh/stories/a_disk_fills_up/`);
+  await page.getByRole('searchbox').fill('<b>acks');
+  assert.equal(new URL(page.url()).searchParams.get('q'), '<b>acks');
+  assert.deepEqual(problems, []);
+});
+
+test('a search that cannot be loaded says so, and Enter tries again', async () => {
+  await page.route('**/search.en.json', (route) => route.fulfill({ status: 503 }));
+  await page.goto(`${top}search/?q=acks`);
+  await page.getByText('could not be loaded').waitFor();
+  await page.unrouteAll();
+  await page.getByRole('searchbox').press('Enter');
+  await page.locator('#results a').first().waitFor();
+});
