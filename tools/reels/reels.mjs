@@ -23,6 +23,7 @@ export async function reels(engineFolder) {
     ...readdirSync(here),
     '../../crates/scenario/stories.json',
     '../../crates/scenario/free_play/start.story',
+    '../../web/src/engine/reel_positions.ts',
     '../../web/src/text/formatter.ts',
     '../../web/src/text/functions.ts',
   ].map((file) => readFileSync(join(here, file)));

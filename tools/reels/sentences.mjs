@@ -11,7 +11,7 @@ const inEnglish = createFormatter(sources);
 /** The message behind each sentence that was formatted. Translations are made from these. */
 export const formatted = new Map();
 
-function format(message) {
+export function format(message) {
   const text = inEnglish(message);
   if (typeof message === 'object') formatted.set(text, message);
   return text;
@@ -20,11 +20,4 @@ function format(message) {
 /** A narration or a suggestion with its sentences formatted. Null stays null. */
 export function narrationWithText(value) {
   return JSON.parse(JSON.stringify(value, (_, field) => (typeof field?.id === 'string' ? format(field) : field)));
-}
-
-/** A copy of an explanation in which the fields `message` and `title` are formatted. */
-export function withText(value) {
-  return JSON.parse(
-    JSON.stringify(value, (name, field) => (name === 'message' || name === 'title' ? format(field) : field)),
-  );
 }

@@ -14,12 +14,19 @@ import type {
   TimelinePart,
 } from './view';
 
-export interface Reel {
-  /** The version of the engine that recorded it. */
-  engine: string;
+/** The reel of a shipped story. */
+export interface Reel extends Recording {
   listing: StoryListing;
   /** The next story in the list of shipped stories. */
   next: StoryListing | null;
+}
+
+/** What every reel has. `highwater-playground record` writes one for an author's story. */
+export interface Recording {
+  /** The version of the engine that recorded it. */
+  engine: string;
+  /** In an author's recording: the story's text as it was written. */
+  source?: string;
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;

@@ -3,7 +3,7 @@
 
 import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';
 import type { LogLine } from './explain';
-import type { PrecomputedAct, Reel, ReelFrame } from './reel';
+import type { PrecomputedAct, Recording, Reel, ReelFrame } from './reel';
 import { lastWhere } from './sorted';
 import type { ActionRequest, Board, StoryListing } from './view';
 import type { Viewport } from './viewport';
@@ -12,8 +12,12 @@ import type { Viewport } from './viewport';
  * `stories` is the list of shipped stories, empty until it is loaded. `requests` fetch the real engine or another
  * story.
  */
-export function hostForReel(reel: Reel, stories: StoryListing[], requests: Required<EngineHost>['reel']): EngineHost {
-  const listedOnReel = reel.next === null ? [reel.listing] : [reel.listing, reel.next];
+export function hostForReel(
+  reel: Recording & Partial<Reel>,
+  stories: StoryListing[],
+  requests: Required<EngineHost>['reel'],
+): EngineHost {
+  const listedOnReel = [reel.listing, reel.next].flatMap((listing) => listing ?? []);
   const engine: Partial<Engine> = {
     engineVersion: () => reel.engine,
     stories: () => (stories.length > 0 ? stories : listedOnReel),
@@ -37,7 +41,7 @@ function isSameRequest(a: ActionRequest, b: ActionRequest): boolean {
 }
 
 /** `Session` documents the methods. `finishAct` replaces `reel` by the one that contains the act. */
-export function sessionForReel(reel: Reel) {
+export function sessionForReel(reel: Recording) {
   const frameAtOrBefore = (position: number) => lastWhere(reel.frames, (frame) => frame.position <= position);
 
   const latestEvents = (position: number, count: number) => {

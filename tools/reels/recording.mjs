@@ -1,0 +1,87 @@
+// @ts-check
+// Turns a session into the content of a reel, for the shipped stories and for `highwater-playground record`.
+// web/src/engine/reel.ts defines the format.
+
+import { gzip } from 'pako';
+import { change, Slots } from './change.mjs';
+import { wholeBoard } from './whole_board.mjs';
+
+/** @import { Session } from '../../web/src/engine/engine' */
+/** @import { Board, TimelinePart } from '../../web/src/engine/view' */
+
+/** Fields that hold a moment of model time. */
+const times = [
+  'time',
+  'sentAt',
+  'deliverAt',
+  'since',
+  'until',
+  'lastHeartbeat',
+  'sessionEnds',
+  'caughtUpAt',
+  'behindSince',
+  'lagEnds',
+];
+
+/**
+ * A lower `memLevel` makes shorter blocks, each with its own code table, which suits a reel's different parts.
+ * @param {unknown} value
+ */
+export const packed = (value) => gzip(JSON.stringify(value), { level: 9, memLevel: 6 });
+
+/**
+ * A copy of an explanation in which the fields `message` and `title` are formatted.
+ * @param {unknown} value @param {(message: any) => string} format
+ */
+export function withText(value, format) {
+  return JSON.parse(
+    JSON.stringify(value, (name, field) => (name === 'message' || name === 'title' ? format(field) : field)),
+  );
+}
+
+/**
+ * A board with the event log's lines and the answers about its high watermarks.
+ * @param {Session} session @param {number} position @param {string[]} partitions
+ * @param {(message: any) => string} format
+ */
+export function explainedFrame(session, position, partitions, format) {
+  const board = session.board(position, wholeBoard(partitions));
+  const why = Object.fromEntries(
+    board.partitions.map(({ name }) => [name, session.answerAt(position, { kind: 'high-watermark', partition: name })]),
+  );
+  const lines = session.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
+  return { board, why: withText(why, format), lines: withText(lines, format) };
+}
+
+/**
+ * @param {Session} session
+ * @param {(session: Session, timeline: TimelinePart) => number[]} positionsOf
+ * @param {(position: number, partitions: string[]) => { board: Board }} frameAt
+ * @param {object} start The first frame is a delta against this, which has the same fields as a frame.
+ */
+export function recording(session, positionsOf, frameAt, start = { board: null, why: null, lines: null }) {
+  const timeline = session.timeline(0);
+  const clock = { names: times, now: timeline.begin.time };
+  const slots = new Slots();
+  let before = start;
+  const recorded = positionsOf(session, timeline);
+  const frames = recorded.map((position, i) => {
+    const now = frameAt(position, timeline.partitions);
+    clock.now = now.board.time;
+    const frame = change(before, now, clock, slots);
+    before = now;
+    const isLast = position === timeline.end.position || recorded[i + 1] === position + 1;
+    return [position, clock.now, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
+  });
+  // Asking for one event gives all of its instant.
+  const happened = recorded.flatMap((at) => session.latestEvents(at, 1).filter(({ position }) => position === at));
+  return {
+    text: session.text(),
+    times,
+    timeline,
+    // Without columns nothing is merged.
+    lanes: session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array()),
+    happened,
+    frames,
+  };
+}

@@ -1,0 +1,54 @@
+// Chooses the positions of a run that a reel holds and a figure shows: every position near an event, and only a few of
+// each wait in between.
+
+import type { Session } from './engine';
+import type { TimelinePart } from './view';
+
+/** µs of model time before and after whatever happens. Event pace skips only waits longer than their sum. */
+const MARGINS = { before: 5_000, after: 40_000 };
+/** How many positions of a wait are kept, and their minimum distance in µs. */
+const WAIT_SAMPLES = 12;
+const MIN_SAMPLE_DISTANCE = 250_000;
+
+/** The most that a figure or the recording of an author's story may have. */
+export const RECORDING_LIMITS = { positions: 5_000, partitions: 40 };
+
+export function positionsToRecord(
+  session: Pick<Session, 'positionAt'>,
+  { begin, end, moments, captions, acts }: TimelinePart,
+  { before, after } = MARGINS,
+): number[] {
+  const momentTimes = moments.filter((_, i) => i % 4 === 1);
+  const places = [begin, ...captions, ...captions.flatMap(({ stop }) => stop ?? []), ...acts, end];
+  const marks = [...momentTimes, ...places.map(({ time }) => time)]
+    .filter((time) => time >= begin.time)
+    .sort((a, b) => a - b);
+  const at = (time: number) => Math.min(end.position, Math.max(begin.position, session.positionAt(time).position));
+  const positions = new Set<number>();
+  let firstUnvisited = 0;
+  for (const [i, mark] of marks.entries()) {
+    const last = at(mark + after);
+    for (let position = Math.max(firstUnvisited, at(mark - before)); position <= last; position++)
+      positions.add(position);
+    firstUnvisited = last + 1;
+    const from = mark + after;
+    const wait = (marks[i + 1] ?? mark) - before - from;
+    const samples = Math.min(WAIT_SAMPLES, Math.floor(wait / MIN_SAMPLE_DISTANCE));
+    for (let sample = 1; sample <= samples; sample++)
+      positions.add(at(from + Math.floor((wait * sample) / (samples + 1))));
+  }
+  return [...positions].sort((a, b) => a - b);
+}
+
+/** Like `positionsToRecord`, but throws if the run exceeds `RECORDING_LIMITS`. */
+export function positionsWithinLimits(session: Pick<Session, 'positionAt'>, timeline: TimelinePart): number[] {
+  const refuseAbove = (limit: number, count: number, what: string) => {
+    if (count > limit) throw new Error(`a figure or a recording has at most ${limit} ${what}; this story has more`);
+  };
+  refuseAbove(RECORDING_LIMITS.partitions, timeline.partitions.length, 'partitions');
+  // Counting the positions of a very long run would take a while itself.
+  refuseAbove(RECORDING_LIMITS.positions, timeline.moments.length / 4, 'events');
+  const positions = positionsToRecord(session, timeline);
+  refuseAbove(RECORDING_LIMITS.positions, positions.length, 'steps near its events');
+  return positions;
+}
