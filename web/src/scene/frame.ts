@@ -35,6 +35,8 @@ export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   animates: boolean;
   /** Whether playback is fast-forwarding through a long wait. */
   skipsWait: boolean;
+  /** The stage is a figure in an article: it is low, and leaves out what a sentence beside it would not explain. */
+  isFigure?: boolean;
 }
 
 export function frameOf(state: State, shownRun: ShownRun, canAct = true): Frame {

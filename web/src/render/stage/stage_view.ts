@@ -2,20 +2,19 @@
 // when the size or anything but the time changes; otherwise only the messages move.
 
 import { render } from 'lit/html.js';
-import { needsExtension } from '../../model/subjects/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
 import { heightsFor, type StageSize, stageLayout } from '../../scene/stage/layout';
 import { movingShapes } from '../../scene/stage/messages';
 import type { Extension, StagePlan } from '../../scene/stage/plan';
 import { type StageScene, stagePlan, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
-import { needsResources } from '../../scene/stage/subjects';
 import { rememberLanguage } from '../../text/language';
 import { handleInput, type PictureIntents } from '../input';
 import { adoptStyle, createElement } from '../nodes';
 import { measureIn } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
+import { STAGE_SCRIPTS } from './scripts';
 import { sendForm } from './send_form';
 
 /**
@@ -23,17 +22,6 @@ import { sendForm } from './send_form';
  * are also enough for an exported picture, which is wider than a phone's stage.
  */
 const RECORDS_STEP = 8;
-
-/** Separately bundled parts, loaded when a frame first needs them. */
-const SCRIPTS = [
-  {
-    name: 'extension',
-    isNeeded: (frame: Frame) => needsExtension(frame.board),
-    load: () => import('../../scene/stage/extended/extension'),
-  },
-  { name: 'resources', isNeeded: needsResources, load: () => import('../../scene/stage/resources') },
-  { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
-] as const;
 
 /** `list` is a template below the stage, and `style` its style sheet. */
 type Script = { extensions: readonly Extension[]; style?: string; list?(scene: StageScene): unknown };
@@ -134,13 +122,13 @@ export class StageView {
 
   /** The scripts that the frame needs and that have loaded. */
   #scriptsFor(frame: Frame): Script[] {
-    return SCRIPTS.filter(({ isNeeded }) => isNeeded(frame)).flatMap((script) => {
+    return STAGE_SCRIPTS.filter(({ isNeeded }) => isNeeded(frame)).flatMap((script) => {
       if (!this.#scripts.has(script.name)) void this.#load(script);
       return this.#scripts.get(script.name) ?? [];
     });
   }
 
-  async #load(wanted: (typeof SCRIPTS)[number]): Promise<void> {
+  async #load(wanted: (typeof STAGE_SCRIPTS)[number]): Promise<void> {
     this.#scripts.set(wanted.name, null);
     const script = await this.#intents.download<Script>(wanted.name, wanted.load(), () => void this.#load(wanted));
     if (script === null || this.#frame === null || !this.#root.isConnected) return;

@@ -13,6 +13,7 @@ import { type Chip, type Note, notesOf, PRIORITY } from './notes';
 import type { Card } from './plan';
 import { inBoardOrder, sendPartition } from './selection';
 import {
+  anyCaptionMentions,
   captionMentions,
   isAnyCaptionAbout,
   isCaptionAbout,
@@ -98,6 +99,9 @@ export function readNotes(frame: Frame, { read = [] }: ConsumerView, partitions:
   return recordNotes(frame, [...records.filter((record) => !isMissed(record)), ...records.filter(isMissed)]);
 }
 
+/** The records of the set-up are listed only if something went wrong with them. */
+const isWorthListing = ({ sentAt, mark }: SentRecordView) => sentAt >= 0 || mark !== null;
+
 const oldestFirst = (told: readonly SentRecordView[]) => told.toSorted((a, b) => a.sentAt - b.sentAt || a.act - b.act);
 
 /** The broker that a client's latest record went to while that still acts as a leader, and otherwise the leader. */
@@ -114,14 +118,17 @@ const stateNotes = ({ state }: Pick<ProducerView, 'state'>) =>
 
 function producerCard(frame: Frame, producer: ProducerView, partitions: readonly PartitionView[]): Card {
   const { node, acks, latency, tally, state, transaction } = producer;
-  const told = oldestFirst(producer.told ?? []);
+  const told = oldestFirst(producer.told ?? []).filter((record) => !frame.isFigure || isWorthListing(record));
   const records = told.map(sentRecord);
   const newest = records[told.findLastIndex(({ result }) => result === 'written')];
-  if (newest && latency !== undefined) newest.label = words.took({ result: newest.label, micros: latency });
+  // A figure has a clock.
+  if (newest && latency !== undefined && !frame.isFigure)
+    newest.label = words.took({ result: newest.label, micros: latency });
   const isAboutAcks = captionMentions(frame, 'acks=');
   const acksStyle = isAboutAcks ? ({ look: 'strong', priority: PRIORITY.outcome + 3 } as const) : {};
   // Every transactional producer has acks=all.
-  const notes = [...stateNotes(producer), ...notesOf([!transaction && boardWords.acks({ acks })], acksStyle)];
+  const showsAcks = !transaction && (!frame.isFigure || anyCaptionMentions(frame, 'acks='));
+  const notes = [...stateNotes(producer), ...notesOf([showsAcks && boardWords.acks({ acks })], acksStyle)];
   return {
     kind: 'producer',
     nodes: [node],
@@ -130,7 +137,7 @@ function producerCard(frame: Frame, producer: ProducerView, partitions: readonly
     notes: [...notes, ...recordNotes(frame, records)],
     broker: destination(told, partitions),
     isDown: state === 'down',
-    tally,
+    tally: frame.isFigure ? undefined : tally,
   };
 }
 
@@ -160,8 +167,7 @@ function senderCard(
 ): Card {
   const partition = partitions.find(({ name }) => name === sendPartition(frame)) ?? partitions[0];
   const all = producers.flatMap(({ node, told = [] }) => told.map((record) => ({ ...record, node })));
-  // The records of the set-up are listed only if something went wrong with them.
-  const told = oldestFirst(all.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const told = oldestFirst(all.filter(isWorthListing));
   const last = all.find((record) => record === told.at(-1));
   const notes = recordNotes(frame, told.map(sentRecord));
   if (last && frame.canAct) {
@@ -199,7 +205,7 @@ function rawCard(frame: Frame, client: RawClientView, partitions: readonly Parti
   // Reads an option from the story line that sent a record. The record's `act` is the position just before that line.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
-  const told = oldestFirst(client.told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const told = oldestFirst(client.told.filter(isWorthListing));
   const records = told.map((record) => {
     const listed = sentRecord(record);
     const acks = captionMentions(frame, 'acks=') && optionOf('acks', record.act);
@@ -277,7 +283,7 @@ function controllerCards(frame: Frame, partitions: readonly PartitionView[]): Ca
     entity: { kind: 'controller', node },
     notes: [...(state === 'running' ? [] : stateNotes({ state })), ...leaders],
     isDown: state !== 'running',
-    isrOf: isAlone && isLayerDrawn(frame, 'isr') ? partitions[0] : undefined,
+    isrOf: isAlone && !frame.isFigure && isLayerDrawn(frame, 'isr') ? partitions[0] : undefined,
   }));
 }
 

@@ -12,7 +12,7 @@ import { inflate, type Rect, right } from '../geometry';
 import { button, FOCUSABLE, type Shape } from '../shape';
 import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
 import { COLUMN_PADDING } from './grid';
-import { HEADING_LINE } from './layout';
+import { HEADING_LINE, hasPartitionNames } from './layout';
 import type { StageLayout, StagePlan } from './plan';
 import { allPartitions } from './selection';
 import { captionMentions, isCaptionAbout, isLayerDrawn } from './subjects';
@@ -65,7 +65,7 @@ export function isrShape(partition: PartitionView, line: Rect, frame: Frame, typ
     if (index < needed) barEnd = x - gap;
   }
   const bar = { x: barX, y: line.y + size + 2, width: barEnd - barX, height: 2 };
-  children.push({ part: 'bar', rect: bar, look: isFault ? 'faultBar' : 'inkBar' });
+  if (needed > 1 || !frame.isFigure) children.push({ part: 'bar', rect: bar, look: isFault ? 'faultBar' : 'inkBar' });
   x += gap;
   if (remark) add({ part: 'note', look: isFault ? 'fault' : 'quiet', text: remark }, remarkWidth - gap);
   const rect = { ...line, width: Math.min(line.width, x - line.x - gap) };
@@ -120,12 +120,13 @@ export function headingShapes(plan: StagePlan, layout: StageLayout, hasIsrOnCard
     const label = text === name ? name : `${lines.join(' ')}: ${name}`;
     const attributes = { ...FOCUSABLE, 'aria-label': label, title: name };
     const interaction = { entity: { kind: 'partition', name } } as const;
-    const children: Shape[] = [
-      { part: 'partition', rect: nameRect, look: 'strong', text, fontSize, attributes, interaction },
-    ];
+    const isNamed = hasPartitionNames(plan);
+    const children: Shape[] = isNamed
+      ? [{ part: 'partition', rect: nameRect, look: 'strong', text, fontSize, attributes, interaction }]
+      : [];
     if (!hasIsrOnCard && lines.length === 1 && isLayerDrawn(frame, 'isr')) {
-      const isrX = isInline || hasOwnIsrLine ? left : right(nameRect) + 0.7 * em;
-      const isrEnd = isInline ? end - 7 * em : end;
+      const isrX = isInline || hasOwnIsrLine || !isNamed ? left : right(nameRect) + 0.7 * em;
+      const isrEnd = isInline && !frame.isFigure ? end - 7 * em : end;
       const line = {
         x: isrX,
         y: heading.y + (hasOwnIsrLine ? height : 0),
@@ -218,7 +219,8 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
     });
   }
 
-  const elapsed = elapsedLabel(frame);
+  // A figure has a clock.
+  const elapsed = frame.isFigure ? null : elapsedLabel(frame);
   const hasLeftColumn = format === 'wide' && heading.x > em;
   if (elapsed !== null && (hasLeftColumn || isInline)) {
     const rect = {

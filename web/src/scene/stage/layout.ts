@@ -7,7 +7,7 @@ import { bottom, clamp, type Rect, sum } from '../geometry';
 import type { Measure } from '../typesetting';
 import type { Card, Format, StageLayout, StagePlan } from './plan';
 import { inBoardOrder, isWanted } from './selection';
-import { isAnyCaptionAbout } from './subjects';
+import { isAnyCaptionAbout, isLayerDrawn } from './subjects';
 
 /** The space for the stage and the user's font size in px, and how wide text is. */
 export interface StageSize {
@@ -41,6 +41,39 @@ const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 6.9, stacked: 7, withButt
 export const COLUMN_WIDTH = { min: 5.8, withLane: 6.8, idle: 12, ofTwo: 17, oneLineHeading: 17, inline: 23 };
 const ROW_HEIGHT = { minInline: 3.5, minStacked: 4.2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
 
+/** A figure fits its cards beside the brokers in an article's column, and has a height limit. */
+const FIGURE = { minWide: 46, cardWidth: 10, header: 9.5, row: 6.6, minStackedRow: 4, cardBelow: 3.6, laneBelow: 1.7 };
+/** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
+const FIGURE_MAX_HEIGHT = { wide: 20, medium: 20.6, narrow: 20.6 };
+
+/** In px. `baseSize` is the stage's usual font size, which follows the user's. */
+export function figureFontSize(width: number, baseSize = MIN_FONT_SIZE): number {
+  const size = width >= FIGURE.minWide * (baseSize + 1) ? baseSize + 1 : baseSize;
+  return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(size, width / MIN_WIDTH.narrow)));
+}
+
+/** A figure of a single partition does not name it. */
+export const hasPartitionNames = ({ frame, partitions }: StagePlan): boolean =>
+  !frame.isFigure || partitions.length > 1;
+
+/** The lines below the rows for the label of the water. */
+export const waterLineCount = ({ frame }: StagePlan): number =>
+  Number(!frame.isFigure || isLayerDrawn(frame, 'high-watermark'));
+
+function formatOf(widthEm: number, { frame }: StagePlan): Format {
+  if (widthEm >= (frame.isFigure ? FIGURE.minWide : MIN_WIDTH.wide)) return 'wide';
+  return widthEm >= MIN_WIDTH.medium ? 'medium' : 'narrow';
+}
+
+/** The lines above the rows: for the partitions' names and the ISR, and for the offsets. A figure has no empty ones. */
+function headingLineCount(plan: StagePlan, needsOwnIsrLine: boolean): number {
+  const { frame } = plan;
+  if (!frame.isFigure) return needsOwnIsrLine ? 3 : 2;
+  const hasIsr = isLayerDrawn(frame, 'isr');
+  if (hasIsr && needsOwnIsrLine && hasPartitionNames(plan)) return 3;
+  return Number(hasIsr || hasPartitionNames(plan)) + Number(isLayerDrawn(frame, 'offsets'));
+}
+
 const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, 0.875 * em);
 
 /**
@@ -48,12 +81,15 @@ const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, 0.875 * em);
  * and gives up the lines for marks and for the ISR in narrow columns.
  */
 function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) {
-  const format = (['wide', 'medium'] as const).find((name) => width >= MIN_WIDTH[name] * em) ?? ('narrow' as Format);
+  const { isFigure = false } = plan.frame;
+  const format = formatOf(width / em, plan);
   const isWide = format === 'wide';
   const voters = plan.cards.filter(({ isVoter }) => isVoter);
-  const isLeft = ({ kind, isVoter }: Card) => kind === 'producer' || (voters.length > 0 && !isVoter);
+  const isLeft = ({ kind, isVoter }: Card) => kind === 'producer' || ((voters.length > 0 || isFigure) && !isVoter);
   const sides = [plan.cards.filter(isLeft), plan.cards.filter((card) => !isLeft(card))];
-  const usualCardWidth = clamp(CARD_WIDTH.share * width, CARD_WIDTH.min * em, CARD_WIDTH.max * em);
+  const usualCardWidth = isFigure
+    ? FIGURE.cardWidth * em
+    : clamp(CARD_WIDTH.share * width, CARD_WIDTH.min * em, CARD_WIDTH.max * em);
   const [leftWidth = 0, rightWidth = 0] = sides.map((cards) => {
     if (!isWide || cards.length === 0) return 0;
     if (cards[0]?.isVoter) return clamp(0.33 * width, CARD_WIDTH.minVoter * em, CARD_WIDTH.voter * em);
@@ -65,7 +101,8 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const x = spaceFor(leftWidth) + margin;
   const bodyWidth = width - x - spaceFor(rightWidth) - margin;
   const buttonsWidth = plan.hasButtons ? HEADER_WIDTH.buttons : 0;
-  const isInline = plan.partitions.length <= 1 && bodyWidth >= (HEADER_WIDTH.inline + COLUMN_WIDTH.inline) * em;
+  const inlineHeader = (isFigure ? FIGURE.header : HEADER_WIDTH.inline) * em;
+  const isInline = plan.partitions.length <= 1 && bodyWidth >= inlineHeader + COLUMN_WIDTH.inline * em;
   const line = LINE_HEIGHT * smallFontSize(em);
   const lane = LANE * em;
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
@@ -76,7 +113,9 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
   );
   const lines = isWide ? [] : cardLines(plan, format, width / em);
-  const lineHeights = lines.map((cards) => heightBelow(cards, format, em, isLow));
+  const lineHeights = lines.map((cards) => (isFigure ? FIGURE.cardBelow * em : heightBelow(cards, format, em, isLow)));
+  const laneBelow = isFigure ? FIGURE.laneBelow * em : lane;
+  const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, format === 'narrow' ? 3 : 4);
   // Without space beside the brokers, a quorum is above them, where a story about it is in sight.
   const votersAbove = isWide ? [] : voters;
@@ -85,6 +124,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     format,
     isInline,
     lane,
+    laneBelow,
     street,
     x,
     bodyWidth,
@@ -97,12 +137,12 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     votersAbove,
     voterStep,
     aboveHeight: votersAbove.length === 0 ? 0 : (HEADING_LINE + CARD_GAP) * em + votersAbove.length * voterStep,
-    headerWidth: isInline ? HEADER_WIDTH.inline * em : stackedHeader,
+    headerWidth: isInline ? inlineHeader : stackedHeader,
     /** What the header gains if the buttons stand beside the name; 0 if they cannot. */
     besideWidth: format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + 16) * em ? buttonsWidth * em : 0,
-    headingHeight: (!isInline && isCramped && !isLow ? 3 : 2) * HEADING_LINE * em + street,
-    footHeight: street + (1 + (isLow ? 0 : markLines)) * line + 0.2 * em,
-    belowHeight: lines.length === 0 ? 0 : lane + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
+    headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street,
+    footHeight: street + (waterLines + (isLow ? 0 : markLines)) * line + 0.2 * em,
+    belowHeight: lines.length === 0 ? 0 : laneBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
     rowGap,
     minSideHeight: isWide ? minSideHeight(plan, voters.length) * em : 0,
@@ -168,7 +208,8 @@ function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, e
 const heightWithButtonsBelow = (em: number, isInline: boolean) => buttonHeight(em) + (isInline ? 3.9 : 2.2) * em;
 
 function minRowHeight({ isInline, besideWidth, notesHeight }: Division, em: number, plan: StagePlan): number {
-  const forLog = isInline ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + 2 * em) : ROW_HEIGHT.minStacked * em;
+  const minStacked = plan.frame.isFigure ? FIGURE.minStackedRow : ROW_HEIGHT.minStacked;
+  const forLog = isInline ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + 2 * em) : minStacked * em;
   const forButtons = besideWidth > 0 ? buttonHeight(em) + 0.8 * em : heightWithButtonsBelow(em, false);
   return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0);
 }
@@ -194,8 +235,22 @@ function minHeight(width: number, em: number, plan: StagePlan, { spareEmPerRow =
   return heightWith(minRowHeight(division, em, plan) + spareEmPerRow * em, division, plan);
 }
 
+/** As high as the limit allows, but never so low that a line would have to go. */
+function figureHeight(width: number, em: number, plan: StagePlan): number {
+  const division = divideWidth(width, em, plan);
+  const comfortable = heightWith((division.format === 'wide' ? ROW_HEIGHT.inline : FIGURE.row) * em, division, plan);
+  return Math.max(
+    minHeight(width, em, plan),
+    Math.min(comfortable, Math.floor(FIGURE_MAX_HEIGHT[division.format] * em)),
+  );
+}
+
 /** The stage's minimum and preferred height in px. They do not depend on its height, so they cause no resize loop. */
 export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan) {
+  if (plan.frame.isFigure) {
+    const height = figureHeight(width, fontSize, plan);
+    return { minimum: height, preferred: height };
+  }
   const em = clamp(Math.max(fontSize, Math.floor(width / USUAL_STAGE.width)), MIN_FONT_SIZE, width / MIN_WIDTH.narrow);
   const division = divideWidth(width, em, plan);
   const minimum = minHeight(width, MIN_FONT_SIZE, plan, { isLow: true });
@@ -204,6 +259,7 @@ export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontS
 
 /** The font size in px: the user's, or larger on a large stage, but reduced until all logs fit. */
 function fontSizeFor({ width, height, fontSize }: StageSize, plan: StagePlan): number {
+  if (plan.frame.isFigure) return fontSize;
   const largest = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
   let em = Math.floor(Math.min(largest, width / MIN_WIDTH.narrow));
   while (em > MIN_FONT_SIZE && minHeight(width, em, plan, { spareEmPerRow: 1 }) > height) em -= 1;
@@ -240,7 +296,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const besideWidth = isInline ? division.besideWidth - 1.5 * em : division.besideWidth - 3 * em;
   const headerWidth = division.headerWidth + (hasButtonsBeside ? besideWidth : 0);
 
-  let y = bottom(foot) + lane;
+  let y = bottom(foot) + division.laneBelow;
   const below = lines.map((cards, index) => {
     const lineHeight = (division.lineHeights[index] ?? 0) + growth;
     const rect: Rect = { x: 0, y, width, height: lineHeight };

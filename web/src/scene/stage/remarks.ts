@@ -77,8 +77,9 @@ function countdownNote(countdown: Countdown, time: number, wordings: readonly st
 }
 
 /** How long the controller still waits for a silent broker. */
-export function sessionNotes({ board, time }: Frame, broker: BrokerView): Note[] {
-  const countdown = sessionCountdown(board, broker);
+export function sessionNotes(frame: Frame, broker: BrokerView): Note[] {
+  const { board, time } = frame;
+  const countdown = isLayerDrawn(frame, 'controller') ? sessionCountdown(board, broker) : null;
   if (countdown === null) return [];
   return [countdownNote(countdown, time, words.session({ seconds: secondsLeft(countdown, time) }))];
 }
@@ -86,7 +87,8 @@ export function sessionNotes({ board, time }: Frame, broker: BrokerView): Note[]
 function lagNotes({ plan: { frame }, broker, replica }: Panel): Note[] {
   const { board, time } = frame;
   const { behind: records, divergesAt, role } = replica;
-  const countdown = sessionCountdown(board, broker) === null ? lagCountdown(board, replica) : null;
+  const countdown =
+    isLayerDrawn(frame, 'isr') && sessionCountdown(board, broker) === null ? lagCountdown(board, replica) : null;
   const isBehind = records > 0 && divergesAt === null && role !== 'offline';
   // A follower is behind for a moment after every append, which is no fault.
   const isLate = countdown !== null || replica.membership !== 'in';

@@ -12,9 +12,12 @@ import { faultyLinks } from '../message';
 import { brokerStateLabel, processName, roleLabel } from '../replica';
 import { type Note, notesOf, PRIORITY } from './notes';
 import type { Panel } from './plan';
-import { isCaptionAbout, isLayerDrawn, isLayerRequested } from './subjects';
+import { anyCaptionMentions, isCaptionAbout, isLayerDrawn, isLayerRequested } from './subjects';
 
 const FAULT = { look: 'fault', priority: PRIORITY.important } as const;
+
+/** A figure without fetch arrows slows its links only so that the order of events can be seen. */
+const showsDelays = (frame: Frame) => !frame.isFigure || isLayerDrawn(frame, 'fetches');
 
 /** What is wrong with a broker's process. */
 export function stateNotes(broker: BrokerView): Note[] {
@@ -30,7 +33,7 @@ export function linkNotes(frame: Frame, { node, state: process }: BrokerView): N
     const links = ownLinks.filter((link) => link.state === state);
     const ends = links.flatMap(({ from, to }) => [from, to]).filter((end) => !/^b\d+$/.test(end));
     const peers = [...new Set(ends.map((end) => processName(end)))];
-    if (peers.length === 0 || process === 'down') return [];
+    if (peers.length === 0 || process === 'down' || (state === 'slow' && !showsDelays(frame))) return [];
     const isOneWay = state === 'cut' && links.every(({ from }) => from === node);
     const long = words.links({ peers })[isOneWay ? 'cutOneWay' : state];
     const [delay, ...otherDelays] = new Set(links.map((link) => link.delay));
@@ -53,7 +56,7 @@ function roleWordings({ replica, broker }: Panel): string[] {
 function membershipNotes({ replica, plan }: Panel): Note[] {
   const { inElr, named, role, membership, leaderUnaware } = replica;
   if (!isLayerDrawn(plan.frame, 'isr')) return [];
-  if (inElr) return notesOf([words.eligible], FAULT);
+  if (inElr && (!plan.frame.isFigure || anyCaptionMentions(plan.frame, 'ELR'))) return notesOf([words.eligible], FAULT);
   if (named) return [];
   if (membership === 'in' && role === 'offline') return notesOf([words.stillInIsr], FAULT);
   if (membership === 'in') return notesOf([words.membership.in], { priority: PRIORITY.aside });
@@ -97,7 +100,7 @@ export function delayNotes({ plan: { frame }, partition, broker }: Panel): Note[
   const link = faultyLinks(frame).find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
   const delays = [
     broker.slowDisk > 0 && words.writeDelay({ micros: roundedMicros(broker.slowDisk) }),
-    link?.delay !== undefined && words.linkDelay({ micros: roundedMicros(link.delay) }),
+    link?.delay !== undefined && showsDelays(frame) && words.linkDelay({ micros: roundedMicros(link.delay) }),
   ];
   return notesOf(delays, { look: 'fault' });
 }

@@ -139,13 +139,18 @@ function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
 const isWorthMoving = ({ priority = PRIORITY.usual }: Note) => priority > PRIORITY.aside;
 
 /** In a column of its own a replica has its role above its cells, and the other notes below them. */
-function stackedNotes({ grid, row, layout }: Panel, role: Note[], notes: Note[]): Shape[] {
+function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: Note[]): Shape[] {
   const box = textBox(grid, row, layout);
   const line = LINE_HEIGHT * layout.small;
   const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - 0.35 * layout.em), height: line };
   const y = row.y + grid.cellTop + grid.cellHeight + grid.bandHeight + 4;
   const below = { ...box, y, height: bottom(box) + 2 - y };
-  const sameLine = (note: Note) => ({ ...note, startsLine: false });
+  // A figure's rows are so low that a countdown would never fit with its bar.
+  const sameLine = ({ bar, ...note }: Note): Note => ({
+    ...note,
+    ...(bar && !plan.frame.isFigure && { bar }),
+    startsLine: false,
+  });
   const roleLine = flow(role, above, layout);
   const rest = flow([...roleLine.omitted.filter(isWorthMoving), ...notes], below, layout);
   const leftOver = rest.omitted.filter((note) => notes.includes(note)).map(sameLine);

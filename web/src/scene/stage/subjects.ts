@@ -20,6 +20,9 @@ export const isAnyCaptionAbout = ({ timeline }: Frame, sign: SignName): boolean 
 export const captionMentions = ({ caption, isFreePlay }: Frame, setting: string): boolean =>
   !isFreePlay && `${caption?.headline} ${caption?.text}`.includes(setting);
 
+export const anyCaptionMentions = ({ timeline }: Frame, setting: string): boolean =>
+  timeline.captions.some(({ headline, text }) => `${headline} ${text}`.includes(setting));
+
 /** The words of a story's caption, among which are the names of the records that it speaks of. */
 export function namesInCaption({ caption, isFreePlay }: Frame): string[] {
   const text = language ? englishTextOf(caption) : `${caption?.headline} ${caption?.text}`;

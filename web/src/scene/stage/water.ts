@@ -9,7 +9,7 @@ import { bottom, clamp, inflate, type Rect, right } from '../geometry';
 import { consumerPositionsOn } from '../replica';
 import { FOCUSABLE, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
-import { HEADING_LINE } from './layout';
+import { HEADING_LINE, waterLineCount } from './layout';
 import type { Grid, Mark, Panel, StageLayout, StagePlan } from './plan';
 import { isCaptionAbout, isLayerDrawn } from './subjects';
 
@@ -119,7 +119,7 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
     ...extensions.flatMap(({ marks }) => marks?.(partition, plan) ?? []),
     ...positionMarks(plan, partition),
   ];
-  const lineCount = Math.floor(foot.height / height) - 1;
+  const lineCount = Math.floor(foot.height / height) - waterLineCount(plan);
   for (const [index, { kind, offset, wordings, question }] of marks.slice(0, lineCount).entries()) {
     const look = MARK_LOOKS[kind];
     const isBold = look === 'fault';
@@ -137,7 +137,12 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
       pinned.find(({ text, x }) => isVisible && x >= start && x + widthOf(text) <= end) ??
       (text === undefined ? undefined : { text, x: clamp(pinX, start, end - widthOf(text)) });
     if (place === undefined) continue;
-    const rect = { x: place.x, y: foot.y + (index + 1) * height + 2, width: widthOf(place.text), height };
+    const rect = {
+      x: place.x,
+      y: foot.y + (index + waterLineCount(plan)) * height + 2,
+      width: widthOf(place.text),
+      height,
+    };
     const description = words.inPartition({ words: place.text, partition: partition.name });
     const attributes = { ...FOCUSABLE, 'aria-label': description, 'data-mark': kind };
     const interaction = { intent: { kind: 'ask', question } } as const;

@@ -3,15 +3,15 @@
 import { needsExtension } from '../../model/subjects/picture';
 import type { Frame } from '../../scene/frame';
 import { inflate, middle } from '../../scene/geometry';
-import { allShapes, type Shape } from '../../scene/shape';
+import type { Shape } from '../../scene/shape';
+import { describeStage } from '../../scene/stage/description';
 import { extensions as coordination } from '../../scene/stage/extended/extension';
-import { heightsFor, stageLayout } from '../../scene/stage/layout';
+import { figureFontSize, heightsFor, stageLayout } from '../../scene/stage/layout';
 import { movingShapes } from '../../scene/stage/messages';
 import { extensions as resources } from '../../scene/stage/resources';
-import { type StageScene, stagePlan, stageScene } from '../../scene/stage/scene';
+import { stagePlan, stageScene } from '../../scene/stage/scene';
 import { needsResources } from '../../scene/stage/subjects';
 import type { Measure } from '../../scene/typesetting';
-import { boardWords } from '../../text/labels/board';
 import { boxLooks, type Look, pathLooks } from '../../tokens/looks';
 import { Pen, rotation, type ShapeStyle, translation } from './pen';
 import { measureText } from './text';
@@ -36,8 +36,10 @@ function planOf(frame: Frame, leavesRoomForButtons = false) {
 export const stageWidth = (frame: Frame): number =>
   needsExtension(frame.board) || planOf(frame).partitions.length > 1 ? FULL_STAGE_WIDTH : PLAIN_STAGE_WIDTH;
 
+const fontSizeOf = ({ isFigure }: Frame, width: number) => (isFigure ? figureFontSize(width) : FONT_SIZE);
+
 export const stageHeight = (frame: Frame, width: number): number =>
-  heightsFor({ width, fontSize: FONT_SIZE }, planOf(frame)).preferred;
+  heightsFor({ width, fontSize: fontSizeOf(frame, width) }, planOf(frame)).preferred;
 
 /** An export has no host page, so the data of every epoch has the accent's colour. */
 const colourOf = (name: string | undefined) => (name === 'data' ? 'accent' : name);
@@ -95,20 +97,10 @@ export function drawStage(
   { leavesRoomForButtons = false } = {},
 ): string[] {
   const plan = planOf(frame, leavesRoomForButtons);
-  const scene = stageScene(plan, stageLayout({ width, height, fontSize: FONT_SIZE, measure: measureForExport }, plan));
+  const size = { width, height, fontSize: fontSizeOf(frame, width), measure: measureForExport };
+  const scene = stageScene(plan, stageLayout(size, plan));
   const pen = new Pen(picturePen.theme, scene.layout.em);
   drawShapes(pen, [...scene.shapes, ...movingShapes(scene.sprites, plan.frame)]);
   picturePen.shapes.push(...pen.shapes);
   return describeStage(scene);
-}
-
-/** The brokers' states, and what the page tells screen readers about the ISR, the logs, racks and gauges. */
-function describeStage({ shapes }: StageScene): string[] {
-  let broker = '';
-  return allShapes(shapes).flatMap(({ part, text, attributes = {} }) => {
-    if (part === 'row') broker = boardWords.broker({ id: `${attributes['data-broker']}` });
-    if (part === 'state') return `${broker}: ${text}.`;
-    const description = attributes['aria-description'] ?? attributes['aria-label'];
-    return ['isr', 'description', 'divider', 'gauge'].includes(part) ? `${description}`.replace(/[^.。]$/, '$&.') : [];
-  });
 }

@@ -1,0 +1,15 @@
+// The parts of the stage that are bundled separately, and loaded when a frame first needs them.
+
+import { needsExtension } from '../../model/subjects/picture';
+import type { Frame } from '../../scene/frame';
+import { needsResources } from '../../scene/stage/subjects';
+
+export const STAGE_SCRIPTS = [
+  {
+    name: 'extension',
+    isNeeded: (frame: Frame) => needsExtension(frame.board),
+    load: () => import('../../scene/stage/extended/extension'),
+  },
+  { name: 'resources', isNeeded: needsResources, load: () => import('../../scene/stage/resources') },
+  { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
+] as const;

@@ -1,0 +1,30 @@
+// The frame of a figure: a moment of a run on a stage that is compact and has nothing to select or press.
+
+import type { Caption } from '../engine/view';
+import { initialState } from '../model/store/state';
+import type { Frame } from './frame';
+
+type FigureMoment = Pick<Frame, 'board' | 'timeline'> &
+  Partial<Pick<Frame, 'time' | 'recentEvents' | 'skipsWait'>> & { caption?: Caption | null };
+
+export function figureFrame({ board, timeline, caption = null, ...rest }: FigureMoment): Frame {
+  const { selected, alsoSelected, openPartition, internals, idleMessages, diskLayer, hasTakenOver } = initialState;
+  return {
+    ...{ selected, alsoSelected, openPartition, internals, idleMessages, diskLayer, hasTakenOver },
+    board,
+    timeline,
+    caption,
+    focus: caption?.focus ?? [],
+    time: board.time,
+    recentEvents: [],
+    skipsWait: false,
+    acks: 'all',
+    canAct: false,
+    isFreePlay: false,
+    // A message moves only as far as the reader drags it.
+    reducedMotion: false,
+    animates: false,
+    isFigure: true,
+    ...rest,
+  };
+}
