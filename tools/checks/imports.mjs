@@ -28,7 +28,7 @@ const simulation = order(
 );
 const web = order(
   '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < ' +
-    'lesson < cluster < element',
+    'figure < lesson < cluster < element',
 );
 
 /**
@@ -90,8 +90,8 @@ function insideCrate(ranks, imports) {
 function insideWeb() {
   const layerOf = (file) => file.slice('web/src/'.length).split('/')[0];
   return webImports.flatMap(({ from, to, at }) => {
-    // A page of the docs, a Fluent file or a story that is imported as text belongs to no layer.
-    if (/\.(md|ftl|story)\?raw$/.test(to)) return [];
+    // The manifest, and a page of the docs, a Fluent file or a story that is imported as text, belong to no layer.
+    if (to === 'package.json' || /\.(md|ftl|story)\?raw$/.test(to)) return [];
     const layer = layerOf(from);
     const problem = to.startsWith('web/engine/')
       ? layer !== 'engine' && `${layer} must not use the glue; web/src/engine does`

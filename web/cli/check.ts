@@ -9,10 +9,11 @@ import { chapters } from '../src/engine/course';
 import { isStoryError } from '../src/engine/engine';
 import { openLink } from '../src/share/open';
 import { loadMessages } from '../src/text/messages';
+import { checkRecording } from './check_recording';
 import { compare } from './comparison';
 import { restartEngine, startEngine } from './engine';
 import { type Example, findExamples, type WrittenStory } from './examples';
-import { findFiles } from './files';
+import { findAllFiles } from './files';
 import { firstDifference, recordingEdit, separatorIndex } from './recorded_output';
 import { type Edit, SourceFile } from './source_file';
 import { resolveStorySrc } from './story_src';
@@ -24,19 +25,9 @@ export async function check(
   patterns: string | readonly string[],
   { update = false, cwd = process.cwd(), base }: CheckOptions = {},
 ): Promise<CheckResult> {
-  const allPatterns = [patterns].flat();
-  const excluded = new Set(
-    allPatterns.flatMap((pattern) => (pattern.startsWith('!') ? findFiles(pattern.slice(1), cwd) : [])),
-  );
-  const paths = allPatterns
-    .filter((pattern) => !pattern.startsWith('!'))
-    .flatMap((pattern) => {
-      const found = findFiles(pattern, cwd);
-      if (found.length === 0) throw new Error(`No file matches ${pattern} in ${cwd}.`);
-      return found.filter((path) => !excluded.has(path));
-    });
+  const paths = findAllFiles([patterns].flat(), cwd);
   const checker = new Checker(cwd, update, base);
-  for (const path of new Set(paths)) {
+  for (const path of paths) {
     if (/\.story$/i.test(path)) checker.checkStoryFile(path);
     else await checker.checkPage(path);
   }
@@ -83,7 +74,7 @@ class Checker {
 
   async #checkExample(file: SourceFile, example: Example): Promise<void> {
     const { attributes } = example;
-    const { link, learn, src, at, story: shippedName, 'what-if': change } = attributes;
+    const { link, learn, src, at, recording, story: shippedName, 'what-if': change } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
     const isBound = [':link', ':learn', ':src', ':story'].some((bound) => bound in attributes);
     const isComputed = isBound || [link, learn, src || shippedName].some((value) => value?.includes('{'));
@@ -94,6 +85,7 @@ class Checker {
     }
     if (link) return this.#checkLink(link);
     const text = this.#checkStoryOf(file, example);
+    if (text !== null && recording) checkRecording(recording, text, file.path, this.base);
     if (text !== null && at) this.#checkAtAttribute(text, at);
     if (text !== null && change && !change.includes('{')) await this.#checkComparison(text, change);
   }

@@ -7,8 +7,23 @@ import { globSync } from 'tinyglobby';
 const CHECKED_FILES = '**/*.{story,md,markdown,mdx,qmd,html,htm,adoc,rst}';
 const GLOB_OPTIONS = { absolute: true, ignore: ['**/node_modules/**'] };
 
+/** Each file once. A pattern that begins with `!` leaves files out. Throws if another one matches nothing. */
+export function findAllFiles(patterns: readonly string[], cwd: string): string[] {
+  const excluded = new Set(
+    patterns.flatMap((pattern) => (pattern.startsWith('!') ? findFiles(pattern.slice(1), cwd) : [])),
+  );
+  const paths = patterns
+    .filter((pattern) => !pattern.startsWith('!'))
+    .flatMap((pattern) => {
+      const found = findFiles(pattern, cwd);
+      if (found.length === 0) throw new Error(`No file matches ${pattern} in ${cwd}.`);
+      return found.filter((path) => !excluded.has(path));
+    });
+  return [...new Set(paths)];
+}
+
 /** A pattern is a file, a folder or a glob. */
-export function findFiles(pattern: string, cwd: string): string[] {
+function findFiles(pattern: string, cwd: string): string[] {
   const path = resolve(cwd, pattern);
   if (isFile(path)) return [path];
   const found = existsSync(path)

@@ -13,12 +13,15 @@ const HELP = `Usage:
       Runs the stories in files, folders or globs such as "docs/**/*.md". "!PATTERN" leaves files out.
       --update writes the recorded output of .story files, and of stories in pages that have a line ---.
       --base is the path that the site is published under, such as /handbook/, if its configuration does not tell.
+  highwater-playground record [--base PATH] PATTERN...
+      Writes recordings, with which stories play without the engine: NAME.reel beside each NAME.story, and the file
+      that each element of a page names in its attribute "recording".
   highwater-playground copy FOLDER
       Copies the files that a site serves into FOLDER, such as static/highwater.
 ${PICTURE_HELP}
 ${PLAN_HELP}
 
-Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, \
+Exit status of check, record, copy and picture: 0 on success, 1 if a story fails or none is found, \
 2 if the command cannot run.`;
 
 /** Resolves to the exit status. `plan` and `picture` parse their own options. */
@@ -43,6 +46,8 @@ async function main(): Promise<number> {
   else if (values.help || command === 'help') console.log(HELP);
   else if (command === 'check' && firstArgument !== undefined)
     return checkAndReport([firstArgument, ...moreArguments], values.update, values.base);
+  else if (command === 'record' && firstArgument !== undefined)
+    return (await import('./record')).record([firstArgument, ...moreArguments], values.base);
   else if (command === 'copy' && firstArgument !== undefined && moreArguments.length === 0) {
     copy(firstArgument);
     console.log(
@@ -50,7 +55,7 @@ async function main(): Promise<number> {
     );
   } else
     throw new Error(
-      'Expected "check PATTERN...", "copy FOLDER", "picture STORY" or "plan FILE...", ' +
+      'Expected "check PATTERN...", "record PATTERN...", "copy FOLDER", "picture STORY" or "plan FILE...", ' +
         `found "${positionals.join(' ')}".\n\n${HELP}`,
     );
   return 0;

@@ -1,5 +1,6 @@
 // Resolves an element's `src` attribute to a file on disk, by the addresses that the browser would request.
 
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unescape as unescapeUrl } from 'node:querystring';
 import { storyAddresses } from '../src/element/story_address';
@@ -19,6 +20,16 @@ export function resolveStorySrc(src: string, page: string, base?: string): strin
   const isKnown = sites.length === 1 && site?.base != null;
   const where = isKnown ? `at ${requestedPaths(src, site)[0]}` : 'at that address';
   throw new Error(`src="${src}": the site serves no file ${where}; ${advice(src, sites)}`);
+}
+
+export const isRemoteOrComputed = (address: string): boolean => /^(\w+:)?\/\/|\{/.test(address);
+
+/** The file that the site serves at an address, or else the first place where it could be. Throws if there is none. */
+export function servedFile(address: string, page: string, base?: string): string {
+  const candidates = sitesOf(page, base).flatMap((site) => requestedFiles(address, site));
+  const file = candidates.find(isFile) ?? candidates.find((path) => existsSync(dirname(path))) ?? candidates[0];
+  if (file === undefined) throw new Error(`${page}: the address "${address}" is outside the site`);
+  return file;
 }
 
 /** The paths that the browser requests, in their order. */

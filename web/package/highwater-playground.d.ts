@@ -113,7 +113,9 @@ export interface HighwaterAttributes {
   story?: string | undefined;
   src?: string | undefined;
   at?: string | undefined;
-  controls?: 'minimal' | undefined;
+  controls?: 'minimal' | 'figure' | undefined;
+  /** The address of the story's recording, with which it plays before the engine has loaded. */
+  recording?: string | undefined;
   theme?: 'light' | 'dark' | undefined;
   learn?: string | undefined;
   link?: string | undefined;

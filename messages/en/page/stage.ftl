@@ -247,3 +247,7 @@ sendTo = Switch to { $partition }
 # Shows the buttons of free play on a story's stage.
 takeOver = Take over
 takeOverHint = Shows the buttons with which you can crash brokers and send records
+
+# The name of a figure's slider, and what stands beside it until it is moved.
+figureTime = Time
+figureHint = Drag →

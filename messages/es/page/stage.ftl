@@ -312,3 +312,7 @@ sendTo = Cambiar a { $partition }
 takeOver = Tomar el control
 # en: 2e9557d7
 takeOverHint = Muestra los botones para tumbar brokers y enviar registros
+# en: 92d50752
+figureTime = Tiempo
+# en: 155d47b9
+figureHint = Arrastra →

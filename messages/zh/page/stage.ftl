@@ -296,3 +296,7 @@ sendTo = 切换到 { $partition }
 takeOver = 接手
 # en: 2e9557d7
 takeOverHint = 显示用于让 Broker 崩溃和发送记录的按钮
+# en: 92d50752
+figureTime = 时间
+# en: 155d47b9
+figureHint = 拖动 →

@@ -1,12 +1,13 @@
 // The custom element, which is the small entry script. Until it scrolls into view it only shows its fallback content
 // (its children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as messages called
-// intents. With the attribute `fragment` the element is the full page, and takes its story from the page's address.
+// intents. A figure has a lighter script of its own, `mounted_figure.ts`. With the attribute `fragment` the element is
+// the full page, and takes its story from the page's address.
 
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/store/intent';
 import { languageFiles } from './language_files';
-import type { MountedPlayground } from './mounted';
+import type { MountedElement } from './mounted_element';
 
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
@@ -26,13 +27,26 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
  * Matches most elements whose story is not shipped. Such a story has no reel (recording), so it needs the engine from
  * the start.
  */
-const NEEDS_ENGINE = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
+const NEEDS_ENGINE =
+  ':is([src],[learn],:has([type="text/x-highwater"],.language-highwater,.highlight-highwater)):not([recording])';
+
+const FIGURE = '[controls=figure]:not([link],[learn],[what-if],[fragment])';
 
 /** The function that loads a translation. Undefined for English, and for a language without a translation. */
 const languageLoaderFor = (lang: string | null) => languageFiles[`${lang}`.slice(0, 2).toLowerCase()];
 
 export class HighwaterPlayground extends Base {
-  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang', 'learn'];
+  static readonly observedAttributes = [
+    'story',
+    'src',
+    'at',
+    'controls',
+    'link',
+    'what-if',
+    'lang',
+    'learn',
+    'recording',
+  ];
 
   declare story: string | null;
   declare src: string | null;
@@ -44,7 +58,9 @@ export class HighwaterPlayground extends Base {
   readonly #visibility = new IntersectionObserver((entries) => {
     if (entries.some(({ isIntersecting }) => isIntersecting)) void this.#mount();
   });
-  #mounted: MountedPlayground | null = null;
+  #mounted: MountedElement | null = null;
+  /** Whether what is mounted, or about to be, is a figure. */
+  #isFigure = false;
   #isMountRequested = false;
   /** Shown below the fallback while the main script is slow or missing. */
   #notice: HTMLElement | undefined;
@@ -72,28 +88,28 @@ export class HighwaterPlayground extends Base {
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (before === now) return;
-    if (name === 'controls') this.#mounted?.draw();
-    else if (name !== 'lang') this.#mounted?.open();
-    else if (this.#isMountRequested && languageLoaderFor(before) !== languageLoaderFor(now)) {
-      // The state holds texts in the old language, so the element starts again.
+    // The state holds texts in the old language, so the element starts again.
+    const hasNewLanguage = name === 'lang' && languageLoaderFor(before) !== languageLoaderFor(now);
+    if (this.#isMountRequested && (hasNewLanguage || this.#isFigure !== this.matches(FIGURE))) {
       this.#unmount();
       void this.#mount();
-    }
+    } else if (name === 'controls') this.#mounted?.draw?.();
+    else if (name !== 'lang') this.#mounted?.open();
   }
 
   /** Steps applied since the run began, at the moment shown; undefined until a story is shown. */
   get position(): number | undefined {
-    return this.#mounted?.store?.state.shownRun?.position;
+    return this.#mounted?.position;
   }
 
   /** A hash (16 hex digits) of the whole state at the position shown; undefined until the engine has loaded. */
   get digest(): string | undefined {
-    return this.#mounted?.store?.digest ?? undefined;
+    return this.#mounted?.digest;
   }
 
   /** The run as story text, including the user's actions. */
   get text(): string | undefined {
-    return this.#mounted?.store?.storyText ?? undefined;
+    return this.#mounted?.text;
   }
 
   /** The link to open: the attribute `link`, or with `fragment` the one in the page's address. */
@@ -111,7 +127,7 @@ export class HighwaterPlayground extends Base {
 
   /** The direction of play; undefined while paused. */
   get playing(): 'forwards' | 'backwards' | undefined {
-    return this.#mounted?.store?.state.playing ?? undefined;
+    return this.#mounted?.playing;
   }
 
   play(direction: 'forwards' | 'backwards' = 'forwards'): void {
@@ -174,16 +190,19 @@ export class HighwaterPlayground extends Base {
     this.#notice?.remove();
     const timer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), LOADING_NOTICE_DELAY_MS);
     const loadLanguage = languageLoaderFor(this.lang);
-    const scripts = await Promise.all([import('./mounted'), loadLanguage?.()]).catch(() => null);
+    const isFigure = this.matches(FIGURE);
+    this.#isFigure = isFigure;
+    const figureScript = isFigure ? import('./mounted_figure') : null;
+    const scripts = await Promise.all([import('./mounted'), loadLanguage?.(), figureScript]).catch(() => null);
     clearTimeout(timer);
     this.#notice?.remove();
     // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
     const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
-    if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang)) return;
+    if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang) || isFigure !== this.#isFigure) return;
     if (scripts === null) return this.#showLoadFailure();
-    const [main, translation] = scripts;
+    const [main, translation, figure] = scripts;
     const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay };
-    this.#mounted = new main.MountedPlayground(this, entry, translation?.default ?? null);
+    this.#mounted = new (figure?.MountedFigure ?? main.MountedPlayground)(this, entry, translation?.default ?? null);
     for (const intent of this.#queuedIntents.splice(0)) this.#mounted.send(intent);
   }
 

@@ -16,6 +16,7 @@ import { inLanguage, language } from '../text/language';
 import { loadMessages } from '../text/messages';
 import type { Problem } from '../text/problem';
 import { translatedEngine, withTranslatedFiles, withTranslatedTitles } from '../text/translation';
+import { loadRecording } from './recording';
 
 /** How long to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_TIMEOUT_MS = 5_000;
@@ -80,6 +81,12 @@ export class Loader {
     if (name === FREE_PLAY_REEL) void this.#addPrecomputedActs(reel);
     else this.#storiesFromReels.set(name, { listing: reel.listing, text: reel.text, next: reel.next });
     return hostForReel(reel, this.#cards, this.#callbacks);
+  }
+
+  /** Loads the recording that an element names for its own story. Resolves to null if there is none to use. */
+  async loadRecording(element: HTMLElement, text: string): Promise<EngineHost | null> {
+    const recording = await loadRecording(element, text);
+    return recording && hostForReel(recording, this.#cards, this.#callbacks);
   }
 
   /**

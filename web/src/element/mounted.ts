@@ -8,10 +8,9 @@
 
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads, withTimeout } from '../engine/download';
-import type { StartedDownloads } from '../engine/early_download';
 import type { EngineHost } from '../engine/engine';
-import type { ReelFiles } from '../engine/reel_files';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/playback/free_play';
+import { lessonIn } from '../model/playback/playback_plan';
 import type { SavedWork } from '../model/saved/saved_work';
 import { noStorage, type TabStorage, tabStorage, tryStorage } from '../model/saved/tab_storage';
 import type { Intent } from '../model/store/intent';
@@ -34,7 +33,8 @@ import { createAddressSync, type LinkedElement } from './address_sync';
 import { containKeys } from './contain_keys';
 import { createDialogs } from './dialogs';
 import { dispatchProblem, dispatchStateChanges } from './events';
-import { Loader, type PrefetchedFiles } from './loader';
+import { Loader } from './loader';
+import type { EntryScript, MountedElement } from './mounted_element';
 import { canOpenInFull, openInFull } from './open_in_full';
 import { PageHistory } from './page_history';
 import { followPageTheme } from './page_theme';
@@ -47,15 +47,7 @@ import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './s
 /** The full page remembers under this key whether the details panel is open. */
 const DETAILS_KEY = 'highwater-details';
 
-/** What the entry script passes in. Importing these instead would make the bundler split off another file. */
-interface EntryScript {
-  reelFiles: ReelFiles;
-  prefetched: PrefetchedFiles;
-  startedDownloads: StartedDownloads;
-  opensFreePlay(host: HTMLElement): boolean;
-}
-
-export class MountedPlayground {
+export class MountedPlayground implements MountedElement {
   /** Null while no story is open. The dialogs and the picture are created for a store, and end with it. */
   store: Store | null = null;
   #dialogs: ReturnType<typeof createDialogs> | null = null;
@@ -117,6 +109,22 @@ export class MountedPlayground {
     this.open();
   }
 
+  get position() {
+    return this.store?.state.shownRun?.position;
+  }
+
+  get digest() {
+    return this.store?.digest ?? undefined;
+  }
+
+  get text() {
+    return this.store?.storyText ?? undefined;
+  }
+
+  get playing() {
+    return this.store?.state.playing ?? undefined;
+  }
+
   /** Intents are queued until a story is ready. */
   send(intent: Intent): void {
     if (this.store === null || this.#isReadyPending) this.#queuedIntents.push(intent);
@@ -137,7 +145,8 @@ export class MountedPlayground {
   }
 
   get #isMinimal(): boolean {
-    return this.#host.getAttribute('controls') === 'minimal' && document.fullscreenElement !== this.#host;
+    // A link, a level or a comparison cannot be a figure.
+    return this.#host.matches('[controls=minimal], [controls=figure]') && document.fullscreenElement !== this.#host;
   }
 
   #addListeners(signal: AbortSignal): void {
@@ -229,7 +238,10 @@ export class MountedPlayground {
     // An undefined name means that no shipped story, or no reel, is needed.
     const name = isGivenAsText ? undefined : (request?.name ?? null);
     const reelName = isGivenAsText && request.text === FREE_PLAY ? FREE_PLAY_REEL : name;
-    const reel = reelName === undefined ? null : await this.#loader.loadReel(reelName);
+    let reel = reelName === undefined ? null : await this.#loader.loadReel(reelName);
+    // Only the engine asks questions and judges challenges.
+    if (isGivenAsText && lessonIn(request.text) === null)
+      reel ??= await this.#loader.loadRecording(this.#host, request.text);
     if (loadNumber !== this.#latestLoad) return;
     // A reel is enough to draw the story, so the engine can download meanwhile without delaying anything.
     if (reel !== null && !this.#isMinimal) void this.#loader.loadEngine();

@@ -234,8 +234,11 @@ async function withoutUncaughtErrors(work) {
 const stepOf = await tour();
 const packed = 'highwater-playground.wasm.xz';
 const plain = 'highwater-playground.wasm';
-/** Other pages, their files and the licences. All stories' reels load alike, so one test below stands for them. */
-const notOfThePage = /\.html$|^LICENSES\.txt$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
+/**
+ * Other pages, their files, the script of figures and the licences. All stories' reels load alike, so one test below
+ * stands for them.
+ */
+const notOfThePage = /\.html$|mounted_figure|^LICENSES\.txt$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 const files = playgroundFiles().filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));

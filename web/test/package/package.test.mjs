@@ -186,6 +186,33 @@ for (const { name, files, head = '', base, passing } of [
   });
 }
 
+test('record writes the file that a page names, and check fails until it has, and once the story changes', () => {
+  const page = (/** @type {string} */ text) => element(fence(text), 'controls="figure" recording="one.reel"');
+  const cwd = folderWith({ 'docs/page.md': page(story).replaceAll('\n', '\r\n') });
+  const checked = () => command(cwd, 'check', 'docs');
+  assert.match(checked().stdout, /^docs.page\.md:1:1: recording="one\.reel": the site serves no such file/);
+  assert.match(command(cwd, 'record', 'docs').stdout, /^docs.one\.reel: \d KB\n$/);
+  assert.equal(checked().status, 0);
+
+  folderWith({ 'docs/page.md': page(`${story}\nrun 1s`) }, cwd);
+  assert.match(checked().stdout, /recording="one\.reel": it is not of this story and this version/);
+  folderWith({ 'docs/other.md': page(story) }, cwd);
+  assert.match(command(cwd, 'record', 'docs').stderr, /are different stories with one recording/);
+});
+
+test('record names the line of a story that fails, refuses one that is too large, and writes the others', () => {
+  const large = 'cluster brokers=3\ntopic many partitions=41 replication-factor=1';
+  const cwd = folderWith({ 'good.story': story, 'large.story': large, 'wrong.story': wrong });
+  const { status, stdout } = command(cwd, 'record', '.');
+  assert.equal(status, 1);
+  assert.match(stdout, /^large\.story:1: .* at most 40 partitions/m);
+  assert.match(stdout, /^wrong\.story:\d+: found payments-0 hw=1; expected payments-0 hw=2$/m);
+  assert.deepEqual(
+    readdirSync(cwd).filter((name) => name.endsWith('.reel')),
+    ['good.reel'],
+  );
+});
+
 test('a broken invariant fails unless the story expects it', async () => {
   const folder = 'crates/scenario/stories';
   const texts = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8').split('\n---\n')[0] ?? '');
@@ -319,7 +346,7 @@ test('the examples of the README run', () => {
   folderWith({ ...files, 'docs/payments.story': story, 'example.js': examples('js') }, project);
   const commands = [...examples('sh').split(/\n+/), ...(examples('yaml').match(/(?<=- run: ).*/g) ?? [])];
   for (const line of new Set(commands)) shell(line, project);
-  assert.equal(shell('node example.js 2>&1', project), '4 stories checked\n');
+  assert.equal(shell('node example.js 2>&1', project), '6 stories checked\n');
   assert.ok(readFileSync(join(project, 'docs/payments.story'), 'utf8').startsWith(`${story}\n---\n `));
   assert.equal(readFileSync(join(project, 'docs/payments.md'), 'utf8'), examples('markdown'));
 

@@ -56,7 +56,7 @@ export function planPlayback(run: Run, pace: Pace, openPartition: string | null,
   return { ...plan, end, groups, schedule: eventSchedule(timeline, end, groups) };
 }
 
-function lessonIn(story: string): PlaybackPlan['lesson'] {
+export function lessonIn(story: string): PlaybackPlan['lesson'] {
   const hasCommand = (command: string) => new RegExp(`^[^\\S\\n]*${command}\\s`, 'im').test(story);
   return (['challenge', 'ask'] as const).find(hasCommand) ?? null;
 }

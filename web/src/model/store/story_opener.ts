@@ -7,6 +7,7 @@ import { pageWords } from '../../text/labels/page';
 import { FREE_PLAY, isFreePlay } from '../playback/free_play';
 import type { StoryMetadata } from '../run/branch';
 import { openingPlace } from '../run/opening_place';
+import { parseMicros } from '../run/parse_time';
 import type { Run } from '../run/run';
 import type { OpenResult } from '../run/slices';
 import { engineLists, StorePart } from './store_part';
@@ -114,9 +115,7 @@ function parsePlace(run: Run, at: string): Place | null {
   const { begin, end, captions } = run.timeline;
   const caption = captions.find(({ id }) => id === at);
   if (caption !== undefined) return caption;
-  const [, number, unit = ''] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
-  if (number === undefined) return null;
-  const microsPerUnit = { ms: 1_000, s: 1_000_000 }[unit] ?? 1;
-  const time = Math.min(end.time, begin.time + Number(number) * microsPerUnit);
+  const time = Math.min(end.time, begin.time + parseMicros(at));
+  if (Number.isNaN(time)) return null;
   return { position: run.positionAtTime(time), time };
 }

@@ -183,4 +183,6 @@ export const stageWords = labelFile('stage', {
   sendTo: ($: { partition: Value }) => (text`Switch to ${$.partition}`),
   takeOver: "Take over",
   takeOverHint: "Shows the buttons with which you can crash brokers and send records",
+  figureTime: "Time",
+  figureHint: "Drag →",
 });

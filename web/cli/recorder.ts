@@ -1,0 +1,27 @@
+// Records an author's story, so that the element plays it without the engine.
+
+import { explainedFrame, packed, recording } from '../../tools/reels/recording.mjs';
+import { unindented } from '../src/element/inline_story';
+import type { Engine } from '../src/engine/engine';
+import { positionsWithinLimits } from '../src/engine/reel_positions';
+import { figureViewport } from '../src/figure/track';
+import { say } from '../src/text/messages';
+
+/**
+ * The content of the file. A figure's leaves out the event log and the answers of *Why*; any other needs the message
+ * catalog to be loaded. Throws if the story fails or is too long.
+ */
+export function recordStory(engine: Engine, text: string, { isFigure = false } = {}): Uint8Array {
+  const source = unindented(text);
+  const session = engine.open(source);
+  const frameAt = (position: number, partitions: string[]) =>
+    isFigure
+      ? { board: session.board(position, figureViewport(partitions)), why: {}, lines: [] }
+      : explainedFrame(session, position, partitions, say);
+  try {
+    const reel = recording(session, positionsWithinLimits, frameAt);
+    return packed({ engine: engine.engineVersion(), source, kinds: engine.momentKinds(), ...reel });
+  } finally {
+    session.free();
+  }
+}

@@ -1,0 +1,126 @@
+// What a plain figure has below its stage: one slider with a mark for each caption, a clock, and the caption. Nothing
+// moves by itself. An arrow key glides to the next mark, and `play` to the end.
+
+import { html, nothing, render } from 'lit/html.js';
+import type { FigureStage } from '../render/stage/figure_stage';
+import type { Frame } from '../scene/frame';
+import { clamp } from '../scene/geometry';
+import { stageWords } from '../text/labels/stage';
+import { inLanguage, language } from '../text/language';
+import { formatDuration } from '../text/phrases';
+import { frameAt, type Track } from './track';
+
+/** The time in ms from one mark to the next. */
+const PACE_MS = { key: 900, play: 3500 };
+const KEY_DIRECTIONS: Record<string, 1 | -1> = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
+
+export class FigureSlider {
+  readonly #language = language;
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  readonly #visibility = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || this.pause());
+  #glide: { target: number; request: number } | null = null;
+  #isUntouched = true;
+  value = 0;
+
+  constructor(
+    private readonly container: HTMLElement,
+    readonly track: Track,
+    private readonly stage: FigureStage,
+    private readonly onShow: (frame: Frame) => void,
+  ) {
+    stage.reserve(track.stops);
+  }
+
+  get playing(): 'forwards' | 'backwards' | undefined {
+    if (this.#glide === null) return undefined;
+    return this.#glide.target > this.value ? 'forwards' : 'backwards';
+  }
+
+  goTo(value: number): void {
+    this.pause();
+    this.#show(value);
+  }
+
+  play(direction: 'forwards' | 'backwards'): void {
+    this.#glideTo(direction === 'forwards' ? this.#lastStop : 0, PACE_MS.play);
+  }
+
+  pause(): void {
+    cancelAnimationFrame(this.#glide?.request ?? 0);
+    this.#glide = null;
+    this.#visibility.disconnect();
+  }
+
+  destroy(): void {
+    this.pause();
+  }
+
+  get #lastStop(): number {
+    return this.track.stops.length - 1;
+  }
+
+  /** With reduced motion the picture goes from stop to stop. A figure that leaves the screen pauses. */
+  #glideTo(target: number, msPerStop: number): void {
+    this.pause();
+    const start = this.value;
+    const startedAt = performance.now();
+    const direction = Math.sign(target - start);
+    const advance = () => {
+      const moved = start + (direction * (performance.now() - startedAt)) / msPerStop;
+      const value = direction > 0 ? Math.min(target, moved) : Math.max(target, moved);
+      if (value === target) return this.goTo(target);
+      this.#glide = { target, request: requestAnimationFrame(advance) };
+      this.#show(this.#reducedMotion.matches ? Math.round(value) : value);
+    };
+    this.#visibility.observe(this.container.parentElement ?? this.container);
+    advance();
+  }
+
+  readonly #onInput = (event: Event): void => {
+    this.#isUntouched = false;
+    this.goTo((event.target as HTMLInputElement).valueAsNumber);
+  };
+
+  readonly #onKeyDown = (event: KeyboardEvent): void => {
+    const direction = KEY_DIRECTIONS[event.key];
+    if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    this.#isUntouched = false;
+    const from = this.#glide?.target ?? this.value;
+    const target = clamp(direction > 0 ? Math.floor(from) + 1 : Math.ceil(from) - 1, 0, this.#lastStop);
+    if (this.#reducedMotion.matches) this.goTo(target);
+    else this.#glideTo(target, PACE_MS.key / Math.max(1, Math.abs(target - this.value)));
+  };
+
+  #show(value: number): void {
+    this.value = value;
+    const frame = frameAt(this.track, value);
+    this.stage.show(frame);
+    inLanguage(this.#language, () => render(this.#template(frame), this.container));
+    this.container.style.setProperty('--share', `${value / this.#lastStop}`);
+    this.onShow(frame);
+  }
+
+  #template({ caption, time }: Frame) {
+    const { stops, timeline } = this.track;
+    const clock = formatDuration(Math.round(time - (stops[0]?.time ?? time)));
+    const showsHint = this.#isUntouched && this.value === 0;
+    const marks = stops.map((_, index) => html`<i class=${index <= this.value ? 'passed' : ''}></i>`);
+    const slider = html`<div class="figure-slider" part="time-bar">
+      <span class="figure-clock" ?data-hint=${showsHint}
+        aria-hidden="true">${showsHint ? stageWords.figureHint : clock}</span>
+      <div class="figure-rail">
+        <span class="figure-marks" aria-hidden="true">${marks}</span>
+        <input type="range" min="0" max=${this.#lastStop} step="any" .value=${`${this.value}`}
+          aria-label=${stageWords.figureTime}
+          aria-valuetext=${caption ? `${caption.headline} ${caption.text}` : clock}
+          @input=${this.#onInput} @keydown=${this.#onKeyDown} />
+      </div>
+    </div>`;
+    // All captions share one cell, which is therefore as high as the longest.
+    const captions = timeline.captions.map(
+      (each) => html`<p ?data-current=${each === caption}><b>${each.headline}</b> ${each.text}</p>`,
+    );
+    return html`${stops.length > 1 ? slider : nothing}<div class="figure-caption" part="caption">${captions}</div>`;
+  }
+}
