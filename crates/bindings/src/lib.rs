@@ -21,6 +21,7 @@ mod released_cursor;
 mod released_names;
 mod request;
 mod stories;
+mod sweep;
 
 // Linking this crate installs its allocator.
 use allocator as _;

@@ -9,6 +9,7 @@ use scenario::language::value::print_duration;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run_to_first_error};
 use scenario::story::Story;
+use scenario::sweep::{self, Sweep};
 use scenario::work_budget::WorkBudget;
 
 use crate::input::read_story;
@@ -76,6 +77,12 @@ pub fn play(name: &str, every_step: bool) -> Outcome {
     outcome?;
     let mark = runner.mark();
     outln!("{} steps, {} of model time", mark.position, print_duration(mark.time));
+    if let Some(sweep) = Sweep::of(&story).map_err(|error| format!("{name}: {error}"))? {
+        outln!("{}, in {} runs:", sweep.window.label, sweep.runs);
+        for bar in &sweep.bars {
+            outln!("  {}{}{}", bar.label, if bar.label.is_empty() { "" } else { ": " }, bar.text());
+        }
+    }
     eprintln!("Invariants were not checked; `highwater check` does that.");
     Ok(())
 }
@@ -85,8 +92,9 @@ pub fn check(files: &[String]) -> Outcome {
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-/// Checks the story's expectations, its questions or challenge, and all invariants at each step. A story may switch off
-/// one of Kafka's safety rules and list the violations that it expects; those do not fail it, and are only printed.
+/// Checks the story's expectations, its questions, challenge or sweep, and all invariants at each step. A story may
+/// switch off one of Kafka's safety rules and list the violations that it expects; those do not fail it, and are only
+/// printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
     let unexpected_violations = unexpected(&story, &mut runner.history);
@@ -101,7 +109,7 @@ fn check_one(file: &str) -> Outcome {
     if !texts.is_empty() {
         return Err(texts.join("\n"));
     }
-    lesson::check(&story).map_err(|error| format!("{file}: {error}"))
+    lesson::check(&story).and_then(|()| sweep::check(&story)).map_err(|error| format!("{file}: {error}"))
 }
 
 pub fn digests() -> Outcome {

@@ -4,6 +4,7 @@
 //! The result is two story texts, which anybody can run alone. All times are µs since each story's own `begin`.
 
 mod difference;
+mod moment;
 mod outcome;
 mod replay;
 mod rewrite;
@@ -19,6 +20,7 @@ use scenario::work_budget::WorkBudget;
 use serde::Serialize;
 use view::session::SessionView;
 
+pub use self::moment::WhatIfAct;
 use self::outcome::Outcome;
 use self::setting::{Change, Setting};
 use crate::Message;
@@ -34,8 +36,12 @@ const MAX_NOTES: usize = 12;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct WhatIf {
     pub settings: Vec<WhatIfSetting>,
-    /// `None` if no change was asked for, or if there is a problem.
+    /// The acts that can be moved to another moment.
+    pub acts: Vec<WhatIfAct>,
+    /// `None` if no setting was changed, or if there is a problem.
     pub report: Option<WhatIfReport>,
+    /// If the change moves an act: a story with a sweep of that act.
+    pub sweep: Option<String>,
     pub problem: Option<Message>,
 }
 
@@ -79,18 +85,24 @@ pub struct WhatIfSide {
     pub facts: Vec<(Message, Message)>,
 }
 
-/// `text` is a run as `Session::text` writes it. `change` is such as `acks=all`; an empty one only lists the settings.
+/// `text` is a run as `Session::text` writes it. `change` is such as `acks=all` or `moment=2`; an empty one only lists
+/// the possible changes.
 pub fn what_if(text: &str, change: &str) -> WhatIf {
-    let mut settings = Vec::new();
+    let (mut settings, mut acts, mut sweep) = (Vec::new(), Vec::new(), None);
     let report = play_original(text).and_then(|(text, first)| {
         for setting in Setting::all() {
             settings.extend(setting.offer(&first));
         }
-        if change.is_empty() { Ok(None) } else { compare(text, first, &Change::parse(change)?).map(Some) }
+        acts = moment::movable_acts(&first);
+        sweep = moment::story_with_sweep(&text, &first, change);
+        if change.is_empty() || sweep.is_some() {
+            return Ok(None);
+        }
+        compare(text, first, &Change::parse(change)?).map(Some)
     });
     match report {
-        Ok(report) => WhatIf { settings, report, problem: None },
-        Err(problem) => WhatIf { settings, report: None, problem: Some(problem) },
+        Ok(report) => WhatIf { settings, acts, report, sweep, problem: None },
+        Err(problem) => WhatIf { settings, acts, report: None, sweep, problem: Some(problem) },
     }
 }
 

@@ -21,6 +21,7 @@ pub mod metric;
 pub mod narration;
 mod records;
 mod subject;
+pub mod sweep;
 pub mod timer;
 pub mod why;
 

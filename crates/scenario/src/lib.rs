@@ -2,8 +2,8 @@
 //!
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `facts` evaluates its expectations,
 //! and `recording` writes its output. `session` adds a user's actions, `rebuild` edits start-up settings in a story's
-//! text, `challenge` judges a player's moves, and `catalog` lists the shipped stories. This crate changes the cluster
-//! only through acts.
+//! text, `challenge` judges a player's moves, `sweep` moves an act through time, and `catalog` lists the shipped
+//! stories. This crate changes the cluster only through acts.
 
 pub mod catalog;
 pub mod challenge;
@@ -18,6 +18,7 @@ pub mod recording;
 pub mod runner;
 pub mod session;
 pub mod story;
+pub mod sweep;
 mod unsettled;
 pub mod work_budget;
 

@@ -153,7 +153,7 @@ impl Session {
 
     /// Fails for a command that only the story's own text may have.
     fn check_user_action(line: &Line) -> Result<(), StoryError> {
-        if !matches!(line.command, Command::Begin | Command::TraceAll | Command::Lesson(_)) {
+        if !matches!(line.command, Command::Begin | Command::TraceAll | Command::Sweep(_) | Command::Lesson(_)) {
             return Ok(());
         }
         Err(StoryError::new(

@@ -27,6 +27,11 @@ impl WorkBudget {
         WorkBudget { left: limit, step_cost: 1 }
     }
 
+    /// The units that may still be spent; `None` if they are unlimited.
+    pub fn left(&self) -> Option<u64> {
+        self.left
+    }
+
     /// Charges one step. Fails if its cost exceeds what is left.
     pub fn spend(&mut self, cluster: &Cluster) -> Result<(), BudgetExceeded> {
         let Some(left) = self.left else { return Ok(()) };

@@ -8,7 +8,7 @@ import type { Place, StoryError, StoryListing } from './view';
 /** Also drops `Symbol.dispose`, which not all supported browsers have. */
 type Without<Exports, Names> = Pick<Exports, Exclude<keyof Exports & string, Names>>;
 
-type ModuleSetup = 'default' | 'initSync' | 'start' | '__wbg_reset_state' | 'Session' | 'Opening' | 'Shell';
+type ModuleSetup = 'default' | 'initSync' | 'start' | '__wbg_reset_state' | 'Session' | 'Opening' | 'Shell' | 'Sweep';
 type UnusedFunctions = 'checkStory' | 'steadyProduce' | 'mistakes' | 'purposes';
 /** See crates/bindings/src/released_names.rs. */
 type RenamedMethods = 'happened' | 'runOn' | 'reach' | 'travelled' | 'byHand';
@@ -50,6 +50,9 @@ export interface Engine
 export interface PendingRun extends Without<glue.Opening, 'finish'> {
   finish(): Session;
 }
+
+/** A story's sweep, which is computed one distinct moment at a time. */
+export type Sweep = Without<glue.Sweep, never>;
 
 /** One run. */
 export interface Session

@@ -67,9 +67,17 @@ wraps: boolean, };
 
 export type WhatIf = { settings: Array<WhatIfSetting>, 
 /**
- * `None` if no change was asked for, or if there is a problem.
+ * The acts that can be moved to another moment.
  */
-report: WhatIfReport | null, problem: Sentence | null, };
+acts: Array<WhatIfAct>, 
+/**
+ * `None` if no setting was changed, or if there is a problem.
+ */
+report: WhatIfReport | null, 
+/**
+ * If the change moves an act: a story with a sweep of that act.
+ */
+sweep: string | null, problem: Sentence | null, };
 
 export type WhatIfSetting = { 
 /**
@@ -108,6 +116,66 @@ outcome: Sentence, harmed: boolean,
  * Pairs of a label and a value. Both sides have the same labels.
  */
 facts: Array<[Sentence, Sentence]>, };
+
+export type WhatIfAct = { 
+/**
+ * The change that moves it, such as `moment=2` for the second act after `begin`.
+ */
+change: string, label: string, 
+/**
+ * When it happened, since `begin`.
+ */
+time: number, };
+
+export type SweepReport = { 
+/**
+ * What the moved act is.
+ */
+label: string, 
+/**
+ * The latest moment of the act.
+ */
+over: number, 
+/**
+ * The moment of the act in the story as it is written.
+ */
+at: number, 
+/**
+ * The stage shows the end of each run, and not the moment of its act.
+ */
+showsEnd: boolean, runs: number, bars: Array<SweepBar>, };
+
+export type SweepBar = { 
+/**
+ * Empty if the story compares no settings.
+ */
+label: string, 
+/**
+ * Its settings are those that the story is written with.
+ */
+isAsWritten: boolean, 
+/**
+ * When each distinct moment begins. The first is 0.
+ */
+moments: Array<number>, 
+/**
+ * The labels of the time axis, each with its time.
+ */
+marks: Array<[string, number]>, stretches: Array<SweepStretch>, };
+
+export type SweepStretch = { from: number, outcome: "lost" | "duplicated" | "reordered" | "failed" | "undecided" | "safe" | "impossible", 
+/**
+ * Selects a sentence of the label `reason` in messages/en/page/sweep.ftl.
+ */
+reason: string, 
+/**
+ * The name of a record that the reason applies to, and its partition.
+ */
+record: string | null, partition: string | null, 
+/**
+ * How many records have this outcome.
+ */
+count: number, };
 
 export type Printed = { 
 /**

@@ -7,6 +7,7 @@ mod events;
 mod exports;
 mod inspector;
 mod ledger;
+mod moments;
 mod narration;
 mod stories;
 mod why;

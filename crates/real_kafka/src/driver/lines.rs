@@ -198,6 +198,7 @@ impl Driver<'_> {
             Command::Rule { .. }
             | Command::ExpectFinding(_)
             | Command::ExpectCompound(_)
+            | Command::Sweep(_)
             | Command::Finish
             | Command::HoldRequests(_)
             | Command::Configure { .. }

@@ -60,7 +60,8 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
         story.lines[index..].iter().position(|line| matches!(lesson_command(line), Some(LessonCommand::Reveal)));
     let Some(reveal) = reveal else { return Ok(()) };
     let lines = story.lines[..index + reveal].iter().filter(|line| {
-        line.group.acts() || line.group == Group::Time || matches!(line.command, Command::Begin | Command::Label(_))
+        let waits = matches!(line.group, Group::Time | Group::Sweeps);
+        line.group.acts() || waits || matches!(line.command, Command::Begin | Command::Label(_))
     });
     let mut texts: Vec<_> = lines.map(|line| line.text.to_string()).collect();
     let Some(changed) = texts.iter().position(|text| text.contains(old)) else {

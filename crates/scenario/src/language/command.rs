@@ -27,6 +27,7 @@ use super::group::GroupCommand;
 use super::lesson::LessonCommand;
 use super::raft::QuorumCommand;
 use super::sign::Focus;
+use super::sweep::SweepCommand;
 use super::txn::TxnCommand;
 use super::value::{LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
@@ -42,6 +43,7 @@ pub enum Group {
     Time,
     Narration,
     Checking,
+    Sweeps,
     Questions,
     Challenges,
     Finishing,
@@ -50,7 +52,8 @@ pub enum Group {
 impl Group {
     /// Whether commands of this group change the cluster, other than by advancing time.
     pub fn acts(self) -> bool {
-        !matches!(self, Group::Time | Group::Narration | Group::Checking | Group::Questions | Group::Challenges)
+        use Group::*;
+        !matches!(self, Time | Narration | Checking | Sweeps | Questions | Challenges)
     }
 
     pub const ALL: &[(Group, &str)] = &[
@@ -62,6 +65,7 @@ impl Group {
         (Group::Time, "Time"),
         (Group::Narration, "Narration"),
         (Group::Checking, "Checking"),
+        (Group::Sweeps, "Sweeps"),
         (Group::Questions, "Questions"),
         (Group::Challenges, "Challenges"),
         (Group::Finishing, "Playing a challenge"),
@@ -277,6 +281,8 @@ pub enum Command {
     KafkaTool,
     /// Records every step in the output, not only the notable ones.
     TraceAll,
+    /// A part of a sweep.
+    Sweep(Box<SweepCommand>),
     /// A part of a question or a challenge.
     Lesson(Box<LessonCommand>),
     /// Plays the ending of the challenge.

@@ -14,6 +14,7 @@ use super::limits;
 use super::raft::DeclaredQuorum;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
+use super::sweep::DeclaredSweep;
 use super::value::is_server_name;
 
 /// The partition count assumed for a topic whose line has an error. It lets later lines name partitions, without using
@@ -72,6 +73,8 @@ pub struct Declarations {
     /// Ids of questions.
     pub questions: Set<String>,
     pub lesson: DeclaredLesson,
+    /// `None` before the `sweep` line.
+    pub sweep: Option<DeclaredSweep>,
 }
 
 impl Declarations {

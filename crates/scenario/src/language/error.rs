@@ -98,6 +98,7 @@ codes! {
     NeverHappened = "never-happened" "this has not happened: {}",
     NotSettled = "not-settled" "still unsettled: {}",
     RunTooLong = "run-too-long" "the run is too long: {}",
+    SweepTooLarge = "sweep-too-large" "this sweep is too large: {}",
     TooMuchWork = "too-much-work" "this story exceeds the work limit for automatic playback: {}",
 }
 

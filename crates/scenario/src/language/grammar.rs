@@ -53,6 +53,9 @@ pub fn page() -> String {
         if matches!(group, Group::Questions | Group::Challenges) {
             out.push_str("\n[Questions and challenges](challenges.md) shows how these lines work together.\n");
         }
+        if *group == Group::Sweeps {
+            out.push_str(include_str!("sweeps.md"));
+        }
         COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| write_command(&mut out, spec));
     }
     write_signs(&mut out);
@@ -235,7 +238,9 @@ fn write_limits(out: &mut String) {
          of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps,\n\
          including its set-up before `begin`. A name has at most {} characters.\n\n\
          At most {} conditions can be joined. A question has at most {} answers. A challenge has at most {} moves and as many goals,\n\
-         and its set-up with any one of its lines sends at most {} records.\n",
+         and its set-up with any one of its lines sends at most {} records.\n\n\
+         A sweep has at most {} bars, {} marks and {} runs, two for each distinct moment of each bar. A run of it takes at most {} steps,\n\
+         and all together {}; a step of a large cluster counts as several. The sweep is refused as soon as it foresees more.\n",
         limits::TEXT_BYTES,
         limits::LINES,
         limits::LINE_CHARACTERS,
@@ -252,5 +257,10 @@ fn write_limits(out: &mut String) {
         limits::ANSWERS,
         limits::CHALLENGE_PARTS,
         limits::CHALLENGE_RECORDS,
+        limits::SWEEP_BARS,
+        limits::SWEEP_MARKS,
+        limits::SWEEP_RUNS,
+        limits::SWEEP_RUN_WORK,
+        limits::SWEEP_WORK,
     );
 }

@@ -54,3 +54,13 @@ pub const CHALLENGE_RECORDS: u64 = 1_000;
 pub const SEARCH_MOVES: usize = 8;
 /// Steps that this search takes in all.
 pub const SEARCH_STEPS: u64 = 3_000_000;
+/// `compare` lines of a sweep.
+pub const SWEEP_BARS: usize = 3;
+/// `mark` lines of a sweep.
+pub const SWEEP_MARKS: usize = 4;
+/// Runs of a sweep, over all its bars.
+pub const SWEEP_RUNS: usize = 2_000;
+/// The work of one run of a sweep, in steps of a small cluster. A run is computed in one piece.
+pub const SWEEP_RUN_WORK: u64 = 50_000;
+/// The work of all runs of a sweep together.
+pub const SWEEP_WORK: u64 = 5_000_000;

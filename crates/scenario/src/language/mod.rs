@@ -27,6 +27,7 @@ pub mod sign;
 pub mod spec;
 pub(crate) mod spelling;
 pub mod suggest;
+pub mod sweep;
 pub mod token;
 pub mod txn;
 pub mod value;

@@ -140,7 +140,9 @@ pub(super) fn condition(
 /// The command that the words begin with, and its arguments in normalised spelling.
 pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec, Vec<Token>)> {
     let name = |index: usize| words.get(index).filter(|word| word.key.is_none()).map(|word| keyword(&word.text));
-    let spec = find(&name(0)?, name(1).as_deref())?;
+    // In `expect outcomes sent=1`, the second word is the name of a client.
+    let has_facts = || words.iter().any(|word| word.key.is_some() || word.text.starts_with('='));
+    let spec = find(&name(0)?, name(1).as_deref().filter(|second| *second != "outcomes" || !has_facts()))?;
     Some((spec, corrected(spec, words.get(spec.name.split(' ').count()..)?, declared)))
 }
 

@@ -18,6 +18,7 @@ mod questions;
 mod raft;
 mod requests;
 mod settings;
+mod sweeps;
 mod time;
 mod tools;
 mod topics;
@@ -47,6 +48,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         groups::COMMANDS,
         transactions::COMMANDS,
         raft::COMMANDS,
+        sweeps::COMMANDS,
         questions::COMMANDS,
         challenges::COMMANDS,
     ]

@@ -75,7 +75,7 @@ fn is_free_text(fact: &FactSpec) -> bool {
 fn expected_for_argument(name: &str, kind: Kind) -> Expected {
     match (kind, name) {
         // Text to the parser, but the command looks it up in a list.
-        (Kind::Text, "rule" | "invariant" | "of" | "offset") => Expected::Fact,
+        (Kind::Text, "rule" | "invariant" | "of" | "offset" | "outcome") => Expected::Fact,
         (Kind::Text | Kind::Headers, _) => Expected::FreeText,
         _ => Expected::Argument(kind),
     }

@@ -12,6 +12,7 @@ use super::captions::StopWhen;
 use super::waiting::WaitTarget;
 use crate::language::command::{Command, Line};
 use crate::language::error::StoryError;
+use crate::language::sweep::SweepCommand;
 
 impl Runner {
     /// Carries out a line and returns what it printed. What has to wait is only queued in `self.tasks`.
@@ -97,6 +98,11 @@ impl Runner {
             }
             Command::Expect(condition) => self.expect(condition, at),
             Command::ExpectCompound(formula) => self.expect_compound(formula, at),
+            Command::Sweep(command) => match &**command {
+                SweepCommand::Window(window) => self.queue_run_to(self.mark().time + window.at, None),
+                // The other lines describe further runs; see `crate::sweep`.
+                _ => Ok(()),
+            },
             Command::Lesson(command) => self.lesson(command, at),
             Command::Finish => self.finish(at),
             Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),

@@ -145,7 +145,8 @@ impl ConsoleHost for SessionHost<'_> {
     }
 
     fn story_commands(&self) -> Vec<StoryCommand> {
-        let commands = COMMANDS.iter().filter(|spec| !matches!(spec.group, Group::Questions | Group::Challenges));
+        let commands =
+            COMMANDS.iter().filter(|spec| !matches!(spec.group, Group::Sweeps | Group::Questions | Group::Challenges));
         let commands = commands.map(|spec| StoryCommand {
             name: spec.name,
             first_argument: match spec.positional.first().map(|arg| arg.kind) {

@@ -128,6 +128,7 @@ fn every_mistake_has_its_code_and_place() {
         Code::NotSettled,
         Code::RunTooLong,
         Code::TooMuchWork,
+        Code::SweepTooLarge,
         Code::NotAllowed,
         Code::LessonFailed,
     ];
@@ -241,7 +242,8 @@ fn every_command_has_an_example_that_parses() {
         assert!(spec.example.starts_with(spec.name), "{}", spec.name);
         let before = match (spec.name, spec.group) {
             ("cluster", _) => String::new(),
-            ("ask" | "challenge", _) => format!("{world}begin\n"),
+            ("ask" | "challenge" | "sweep", _) => format!("{world}begin\n"),
+            (_, Group::Sweeps) => format!("{world}begin\nsweep Crash over=1s\n"),
             (_, Group::Questions) => format!("{world}begin\nask a Question\n"),
             (_, Group::Challenges | Group::Finishing) => format!("{world}begin\nchallenge Task\n"),
             _ => world.into(),

@@ -27,4 +27,5 @@ mod rules;
 mod sends;
 mod session;
 mod stories;
+mod sweeps;
 mod user_actions;

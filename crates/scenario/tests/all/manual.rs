@@ -2,6 +2,8 @@
 
 use scenario::language::grammar;
 use scenario::session::Session;
+use scenario::story::Story;
+use scenario::sweep;
 
 fn check_runs(story: &str) {
     Session::open(story).unwrap_or_else(|error| panic!("{error}\n{story}"));
@@ -11,8 +13,12 @@ fn check_runs(story: &str) {
 fn the_examples_run() {
     let page = grammar::page();
     let examples = Vec::from_iter(page.split("```highwater\n").skip(1));
-    assert_eq!(examples.len(), 2);
-    examples.iter().for_each(|example| check_runs(example.split_once("```").unwrap().0));
+    assert_eq!(examples.len(), 3);
+    for example in examples {
+        let text = example.split_once("```").unwrap().0;
+        check_runs(text);
+        sweep::check(&Story::parse(text).unwrap()).unwrap();
+    }
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Checks a story (a scenario as text) for a documentation build: its expectations, its questions or challenge, and
-//! every invariant after every step.
+//! Checks a story (a scenario as text) for a documentation build: its expectations, its questions, challenge or sweep,
+//! and every invariant after every step.
 
 use scenario::checking::{lesson, unexpected, violation_at_step};
 use scenario::language::error::{Code, SourceLocation, StoryError as LanguageError};
@@ -26,5 +26,6 @@ fn output_of(text: &str) -> Result<String, LanguageError> {
         return Err(LanguageError::new(Code::ExpectationFailed, SourceLocation::START, found, expected));
     }
     lesson::check(&story)?;
+    scenario::sweep::check(&story)?;
     Ok(recording(&mut runner, story.traces_all()))
 }
