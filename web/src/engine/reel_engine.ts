@@ -127,24 +127,24 @@ export function sessionForReel(reel: Recording) {
  * for).
  */
 export function clipToViewport(board: Board, viewport: Viewport): Board {
-  // Some fields describe single records: results (`told`, `rawClients`), `read`, `lost`, truncated (`cut`) and carried
-  // (`names`). They are present only if records are requested; those about a partition, only if its log is shown.
+  // The fields that describe single records are present only if records are requested; those about a partition, only
+  // if its log is shown.
   const hasRecords = viewport.records > 0;
   const showsLog = (partition: string) => hasRecords && viewport.openPartitions.includes(partition);
   const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));
-  const omitUnless = <T>(isKept: boolean, field: keyof T, object: T): T =>
-    isKept ? object : { ...object, [field]: undefined };
+  const omitUnless = <T>(isKept: boolean, fields: (keyof T)[], object: T): T =>
+    isKept ? object : { ...object, ...Object.fromEntries(fields.map((field) => [field, undefined])) };
   return {
-    ...omitUnless(hasRecords, 'rawClients', board),
-    producers: board.producers.map((producer) => omitUnless(hasRecords, 'told', producer)),
+    ...omitUnless(hasRecords, ['rawClients'], board),
+    producers: board.producers.map((producer) => omitUnless(hasRecords, ['told', 'tally'], producer)),
     consumers: board.consumers.map((consumer) => {
       const read = (consumer.read ?? []).filter(({ partition }) => showsLog(partition));
-      return omitUnless(showsAnyLog, 'read', { ...consumer, read });
+      return omitUnless(showsAnyLog, ['read'], { ...consumer, read });
     }),
     partitions: board.partitions.map((partition) => ({
-      ...omitUnless(showsLog(partition.name), 'lost', partition),
+      ...omitUnless(showsLog(partition.name), ['lost', 'committed', 'refused'], partition),
       replicas: partition.replicas.map((replica) => ({
-        ...omitUnless(showsLog(partition.name), 'cut', replica),
+        ...omitUnless(showsLog(partition.name), ['cut'], replica),
         records: showsLog(partition.name) ? replica.records.slice(-viewport.records) : [],
       })),
     })),
@@ -152,7 +152,7 @@ export function clipToViewport(board: Board, viewport: Viewport): Board {
       .filter(({ idle, key }) => viewport.routineMessages || !idle || key === viewport.selectedMessage)
       .map((message) => ({
         ...message,
-        parts: message.parts.map((part) => omitUnless(hasRecords, 'names', part)),
+        parts: message.parts.map((part) => omitUnless(hasRecords, ['names'], part)),
         fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, viewport.maxFields),
       })),
   };
