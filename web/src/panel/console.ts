@@ -26,7 +26,7 @@ export function consolePanel({ shownRun, console: view }: State, send: Send): un
   return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title"
     @click=${showMeaning} @focusin=${showMeaning}>
     <div class="console-head">
-      <h3 id="console-title">${dockWords.tabs.console}</h3>
+      <h2 id="console-title">${dockWords.tabs.console}</h2>
       ${button(words.copy, (event) => copyOutput(event, send))}
     </div>
     ${toolBar(view, shownRun, send)}
