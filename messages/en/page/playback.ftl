@@ -27,5 +27,16 @@ processActs =
     .roll = restart { $processes }
     .power-loss = power loss of { $processes }
     .lose-disk = lose the disk of { $processes }
+# The same as names of moments on the time line.
+processMoments =
+    .crash = { $processes } crashed
+    .stop = { $processes } stopped
+    .start = { $processes } started
+    .pause = { $processes } paused
+    .resume = { $processes } resumed
+    .isolate = { $processes } isolated
+    .roll = { $processes } restarted
+    .power-loss = { $processes } lost power
+    .lose-disk = { $processes } lost the disk
 processCount = { $count } processes
 controllers = controllers { AND($ids) }

@@ -84,6 +84,7 @@ behind = { $records ->
     [1] { $records } record behind
    *[other] { $records } records behind
 }
+behindBriefly = { $records } behind
 fetch = fetches from { $offset }
     .short = fetch { $offset }
 fetchesWait = { $count ->

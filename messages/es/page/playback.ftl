@@ -29,6 +29,17 @@ processActs =
     .roll = reiniciar { $processes }
     .power-loss = corte de luz en { $processes }
     .lose-disk = perder el disco de { $processes }
+# en: 485322ad
+processMoments =
+    .crash = caída de { $processes }
+    .stop = parada de { $processes }
+    .start = inicio de { $processes }
+    .pause = pausa de { $processes }
+    .resume = reanudación de { $processes }
+    .isolate = aislamiento de { $processes }
+    .roll = reinicio de { $processes }
+    .power-loss = corte de luz en { $processes }
+    .lose-disk = disco perdido en { $processes }
 # en: 994915cb
 processCount = { $count } procesos
 # en: 20d48ea7

@@ -113,6 +113,8 @@ behind = { $records ->
     [1] { $records } registro atrás
    *[other] { $records } registros atrás
 }
+# en: e1652c53
+behindBriefly = { $records } atrás
 # en: aed92564
 fetch = pide desde { $offset }
     .short = fetch { $offset }

@@ -29,6 +29,17 @@ processActs =
     .roll = 重启 { $processes }
     .power-loss = 断电： { $processes }
     .lose-disk = 磁盘丢失： { $processes }
+# en: 485322ad
+processMoments =
+    .crash = { $processes } 崩溃
+    .stop = { $processes } 停止
+    .start = { $processes } 启动
+    .pause = { $processes } 暂停
+    .resume = { $processes } 恢复
+    .isolate = { $processes } 被孤立
+    .roll = { $processes } 重启
+    .power-loss = { $processes } 断电
+    .lose-disk = { $processes } 磁盘丢失
 # en: 994915cb
 processCount = { $count } 个进程
 # en: 20d48ea7

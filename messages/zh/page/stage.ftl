@@ -109,6 +109,8 @@ differs = 不一致
 reused = 丢失：偏移量 { $offset } 已重用
 # en: aa071839
 behind = 落后 { $records } 条记录
+# en: e1652c53
+behindBriefly = 落后 { $records } 条
 # en: aed92564
 fetch = 从 { $offset } 拉取
     .short = 拉取 { $offset }

@@ -20,12 +20,16 @@ export function fitsIn(width: number, { measure, small }: Type, isBold = false, 
 const BREAK =
   /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$)|(?<= )(?=\d)|(?<=[\u2e80-\ud7ff，：])(?![，：、）])|(?<=[a-z]{2})(?=[A-Z])/;
 
+const ERROR_NAME = /(?<= )([A-Z]+(?:_[A-Z]+)+)(?= |$)/;
+
 /** The lines of a text. A word that is wider than a line gets a line of its own, which does not fit. */
 export function wrap(text: string, fits: Fits): string[] {
   return text.split('\n').flatMap((paragraph) => {
     if (fits(paragraph)) return paragraph;
     const lines: string[] = [];
-    for (const word of paragraph.split(BREAK)) {
+    // `split` puts the names of errors at the odd indexes. One is broken only if it does not fit a line of its own.
+    const pieces = (part: string, index: number) => (index % 2 === 1 && fits(part) ? part : part.split(BREAK));
+    for (const word of paragraph.split(ERROR_NAME).flatMap(pieces).filter(Boolean)) {
       const continues = lines.length > 0 && fits(`${lines.at(-1)}${word}`.trimEnd());
       lines.push(continues ? lines.pop() + word : word);
     }

@@ -20,6 +20,11 @@ export function describeProcessAct({ command, processes }: Pick<ActView, 'comman
   return labelFor(words.processActs({ processes: processNames(processes) }), command) ?? null;
 }
 
+/** The same act as a moment of the time line, such as "broker 1 crashed". */
+export function describeProcessMoment({ command, processes }: Pick<ActView, 'command' | 'processes'>): string | null {
+  return labelFor(words.processMoments({ processes: processNames(processes) }), command) ?? null;
+}
+
 function processNames(processes: readonly string[]): string {
   if (processes.length > 3) return words.processCount({ count: processes.length });
   const areControllers = processes.length > 1 && processes.every((node) => /^c\d+$/.test(node));

@@ -4,7 +4,7 @@ import { captionStop } from '../../engine/timeline';
 import type { ActView, Band, Place } from '../../engine/view';
 import { labelFor } from '../../text/label_file';
 import { timeWords as words } from '../../text/labels/time';
-import { describeProcessAct } from '../../text/playback';
+import { describeProcessMoment } from '../../text/playback';
 import type { ShownRun } from '../store/state';
 
 export interface NamedMoment extends Place {
@@ -57,7 +57,7 @@ function momentOfAct(act: ActView, records: ReturnType<typeof sentRecords>): Nam
     if (lost !== undefined) return [named(act, words.sentAndLost({ name: lost.name }), 'loss', 'loss')];
     return [named(act, words.sent({ name: own.length === 1 ? (own[0]?.name ?? null) : null }), 'data', 'send')];
   }
-  const name = describeProcessAct(act) ?? labelFor(words.acts, act.command);
+  const name = describeProcessMoment(act) ?? labelFor(words.acts, act.command);
   if (name === undefined) return act.byHand ? [named(act, '', 'plain', 'step')] : [];
   return [REPAIRS.includes(act.command) ? named(act, name, 'plain', 'act') : named(act, name, 'fault', 'fault')];
 }

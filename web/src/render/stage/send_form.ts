@@ -21,7 +21,7 @@ export function sendForm({ form, plan: { frame }, layout }: StageScene, send: Se
       @change=${() => send({ kind: 'draft', change: { acks } })} />
     <b>${words.acks[acksNames[acks]]}</b> <span>${boardWords.acks({ acks })}</span>
   </label>`;
-  return html`<div class="st-sender"
+  return html`<div class="st-sender" ?data-inline=${layout.format !== 'wide' && rect.height < 2 * height}
     ${styled(`left:${rect.x}px;top:${rect.y}px;width:${rect.width}px;height:${rect.height}px`)}>
     <button type="button" class="st-send" ${styled(`height:${height}px`)}
       @click=${() => send({ kind: 'send-record', partition })}>${words.send}</button>

@@ -9,7 +9,7 @@ import { button, FOCUSABLE, type Path, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { arrowPaths } from './arrows';
 import { isrShape } from './heading';
-import { buttonHeight, CARD_GAP } from './layout';
+import { buttonHeight, CARD_GAP, formLines, widthShare } from './layout';
 import { anchorOf } from './messages';
 import { flow, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
@@ -82,14 +82,13 @@ function stack(cards: readonly Card[], column: Rect, plan: StagePlan, layout: St
   });
 }
 
-/** A line of cards below the brokers. The card with the send button gets most of it. */
+/** A line of cards below the brokers. */
 function spread(cards: readonly Card[], line: Rect, em: number): PlacedCard[] {
   const gap = CARD_GAP * em;
-  const weightOf = ({ sendsTo, kind }: Card) => (sendsTo === undefined ? 1 + Number(kind === 'group') : 3);
-  const unit = (line.width + gap) / sum(cards.map(weightOf));
+  const unit = (line.width + gap) / sum(cards.map(widthShare));
   let x = line.x;
   return cards.map((card) => {
-    const rect = { ...line, x, width: weightOf(card) * unit - gap };
+    const rect = { ...line, x, width: widthShare(card) * unit - gap };
     x = right(rect) + gap;
     return { ...card, rect };
   });
@@ -152,7 +151,7 @@ export function formRect({ rect, ...card }: PlacedCard, layout: StageLayout): Re
   const { em, format } = layout;
   const inner = inflate(rect, -paddingOf(layout));
   if (format !== 'wide') {
-    const height = (format === 'narrow' ? 2 : 1) * (buttonHeight(em) + 0.4 * em) - 0.4 * em;
+    const height = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + 0.4 * em) - 0.4 * em;
     return { ...inner, y: bottom(inner) - height, height };
   }
   const y = rect.y + 0.7 * paddingOf(layout) + titleHeightOf(layout);
@@ -224,7 +223,7 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   const form = card.sendsTo === undefined ? null : formRect(card, layout);
   if (form && isWide) top = bottom(form) + 0.5 * em;
   else if (form) end = form.y - 0.2 * em;
-  const buttons = isWide && card.buttons?.length ? buttonShapes(card, takeFromBottom(buttonHeight(em)), layout) : [];
+  const buttons = card.buttons?.length ? buttonShapes(card, takeFromBottom(buttonHeight(em)), layout) : [];
   if (isrOf && isWide) end -= SIZE.isr * em;
   const setNotes = (notes: Note[]) => flow(notes, { ...inner, y: top, height: end - top }, layout, optionsOf(layout));
   let notes = setNotes(rest);

@@ -45,7 +45,9 @@ function recordNotes(frame: Frame, records: readonly Listed[]): Note[] {
     const isNamed = chips.some((chip) => chip.isNamed);
     const recency = (index + 1) / (runs.length + 1);
     const priority = PRIORITY.important + Number(look !== 'quiet') + 2 * Number(isNamed) + recency;
-    const result = { part: 'result', wordings: label === '' ? [''] : [label, ''], chips, look, priority };
+    // In free play the newest result is the answer to the user's act, so older records make way for its words.
+    const keepsLabel = label === '' || (frame.isFreePlay && index === runs.length - 1);
+    const result = { part: 'result', wordings: keepsLabel ? [label] : [label, ''], chips, look, priority };
     // An error is given once for neighbours that share it.
     const isNew = error !== runs[index + 1]?.[0]?.error;
     return [

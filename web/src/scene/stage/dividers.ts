@@ -70,13 +70,20 @@ function dividersOf({ frame, brokers }: StagePlan): Divider[][] {
   ]);
 }
 
-/** The title is in the first stretch that no arrow crosses, and the buttons that fit are at the end of the widest. */
-function dividerShape(divider: Divider, rect: Rect, { plan, layout, freeStretches }: PlacedStage): Shape {
+/** Above the records that every running replica has, where no fetch arrow rises. Empty unless the stage is inline. */
+function aboveCopiedRecords({ layout, grids: [grid], panels }: PlacedStage): Pick<Rect, 'x' | 'width'> {
+  if (grid === undefined || !layout.isInline) return { x: 0, width: 0 };
+  const ends = panels.flatMap(({ broker, replica }) => (broker.state === 'down' ? [] : replica.logEndOffset));
+  return { x: grid.x, width: grid.xOf(Math.min(grid.endOffset, ...ends)) - grid.x };
+}
+
+/** The title is in the first stretch that no arrow crosses. The buttons fill the stretches from the right. */
+function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
+  const { plan, layout, freeStretches } = stage;
   const { em, small, measure } = layout;
   const { rack, title, state, description, controls } = divider;
   const line = { y: rect.y + 0.1 * em, height: Math.max(24, rect.height - 0.6 * em) };
   const [first = rect] = freeStretches;
-  const [widest = rect] = freeStretches.toSorted((a, b) => b.width - a.width);
   const menu = {
     label: '…',
     name: text.moreActions,
@@ -86,25 +93,29 @@ function dividerShape(divider: Divider, rect: Rect, { plan, layout, freeStretche
     const label = labelFor(text.controls, command) ?? command;
     return { label, name: label, interaction: { intent: { kind: 'act', line } } as const };
   });
-  const start = widest.x + (widest === first ? measure(title, small, true) + 1.2 * em : 0);
-  let x = widest.x + widest.width - 0.3 * em;
+  const titleEnd = first.x + measure(title, small, true) + 1.2 * em;
+  const spaces = freeStretches.map(({ x, width }) => ({ start: Math.max(x, titleEnd), end: x + width - 0.3 * em }));
   const offered = plan.hasButtons ? [...commands, ...(rack === undefined ? [] : [menu])] : [];
   const buttons = offered.toReversed().flatMap(({ label, name, interaction }): Shape[] => {
     const width = measure(label, small, true) + 1.1 * em;
-    if (x - width < start) return [];
-    x -= width + 0.3 * em;
+    const space = spaces.findLast(({ start, end }) => end - width >= start);
+    if (space === undefined) return [];
+    const place = { ...line, x: space.end - width, width };
+    space.end = place.x - 0.3 * em;
     const attributes = { 'aria-label': `${name}: ${title}` };
-    return [
-      button('verb', { ...line, x: x + 0.3 * em, width }, label, small, { corners: 'chip', attributes, interaction }),
-    ];
+    return [button('verb', place, label, small, { corners: 'chip', attributes, interaction })];
   });
   const notes = [
     ...notesOf([title], { look: divider.isSplit ? 'fault' : 'strong', priority: PRIORITY.outcome }),
     ...notesOf([state], { look: 'fault' }),
   ];
   const left = first.x + 0.7 * em;
-  const box = { ...line, x: left, width: (widest === first ? x : first.x + first.width) - left };
-  const texts = flow(notes, box, layout, { isCentred: true }).shapes;
+  const box = { ...line, x: left, width: (spaces[0]?.end ?? right(rect)) - left };
+  const { shapes, omitted } = flow(notes, box, layout, { isCentred: true });
+  const texts = [
+    ...shapes,
+    ...flow(omitted, { ...line, ...aboveCopiedRecords(stage) }, layout, { isCentred: true }).shapes,
+  ];
   const attributes = { role: 'group', 'aria-label': description, 'data-rack': rack };
   return { part: 'divider', rect, children: [...texts, ...buttons.toReversed()], attributes };
 }

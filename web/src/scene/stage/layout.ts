@@ -32,6 +32,8 @@ const GUTTER = 2.9;
 /** On a stage that is not wide, the arrows of clients run in margins beside the rows. */
 const ARROW_MARGIN = 1;
 const CARD_WIDTH = { min: 11.5, max: 13.75, share: 0.17, group: 14, voter: 26, minVoter: 19, minBelow: 8.2 };
+/** What the send button and the choices of acks need in two lines, and in one. */
+const FORM_WIDTH = { stacked: 18, inline: 29 };
 const CARD_HEIGHT = { below: 5, short: 3.7, form: 19, voterAbove: 3.3, voterBeside: 5 };
 export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
@@ -113,7 +115,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
   );
   const lines = isWide ? [] : cardLines(plan, format, width / em);
-  const lineHeights = lines.map((cards) => (isFigure ? FIGURE.cardBelow * em : heightBelow(cards, format, em, isLow)));
+  const lineHeights = lines.map((cards) => (isFigure ? FIGURE.cardBelow * em : heightBelow(cards, width, em, isLow)));
   const laneBelow = isFigure ? FIGURE.laneBelow * em : lane;
   const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, format === 'narrow' ? 3 : 4);
@@ -161,6 +163,23 @@ function minSideHeight({ frame, hasButtons }: StagePlan, voterCount: number): nu
   return Math.max(voterCount * CARD_HEIGHT.voterBeside, frame.isFreePlay && hasButtons ? CARD_HEIGHT.form : 0);
 }
 
+const hasOwnButtons = ({ buttons = [] }: Card) => buttons.length > 0;
+
+/** A card's share of its line below the brokers. The card with the send button gets most. */
+export function widthShare(card: Card): number {
+  if (card.sendsTo !== undefined) return 3;
+  return card.kind === 'group' || hasOwnButtons(card) ? 2 : 1;
+}
+
+/** In em: the width of the card with the send button in a line of these cards. */
+function formWidth(cards: readonly Card[], widthEm: number): number {
+  const sender = cards.find(({ sendsTo }) => sendsTo !== undefined);
+  return sender === undefined ? 0 : (widthEm * widthShare(sender)) / sum(cards.map(widthShare));
+}
+
+/** Below the brokers, the choices of acks stand beside the send button if its card is wide enough. */
+export const formLines = (cardWidthEm: number): number => (cardWidthEm < FORM_WIDTH.inline ? 2 : 1);
+
 /** The cards below the brokers, line by line. A single controller is there only in a run that is about it. */
 function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number): Card[][] {
   const isAboutController = !frame.isFreePlay && isAnyCaptionAbout(frame, 'controller');
@@ -168,8 +187,11 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number)
     if (kind === 'controller') return !isVoter && (isDown || isAboutController || frame.idleMessages);
     return sendsTo === undefined || nodes.length > 0 || frame.timeline.captions.length === 0;
   };
-  const takesLine = ({ kind, sendsTo }: Card) => format === 'narrow' && (kind === 'group' || sendsTo !== undefined);
   const shown = cards.filter(isShown);
+  const takesLine = (card: Card) => {
+    if (format !== 'narrow') return card.sendsTo !== undefined && formWidth(shown, widthEm) < FORM_WIDTH.stacked;
+    return card.kind === 'group' || card.sendsTo !== undefined || hasOwnButtons(card);
+  };
   const sharing = shown.filter((card) => !takesLine(card));
   const lineCount = Math.ceil(sharing.length / Math.floor(widthEm / CARD_WIDTH.minBelow));
   const perLine = Math.ceil(sharing.length / lineCount);
@@ -177,12 +199,13 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number)
   return [...shown.filter(takesLine).map((card) => [card]), ...shared];
 }
 
-function heightBelow(cards: readonly Card[], format: Format, em: number, isLow: boolean): number {
+function heightBelow(cards: readonly Card[], width: number, em: number, isLow: boolean): number {
   const hasForm = cards.some(({ sendsTo }) => sendsTo !== undefined);
   const hasGroup = cards.some(({ kind }) => kind === 'group');
   const isShort = isLow || (cards.length === 1 && !hasForm && !hasGroup);
   const height = ((isShort ? CARD_HEIGHT.short : CARD_HEIGHT.below) + (hasGroup ? 1.5 : 0)) * em;
-  return height + (hasForm ? (format === 'narrow' ? 2 : 1) * (buttonHeight(em) + 0.4 * em) : 0);
+  const buttonLines = hasForm ? formLines(formWidth(cards, width / em)) : Number(cards.some(hasOwnButtons));
+  return height + buttonLines * (buttonHeight(em) + 0.4 * em);
 }
 
 /** As many partitions as fit. One that is empty or, on a narrow stage, not spoken of, leaves its space to others. */

@@ -92,7 +92,9 @@ function lagNotes({ plan: { frame }, broker, replica }: Panel): Note[] {
   const isBehind = records > 0 && divergesAt === null && role !== 'offline';
   // A follower is behind for a moment after every append, which is no fault.
   const isLate = countdown !== null || replica.membership !== 'in';
-  const notes = notesOf([isBehind && words.behind({ records })], isLate ? FAULT : { look: 'plain', startsLine: true });
+  const style = isLate ? FAULT : ({ look: 'plain', startsLine: true } as const);
+  const wordings = [words.behind({ records }), words.behindBriefly({ records })];
+  const notes: Note[] = isBehind ? [{ ...style, wordings }] : [];
   if (countdown === null) return notes;
   const seconds = secondsLeft(countdown, time);
   return [...notes, countdownNote(countdown, time, seconds > 0 ? words.lagTime({ seconds }) : [words.lagTimeOver])];

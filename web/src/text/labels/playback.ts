@@ -22,6 +22,17 @@ export const playbackWords = labelFile('playback', {
     'power-loss': text`power loss of ${$.processes}`,
     'lose-disk': text`lose the disk of ${$.processes}`,
   }),
+  processMoments: ($: { processes: Value }) => ({
+    crash: text`${$.processes} crashed`,
+    stop: text`${$.processes} stopped`,
+    start: text`${$.processes} started`,
+    pause: text`${$.processes} paused`,
+    resume: text`${$.processes} resumed`,
+    isolate: text`${$.processes} isolated`,
+    roll: text`${$.processes} restarted`,
+    'power-loss': text`${$.processes} lost power`,
+    'lose-disk': text`${$.processes} lost the disk`,
+  }),
   processCount: ($: { count: Value }) => (text`${$.count} processes`),
   controllers: ($: { ids: readonly (number | string)[] }) => (text`controllers ${functions.AND($.ids)}`),
 });

@@ -201,7 +201,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
     { part: 'role', wordings: [role], look: isWorking ? 'strong' : followerLook, priority: PRIORITY.outcome + 1 },
     ...notesOf([state !== 'down' && epoch]),
     ...notesOf(faults, { look: 'fault', priority: PRIORITY.important }),
-    ...speech,
+    ...speech.map((note) => ({ ...note, priority: Math.max(note.priority ?? 0, PRIORITY.important) })),
     ...notesOf([logEnd], { priority: PRIORITY.aside, startsLine: true }),
   ];
   const texts = flow(notes, head, layout, { isCentred: !isWide }).shapes;
