@@ -119,8 +119,8 @@ test('the search for settings and the story editor know the settings that only K
     await page.keyboard.press('Escape');
     await openTool(page, 'Story text');
     await text(page).fill('cluster brokers=1\ntopic t cleanup.policy=delete\n');
-    await dialog(page).getByText('not modelled: cleanup.policy').waitFor();
-    await state(page, 'No syntax errors.');
+    await page.locator('.story-text').getByText('not modelled: cleanup.policy').waitFor();
+    await page.locator('.story-text').getByRole('status').getByText('No syntax errors.').waitFor();
   });
 });
 

@@ -100,7 +100,7 @@ test('the attributes choose story, place, controls and theme', async () => {
       '</highwater-playground>',
     { colorScheme: 'light' },
   );
-  await openDetails(page);
+  await page.getByRole('button', { name: 'Inspect' }).click();
   const playground = page.locator('highwater-playground');
   assert.equal(
     await playground

@@ -119,7 +119,7 @@ test('a suggested loss leaves acks as chosen, is named on the time line, and sho
     await playUntil(page, headline(page, 'Record E is lost.'));
     assert.ok(await page.getByRole('radio', { name: /acks=all/ }).isChecked());
     const shown = await names(page).allTextContents();
-    for (const name of ['D sent', 'crash broker 1', 'E sent, lost'])
+    for (const name of ['D sent', 'broker 1 crashed', 'E sent, lost'])
       assert.ok(shown.includes(name), `${name} in ${shown}`);
     const boxes = (await boxesOf(names(page))).sort((a, b) => a.left - b.left);
     assert.ok(

@@ -26,7 +26,8 @@ export async function type(target) {
       const focused = /** @type {ShadowRoot} */ (wanted.getRootNode()).activeElement;
       // The stage is one stop for Tab, and arrows move between its items.
       if (wanted.matches('.st-stage [tabindex]') && focused?.matches('.st-stage [tabindex]')) {
-        const [from, to] = [focused.getBoundingClientRect(), wanted.getBoundingClientRect()];
+        const from = focused.getBoundingClientRect();
+        const to = wanted.getBoundingClientRect();
         if (to.top >= from.bottom) return 'ArrowDown';
         if (to.bottom <= from.top) return 'ArrowUp';
         return to.left > from.left ? 'ArrowRight' : 'ArrowLeft';

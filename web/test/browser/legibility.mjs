@@ -68,7 +68,7 @@ export async function goToStep(story, id) {
  */
 export function faultsOfStep(story) {
   const stage = find('.st-stage');
-  const caption = find('.caption-words').textContent ?? '';
+  const caption = `${find('#headline').textContent} ${find('.caption-text').textContent}`;
   return [...illegibleTexts(stage), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
 }
 

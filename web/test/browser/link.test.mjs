@@ -5,7 +5,17 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { loadShare } from '../engine/share.mjs';
 import { playFor } from './clock.mjs';
-import { broker, control, crashBroker, desktop, headline, openDetails, slider, withDetails } from './controls.mjs';
+import {
+  broker,
+  control,
+  crashBroker,
+  desktop,
+  headline,
+  openDetails,
+  openTab,
+  slider,
+  withDetails,
+} from './controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
@@ -74,7 +84,8 @@ test('a link opens at its moment, with what was done and what was selected', asy
   await withLink(selected.link, async (page) => {
     await page.locator('.inspector').getByText('partitionLeaderEpoch').waitFor();
     assert.equal(await of(page, 'position'), selected.position);
-    assert.ok(await page.locator('.header').getByLabel('what is flushed to disk').isChecked());
+    await openTab(page, 'Internals');
+    assert.ok(await page.getByLabel('what is flushed to disk').isChecked());
   });
 });
 

@@ -118,13 +118,9 @@ for (const [width, size] of [
       [2, 44],
     ])
       assert.ok(await isInViewport(recordOn(page, broker, offset)), `broker ${broker}`);
-    // The narrowest stage has no space for the last record of the log that is behind, and says where that ends.
-    const behind =
-      width > 320
-        ? recordOn(page, 3, 41)
-        : rowOf(page, 3)
-            .getByText(/3 records behind|ends at 42/)
-            .first();
+    // A stage of a fixed, small size has no space for the last record of the log that is behind, and says so.
+    const lag = rowOf(page, 3).getByText(/3 (records )?behind/);
+    const behind = size === '' ? recordOn(page, 3, 41) : lag;
     assert.ok(await isInViewport(behind), 'broker 3');
     assert.deepEqual(await collisions(page), []);
   });

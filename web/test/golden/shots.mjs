@@ -41,7 +41,7 @@ export async function takeAll(site, shot) {
         await shot(`${name}-${colorScheme}-${moment}`, await page.screenshot());
       }
       await page.getByRole('button', { name: 'Free play' }).click();
-      await page.locator('[data-live]').waitFor();
+      await page.getByRole('button', { name: 'Send a record' }).waitFor();
       await settled(page);
       await shot(`${name}-${colorScheme}-free-play`, await page.screenshot());
       await page.close();

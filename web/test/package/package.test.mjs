@@ -295,8 +295,8 @@ test('picture writes the same SVG, PNG and GIF again, however the story was save
   assert.ok(svg && png && gif);
   assert.ok(String(svg).includes('>&lt;b&gt;One&lt;/b&gt; &amp; só</text>'));
   assert.doesNotMatch(String(svg), /<(script|b|foreignObject)\b/);
-  // A stage of 1000 px with its margins, at twice the size.
-  assert.deepEqual([png.toString('latin1', 1, 4), png.readUInt32BE(16)], ['PNG', 2096]);
+  // A stage of 1120 px with its margins, at twice the size.
+  assert.deepEqual([png.toString('latin1', 1, 4), png.readUInt32BE(16)], ['PNG', 2336]);
   const reader = new GifReader(gif);
   const pixels = new Uint8Array(4 * reader.width * reader.height);
   reader.decodeAndBlitFrameRGBA(0, pixels);

@@ -12,7 +12,7 @@ import { startEngine } from '../fixtures/engine_in_node.mjs';
 const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3\nsettle\nbegin\nproduce t k1 acks=1\nrun 2s\n';
 
 let store: Store;
-beforeAll(loadMessages);
+beforeAll(() => loadMessages());
 afterEach(() => store.close());
 
 function compare(change: string | null, host = hostWithoutRestart(startEngine())) {

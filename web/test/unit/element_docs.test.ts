@@ -100,7 +100,7 @@ it('custom properties are those of the tokens, with their defaults, and are list
   // `tokens` is the style sheet that declares them. Its at-rules override the defaults for older browsers, forced
   // colours and printing.
   const [defaults = ''] = tokens.split(/@supports|@media/);
-  const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
+  const declared = [...defaults.matchAll(/(--hw-[\w-]+): ([^;]*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);
   expect(namesInReadmeTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
 });

@@ -16,7 +16,7 @@ import { startEngine } from '../fixtures/engine_in_node.mjs';
 
 describe('the story line of a form', () => {
   let store: Store;
-  beforeAll(loadMessages);
+  beforeAll(() => loadMessages());
   afterEach(() => store.close());
 
   /** Opens a command's form in free play. Returns a function that types into one of its fields. */

@@ -36,7 +36,7 @@ function svgOf(board: Board, { theme = 'light', hasOverview = false, frameOption
 
 /** The boards of a short story, in which a batch is replicated and brokers fail. */
 const storyBoards = boards.allBoards;
-/** One of two followers has copied the records at offsets 42 to 44. */
+/** The leader has heard from one of two followers that it has the records at offsets 42 to 44. */
 const halfCopied = boards.confirmedByOneFollower;
 
 function textsOf(element: XmlElement): string[] {
@@ -80,9 +80,10 @@ describe('a picture of a moment', () => {
           .filter(({ name, text }) => name === 'text' && pattern.test(text))
           .map(({ attributes }) => attributes.get(axis)),
       ).size;
-    // One x and several y coordinates: a column, for the brokers' names and for the two copies of ord-1044.
+    // One x and several y coordinates: a column, for the brokers' names and for the copies of ord-1044.
     expect([countCoordinates(/^broker \d$/, 'x'), countCoordinates(/^broker \d$/, 'y')]).toEqual([1, 3]);
-    expect([countCoordinates(/^1044$/, 'x'), countCoordinates(/^1044$/, 'y')]).toEqual([1, 2]);
+    expect(halfCopied.partitions[0]?.replicas.map(({ logEndOffset }) => logEndOffset)).toEqual([45, 45, 45]);
+    expect([countCoordinates(/^1044$/, 'x'), countCoordinates(/^1044$/, 'y')]).toEqual([1, 3]);
   });
 
   it('has the texts of the stage', () => {
