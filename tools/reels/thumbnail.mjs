@@ -1,6 +1,6 @@
 // @ts-check
-// A board as a small SVG with the signs of the stage: brokers are rows, records are boxes in the colour of their leader
-// epoch, filled once they are below the flag of the high watermark.
+// A board as a small SVG with the signs of the stage: brokers are rows, and records are boxes that are filled once
+// they are committed. The water reaches up to each replica's high watermark.
 
 /** @import { Board, BrokerView, PartitionView, QuorumView, RecordView } from '../../web/src/engine/view' */
 
@@ -18,7 +18,7 @@ const ink = colour('ink', '#1b1e24', '#eceae4');
 const paper = colour('paper', '#fdfcf9', '#15181d');
 const wire = colour('wire', '#9c9a93', '#6a707b');
 const accent = colour('accent', '#1c5ba8', '#79b0f2');
-const error = colour('error', '#b3261a', '#f2907f');
+const warning = colour('warning', '#8f4a00', '#e3a458');
 const epochs = Array.from({ length: 6 }, (_, index) => `var(--hw-epoch-${index},${accent})`);
 
 /** @param {Board} board */
@@ -75,7 +75,7 @@ function controllerRows({ members }) {
  */
 function row(name, isDown, panels) {
   return isDown
-    ? `<path d="M6 13l10 10m0-10L6 23" stroke="${error}" stroke-width="2.5"/><g opacity=".45">${panels.join('')}</g>`
+    ? `<path d="M6 13l10 10m0-10L6 23" stroke="${warning}" stroke-width="2.5"/><g opacity=".45">${panels.join('')}</g>`
     : `<text x="11" y="22" fill="${ink}">${name}</text>${panels.join('')}`;
 }
 
@@ -93,18 +93,23 @@ function panel({ role, membership, records, highWatermark }, first, width) {
   const dashes = membership === 'out' ? ' stroke-dasharray="3"' : '';
   const parts = [
     `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" ` +
-      `stroke="${role === 'leader' ? accent : wire}"${dashes}/>`,
+      `stroke="${role === 'leader' ? ink : wire}"${dashes}/>`,
   ];
-  if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${accent}"/>`);
+  if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${ink}"/>`);
+  if (highWatermark !== null && highWatermark >= first) {
+    const line = left(highWatermark);
+    parts.push(
+      `<path d="M${INDENT - 2} 3H${line}v30H${INDENT - 2}z" fill="${accent}" opacity=".16"/>`,
+      `<path d="M${line} 2v32" stroke="${accent}" stroke-width="2"/>`,
+    );
+  }
   for (const { offset, epoch, committed, nature } of records.filter(({ offset }) => offset >= first)) {
     const tone = epochs[epoch % epochs.length];
     parts.push(
-      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" ` +
+      `<rect x="${left(offset) + 2}" y="8.5" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" ` +
         `fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
-      `<text x="${left(offset) + CELL / 2}" y="24.5" fill="${committed ? paper : tone}">${offset}</text>`,
+      `<text x="${left(offset) + CELL / 2}" y="22" fill="${committed ? paper : tone}">${offset}</text>`,
     );
   }
-  if (highWatermark !== null && highWatermark >= first)
-    parts.push(`<path d="M${left(highWatermark) - 1} 32V4l9 3-7 3v22z" fill="${ink}"/>`);
   return parts.join('');
 }
