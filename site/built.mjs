@@ -3,12 +3,15 @@
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { siteAddress } from './addresses.mjs';
 
 /** @param {string} file */
 export const readBuilt = (file) => readFileSync(`target/site/${file}`, 'utf8');
 
-/** @type {{ address: string | null, previews: boolean }} */
-export const options = JSON.parse(readBuilt('options.json'));
+export const options = {
+  address: siteAddress(process.env.HIGHWATER_SITE_URL),
+  previews: process.env.HIGHWATER_PREVIEWS === 'true',
+};
 
 /** @type {import('./content/content').Content} */
 export const content = JSON.parse(readBuilt('content/content.json'));

@@ -2,14 +2,16 @@
 // The stories, errors and settings that have a page, with the links between them. The links come from the English
 // texts, so they are the same in every language.
 //
-// A story is *about* an error or a setting if its question, answer or captions name it. It only *has* one that is in
-// its script or its traffic.
+// A story is *about* an error or a setting if its question, answer, captions or search words name it. It only *has*
+// one that is in its script or its traffic.
 
 import { cards, content } from './built.mjs';
 import { kafkaErrors, meaningOf } from './errors/errors.mjs';
 import { dictionary, hasMessage, say } from './words.mjs';
 
 const RELATED_COUNT = 4;
+/** A name in a story's answer counts more than any number of captions with it. */
+const ANSWER_WEIGHT = 4;
 
 /** These switch off one of Kafka's rules, or bring an old one back. @param {{ text: string }} story */
 const isNotKafka = ({ text }) => /^rule .* off$/m.test(text);
@@ -37,9 +39,9 @@ const facts = content.stories.flatMap((story) => {
   const captions = (story.steps.en ?? []).map(({ headline, text }) => `${headline} ${text}`);
   /** How much the story is about something: most if its question names it. @param {RegExp} pattern */
   const weight = (pattern) =>
-    8 * Number(pattern.test(question)) +
-    4 * Number(pattern.test(answer)) +
-    Math.min(3, captions.filter((caption) => pattern.test(caption)).length);
+    2 * ANSWER_WEIGHT * Number(pattern.test(question)) +
+    ANSWER_WEIGHT * Number(pattern.test(answer)) +
+    Math.min(ANSWER_WEIGHT - 1, captions.filter((caption) => pattern.test(caption)).length);
   const errors = kafkaErrors.flatMap(({ name }) => {
     const pattern = new RegExp(`\\b${name}\\b`);
     const about = weight(pattern) + Number(pattern.test(keywords));
@@ -48,7 +50,7 @@ const facts = content.stories.flatMap((story) => {
   });
   const settings = settingNames.flatMap((name) => {
     const pattern = settingPattern(name);
-    const about = weight(pattern);
+    const about = weight(pattern) + Number(pattern.test(keywords));
     const values = valuesIn(story.text, name);
     return about > 0 || values.length > 0 ? { name, pattern, about, values } : [];
   });
@@ -65,7 +67,10 @@ function usesOf(kind, name) {
   const uses = facts.flatMap((story) => {
     const { about, pattern } = story[kind].find((one) => one.name === name) ?? {};
     if (about === undefined || (about === 0 && story.isNotKafka)) return [];
-    return { story, about, step: story.captions.findIndex((caption) => pattern?.test(caption)) };
+    const naming = story.steps.en?.[story.captions.findIndex((caption) => pattern?.test(caption))]?.id;
+    // A setting is usually named at the start, before it has any effect.
+    const isKeyMoment = kind === 'settings' && about >= ANSWER_WEIGHT;
+    return { story, about, stepId: isKeyMoment ? story.card.moment : naming };
   });
   return uses.sort((a, b) => Number(a.story.isNotKafka) - Number(b.story.isNotKafka) || b.about - a.about);
 }
@@ -121,14 +126,14 @@ export function catalogueIn(lang) {
 
   /** @param {ReturnType<typeof usesOf>} uses */
   const storiesOf = (uses) => {
-    const all = uses.map(({ story, about, step }) => {
+    const all = uses.map(({ story, about, stepId }) => {
       const listed = listing(story);
-      return { ...listed, about, step: listed.steps[step] };
+      return { ...listed, about, step: listed.steps.find(({ id }) => id === stepId) };
     });
     return {
       about: all.filter(({ about }) => about > 0),
       others: all.filter(({ about }) => about === 0),
-      first: all[0],
+      example: all.find(({ step }) => step),
     };
   };
 

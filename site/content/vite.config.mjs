@@ -12,5 +12,10 @@ export default defineConfig({
   root,
   publicDir: false,
   plugins: [/** @type {import('vite').Plugin} */ (languageModules)],
-  build: { ssr: 'site/content/main.ts', outDir: 'target/site/script', target: 'node20' },
+  build: {
+    ssr: 'site/content/main.ts',
+    outDir: 'target/site/script',
+    target: 'node20',
+    rolldownOptions: { checks: { bundlerTimings: false } },
+  },
 });

@@ -2,6 +2,7 @@
 // The manual's pages, from docs/. docs/README.md groups them by reader and describes each.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { cards } from '../built.mjs';
 import { markdown } from '../markdown.mjs';
 
 /** @param {string} file */
@@ -22,12 +23,20 @@ function pathOf(link) {
   return files.includes(file) ? `/manual/${file.replace(/\.md$/, '')}/${hash}` : null;
 }
 
+/** Code that is just a story's name leads to its page. @param {string} html */
+function withStoryLinks(html) {
+  return html.replace(/<a .*?<\/a>|<code>(\w+)<\/code>/gs, (match, name) =>
+    cards.some((card) => card.name === name) ? `<a href="/stories/${name}/">${match}</a>` : match,
+  );
+}
+
 /** @param {string} source */
 function render(source) {
-  return markdown.render(source).replace(/<a href="([^"]*)">(.*?)<\/a>/gs, (_, link, text) => {
+  const html = markdown.render(source).replace(/<a href="([^"]*)">(.*?)<\/a>/gs, (_, link, text) => {
     const path = pathOf(link);
     return path === null ? text : `<a href="${path}">${text}</a>`;
   });
+  return withStoryLinks(html);
 }
 
 /** @param {string} html */

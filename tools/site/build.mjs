@@ -52,7 +52,11 @@ function bundleSearch() {
     build: {
       outDir: `${CACHE}/search`,
       target: 'es2022',
-      rolldownOptions: { input: 'site/search/main.ts', output: { entryFileNames: 'search.js' } },
+      rolldownOptions: {
+        checks: { bundlerTimings: false },
+        input: 'site/search/main.ts',
+        output: { entryFileNames: 'search.js' },
+      },
     },
   });
 }
@@ -99,6 +103,8 @@ await script(async () => {
 
   if ((await viteStatus) !== 0) throw new Stop(`This failed: node ${BUILD_PLAYGROUND.join(' ')}`);
   for (const page of PLAYGROUND_PAGES) cpSync(join(root, 'dist', page), join(ORIGINAL_PAGES, page));
+  // Eleventy reads its options from the environment. The file is there so that a change of them counts as an input.
+  process.env.HIGHWATER_PREVIEWS = String(previews);
   writeFileSync(join(root, CACHE, 'options.json'), JSON.stringify(options));
   step('pages', PAGE_INPUTS, ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleventy.config.mjs', '--quiet']);
   publish('pages', 'dist');

@@ -72,12 +72,12 @@ site-settings-description = Los ajustes de los que tratan las historias: qué ha
 site-setting-title = { $name } en Kafka: significado y valor por defecto
 # en: a9c32cd5
 site-default = Por defecto en Kafka
-# en: abac7f98
-site-no-default = sin valor
+# en: 2bd61187
+site-no-default = (sin valor)
 # en: bc02123f
 site-values = Valores
-# en: f72be09f
-site-scope = Se ajusta en
+# en: 56c10828
+site-scope = Se aplica a
 # en: ea153b6c
 site-scope-topic = un topic
 # en: ed30b7a1

@@ -68,12 +68,12 @@ site-settings-description = 故事所涉及的设置：每项设置的作用，�
 site-setting-title = Kafka 的 { $name }：含义与默认值
 # en: a9c32cd5
 site-default = Kafka 默认值
-# en: abac7f98
-site-no-default = 未设置
+# en: 2bd61187
+site-no-default = （未设置）
 # en: bc02123f
 site-values = 可选值
-# en: f72be09f
-site-scope = 设置对象
+# en: 56c10828
+site-scope = 作用于
 # en: ea153b6c
 site-scope-topic = 主题
 # en: ed30b7a1

@@ -99,35 +99,26 @@ test("the pages of an error and a setting have Kafka's facts, and a setting that
   assert.equal(pages.has(`${top}settings/linger.ms/`), false);
 });
 
-const KINDS = [
-  '',
-  'stories/',
-  STORY,
-  `zh/${STORY}`,
-  'errors/',
-  'es/errors/NOT_LEADER_OR_FOLLOWER/',
-  'settings/',
-  'settings/acks/',
-  'manual/',
-  'manual/pictures/',
-  'search/?q=isr',
-];
+/** These have all the colours and parts that the others are made of, so they are also checked in the other theme. */
+const MAIN_KINDS = ['', STORY, 'es/errors/NOT_LEADER_OR_FOLLOWER/', 'manual/pictures/'];
+const OTHER_KINDS = ['zh/stories/', 'errors/', 'settings/', 'settings/acks/', 'manual/', 'search/?q=isr'];
 
-for (const [colorScheme, viewport] of /** @type {const} */ ([
-  ['light', laptop],
-  ['dark', phone],
+for (const [colorScheme, viewport, kinds] of /** @type {const} */ ([
+  ['light', laptop, MAIN_KINDS],
+  ['dark', phone, [...MAIN_KINDS, ...OTHER_KINDS, 'gallery.html', 'conformance.html']],
 ])) {
   test(`axe finds nothing on any kind of page, and none scrolls sideways: ${colorScheme}`, async () => {
     const { page, problems } = await openPage(site, { colorScheme, viewport, reducedMotion: 'reduce', driven: true });
-    for (const path of KINDS) {
+    for (const path of kinds) {
       await page.goto(top + path);
-      if (path === '' || path.endsWith(STORY)) await shown(page);
+      if (path === '' || path === STORY) await shown(page);
       if (path.startsWith('search')) await page.locator('#results a').first().waitFor();
       await loadAxe(page);
       const { violations, overflow } = await page.evaluate(async () => {
         const overflow = document.documentElement.scrollWidth - innerWidth;
-        // The later cards and steps are made like the first.
-        for (const repeated of document.querySelectorAll(':is(.cards, .steps) > :nth-child(n + 2)')) repeated.remove();
+        // Later cards, steps and rows are made like the first.
+        const repeated = ':is(.cards, .steps, tbody) > :nth-child(n + 3), .cards ~ .cards, article ~ article';
+        for (const element of document.querySelectorAll(repeated)) element.remove();
         return { ...(await globalThis.axe.run({ resultTypes: ['violations'] })), overflow };
       });
       const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);

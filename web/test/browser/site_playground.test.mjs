@@ -80,7 +80,7 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await page.goto(storyPage);
   await page.locator('#step-gone').getByRole('link', { name: 'Reproducir desde aquí' }).click();
   await waitForEngine(page);
-  assert.match(await page.title(), /réplica.* · Highwater$/i);
+  assert.match(await page.title(), /^Factor de replicación 1.* · Highwater$/);
   await control(page, 'Compartir').click();
   assert.equal(await page.locator('.share-page a').getAttribute('href'), storyPage);
   await page.keyboard.press('Escape');
