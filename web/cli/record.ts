@@ -3,7 +3,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path';
-import { unindented } from '../src/element/inline_story';
+import { sourceOf } from '../src/element/recording';
 import { isStoryError } from '../src/engine/engine';
 import { loadMessages } from '../src/text/messages';
 import { startEngine } from './engine';
@@ -53,7 +53,7 @@ function findJobs(paths: readonly string[], base: string | undefined): Map<strin
   const jobs = new Map<string, Job>();
   const add = (out: string, job: Job) => {
     const other = jobs.get(out) ?? job;
-    if (unindented(other.story.text) !== unindented(job.story.text)) {
+    if (sourceOf(other.story.text) !== sourceOf(job.story.text)) {
       const [first, second] = [other, job].map(({ path, story }) => `${relative('.', path)}:${story.line + 1}`);
       throw new Error(`${first} and ${second} are different stories with one recording, ${relative('.', out)}.`);
     }

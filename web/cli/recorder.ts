@@ -1,7 +1,7 @@
 // Records an author's story, so that the element plays it without the engine.
 
 import { explainedFrame, packed, recording } from '../../tools/reels/recording.mjs';
-import { unindented } from '../src/element/inline_story';
+import { sourceOf } from '../src/element/recording';
 import type { Engine } from '../src/engine/engine';
 import { positionsWithinLimits } from '../src/engine/reel_positions';
 import { figureViewport } from '../src/figure/track';
@@ -12,7 +12,7 @@ import { say } from '../src/text/messages';
  * catalog to be loaded. Throws if the story fails or is too long.
  */
 export function recordStory(engine: Engine, text: string, { isFigure = false } = {}): Uint8Array {
-  const source = unindented(text);
+  const source = sourceOf(text);
   const session = engine.open(source);
   const frameAt = (position: number, partitions: string[]) =>
     isFigure

@@ -9,8 +9,11 @@ import { storyAddresses } from './story_address';
 /** The engine plays the story if its recording takes longer than this. */
 const TIMEOUT_MS = 10_000;
 
+/** What a recording is made from: the story without its indentation, and without the output after a line `---`. */
+export const sourceOf = (text: string): string => unindented(text.replace(/^[ \t]*---[ \t]*$[\s\S]*/m, ''));
+
 export const isRecordingOf = ({ engine, source }: Recording, text: string): boolean =>
-  engine === version && source === unindented(text);
+  engine === version && source === sourceOf(text);
 
 /**
  * Null without the attribute. Also null if the file is missing, or was made from another text or by another version:

@@ -25,7 +25,7 @@ export interface Reel extends Recording {
 export interface Recording {
   /** The version of the engine that recorded it. */
   engine: string;
-  /** In an author's recording: the story's text as it was written. */
+  /** In an author's recording: the story's text, by which the element knows that the recording is current. */
   source?: string;
   text: string;
   kinds: MomentKindView[];

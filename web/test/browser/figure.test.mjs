@@ -43,7 +43,7 @@ const engines = (asked) => asked.filter((file) => file.includes('.wasm'));
 function recordingOfShippedStory() {
   const reel = JSON.parse(gunzipSync(readFileSync('dist/stories/replication_factor_one.reel')).toString());
   const { listing: _, next: __, ...recording } = reel;
-  const source = reel.text.trim();
+  const source = reel.text.split('\n---\n')[0].trim();
   const body = gzipSync(JSON.stringify({ ...recording, source }));
   /** @param {Page} page */
   const prepare = (page) => page.route('**/own.reel', (route) => route.fulfill({ body }));
