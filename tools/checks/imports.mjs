@@ -27,8 +27,8 @@ const simulation = order(
   ].join(' < '),
 );
 const web = order(
-  '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < ' +
-    'figure < lesson < cluster < element',
+  '{engine tokens} < text < model < scene < render < panel < {share edit terminal} < sweep < ' +
+    'compare < figure < lesson < cluster < element',
 );
 
 /**

@@ -10,7 +10,7 @@ import { isStoryError } from '../src/engine/engine';
 import { openLink } from '../src/share/open';
 import { loadMessages } from '../src/text/messages';
 import { checkRecording } from './check_recording';
-import { compare } from './comparison';
+import { checkChange } from './comparison';
 import { restartEngine, startEngine } from './engine';
 import { type Example, findExamples, type WrittenStory } from './examples';
 import { findAllFiles } from './files';
@@ -120,7 +120,7 @@ class Checker {
 
   async #checkComparison(text: string, change: string): Promise<void> {
     await loadMessages();
-    compare(this.#engine, text, change);
+    checkChange(this.#engine, text, change);
   }
 
   #checkAtAttribute(text: string, at: string): void {

@@ -2,12 +2,21 @@
 
 import type { Engine } from '../src/engine/engine';
 import type { WhatIfReport } from '../src/engine/explain';
+import { recordSweep } from '../src/sweep/record';
 import { say } from '../src/text/messages';
+
+/** Throws if the element could not show this change. The messages must be loaded. */
+export function checkChange(engine: Engine, text: string, change: string): void {
+  const { sweep } = engine.whatIf(text, change);
+  if (sweep === null) compare(engine, text, change);
+  else recordSweep(engine, sweep);
+}
 
 /** Throws with the reason and the possible changes if the runs cannot be compared. The messages must be loaded. */
 export function compare(engine: Engine, text: string, change: string): WhatIfReport {
-  const { report, problem, settings } = engine.whatIf(text, change);
+  const { report, problem, settings, sweep } = engine.whatIf(text, change);
   if (report !== null) return report;
+  if (sweep !== null) throw new Error(`${change} moves an act. Expected a setting, such as acks=all.`);
   const changes = settings.flatMap(({ name, values }) => values.map((value) => `${name}=${value}`));
   const reason = problem === null ? 'No change is named.' : say(problem);
   throw new Error(changes.length === 0 ? reason : `${reason} The changes for this story: ${changes.join(', ')}`);

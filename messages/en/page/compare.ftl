@@ -31,3 +31,13 @@ ruleLabel = { $state ->
    *[both] partly without the rule
 }
 theRule = The rule: { $statement }
+
+# The sweep of one act. The limit in `tooManyMoments` is SWEEP_RUNS of crates/scenario/src/language/limits.rs.
+momentHeading = What if it had happened at another moment?
+actAt = { $act }, at { CLOCK($time) } s
+momentIntroduction = Drag the moment. It counts from the act before, and later acts keep their distance.
+otherChange = Another change
+computing = Playing every moment …
+runCount = From { $runs } runs of the model.
+tooManyMoments = This act has too many moments to try, or its runs are too long. The limit is 2,000 short runs. Choose an act that closely follows another.
+cannotMove = This act cannot be moved: { $reason }

@@ -47,3 +47,19 @@ ruleLabel = { $state ->
 }
 # en: 2d730af3
 theRule = La regla: { $statement }
+# en: 68b1065e
+momentHeading = ¿Y si hubiera ocurrido en otro momento?
+# en: 10cca696
+actAt = { $act }, a los { CLOCK($time) } s
+# en: d4cfd163
+momentIntroduction = Arrastra el momento. Se cuenta desde la acción anterior, y las acciones posteriores mantienen su distancia.
+# en: 97367652
+otherChange = Otro cambio
+# en: 10ce36bc
+computing = Probando cada momento …
+# en: 233b5117
+runCount = A partir de { $runs } ejecuciones del modelo.
+# en: c8888ef5
+tooManyMoments = Esta acción tiene demasiados momentos que probar, o sus ejecuciones son demasiado largas. El límite es de 2000 ejecuciones cortas. Elige una acción que siga de cerca a otra.
+# en: 65bc3d92
+cannotMove = Esta acción no se puede mover: { $reason }

@@ -47,3 +47,19 @@ ruleLabel = { $state ->
 }
 # en: 2d730af3
 theRule = 规则：{ $statement }
+# en: 68b1065e
+momentHeading = 如果它发生在另一个时刻，会怎样？
+# en: 10cca696
+actAt = { $act }，第 { CLOCK($time) } 秒
+# en: d4cfd163
+momentIntroduction = 拖动这个时刻。它从前一个操作算起，之后的操作保持原有间隔。
+# en: 97367652
+otherChange = 其他改动
+# en: 10ce36bc
+computing = 正在尝试每个时刻……
+# en: 233b5117
+runCount = 来自模型的 { $runs } 次运行。
+# en: c8888ef5
+tooManyMoments = 这个操作要尝试的时刻太多，或者运行太长。上限是 2,000 次短运行。请选择一个紧跟在其他操作之后的操作。
+# en: 65bc3d92
+cannotMove = 无法移动这个操作：{ $reason }

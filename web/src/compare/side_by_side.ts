@@ -1,6 +1,6 @@
 // The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time
-// line. While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes
-// it. It only draws the state; `model/store/comparer.ts` computes and plays the runs.
+// line, or the sweep of one act (`moment.ts`). While it is open, it replaces the caption, the stage and the time bar.
+// `element/dialogs.ts` opens and closes it, and `model/store/comparer.ts` computes and plays the two runs.
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
@@ -14,8 +14,9 @@ import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
 import { inLanguage, setLanguage } from '../text/language';
 import { say } from '../text/messages';
+import { MomentView } from './moment';
 import style from './side_by_side.css?inline';
-import { changeList, comparisonView } from './templates';
+import { changeList, comparisonView, momentView } from './templates';
 
 /** `onProblem` is told why the requested change cannot be compared. */
 export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (message: string) => void) {
@@ -25,6 +26,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (me
   const requestClose = () => send({ kind: 'what-if', whatIf: null });
   /** The original run's stage, then the changed run's. */
   const stages: ReturnType<typeof createStage>[] = [];
+  let moment: MomentView | null = null;
   let drawnResult: WhatIf | null = null;
   let focusBeforeOpening: Element | null = null;
 
@@ -81,13 +83,24 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (me
   /** The empty panel stays in the page. */
   function clear(): void {
     for (const stage of stages.splice(0)) stage.destroy();
-    drawnResult = null;
+    moment?.destroy();
+    drawnResult = moment = null;
     render(nothing, panel);
   }
 
   function draw(state: State): void {
     setLanguage(store.language);
     const { comparison, whatIfResult } = state;
+    if (whatIfResult?.sweep) {
+      render(momentView(send), panel);
+      moment ??= new MomentView(
+        panel.querySelector('.what-if-moment') as HTMLElement,
+        store,
+        whatIfResult.sweep,
+        onProblem,
+      );
+      return;
+    }
     render(
       comparison
         ? comparisonView(comparison, state.rules.switches, send)

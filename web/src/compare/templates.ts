@@ -5,7 +5,7 @@
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Arg, WhatIf, WhatIfSetting, WhatIfSide } from '../engine/explain';
+import type { Arg, WhatIf, WhatIfAct, WhatIfSetting, WhatIfSide } from '../engine/explain';
 import type { RuleListing } from '../engine/view';
 import type { Intent, Send } from '../model/store/intent';
 import type { ShownComparison, State } from '../model/store/state';
@@ -28,7 +28,7 @@ const closeButton = (send: Send) =>
     @click=${() => send({ kind: 'what-if', whatIf: null })}>${pageWords.close}</button>`;
 
 /** The list of settings and safety rules that can be changed, with a button for each new value. */
-export function changeList({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
+export function changeList({ settings, acts, problem }: WhatIf, state: State, send: Send): TemplateResult {
   const changeButton = (change: string, label = change) => button(label, () => send(compareWith(change)));
   const settingItem = ({ name, values, label }: WhatIfSetting) => html`<li>
     <div><h3>${labelFor(words.settings, name)}</h3><p
@@ -39,14 +39,31 @@ export function changeList({ settings, problem }: WhatIf, state: State, send: Se
     <p>${state.rules.switches.find((rule) => rule.name === name)?.says}</p>
     <div>${changeButton(`${name}=${value}`, value === 'on' ? words.switchOn : words.switchOff)}</div>
   </li>`;
+  // A time makes the change part of a shared link.
+  const actButton = ({ change, label, time }: WhatIfAct) =>
+    button(words.actAt({ act: label, time }), () => send({ kind: 'what-if', whatIf: { change, time: 0 } }));
+  const momentItem = html`<li class="what-if-acts">
+    <h3>${words.momentHeading}</h3><div>${acts.map(actButton)}</div>
+  </li>`;
   const rulesSwitchableTo = (value: string) =>
     settings.filter(({ isRule, values }) => isRule && values.includes(value)).map((rule) => ruleItem(rule, value));
   return html`<div class="what-if-choices">
     <div class="what-if-title"><h2 tabindex="-1">${words.heading}</h2>${closeButton(send)}</div>
     <p class="caption-text">${words.introduction}</p>
     ${problem === null ? nothing : html`<p class="trouble" role="alert">${say(problem)}</p>`}
-    <ul>${rulesSwitchableTo('on')}${settings.filter(({ isRule }) => !isRule).map(settingItem)}</ul>
+    <ul>${rulesSwitchableTo('on')}${settings.filter(({ isRule }) => !isRule).map(settingItem)}
+      ${acts.length === 0 ? nothing : momentItem}</ul>
     ${settings.length === 0 ? nothing : collapsible(words.switchOffRule, html`<ul>${rulesSwitchableTo('off')}</ul>`)}
+  </div>`;
+}
+
+/** The frame around the sweep of one act, which the panel draws into `.what-if-moment`. */
+export function momentView(send: Send): TemplateResult {
+  return html`<div class="what-if-choices">
+    <div class="what-if-title"><h2 tabindex="-1">${words.momentHeading}</h2>${closeButton(send)}</div>
+    <p class="caption-text">${words.momentIntroduction}</p>
+    <div class="what-if-moment"></div>
+    ${button(words.otherChange, () => send(compareWith(null)))}
   </div>`;
 }
 

@@ -147,7 +147,7 @@ export type Intent =
   | { kind: 'recover' };
 
 export interface WhatIfRequest {
-  /** Such as `acks=all`; null while the user chooses. */
+  /** Such as `acks=all`, or `moment=2` to move the second act; null while the user chooses. */
   change: string | null;
   /**
    * The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs.

@@ -1,7 +1,7 @@
 // Written by `npm run labels` from messages/en/page/compare.ftl.
 
 import { labelFile, selects, type Value } from '../label_file';
-import { text } from '../phrases';
+import { functions, text } from '../phrases';
 
 export const compareWords = labelFile('compare', {
   heading: "What if one thing had been different?",
@@ -30,4 +30,12 @@ export const compareWords = labelFile('compare', {
   figures: "Figures",
   ruleLabel: ($: { state: Value }) => ((selects($.state, 'on') ? "with the rule" : selects($.state, 'off') ? "without the rule" : "partly without the rule")),
   theRule: ($: { statement: Value }) => (text`The rule: ${$.statement}`),
+  momentHeading: "What if it had happened at another moment?",
+  actAt: ($: { act: Value; time: number }) => (text`${$.act}, at ${functions.CLOCK($.time)} s`),
+  momentIntroduction: "Drag the moment. It counts from the act before, and later acts keep their distance.",
+  otherChange: "Another change",
+  computing: "Playing every moment …",
+  runCount: ($: { runs: Value }) => (text`From ${$.runs} runs of the model.`),
+  tooManyMoments: "This act has too many moments to try, or its runs are too long. The limit is 2,000 short runs. Choose an act that closely follows another.",
+  cannotMove: ($: { reason: Value }) => (text`This act cannot be moved: ${$.reason}`),
 });

@@ -1,0 +1,170 @@
+// The controls of a sweep, below its stage: a slider for the moment of the act, a bar for each setting, and the verdict
+// at that moment. The reader can drag on the bars too. The slider is a native one, for keys and screen readers.
+
+import { guard } from 'lit/directives/guard.js';
+import { live } from 'lit/directives/live.js';
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import type { SweepBar, SweepStretch } from '../engine/explain';
+import { adoptStyle } from '../render/nodes';
+import type { FigureStage } from '../render/stage/figure_stage';
+import { styled } from '../render/styled';
+import { sweepWords as words } from '../text/labels/sweep';
+import { inLanguage, language } from '../text/language';
+import { type Axis, axisOf, markSpans, outcomeSpans, type Span } from './axis';
+import { frameAt, openingPlace, type SweepPlace, type SweepSource, sampleFrames, stretchAt } from './source';
+import style from './sweep.css?inline';
+import { barLabel, barText, momentText, outcomeWord, verdictOf } from './words';
+
+export type SweepStage = Pick<FigureStage, 'reserve' | 'show'>;
+
+const SLIDER_STEPS = 1_000;
+/** Besides each boundary and mark, the arrow keys stop at this many even places. */
+const EVEN_STOPS = 20;
+const KEY_DIRECTIONS: Record<string, 1 | -1> = {
+  ArrowRight: 1,
+  ArrowUp: 1,
+  PageUp: 1,
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  PageDown: -1,
+};
+
+export class SweepControls {
+  readonly #language = language;
+  readonly #axis: Axis;
+  #place: SweepPlace;
+
+  /** `container` must be in the document. */
+  constructor(
+    private readonly container: HTMLElement,
+    private readonly source: SweepSource,
+    private readonly stage: SweepStage,
+  ) {
+    this.#axis = axisOf(source.report);
+    this.#place = openingPlace(source.report);
+    adoptStyle(container, style);
+    stage.reserve(sampleFrames(source));
+    this.#show({});
+  }
+
+  /** Moves the act to a time (µs) since the `sweep` line. */
+  goTo(time: number): void {
+    this.#show({ time: Math.max(0, Math.min(Math.round(time), this.source.report.over)) });
+  }
+
+  /** Moves the act to the next or the previous place at which the verdict changes, or else to that end of the bar. */
+  step(by: 1 | -1): void {
+    this.#goToAdjacent(by, this.#boundaries);
+  }
+
+  destroy(): void {
+    render(nothing, this.container);
+  }
+
+  get #bar(): SweepBar {
+    return this.source.report.bars[this.#place.bar] as SweepBar;
+  }
+
+  get #boundaries(): number[] {
+    return this.#bar.stretches.map(({ from }) => from);
+  }
+
+  #show(change: Partial<SweepPlace>): void {
+    this.#place = { ...this.#place, ...change };
+    inLanguage(this.#language, () => {
+      render(this.#template(), this.container);
+      this.stage.show(frameAt(this.source, this.#place));
+    });
+  }
+
+  #goToAdjacent(by: 1 | -1, stops: readonly number[]): void {
+    const { time } = this.#place;
+    if (by > 0) this.goTo(Math.min(...stops.filter((stop) => stop > time), this.source.report.over));
+    else this.goTo(Math.max(...stops.filter((stop) => stop < time), 0));
+  }
+
+  readonly #onKeyDown = (event: KeyboardEvent): void => {
+    const by = KEY_DIRECTIONS[event.key];
+    if (by === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    const even = Array.from({ length: EVEN_STOPS }, (_, index) => this.#axis.timeAt(index / EVEN_STOPS));
+    const marks = this.#bar.marks.map(([, time]) => time);
+    if (event.key.startsWith('Page')) this.step(by);
+    else this.#goToAdjacent(by, [...this.#boundaries, ...marks, ...even]);
+  };
+
+  readonly #onInput = ({ target }: Event): void =>
+    this.goTo(this.#axis.timeAt((target as HTMLInputElement).valueAsNumber / SLIDER_STEPS));
+
+  /** A finger that lands on a bar may want to scroll, so only its tap or its sideways drag counts. */
+  #onPointer(event: PointerEvent, bar: number): void {
+    const element = event.currentTarget as HTMLElement;
+    if (event.type === 'pointerdown' && event.button === 0) element.setPointerCapture(event.pointerId);
+    const mayScroll = event.pointerType === 'touch' && Math.abs(event.movementX) <= Math.abs(event.movementY);
+    if (!element.hasPointerCapture(event.pointerId) || (mayScroll && event.type !== 'pointerup')) return;
+    const { left, width } = element.getBoundingClientRect();
+    this.#show({ bar, time: this.#axis.timeAt((event.clientX - left) / width) });
+  }
+
+  #template(): TemplateResult {
+    const { report } = this.source;
+    const { bar, time } = this.#place;
+    const share = this.#axis.shareAt(time);
+    const moment = momentText(report, this.#bar, time);
+    const stretch = stretchAt(this.#bar, time);
+    const isChoice = report.bars.length > 1;
+    return html`<div class="sweep">
+      <div class="sweep-axis" aria-hidden="true">
+        <span class="sweep-time">${words.after({ time })}</span><span class="sweep-moment">${moment}</span>
+        <div class="sweep-marks">${guard([bar], () => this.#marks())}</div>
+      </div>
+      <label class="sweep-slider"><span title=${report.label}>${report.label}</span><input type="range"
+        max=${SLIDER_STEPS} aria-valuetext=${moment} .value=${live(String(Math.round(share * SLIDER_STEPS)))}
+        @input=${this.#onInput} @keydown=${this.#onKeyDown} /></label>
+      <div class="sweep-bars" role=${isChoice ? 'radiogroup' : nothing}
+        aria-label=${isChoice ? words.setting : nothing}>
+        ${guard([bar], () => report.bars.map((each, index) => this.#lane(each, index)))}
+        <div class="sweep-now"><i ${styled(`left:${100 * share}%`)}></i></div>
+      </div>
+      ${guard([stretch], () => this.#verdicts(stretch))}
+    </div>`;
+  }
+
+  #placed({ from, to }: Span) {
+    const left = this.#axis.shareAt(from);
+    return styled(`left:${100 * left}%;width:${100 * (this.#axis.shareAt(to) - left)}%`);
+  }
+
+  #marks(): TemplateResult[] {
+    const spans = markSpans(this.source.report, this.#bar);
+    return spans.map((span) => html`<span title=${span.text} ${this.#placed(span)}>${span.text}</span>`);
+  }
+
+  #lane(bar: SweepBar, index: number): TemplateResult {
+    const { report } = this.source;
+    const label = html`<span title=${barLabel(bar)}>${barLabel(bar)}</span>`;
+    const radio = html`<label><input type="radio" name="sweep-bar" aria-describedby="sweep-bar-${index}"
+      .checked=${live(index === this.#place.bar)} @change=${() => this.#show({ bar: index })} />${label}</label>`;
+    const onPointer = (event: PointerEvent) => this.#onPointer(event, index);
+    const spans = outcomeSpans(report, bar).map(
+      (span) => html`<b data-outcome=${span.outcome} ${this.#placed(span)}><span>${outcomeWord(span)}</span></b>`,
+    );
+    return html`${report.bars.length > 1 ? radio : label}
+      <div class="sweep-bar" id="sweep-bar-${index}" role="img" aria-label=${barText(report, bar)}
+        @pointerdown=${onPointer} @pointermove=${onPointer} @pointerup=${onPointer}>${spans}</div>`;
+  }
+
+  /** The other verdicts lie unseen behind the current one, so that the figure's height never changes. */
+  #verdicts(current: SweepStretch): TemplateResult {
+    const paragraph = (stretch: SweepStretch) => {
+      const { headline, text } = verdictOf(stretch);
+      return html`<b>${headline}</b> ${text}`;
+    };
+    const all = this.source.report.bars.flatMap(({ stretches }) => stretches);
+    const kinds = [...new Map(all.map((stretch) => [`${stretch.reason} ${stretch.count > 1}`, stretch])).values()];
+    return html`<div class="sweep-verdict" data-outcome=${current.outcome}>
+      <p role="status">${paragraph(current)}</p>
+      ${kinds.map((stretch) => html`<p class="sweep-spare">${paragraph(stretch)}</p>`)}
+    </div>`;
+  }
+}

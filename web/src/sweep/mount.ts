@@ -1,0 +1,14 @@
+// Shows a recorded sweep below a figure's stage. This is the script that a figure loads for it.
+
+import { SweepControls, type SweepStage } from './controls';
+import { type RecordedSweep, recordedSource } from './recorded';
+import { sampleFrames } from './source';
+
+export { recordSweepInSlices } from './record';
+
+/** Frames that tell which extensions the stage needs. */
+export const sweepFrames = (sweep: RecordedSweep) => sampleFrames(recordedSource(sweep));
+
+export function mountSweep(container: HTMLElement, sweep: RecordedSweep, { stage }: { stage: SweepStage }) {
+  return new SweepControls(container, recordedSource(sweep), stage);
+}
