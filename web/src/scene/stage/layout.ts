@@ -46,7 +46,7 @@ const ROW_HEIGHT = { minInline: 3.5, minStacked: 4.2, inline: 7.4, figure: 4.6, 
 /** A figure fits its cards beside the brokers in an article's column, and has a height limit. */
 const FIGURE = { minWide: 46, cardWidth: 10, header: 9.5, row: 6.6, minStackedRow: 4, cardBelow: 3.6, laneBelow: 1.7 };
 /** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
-const FIGURE_MAX_HEIGHT = { wide: 20, medium: 20.6, narrow: 20.6 };
+const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
 
 /** In px. `baseSize` is the stage's usual font size, which follows the user's. */
 export function figureFontSize(width: number, baseSize = MIN_FONT_SIZE): number {

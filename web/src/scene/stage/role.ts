@@ -42,8 +42,15 @@ export function linkNotes(frame: Frame, { node, state: process }: BrokerView): N
   });
 }
 
-function roleWordings({ replica, broker }: Panel): string[] {
+/** A figure speaks of eligible leaders only if its captions do. */
+const showsEligibility = (frame: Frame) => !frame.isFigure || anyCaptionMentions(frame, 'ELR');
+
+function roleWordings({ replica, broker, plan: { frame } }: Panel): string[] {
   const { standing, named, leaderEpoch: epoch } = replica;
+  // A figure may come before its text has explained the controller or epochs.
+  if (frame.isFigure && broker.state === 'down' && !isLayerDrawn(frame, 'controller')) return [];
+  if (frame.isFigure && standing === 'believes-to-lead' && !isLayerRequested(frame, 'epochs'))
+    return [named ? words.leader : words.shortRoles[standing]];
   if (standing === 'leads') return [words.leader];
   if (standing === 'follows') return [boardWords.follower];
   if (standing === 'offline' && named) return [words.stillNamed, words.named, words.shortRoles.leaderInOldEpoch];
@@ -56,7 +63,7 @@ function roleWordings({ replica, broker }: Panel): string[] {
 function membershipNotes({ replica, plan }: Panel): Note[] {
   const { inElr, named, role, membership, leaderUnaware } = replica;
   if (!isLayerDrawn(plan.frame, 'isr')) return [];
-  if (inElr && (!plan.frame.isFigure || anyCaptionMentions(plan.frame, 'ELR'))) return notesOf([words.eligible], FAULT);
+  if (inElr && showsEligibility(plan.frame)) return notesOf([words.eligible], FAULT);
   if (named) return [];
   if (membership === 'in' && role === 'offline') return notesOf([words.stillInIsr], FAULT);
   if (membership === 'in') return notesOf([words.membership.in], { priority: PRIORITY.aside });
@@ -73,7 +80,7 @@ export function roleNotes(panel: Panel): Note[] {
   const agreesWithController = standing === 'leads' || standing === 'follows';
   const usualLook = standing === 'leads' || isCaptionAbout(frame, 'followers') ? 'strong' : 'quiet';
   const look = agreesWithController ? usualLook : 'fault';
-  const isLeaderless = partition.leader === null && partition.lastKnownElr.length > 0;
+  const isLeaderless = partition.leader === null && partition.lastKnownElr.length > 0 && showsEligibility(frame);
   const showsEpochs = isLayerRequested(frame, 'epochs');
   const faults = [
     replica.adding && boardWords.adding,

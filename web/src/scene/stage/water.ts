@@ -103,7 +103,7 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
     const wordings = hasLeader ? words.watermark({ offset }) : words.committedBelow({ offset });
     const isLit = isCaptionAbout(frame, 'high-watermark');
     const x = grid.xOf(offset);
-    const places = wordings.slice(offset === 0 && hasLeader ? 1 : 0).flatMap((text) => {
+    const places = wordings.slice((offset === 0 || frame.isFigure) && hasLeader ? 1 : 0).flatMap((text) => {
       const width = measure(text, small, isLit) + 1;
       return [x - 0.55 * em - width, x + 0.55 * em].map((left) => ({
         text,
