@@ -5,6 +5,7 @@ import { sourceOf } from '../src/element/recording';
 import type { Engine } from '../src/engine/engine';
 import { positionsWithinLimits } from '../src/engine/reel_positions';
 import { figureViewport } from '../src/figure/track';
+import { recordSweep } from '../src/sweep/record';
 import { say } from '../src/text/messages';
 
 /**
@@ -19,8 +20,11 @@ export function recordStory(engine: Engine, text: string, { isFigure = false } =
       ? { board: session.board(position, figureViewport(partitions)), why: {}, lines: [] }
       : explainedFrame(session, position, partitions, say);
   try {
-    const reel = recording(session, positionsWithinLimits, frameAt);
-    return packed({ engine: engine.engineVersion(), source, kinds: engine.momentKinds(), ...reel });
+    const sweep = recordSweep(engine, source) ?? undefined;
+    // The figure of a sweep shows only the sweep's boards.
+    const positionsOf = isFigure && sweep ? () => [session.timeline(0).begin.position] : positionsWithinLimits;
+    const reel = recording(session, positionsOf, frameAt);
+    return packed({ engine: engine.engineVersion(), source, sweep, kinds: engine.momentKinds(), ...reel });
   } finally {
     session.free();
   }

@@ -3,17 +3,26 @@
 
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads } from '../engine/download';
-import type { Engine } from '../engine/engine';
+import type { Engine, EngineHost } from '../engine/engine';
+import type { Recording } from '../engine/reel';
+import { hostForReel } from '../engine/reel_engine';
+import {
+  type FigureControls,
+  hasSweep,
+  loadSweepScript,
+  type PreparedFigure,
+  prepareSlider,
+  prepareSweep,
+} from '../figure/controls';
 import style from '../figure/figure.css?inline';
-import { FigureSlider } from '../figure/slider';
-import { adjacentValue, type Track, trackOf, valueAt } from '../figure/track';
 import type { Intent } from '../model/store/intent';
-import { embedFallback, loadingNote } from '../panel/notices';
+import { embedFallback, loadingNote, notKafkaBanner } from '../panel/notices';
 import panelStyle from '../panel/panel.css?inline';
 import { fitRemTo, sharedStyleSheet } from '../render/sheet';
 import { FigureStage } from '../render/stage/figure_stage';
 import type { Frame } from '../scene/frame';
 import type { Extension } from '../scene/stage/plan';
+import type { RecordedSweep } from '../sweep/recorded';
 import { type Language, setLanguage } from '../text/language';
 import { type Problem, partMissing, problemText } from '../text/problem';
 import { tokens } from '../tokens/tokens';
@@ -23,9 +32,13 @@ import { Loader } from './loader';
 import type { EntryScript, MountedElement } from './mounted_element';
 import { followPageTheme } from './page_theme';
 import { fitPaperWhenPrinting } from './printing';
+import { loadRecording } from './recording';
 import { loadOwnStory, watchInlineStory } from './story_source';
 
-type Loaded = { text: string; track: Track; extensions: Extension[] };
+type Loaded = { text: string; figure: PreparedFigure; extensions: Extension[] };
+
+/** A figure asks its reel for nothing that the reel lacks. */
+const NO_REQUESTS = { requestEngine() {}, requestStory() {}, onPrecomputedActsLoaded() {} };
 
 export class MountedFigure implements MountedElement {
   position: number | undefined;
@@ -38,9 +51,9 @@ export class MountedFigure implements MountedElement {
   readonly #listeners = new AbortController();
   readonly #queuedIntents: Intent[] = [];
   #stage: FigureStage | null = null;
-  #slider: FigureSlider | null = null;
-  /** The number of the newest load. A load with an older number gives up. */
-  #latestLoad = 0;
+  #controls: FigureControls | null = null;
+  /** Aborting it makes the load in progress give up. */
+  #loading = new AbortController();
 
   constructor(host: HTMLElement, entry: EntryScript, language: Language | null) {
     const { signal } = this.#listeners;
@@ -49,9 +62,7 @@ export class MountedFigure implements MountedElement {
     this.#language = language;
     setLanguage(language);
     takeOverDownloads(entry.startedDownloads);
-    // A figure asks its reel for nothing that the reel lacks.
-    const callbacks = { requestEngine() {}, requestStory() {}, onPrecomputedActsLoaded() {} };
-    this.#loader = new Loader(entry.reelFiles, entry.prefetched, callbacks);
+    this.#loader = new Loader(entry.reelFiles, entry.prefetched, NO_REQUESTS);
     // Remove the placeholder that showed the fallback content.
     this.#root.querySelector('slot')?.remove();
     fitRemTo(this.#root);
@@ -64,15 +75,16 @@ export class MountedFigure implements MountedElement {
   }
 
   get playing() {
-    return this.#slider?.playing;
+    return this.#controls?.playing;
   }
 
   readonly open = async (): Promise<void> => {
-    const loadNumber = ++this.#latestLoad;
     this.#close();
+    this.#loading = new AbortController();
+    const { signal } = this.#loading;
     render(html`<slot></slot>`, this.#root);
-    const loaded = await this.#load(loadNumber);
-    if (loadNumber !== this.#latestLoad) return;
+    const loaded = await this.#load(signal);
+    if (signal.aborted) return;
     setLanguage(this.#language);
     if ('kind' in loaded) this.#showProblem(loaded);
     else this.#show(loaded);
@@ -80,80 +92,84 @@ export class MountedFigure implements MountedElement {
 
   /** Intents are queued until the story is shown. */
   send(intent: Intent): void {
-    const slider = this.#slider;
-    if (slider === null) this.#queuedIntents.push(intent);
-    else if (intent.kind === 'play') slider.play(intent.direction);
-    else if (intent.kind === 'pause') slider.pause();
-    else if (intent.kind === 'step') slider.goTo(adjacentValue(slider.track, slider.value, intent.by));
-    else if (intent.kind === 'go') slider.goTo(valueAt(slider.track, intent.position) ?? slider.value);
-    else if (intent.kind === 'at') slider.goTo(valueAt(slider.track, intent.at) ?? slider.value);
+    const controls = this.#controls;
+    if (controls === null) this.#queuedIntents.push(intent);
+    else if (intent.kind === 'play') controls.play?.(intent.direction);
+    else if (intent.kind === 'pause') controls.pause?.();
+    else if (intent.kind === 'step') controls.step(intent.by);
+    else if (intent.kind === 'go') controls.seek(intent.position);
+    else if (intent.kind === 'at') controls.seek(intent.at);
   }
 
   unmount(): void {
-    this.#latestLoad += 1;
     this.#close();
     this.#listeners.abort();
     render(html``, this.#root);
   }
 
   #close(): void {
-    this.#slider?.destroy();
+    this.#loading.abort();
+    this.#controls?.destroy();
     this.#stage?.destroy();
-    this.#slider = this.#stage = null;
+    this.#controls = this.#stage = null;
     this.position = this.text = undefined;
   }
 
-  async #load(loadNumber: number): Promise<Loaded | Problem> {
+  async #load(signal: AbortSignal): Promise<Loaded | Problem> {
     setLanguage(this.#language);
     const request = await loadOwnStory(this.#host);
     if (request !== null && 'problem' in request) return { kind: 'story-broken', message: request.problem };
     const ownText = request !== null && 'text' in request ? request.text : null;
     const name = request !== null && 'name' in request ? request.name : null;
-    const reel = await (ownText === null
-      ? this.#loader.loadReel(name)
-      : this.#loader.loadRecording(this.#host, ownText));
-    if (reel === null && loadNumber === this.#latestLoad) {
-      setLanguage(this.#language);
-      render(html`<slot></slot>${loadingNote()}`, this.#root);
-    }
-    const source = reel ?? (await this.#loader.loadEngine(ownText === null ? name : undefined));
+    const recording = ownText === null ? null : await loadRecording(this.#host, ownText);
+    const reel =
+      ownText === null ? await this.#loader.loadReel(name) : recording && hostForReel(recording, [], NO_REQUESTS);
+    const textIn = ({ engine }: EngineHost) => ownText ?? engine.storyText(name ?? engine.stories()[0]?.name ?? '');
+    // The reel of a shipped story has no sweep.
+    const isReelEnough = reel !== null && (recording !== null || !hasSweep(textIn(reel)));
+    setLanguage(this.#language);
+    if (!isReelEnough && !signal.aborted) render(html`<slot></slot>${loadingNote()}`, this.#root);
+    const source = isReelEnough ? reel : await this.#loader.loadEngine(ownText === null ? name : undefined);
     if ('kind' in source) return source;
     setLanguage(this.#language);
     try {
-      return await this.#play(source.engine, ownText ?? shippedText(source.engine, name));
+      return await prepare(source.engine, textIn(source), recording, signal);
     } catch (error) {
       if (source.isPanic(error)) source.restart();
       return { kind: 'story-broken', message: (error as Error).message };
     }
   }
 
-  async #play(engine: Engine, text: string): Promise<Loaded | Problem> {
-    const track = trackOf(engine, text);
-    const extensions = await FigureStage.loadExtensions(track.stops).catch(() => null);
-    return extensions === null ? partMissing('extension') : { text, track, extensions };
-  }
-
-  #show({ text, track, extensions }: Loaded): void {
+  #show({ text, figure, extensions }: Loaded): void {
     // A still picture among the fallback content is what gets printed.
     const hasStill = this.#host.querySelector('img, svg') !== null;
-    const figure = html`<div class="figure" lang=${this.#language?.tag ?? 'en'} ?data-has-still=${hasStill}>
+    const rulesOff = [...new Set(figure.frames.flatMap(({ board }) => board.rulesOff))];
+    const template = html`<div class="figure" lang=${this.#language?.tag ?? 'en'} ?data-has-still=${hasStill}>
+        ${notKafkaBanner(rulesOff, true, () => {})}
         <div class="figure-stage"></div><div class="figure-controls"></div>
       </div><slot class="figure-still"></slot>`;
-    render(figure, this.#root);
+    render(template, this.#root);
     const part = (name: string) => this.#root.querySelector(`.figure-${name}`) as HTMLElement;
+    const stage = new FigureStage(part('stage'), extensions);
+    const show = (frame: Frame) => {
+      stage.show(frame);
+      this.#announce(frame, figure.beginTime);
+    };
+    const reserve = (frames: readonly Frame[]) => stage.reserve(frames);
     this.text = text;
-    this.#stage = new FigureStage(part('stage'), extensions);
-    this.#slider = new FigureSlider(part('controls'), track, this.#stage, (frame) => this.#announce(frame, track));
-    this.#slider.goTo(valueAt(track, this.#host.getAttribute('at') ?? '') ?? 0);
+    this.#stage = stage;
+    this.#controls = figure.mount(part('controls'), { reserve, show }, this.#host.getAttribute('at') ?? '');
     this.#host.dispatchEvent(new Event('highwater-ready'));
     for (const intent of this.#queuedIntents.splice(0)) this.send(intent);
   }
 
-  #announce({ board, caption }: Frame, { timeline }: Track): void {
+  /** Each moment of a sweep is a run of its own, so a sweep has no `beginTime` and no such event. */
+  #announce({ board, caption, timeline }: Frame, beginTime: number | undefined): void {
     if (board.position === this.position) return;
     this.position = board.position;
-    const shown = timeline.captions.find((each) => each === caption);
-    const detail = { position: board.position, time: board.time - timeline.begin.time, caption: shown?.id ?? null };
+    if (beginTime === undefined) return;
+    const id = timeline.captions.find((each) => each === caption)?.id ?? null;
+    const detail = { position: board.position, time: board.time - beginTime, caption: id };
     this.#host.dispatchEvent(new CustomEvent('highwater-position', { detail }));
   }
 
@@ -165,5 +181,20 @@ export class MountedFigure implements MountedElement {
   }
 }
 
-/** A null name means the first shipped story. */
-const shippedText = (engine: Engine, name: string | null) => engine.storyText(name ?? engine.stories()[0]?.name ?? '');
+/** Takes all frames from `engine`, which may be the reel of `recording`, and loads the scripts that they need. */
+async function prepare(
+  engine: Engine,
+  text: string,
+  recording: Recording | null,
+  signal: AbortSignal,
+): Promise<Loaded | Problem> {
+  let figure: PreparedFigure;
+  if (hasSweep(text)) {
+    const script = await loadSweepScript().catch(() => null);
+    if (script === null) return partMissing('panel');
+    const sweep = recording?.sweep ?? (await script.recordSweepInSlices(engine, text, signal));
+    figure = prepareSweep(script, sweep as RecordedSweep);
+  } else figure = prepareSlider(engine, text);
+  const extensions = await FigureStage.loadExtensions(figure.frames).catch(() => null);
+  return extensions === null ? partMissing('extension') : { text, figure, extensions };
+}

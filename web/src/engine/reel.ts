@@ -27,6 +27,8 @@ export interface Recording {
   engine: string;
   /** In an author's recording: the story's text, by which the element knows that the recording is current. */
   source?: string;
+  /** In an author's recording of a story with a `sweep` line: a `RecordedSweep`. */
+  sweep?: unknown;
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;

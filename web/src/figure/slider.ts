@@ -8,7 +8,7 @@ import { clamp } from '../scene/geometry';
 import { stageWords } from '../text/labels/stage';
 import { inLanguage, language } from '../text/language';
 import { formatDuration } from '../text/phrases';
-import { frameAt, type Track } from './track';
+import { adjacentValue, frameAt, type Track, valueAt } from './track';
 
 /** The time in ms from one mark to the next. */
 const PACE_MS = { key: 900, play: 3500 };
@@ -20,25 +20,29 @@ export class FigureSlider {
   readonly #visibility = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || this.pause());
   #glide: { target: number; request: number } | null = null;
   #isUntouched = true;
-  value = 0;
+  #value = 0;
 
   constructor(
     private readonly container: HTMLElement,
-    readonly track: Track,
-    private readonly stage: FigureStage,
-    private readonly onShow: (frame: Frame) => void,
+    private readonly track: Track,
+    private readonly stage: Pick<FigureStage, 'reserve' | 'show'>,
+    at: string,
   ) {
     stage.reserve(track.stops);
+    this.#show(valueAt(track, at) ?? 0);
   }
 
   get playing(): 'forwards' | 'backwards' | undefined {
     if (this.#glide === null) return undefined;
-    return this.#glide.target > this.value ? 'forwards' : 'backwards';
+    return this.#glide.target > this.#value ? 'forwards' : 'backwards';
   }
 
-  goTo(value: number): void {
-    this.pause();
-    this.#show(value);
+  seek(place: number | string): void {
+    this.#goTo(valueAt(this.track, place) ?? this.#value);
+  }
+
+  step(by: 1 | -1): void {
+    this.#goTo(adjacentValue(this.track, this.#value, by));
   }
 
   play(direction: 'forwards' | 'backwards'): void {
@@ -59,16 +63,21 @@ export class FigureSlider {
     return this.track.stops.length - 1;
   }
 
+  #goTo(value: number): void {
+    this.pause();
+    this.#show(value);
+  }
+
   /** With reduced motion the picture goes from stop to stop. A figure that leaves the screen pauses. */
   #glideTo(target: number, msPerStop: number): void {
     this.pause();
-    const start = this.value;
+    const start = this.#value;
     const startedAt = performance.now();
     const direction = Math.sign(target - start);
     const advance = () => {
       const moved = start + (direction * (performance.now() - startedAt)) / msPerStop;
       const value = direction > 0 ? Math.min(target, moved) : Math.max(target, moved);
-      if (value === target) return this.goTo(target);
+      if (value === target) return this.#goTo(target);
       this.#glide = { target, request: requestAnimationFrame(advance) };
       this.#show(this.#reducedMotion.matches ? Math.round(value) : value);
     };
@@ -78,7 +87,7 @@ export class FigureSlider {
 
   readonly #onInput = (event: Event): void => {
     this.#isUntouched = false;
-    this.goTo((event.target as HTMLInputElement).valueAsNumber);
+    this.#goTo((event.target as HTMLInputElement).valueAsNumber);
   };
 
   readonly #onKeyDown = (event: KeyboardEvent): void => {
@@ -86,32 +95,31 @@ export class FigureSlider {
     if (direction === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     this.#isUntouched = false;
-    const from = this.#glide?.target ?? this.value;
+    const from = this.#glide?.target ?? this.#value;
     const target = clamp(direction > 0 ? Math.floor(from) + 1 : Math.ceil(from) - 1, 0, this.#lastStop);
-    if (this.#reducedMotion.matches) this.goTo(target);
-    else this.#glideTo(target, PACE_MS.key / Math.max(1, Math.abs(target - this.value)));
+    if (this.#reducedMotion.matches) this.#goTo(target);
+    else this.#glideTo(target, PACE_MS.key / Math.max(1, Math.abs(target - this.#value)));
   };
 
   #show(value: number): void {
-    this.value = value;
+    this.#value = value;
     const frame = frameAt(this.track, value);
-    this.stage.show(frame);
     inLanguage(this.#language, () => render(this.#template(frame), this.container));
     this.container.style.setProperty('--share', `${value / this.#lastStop}`);
-    this.onShow(frame);
+    this.stage.show(frame);
   }
 
   #template({ caption, time }: Frame) {
     const { stops, timeline } = this.track;
     const clock = formatDuration(Math.round(time - (stops[0]?.time ?? time)));
-    const showsHint = this.#isUntouched && this.value === 0;
-    const marks = stops.map((_, index) => html`<i class=${index <= this.value ? 'passed' : ''}></i>`);
+    const showsHint = this.#isUntouched && this.#value === 0;
+    const marks = stops.map((_, index) => html`<i class=${index <= this.#value ? 'passed' : ''}></i>`);
     const slider = html`<div class="figure-slider" part="time-bar">
       <span class="figure-clock" ?data-hint=${showsHint}
         aria-hidden="true">${showsHint ? stageWords.figureHint : clock}</span>
       <div class="figure-rail">
         <span class="figure-marks" aria-hidden="true">${marks}</span>
-        <input type="range" min="0" max=${this.#lastStop} step="any" .value=${`${this.value}`}
+        <input type="range" min="0" max=${this.#lastStop} step="any" .value=${`${this.#value}`}
           aria-label=${stageWords.figureTime}
           aria-valuetext=${caption ? `${caption.headline} ${caption.text}` : clock}
           @input=${this.#onInput} @keydown=${this.#onKeyDown} />

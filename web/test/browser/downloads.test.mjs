@@ -235,10 +235,11 @@ const stepOf = await tour();
 const packed = 'highwater-playground.wasm.xz';
 const plain = 'highwater-playground.wasm';
 /**
- * Other pages, their files, the script of figures and the licences. All stories' reels load alike, so one test below
+ * Other pages, their files, the scripts of figures and the licences. All stories' reels load alike, so one test below
  * stands for them.
  */
-const notOfThePage = /\.html$|mounted_figure|^LICENSES\.txt$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
+const notOfThePage =
+  /\.html$|\.(mounted_figure|mount)\.js$|^LICENSES\.txt$|^gallery\.|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */
 const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 const files = playgroundFiles().filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));

@@ -1,0 +1,63 @@
+// What stands below the stage of a figure: the slider of a plain one, or the slider and the bars of a sweep.
+
+import type { Engine } from '../engine/engine';
+import { parseMicros } from '../model/run/parse_time';
+import type { FigureStage } from '../render/stage/figure_stage';
+import type { Frame } from '../scene/frame';
+import type { RecordedSweep } from '../sweep/recorded';
+import { withLabels } from '../text/language';
+import { FigureSlider } from './slider';
+import { trackOf } from './track';
+
+/** The element's methods act on these. A sweep has no time to play. */
+export interface FigureControls {
+  readonly playing?: 'forwards' | 'backwards' | undefined;
+  play?(direction: 'forwards' | 'backwards'): void;
+  pause?(): void;
+  step(by: 1 | -1): void;
+  /** Goes to a position, or to a place written as in the attribute `at`. Does nothing if there is no such place. */
+  seek(place: number | string): void;
+  destroy(): void;
+}
+
+/** A figure that needs neither recording nor engine any more. */
+export interface PreparedFigure {
+  /** Enough frames to tell which extensions the stage needs. */
+  frames: Frame[];
+  /** The model time of the story's `begin`. A sweep has none. */
+  beginTime?: number;
+  /** `at` is the element's attribute. */
+  mount(container: HTMLElement, stage: Pick<FigureStage, 'reserve' | 'show'>, at: string): FigureControls;
+}
+
+export const hasSweep = (text: string): boolean => /^[^\S\n]*sweep\s/im.test(text.split(/^---\s*$/m)[0] ?? '');
+
+/** `engine` may be a reel. Throws if the story fails. */
+export function prepareSlider(engine: Engine, text: string): PreparedFigure {
+  const track = trackOf(engine, text);
+  return {
+    frames: track.stops,
+    beginTime: track.timeline.begin.time,
+    mount: (container, stage, at) => new FigureSlider(container, track, stage, at),
+  };
+}
+
+export const loadSweepScript = () => withLabels(import('../sweep/mount'));
+
+export function prepareSweep(
+  script: Awaited<ReturnType<typeof loadSweepScript>>,
+  sweep: RecordedSweep,
+): PreparedFigure {
+  return {
+    frames: script.sweepFrames(sweep),
+    mount(container, stage, at) {
+      const controls = script.mountSweep(container, sweep, { stage });
+      const seek = (place: number | string) => {
+        const time = parseMicros(`${place}`);
+        if (!Number.isNaN(time)) controls.goTo(time);
+      };
+      seek(at);
+      return { seek, step: (by) => controls.step(by), destroy: () => controls.destroy() };
+    },
+  };
+}
