@@ -27,6 +27,7 @@ const sections = [
   'planner',
   'loss',
   'memory',
+  'essay',
   'build',
 ];
 /** These come out the same every time, so one round is enough. */

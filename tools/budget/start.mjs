@@ -81,18 +81,21 @@ function markPaints(/** @type {boolean} */ sends) {
   addEventListener('highwater-ready', ready, { capture: true, once: true });
 }
 
+/** @param {Page} tab */
+export async function useSlowLine(tab) {
+  const session = await tab.context().newCDPSession(tab);
+  await session.send('Network.enable');
+  await session.send('Network.emulateNetworkConditions', slowNetwork);
+  await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+}
+
 /**
  * @template T
  * @param {Site} site @param {string} address @param {boolean} isSlow @param {(tab: Page) => Promise<T>} measure
  */
 async function visit(site, address, isSlow, measure) {
   const tab = await site.newTab();
-  if (isSlow) {
-    const session = await tab.context().newCDPSession(tab);
-    await session.send('Network.enable');
-    await session.send('Network.emulateNetworkConditions', slowNetwork);
-    await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  }
+  if (isSlow) await useSlowLine(tab);
   await tab.addInitScript(markPaints, Object.is(measure, firstAct));
   await tab.goto(address, { waitUntil: 'commit' });
   const result = await measure(tab);
