@@ -4,6 +4,7 @@
 import { slug } from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import anchor from 'markdown-it-anchor';
+import { figures } from './learn/figures.mjs';
 
 /** Tables and code may be wider than a phone. They scroll, so the keyboard must reach them. @param {MarkdownIt} md */
 function scrollingBlocks({ renderer: { rules } }) {
@@ -15,7 +16,8 @@ function scrollingBlocks({ renderer: { rules } }) {
 
 export const markdown = new MarkdownIt({ html: true })
   .use(anchor, { slugify: (text) => slug(text), tabIndex: false })
-  .use(scrollingBlocks);
+  .use(scrollingBlocks)
+  .use(figures);
 
 /** The `##` headings of rendered Markdown, for a table of contents. @param {string} html */
 export function chaptersOf(html) {

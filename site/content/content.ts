@@ -28,6 +28,15 @@ export interface PlayedStory {
   steps: Record<string, Step[]>;
 }
 
+/** What a figure of the essay shows without scripts. The still is of the caption that `isShown`. */
+export interface Figure {
+  still: Still;
+  captions: { headline: string; text: string; isShown: boolean }[];
+}
+
+/** By the code of each language, and then by name. */
+export type Figures = Record<string, Record<string, Figure>>;
+
 export interface Content {
   /** CSS with the element's colours and fonts. */
   tokens: string;

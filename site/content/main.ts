@@ -1,5 +1,5 @@
 // The part of the site's build that needs the engine and the page's own drawing code. tools/site/build.mjs bundles it
-// and runs it as `main.js content FOLDER` and `main.js previews FOLDER`.
+// and runs it as `main.js PART FOLDER`, where PART is `content`, `figures` or `previews`.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -67,6 +67,7 @@ async function writeContent(folder: string): Promise<void> {
 async function main(part: string | undefined, folder = '.'): Promise<void> {
   await loadMessages();
   if (part === 'previews') await (await import('./previews')).writePreviews(folder);
+  else if (part === 'figures') (await import('./figures')).writeFigures(folder, await loadLanguages());
   else await writeContent(folder);
 }
 

@@ -2,7 +2,7 @@
 
 import type { Frame } from '../../web/src/scene/frame';
 import { element } from '../../web/src/share/picture/markup';
-import { Pen } from '../../web/src/share/picture/pen';
+import { Pen, translation } from '../../web/src/share/picture/pen';
 import { drawStage, stageHeight } from '../../web/src/share/picture/stage';
 import type { Still } from './content';
 
@@ -14,24 +14,32 @@ const PLAYGROUND_STAGE = { wide: { width: 1306, height: 536 }, narrow: { width: 
 type Format = keyof typeof COLUMN_WIDTH;
 type Size = { width: number; height: number };
 
-function draw(frame: Frame, sizeOf: (format: Format) => Size, leavesRoomForButtons: boolean): Still {
+/** What stands below the stage, such as the bars of a sweep. `draw` returns its height. */
+type Below = { draw(pen: Pen, width: number): number; sentences: string[] };
+
+function draw(frame: Frame, sizeOf: (format: Format) => Size, leavesRoomForButtons: boolean, below?: Below): Still {
   const drawIn = (format: Format) => {
     const { width, height } = sizeOf(format);
     const pen = new Pen('page');
     const sentences = drawStage(pen, frame, width, height, { leavesRoomForButtons });
-    const attributes = { class: format, viewBox: `0 0 ${width} ${height}`, 'aria-hidden': 'true' };
+    const heightBelow = below ? pen.group(translation({ x: 0, y: height }), () => below.draw(pen, width)) : 0;
+    const attributes = { class: format, viewBox: `0 0 ${width} ${height + heightBelow}`, 'aria-hidden': 'true' };
     return { svg: element('svg', attributes, ...pen.shapes).markup, sentences };
   };
   const wide = drawIn('wide');
-  return { wide: wide.svg, narrow: drawIn('narrow').svg, description: wide.sentences.join(' ') };
+  return {
+    wide: wide.svg,
+    narrow: drawIn('narrow').svg,
+    description: [...wide.sentences, ...(below?.sentences ?? [])].join(' '),
+  };
 }
 
-export function stillInColumn(frame: Frame): Still {
+export function stillInColumn(frame: Frame, below?: Below): Still {
   const sizeOf = (format: Format) => {
     const width = COLUMN_WIDTH[format];
     return { width, height: stageHeight(frame, width) };
   };
-  return draw(frame, sizeOf, false);
+  return draw(frame, sizeOf, false, below);
 }
 
 /** Laid out like the live stage, so that little moves when that takes its place. */

@@ -7,7 +7,9 @@ import { pathIn } from '../addresses.mjs';
 const languageOf = ({ page }) => page.inputPath.match(/\.(\w+)\.md$/)?.[1] ?? 'en';
 
 export default {
-  layout: 'article.njk',
+  layout: 'essay.njk',
+  playground: true,
+  styles: ['/learn/essay.css'],
   section: 'learn',
   translated: '/learn/',
   /** @param {Parameters<typeof languageOf>[0]} data */

@@ -18,6 +18,7 @@ function pathOf(link) {
   const [file = '', anchor] = link.split('#');
   const hash = anchor === undefined ? '' : `#${anchor}`;
   if (file === '' || /^\w+:/.test(file)) return link;
+  if (file === '../site/learn/essay.en.md') return `/learn/${hash}`;
   if (file === '../web/conformance.html') return `/conformance.html${hash}`;
   if (file === 'README.md') return `/manual/${hash}`;
   return files.includes(file) ? `/manual/${file.replace(/\.md$/, '')}/${hash}` : null;

@@ -2,7 +2,7 @@
 // Builds dist: the playground, and around it the site's pages. Each step of the site keeps its result in target/site,
 // and is skipped if its inputs have not changed. The first two run beside Vite, which mostly uses one core.
 //
-// 1. site/content plays every story in the engine, and draws its stills.
+// 1. site/content plays every story in the engine, and draws its stills. It does the same for the essay's figures.
 // 2. With `--previews`, it also draws the pictures for chats.
 // 3. Eleventy writes the pages from that, from site/ and from docs/.
 //
@@ -30,6 +30,7 @@ const PAGE_INPUTS = [
   'crates/scenario/stories.json',
   'web/engine/reels/all.stories',
   `${CACHE}/content.stamp`,
+  `${CACHE}/figures.stamp`,
   `${CACHE}/options.json`,
   `${CACHE}/originals`,
   `${CACHE}/search`,
@@ -99,6 +100,7 @@ await script(async () => {
   await Promise.all([bundleContent(), bundleSearch()]);
   const contentInputs = [dirname(CONTENT_SCRIPT), 'web/engine/engine_bg.wasm'];
   step('content', contentInputs, [CONTENT_SCRIPT, 'content', `${CACHE}/content`]);
+  step('figures', [...contentInputs, 'site/learn'], [CONTENT_SCRIPT, 'figures', `${CACHE}/figures`]);
   if (previews) step('previews', contentInputs, [CONTENT_SCRIPT, 'previews', `${CACHE}/previews`]);
 
   if ((await viteStatus) !== 0) throw new Stop(`This failed: node ${BUILD_PLAYGROUND.join(' ')}`);
@@ -108,5 +110,6 @@ await script(async () => {
   writeFileSync(join(root, CACHE, 'options.json'), JSON.stringify(options));
   step('pages', PAGE_INPUTS, ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleventy.config.mjs', '--quiet']);
   publish('pages', 'dist');
+  publish('figures/published', 'dist');
   if (previews) publish('previews', 'dist/previews');
 });

@@ -213,6 +213,17 @@ test('record names the line of a story that fails, refuses one that is too large
   );
 });
 
+test('every claim in the figures of the essay holds, and its translations have the same stories', async () => {
+  const { stories, problems } = await check('site/learn/essay.en.md');
+  assert.deepEqual([stories, problems], [22, []]);
+  /** The fences without the texts that readers see. @param {string} code */
+  const fences = (code) =>
+    fromMarkdown(readFileSync(`site/learn/essay.${code}.md`, 'utf8'))
+      .children.filter((node) => node.type === 'code')
+      .map(({ meta, value }) => `${meta}\n${value.replace(/^(say \S+) .*|^(sweep|mark|compare) ".*?"/gm, '$1$2')}`);
+  for (const code of ['es', 'zh']) assert.deepEqual(fences(code), fences('en'));
+});
+
 test('a broken invariant fails unless the story expects it', async () => {
   const folder = 'crates/scenario/stories';
   const texts = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8').split('\n---\n')[0] ?? '');
