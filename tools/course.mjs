@@ -14,9 +14,9 @@ export function course() {
   const chapters = JSON.parse(readFileSync(new URL('course.json', folder), 'utf8'));
   return chapters.map((chapter) => ({
     ...chapter,
-    levels: chapter.levels.map(({ kind, name, title }) => {
+    levels: chapter.levels.map(({ kind, name, title, why }) => {
       const text = kind === 'search' ? null : storyText(name);
-      return { kind, name, title, text, asks: /^ask /m.test(text ?? '') };
+      return { kind, name, title, text, asks: /^ask /m.test(text ?? ''), ...(why && { why }) };
     }),
   }));
 }

@@ -29,8 +29,8 @@ export function stories() {
 
 export function course() {
   if (!existsSync(join(root, 'crates/scenario/course.json'))) return [];
-  return JSON.parse(read('crates/scenario/course.json')).flatMap(({ title, summary, levels }) => [
-    ...texts('chapters', [title, summary, ...levels.map((level) => level.title)]),
+  return JSON.parse(read('crates/scenario/course.json')).flatMap(({ title, summary, keep, levels }) => [
+    ...texts('chapters', [title, summary, ...keep, ...levels.map((level) => level.title)]),
     ...levels.flatMap(({ name }) => {
       const own = `crates/scenario/course/${name}.story`;
       const shipped = `crates/scenario/stories/${name}.story`;

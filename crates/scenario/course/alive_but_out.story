@@ -7,6 +7,8 @@ settle
 run 6s
 
 begin
+say start "The controller hears from every broker." "Time stands still until you let it run."
+focus controller
 challenge "Push broker 3 out of the ISR while the controller still hears from it." "The controller fences a broker whose heartbeats stop. That does not count here." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "cut b3-b1" "Cut broker 3 off from broker 1" limit=1

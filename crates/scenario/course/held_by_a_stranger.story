@@ -16,6 +16,7 @@ challenge "Keep a committed record from the consumer, and break nothing." "The c
 move "produce orders value=new" "Send a plain record" limit=1
 move "transaction begin payments" "Begin a transaction" limit=1
 move "produce orders value=held from=payments" "Send a record in the transaction" limit=1
+move "transaction commit payments" "Commit the transaction" limit=1
 goal "The plain record is acknowledged" "producer acknowledged=2.."
 goal "The consumer does not get it for 20 seconds" "producer acknowledged=2.. and consumer received=1" for=20s
 goal never "The consumer has not read it yet" "consumer received=2.."

@@ -8,12 +8,14 @@ run 6s
 
 begin
 challenge "Make broker 3 the leader without stopping anything." "The assignment is 1, 2, 3. The automatic rebalancing of leaders is off." shortest=true
+move "stop b1" "Shut down broker 1" limit=1
 move "reassign orders-0 replicas=2,3,1" "Reassign to 2, 3, 1"
 move "reassign orders-0 replicas=3,1,2" "Reassign to 3, 1, 2"
 move "elect preferred orders-0" "Elect the preferred leader"
 move "elect unclean orders-0" "Force an unclean election"
 goal "Broker 3 leads" "orders-0 leader=3"
 goal "All three are in sync" "orders-0 isr-size=3"
+goal never "Every broker keeps running" "b1 state=stopping or b1 state=down"
 hint "The first broker of the assignment is the preferred leader."
 hint "A new order changes who is preferred. It takes an election to change who leads."
 solution "reassign orders-0 replicas=3,1,2; run 1s; elect preferred orders-0; run 1s"

@@ -17,6 +17,7 @@ begin
 challenge "Make a record vanish that the consumer has read." "Broker 3 is down, and has missed record B. An unclean election lets any live replica lead a partition that has no leader." shortest=true
 move "crash b1" "Crash broker 1" limit=1
 move "crash b2" "Crash broker 2" limit=1
+move "isolate b3" "Isolate broker 3" limit=1
 move "start b3" "Start broker 3" limit=1
 move "elect unclean orders-0" "Force an unclean election"
 goal "Broker 3 leads" "orders-0 leader=3"

@@ -16,14 +16,14 @@ run until b3 state=running
 begin
 challenge "Restart broker 2 within 45 seconds, without stopping writes." "Broker 3 has just been restarted, and its port is open. Writes need two replicas in sync. Broker 2 has a slow disk."
 move "stop b2" "Shut down broker 2" limit=1
-move "crash b2" "Kill broker 2" limit=1
+move "crash b2" "Crash broker 2" limit=1
 move "start b2" "Start broker 2"
 goal "Broker 2 has been restarted" "b2 restarts=1.."
 goal "All three are in sync" "orders-0 isr-size=3 and b2 state=running"
 goal never "Never fewer than two running replicas are in sync" "orders-0 isr-size=0..1 or b2 state=down and orders-0 isr=1,2"
 goal never "It takes at most 45 seconds" "time at=45s.."
 hint "Broker 3 runs, but is it in sync yet?"
-hint "A broker that is killed reads its log back before it serves again."
+hint "A broker that has crashed reads its log back before it serves again."
 solution "run 10s; stop b2; run 5s; start b2; run 10s"
 trap "stop b2; run 5s; start b2"
 trap "run 10s; crash b2; start b2"

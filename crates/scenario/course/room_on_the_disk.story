@@ -12,6 +12,7 @@ challenge "Keep the disks from filling up, and keep the newest 3 MB." "Each disk
 move "config topic orders retention.bytes=1000000" "Set retention.bytes to 1 MB" limit=1
 move "config topic orders retention.bytes=3000000" "Set retention.bytes to 3 MB" limit=1
 move "config topic orders retention.bytes=10000000" "Set retention.bytes to 10 MB" limit=1
+move "config topic orders retention.ms=1000" "Set retention.ms to 1 second" limit=1
 move "config topic orders segment.bytes=1048576" "Set segment.bytes to 1 MB" limit=1
 goal "All twelve records are acknowledged" "producer acknowledged=14"
 goal "The log has at least 3 MB" "orders-0 size=3MB.."

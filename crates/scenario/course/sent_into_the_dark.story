@@ -13,9 +13,11 @@ challenge "Lose a record that no broker has ever seen." "The producer uses acks=
 move "produce orders value=new" "Send a record" limit=1
 move "crash b1" "Crash broker 1" limit=1
 move "crash b2" "Crash broker 2" limit=1
+move "crash b3" "Crash broker 3" limit=1
 goal "The producer reports success" "producer acknowledged=2.."
 goal "The record is lost" "producer lost=1.."
 goal never "No broker ever has it" "b1.orders-0 contains=new or b2.orders-0 contains=new"
+goal never "At most one broker goes down" "b1 state=down and b2 state=down or b1 state=down and b3 state=down or b2 state=down and b3 state=down"
 hint "With acks=0 the producer reports success as soon as the record is on its way."
 hint "Send, wait 0.1 seconds, and crash the broker that the record is travelling to."
 solution "produce orders value=new; run 100ms; crash b1; run 15s"

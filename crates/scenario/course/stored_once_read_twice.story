@@ -13,7 +13,9 @@ run until billing.orders-0 saved=1
 begin
 challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer, app, commits its position to its group every 5 seconds. After a restart it needs up to 15 seconds to read again." shortest=true
 move "produce orders value=new" "Send a record" limit=1
+move "stop app" "Shut down the consumer" limit=1
 move "crash app" "Crash the consumer" limit=1
+move "crash b1" "Crash broker 1" limit=1
 move "start app" "Start the consumer" limit=1
 goal "The application gets a record twice" "app duplicated=1.."
 hint "After a restart, a consumer goes on from its group's committed offset."

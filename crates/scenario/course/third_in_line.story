@@ -7,13 +7,16 @@ settle
 run 6s
 
 begin
-challenge "Make broker 3 the leader, with a follower in sync." "The partition's list of brokers is 1, 2, 3. After each move, let a few seconds pass to see what it does." shortest=true
+challenge "Make broker 3 the leader, with a follower in sync." "The partition's list of brokers is 1, 2, 3. After each move, let it run to see what it does." shortest=true
 move "stop b1" "Shut down broker 1"
 move "stop b2" "Shut down broker 2"
+move "stop b3" "Shut down broker 3"
 move "start b1" "Start broker 1"
 move "start b2" "Start broker 2"
+move "start b3" "Start broker 3"
 goal "Broker 3 leads" "orders-0 leader=3"
 goal "At least two brokers are in sync" "orders-0 isr-size=2.."
+goal never "There is always a leader" "orders-0 leader=none"
 hint "When the leader goes, the first in-sync broker of the list takes over."
 hint "Broker 3 gets its turn only when brokers 1 and 2 are both away."
 hint "A broker that comes back follows. Shut down both, then start one of them again."

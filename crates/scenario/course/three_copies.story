@@ -1,22 +1,28 @@
-# Only the leader takes a write, and followers fetch it.
+# Only the leader takes a write, and followers fetch it, also those that were away.
 cluster brokers=3
 topic orders assignment=2,3,1 min.insync.replicas=2
 producer producer
 produce orders value=old
 settle
 run 6s
+stop b3
+run until b3 state=down
+run 10s
 consume orders-0
 run until consumer received=1
 
 begin
-challenge "Get a new record onto all three brokers." "A test client, called admin, sends it once to the broker that you choose. Make a move, then let time run." shortest=true
-move "request produce b1 orders-0 value=new" "Send to broker 1"
-move "request produce b2 orders-0 value=new" "Send to broker 2"
-move "request produce b3 orders-0 value=new" "Send to broker 3"
+draw offsets followers roles producer consumer fetches high-watermark isr
+challenge "Get a new record onto all three brokers." "Broker 3 is switched off. Make your moves, and then press Let it run." shortest=true
+move "produce orders value=new" "Send a record to the leader" limit=1
+move "request produce b1 orders-0 value=new as=to-one" "Send a copy to broker 1" limit=1
+move "request produce b3 orders-0 value=new as=to-three" "Send a copy to broker 3" limit=1
+move "start b3" "Start broker 3" limit=1
 goal "All three brokers have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new and b3.orders-0 contains=new"
-goal "The consumer reads it" "consumer received=2.."
+goal never "No broker turns a record away" "to-one error=NOT_LEADER_OR_FOLLOWER or to-three error=NOT_LEADER_OR_FOLLOWER or to-three error=disconnected"
 hint "You need to send it only once. The brokers do the rest."
-hint "Only the leader takes new records. Look for the star."
-solution "request produce b2 orders-0 value=new; run 1s"
-trap "request produce b1 orders-0 value=new; request produce b3 orders-0 value=new"
-closing "Only the leader takes a write, and the followers fetch it from there. A follower refuses it with NOT_LEADER_OR_FOLLOWER, and a real producer then asks who leads."
+hint "A follower fetches what it has missed, as soon as it runs."
+solution "produce orders value=new; start b3; run 5s"
+trap "produce orders value=new; request produce b1 orders-0 value=new as=to-one; start b3"
+trap "produce orders value=new"
+closing "Only the leader takes a write. The followers fetch it from there, and one that was away fetches all that it has missed."

@@ -11,6 +11,7 @@ run until consumer received=1
 begin
 challenge "Send one record, and have it stored twice." "The producer uses acks=all and retries, but idempotence is off." shortest=true
 move "produce orders value=new" "Send a record" limit=1
+move "crash b1" "Crash broker 1" limit=1
 move "lose producer>b1" "Lose the producer's next request" limit=1
 move "lose b1>producer" "Lose the next answer to the producer" limit=1
 move "lose b1>consumer" "Lose the next answer to the consumer" limit=1

@@ -17,6 +17,7 @@ move "elect preferred orders-0" "Elect the preferred leader" limit=1
 move "reassign orders-0 replicas=1,4" "Reassign to 1, 4" limit=1
 goal "The producer is told that a new record is written" "producer acknowledged=2.."
 goal "Two brokers have it" "b1.orders-0 contains=new and b4.orders-0 contains=new"
+goal never "Writes always need two copies" "b1 AtMinIsrPartitionCount=1 and orders-0 isr-size=1 or b1 AtMinIsrPartitionCount=0 UnderMinIsrPartitionCount=0"
 hint "Waiting does not help: Kafka never moves a copy to another broker by itself."
 hint "Give broker 4 a replica. It joins the ISR when it has caught up."
 solution "reassign orders-0 replicas=1,4; run 2s; produce orders value=new; run 2s"

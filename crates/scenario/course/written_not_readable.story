@@ -9,8 +9,11 @@ consume orders-0
 run until consumer received=1
 
 begin
+draw offsets followers roles producer consumer fetches high-watermark isr
 challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the cluster first. A frozen one only stops answering." shortest=true
 move "produce orders value=new" "Send a record" limit=1
+move "pause b1" "Freeze broker 1" limit=1
+move "pause b2" "Freeze broker 2" limit=1
 move "pause b3" "Freeze broker 3" limit=1
 move "stop b3" "Shut down broker 3" limit=1
 goal "Brokers 1 and 2 have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new"

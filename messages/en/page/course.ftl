@@ -40,3 +40,18 @@ storageProblems =
         saved.
     .refused = This browser refuses to store your progress. It lasts until you leave this page.
 backUp = Back it up and start saving again
+chapter = Chapter { $number }: { $title }
+keep = Three things to keep
+comesNext = In the next chapter: { $summary }
+nextChapter = On to chapter { $number }: { $title }
+tryFreely = Try it in free play
+allLevels = All levels
+checkCluster = Check your own cluster
+takeHome = The settings to take home
+settings =
+    .copies = For each topic. One broker can be away, and two copies are left.
+    .minimum = For each topic. Kafka's default is 1, with which acks=all can mean a single copy.
+    .unclean = For each topic, and the default. A replica that lacks committed records does not take over.
+    .acks = For each producer, and the default. It waits for every in-sync replica.
+    .idempotence = For each producer, and the default. A retry is not stored twice.
+    .racks = For each broker: its zone. Kafka then spreads the copies of new topics over the zones.

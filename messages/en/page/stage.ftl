@@ -140,6 +140,7 @@ readMark =
     .missed = never seen
     .stored = { "" }
 send = Send a record
+sendBriefly = Send
 loseAnswer = Lose the answer
 loseAnswerHint = Sends a record, and loses the leader’s answer on its way back
 waitFor = and wait for

@@ -26,16 +26,12 @@ bestKnown = La mejor marca conocida es { $moves }.
 isFewest = Una búsqueda no halló un camino más corto.
 # en: 91f95a59
 solutionWasShown = Meta alcanzada. Una solución mostrada no cuenta: empieza de nuevo para resolverlo tú.
-# en: 24e0baaf
-failed = Este intento ya no puede alcanzar la meta. Deshaz una jugada o empieza de nuevo.
 # en: cfb26f31
 time = Tiempo
 # en: 14790aee
 timeIsPaused = El tiempo está parado hasta que lo dejes correr.
 # en: 1c1e89fa
 nothingHappens = En el próximo minuto solo hay latidos y fetches vacíos. Haz una jugada, o espera.
-# en: 4d81ecca
-atRest = El clúster está en reposo, y la meta no se ha alcanzado. Haz una jugada, o deshaz una.
 # en: 3649c03c
 moveUnavailable = Esa jugada está agotada, o ahora no es posible. Un broker tarda unos segundos en apagarse o arrancar.
 # en: 6bbea6aa
@@ -52,8 +48,6 @@ waitFor = Esperar { DURATION($micros) }
 elapsed = { $seconds } s
 # en: 610d5e55
 startTest = Ponerlo a prueba
-# en: 19c5aa71
-testIsRunning = La prueba aún no ha terminado. Deja correr el tiempo hasta que aparezca el veredicto.
 # en: 1e9d2717
 hint = Dame una pista
 # en: ae98775f
@@ -64,3 +58,26 @@ showSolution = Ver una solución
 replayOwnSolution = Ver mi solución
 # en: 0deac7c2
 solution = Una solución
+# en: a70f5d95
+tryAgain = Intentarlo de nuevo
+# en: 862e29a5
+solutionIsOutdated = Este reto ha cambiado, y tu solución guardada ya no lo resuelve. Sigue marcado como hecho.
+# en: 96ff53cd
+outcomes =
+    .failed = Este intento ya no puede alcanzar el objetivo.
+    .rests = Aún no. Esperar no lo cambiará.
+    .unknown = Aún no. Esta ejecución tiene demasiada actividad para mirar lejos, así que con más tiempo podría cambiar.
+# en: 5ac7110e
+notMet = No se cumple: «{ $goal }».
+# en: f9380a7b
+earlier = A los { $seconds } s:
+# en: 85bed4cb
+nothingSent = No se ha enviado ningún registro nuevo.
+# en: 22374e36
+aboutMove =
+    .made = Tu jugada «{ $move }» lo ha impedido.
+    .unmade = No has hecho la jugada «{ $move }».
+# en: 863c65f8
+watchSlowly = Verlo despacio
+# en: 882f4179
+askWhy = Todas las causas

@@ -58,3 +58,27 @@ storageProblems =
     .refused = Este navegador se niega a guardar tu progreso. Dura hasta que salgas de esta página.
 # en: c184dcf1
 backUp = Hacer una copia y volver a guardar
+# en: f943b31e
+chapter = Capítulo { $number }: { $title }
+# en: dea2a357
+keep = Tres cosas para recordar
+# en: 4696807d
+comesNext = En el próximo capítulo: { $summary }
+# en: 396473f3
+nextChapter = Al capítulo { $number }: { $title }
+# en: e8c24dbe
+tryFreely = Pruébalo en el modo libre
+# en: 822d4901
+allLevels = Todos los niveles
+# en: 239c952d
+checkCluster = Revisa tu propio clúster
+# en: ce7d55ca
+takeHome = Los ajustes que conviene llevarse
+# en: e6816bd0
+settings =
+    .copies = En cada topic. Puede faltar un broker, y quedan dos copias.
+    .minimum = En cada topic. El valor por defecto de Kafka es 1, con el que acks=all puede significar una sola copia.
+    .unclean = En cada topic, y es el valor por defecto. Una réplica sin todos los registros confirmados no toma el relevo.
+    .acks = En cada productor, y es el valor por defecto. Espera a todas las réplicas sincronizadas.
+    .idempotence = En cada productor, y es el valor por defecto. Un reintento no se guarda dos veces.
+    .racks = En cada broker: su zona. Kafka reparte entonces las copias de los topics nuevos entre las zonas.

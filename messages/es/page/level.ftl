@@ -17,3 +17,5 @@ solved = Resuelto. La búsqueda no encontró pérdidas, y las escrituras siguen 
 # en: ed16450d
 closingRemark = Con dos copias sincronizadas en cada ack, un disco perdido deja una que puede liderar. Si hay también
     caídas, tres fallos rompen incluso estos ajustes: pruébalo en Examinar › Cambiar, “¿Pueden mis ajustes perder un registro?”.
+# en: 9b0082c5
+finish = Terminar el curso

@@ -186,6 +186,8 @@ readMark =
     .stored = { "" }
 # en: b4a87ab3
 send = Enviar registro
+# en: e79cc93b
+sendBriefly = Enviar
 # en: d3ce3ac5
 loseAnswer = Perder respuesta
 # en: 2f298c15

@@ -26,16 +26,12 @@ bestKnown = 已知最好成绩是 { $moves } 步。
 isFewest = 搜索没有找到更短的办法。
 # en: 91f95a59
 solutionWasShown = 目标已达成。演示的解法不计入成绩：重新开始，自己来解。
-# en: 24e0baaf
-failed = 这次尝试已无法达成目标。撤销一步，或重新开始。
 # en: cfb26f31
 time = 时间
 # en: 14790aee
 timeIsPaused = 在你让它流逝之前，时间是静止的。
 # en: 1c1e89fa
 nothingHappens = 接下来一分钟只有心跳和空闲拉取。走一步，或者等待。
-# en: 4d81ecca
-atRest = 集群已平静下来，目标尚未达成。再走一步，或撤销一步。
 # en: 3649c03c
 moveUnavailable = 这一步已用完，或者现在不能走。Broker 关闭或启动需要几秒钟。
 # en: 6bbea6aa
@@ -52,8 +48,6 @@ waitFor = 等待 { DURATION($micros) }
 elapsed = { $seconds } s
 # en: 610d5e55
 startTest = 接受检验
-# en: 19c5aa71
-testIsRunning = 检验还没有结束。让时间继续，直到出现结论。
 # en: 1e9d2717
 hint = 给我提示
 # en: ae98775f
@@ -64,3 +58,26 @@ showSolution = 演示一种解法
 replayOwnSolution = 重放我的解法
 # en: 0deac7c2
 solution = 一种解法
+# en: a70f5d95
+tryAgain = 再试一次
+# en: 862e29a5
+solutionIsOutdated = 这个挑战已有改动，你保存的解法不再能通过。完成标记仍然保留。
+# en: 96ff53cd
+outcomes =
+    .failed = 这次尝试已无法达成目标。
+    .rests = 还没达成。继续等待也不会改变。
+    .unknown = 还没达成。这次运行太繁忙，无法推算很远，所以再等一等仍可能改变。
+# en: 5ac7110e
+notMet = 未达成：“{ $goal }”。
+# en: f9380a7b
+earlier = 在 { $seconds } s 时：
+# en: 85bed4cb
+nothingSent = 还没有发送新记录。
+# en: 22374e36
+aboutMove =
+    .made = 你的操作“{ $move }”使它无法达成。
+    .unmade = 你还没有执行“{ $move }”。
+# en: 863c65f8
+watchSlowly = 慢速观看
+# en: 882f4179
+askWhy = 全部原因

@@ -58,3 +58,27 @@ storageProblems =
     .refused = 这个浏览器拒绝保存你的进度。离开本页后进度就会消失。
 # en: c184dcf1
 backUp = 备份并重新开始保存
+# en: f943b31e
+chapter = 第 { $number } 章：{ $title }
+# en: dea2a357
+keep = 要记住的三件事
+# en: 4696807d
+comesNext = 下一章：{ $summary }
+# en: 396473f3
+nextChapter = 进入第 { $number } 章：{ $title }
+# en: e8c24dbe
+tryFreely = 在自由探索中试试
+# en: 822d4901
+allLevels = 全部关卡
+# en: 239c952d
+checkCluster = 检查你自己的集群
+# en: ce7d55ca
+takeHome = 可以带走的配置
+# en: e6816bd0
+settings =
+    .copies = 用于每个主题。一个 Broker 不在时，仍有两个副本。
+    .minimum = 用于每个主题。Kafka 的默认值是 1，此时 acks=all 可能只意味着一个副本。
+    .unclean = 用于每个主题，也是默认值。缺少已提交记录的副本不会接任。
+    .acks = 用于每个生产者，也是默认值。它会等待所有同步副本。
+    .idempotence = 用于每个生产者，也是默认值。重试不会被存储两次。
+    .racks = 用于每个 Broker：它所在的可用区。Kafka 会把新主题的副本分散到各可用区。

@@ -182,6 +182,8 @@ readMark =
     .stored = { "" }
 # en: b4a87ab3
 send = 发送一条记录
+# en: e79cc93b
+sendBriefly = 发送
 # en: d3ce3ac5
 loseAnswer = 丢掉响应
 # en: 2f298c15

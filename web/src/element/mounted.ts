@@ -88,7 +88,7 @@ export class MountedPlayground implements MountedElement {
     if (isFullPlayground) void this.#loader.loadEngine();
     // A page in a frame stores nothing, like an embed.
     this.#storage = isFullPlayground && window === window.top ? tabStorage : noStorage;
-    this.#history = new PageHistory(host, this.open, signal);
+    this.#history = new PageHistory(host, this.#openEntry, signal);
     this.#syncAddress = createAddressSync(host, this.#history, signal);
     watchInlineStory(host, this.open, signal);
 
@@ -106,7 +106,7 @@ export class MountedPlayground implements MountedElement {
       document.documentElement.lang = language.tag;
       document.title = pageWords.documentTitle;
     }
-    this.open();
+    this.#openEntry();
   }
 
   get position() {
@@ -178,6 +178,13 @@ export class MountedPlayground implements MountedElement {
   /** Opens what the element should show: work saved before a reload, else a link, else what its attributes name. */
   readonly open = (): void => inLanguage(this.#language, () => this.#open());
 
+  /** Like `open`, and shows the page of the course that was open in this entry of the browser's history. */
+  readonly #openEntry = (): void => {
+    const { coursePage } = this.#history.entryState;
+    if (typeof coursePage === 'string') this.#queuedIntents.push({ kind: 'learn', page: coursePage });
+    this.open();
+  };
+
   #open(): void {
     this.#history.isOpening = true;
     const { privateLink, clusterOpen } = this.#history.entryState;
@@ -218,7 +225,7 @@ export class MountedPlayground implements MountedElement {
     setLanguage(this.#language);
     const isFreePlay = this.#entry.opensFreePlay(this.#host);
     const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#host));
-    // The full page answers a wrong name with the list of levels. In an embed that dialog would cover the host's page.
+    // The full page answers a wrong name with the list of levels. An embed reports it to the host's author.
     const unknownLevel = level === null && !this.#isFullPage ? await findUnknownLevel(coursePage) : null;
     setLanguage(this.#language);
     if (loadNumber !== this.#latestLoad) return;
@@ -410,7 +417,7 @@ export class MountedPlayground implements MountedElement {
     this.store?.send(intent);
   };
 
-  /** The stage is read-only with minimal controls, in a challenge (which has buttons for its moves), and in a level. */
+  /** The stage is read-only with minimal controls and in a level. In a challenge it offers only the moves. */
   readonly #canActOnStage = (): boolean => {
     const { shownRun, story } = this.store?.state ?? initialState;
     return !this.#isMinimal && shownRun?.lesson !== 'challenge' && !story?.level;

@@ -13,6 +13,8 @@ interface EntryState {
   privateLink?: string | null;
   /** Whether the page "Your cluster" is open. */
   clusterOpen?: boolean;
+  /** The page of the course that is open: '' for its list, or the name of a chapter. */
+  coursePage?: string | null;
   /**
    * Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does
    * not.
@@ -54,7 +56,7 @@ export class PageHistory {
     for (const parameter of PARAMETERS) address.searchParams.delete(parameter);
     if (name !== null) address.searchParams.set('story', name);
     if (level) address.searchParams.set('learn', level);
-    this.#write('pushState', address, { privateLink: null, clusterOpen: false, entryId: null });
+    this.#write('pushState', address, { privateLink: null, clusterOpen: false, coursePage: null, entryId: null });
   }
 
   replaceLink(link: string): void {
@@ -83,8 +85,9 @@ export class PageHistory {
   }
 
   #write(method: 'pushState' | 'replaceState', address: URL, change: EntryState = {}): void {
-    const { privateLink, clusterOpen } = this.entryState;
-    const hasStateToWrite = privateLink || clusterOpen || Object.values(change).some(Boolean);
+    const { privateLink, clusterOpen, coursePage = null } = this.entryState;
+    const isOtherPage = change.coursePage !== undefined && change.coursePage !== coursePage;
+    const hasStateToWrite = privateLink || clusterOpen || isOtherPage || Object.values(change).some(Boolean);
     if (!this.#element.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
     try {
       history[method]({ ...history.state, ...change }, '', address);

@@ -28,7 +28,10 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   const intents: PictureIntents = {
     send: (intent) => store.send(intent),
     openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
-    openMenu: (entity, at) => store.send(canAct() ? { kind: 'menu', target: entity, at } : { kind: 'select', entity }),
+    openMenu: (entity, at) => {
+      const hasMenus = canAct() || store.lessonStage.moves !== undefined;
+      store.send(hasMenus ? { kind: 'menu', target: entity, at } : { kind: 'select', entity });
+    },
     setViewport: (stage) => updateViewports({ stage }),
     download: store.download,
   };
@@ -59,7 +62,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
       overview = null;
       if (wantsOverview) void loadOverview();
     }
-    const frame = frameOf(state, state.shownRun, canAct());
+    const frame = { ...frameOf(state, state.shownRun, canAct()), ...store.lessonStage };
     stage.placeLists(state.internals ? root.querySelector('.internals-lists') : null);
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then

@@ -1,6 +1,25 @@
 // The course's chapters and levels, which the build generates (tools/course.mjs). The page loads this file on demand.
 
 import generated from '../../engine/course.json';
+import type { Question } from './view';
+
+/**
+ * A question of *Why*. One about a record may leave out its number `n`, and then means the newest one sent. The kinds
+ * `made` and `unmade` ask instead which move rules a part of the goal out, or is missing for it.
+ */
+export interface GoalQuestion {
+  kind: Question['kind'] | 'made' | 'unmade';
+  /** The moves that `made` and `unmade` are about. Default: all. */
+  lines?: string[];
+  /** How many steps of the answer are told. */
+  steps?: number;
+  producer?: string;
+  n?: number;
+  /** Keeps to what the answer says about this broker. */
+  about?: number;
+  /** Asks it so many seconds after a caption of the challenge's ending, and not where the try ends. */
+  during?: { caption: string; seconds: number };
+}
 
 export interface Level {
   /**
@@ -15,11 +34,16 @@ export interface Level {
   text: string | null;
   /** Whether the story asks the learner to predict something. */
   asks: boolean;
+  /** For each part of a challenge's goal: the questions whose answers say why it is not met. */
+  why?: GoalQuestion[][];
 }
 
 export interface Chapter {
+  name: string;
   title: string;
   summary: string;
+  /** The three sentences that the chapter ends with. */
+  keep: string[];
   levels: Level[];
 }
 

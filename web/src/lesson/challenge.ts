@@ -3,20 +3,41 @@
 // moves to the test. The store holds the page's state; an intent is a user's request to it. `store.read` queries the
 // run; `store.withPlayer` moves playback.
 
-import type { Challenge, Verdict } from '../engine/view';
-import { letItRun, playFor, playToNextMoment } from '../model/playback/challenge_time';
+import { isStoryError } from '../engine/engine';
+import type { Challenge, Place, Verdict } from '../engine/view';
+import { Run } from '../model/run/run';
 import type { Intent } from '../model/store/intent';
 import type { ShownRun } from '../model/store/state';
+import type { Move } from '../model/subjects/moves';
 import { challengeWords as words } from '../text/labels/challenge';
+import { endOfWait, hurryTo, playToNextMoment } from './challenge_time';
 import type { LessonContext } from './lesson_context';
+import { durationOf, isDecided, lookAhead, type Outlook } from './outlook';
+import { type Reason, reasonFor } from './reason';
+
+/** The time on screen of *Let it run*, at most. */
+const RUN_WALL_MS = 1800;
+/** That of a wait grows with its length: 0.3 s for 0.1 s, 0.6 s for 1 s, 0.9 s for 10 s. */
+const waitWallMs = (micros: number) => Math.min(RUN_WALL_MS, 300 * Math.max(1, Math.log10(micros) - 4));
+
+/** How a try stands once time has run: the goal is reached, it is lost, or as `Outlook.kind` says. */
+export type Outcome = 'solved' | 'failed' | 'rests' | 'unknown';
 
 export class ChallengePlay {
   verdict: Verdict | null = null;
+  /** The moves at the position on screen. */
+  moves: readonly Move[] = [];
   /** Why the last button press did nothing. */
   notice = '';
   #lastJudgedAt: Pick<ShownRun, 'timeline' | 'position'> | null = null;
   /** While a wait (see `wait`) is playing: the model time at which it ends. */
   #waitEnd: number | null = null;
+  /** What *Let it run* last found, and the try that it holds for. */
+  #outlook: (Outlook & { tryKey: string }) | null = null;
+  #cachedReason: { verdict: Verdict; hasQuestions: boolean; reason: Reason | null } | null = null;
+  #solutionMicros: number | null = null;
+  /** By its text: whether a stored solution wins. */
+  readonly #checkedSolutions = new Map<string, boolean>();
   readonly #reportedSolutions = new Set<string>();
 
   constructor(
@@ -24,7 +45,7 @@ export class ChallengePlay {
     readonly challenge: Challenge,
   ) {}
 
-  /** Judges the goals at the position on screen. When that decides the challenge, pauses, and reports a solution. */
+  /** Judges the goals at the position on screen. When that solves the challenge, reports the solution. */
   update({ timeline, position }: ShownRun): void {
     const { store } = this.context;
     if (store.state.playing === null) this.#waitEnd = null;
@@ -32,10 +53,72 @@ export class ChallengePlay {
     if (this.#lastJudgedAt?.position !== position) this.notice = '';
     this.#lastJudgedAt = { timeline, position };
     const wasDecided = isDecided(this.verdict);
-    this.verdict = store.read((run) => run.session.judge(position));
-    if (!isDecided(this.verdict) || wasDecided) return;
-    if (store.state.playing === 'forwards') queueMicrotask(() => store.send({ kind: 'pause' }));
-    if (this.verdict?.solvedAt && this.isOwnWork) this.#reportSolution(this.verdict.moves);
+    const verdict = store.read((run) => run.session.judge(position));
+    this.verdict = verdict;
+    this.moves = this.challenge.moves.map(({ line, label }, index) => {
+      return { line, label, isAvailable: !isDecided(verdict) && verdict?.available[index] === true };
+    });
+    if (!isDecided(verdict) || wasDecided) return;
+    if (verdict?.solvedAt && this.isOwnWork) this.#reportSolution(verdict.moves);
+  }
+
+  /** Null while the try is open at the position on screen. */
+  get outcome(): Outcome | null {
+    if (this.verdict?.solvedAt) return 'solved';
+    const { shownRun, playing } = this.context.store.state;
+    if (this.verdict?.failed) return playing === null ? 'failed' : null;
+    const outlook = this.#outlook;
+    const isShown = playing === null && outlook?.place.position === shownRun?.position;
+    // A challenge with an ending is judged only by that.
+    if (!outlook || !isShown || outlook.tryKey !== this.#tryKey || this.challenge.ending !== null) return null;
+    return outlook.kind === 'decided' ? null : outlook.kind;
+  }
+
+  /** Changes with each move, undo and restart. */
+  get #tryKey(): string {
+    const { shownRun, currentBranch } = this.context.store.state;
+    return `${currentBranch} ${shownRun?.timeline.acts.map(({ position }) => position)}`;
+  }
+
+  /** Why the try has not reached the goal. Null while it is open, and when it is solved. */
+  get reason(): Reason | null {
+    const { verdict, outcome, context } = this;
+    if (verdict === null || outcome === null || outcome === 'solved') return null;
+    // The course, which has the questions, may arrive after the challenge.
+    const questions = context.goalQuestions();
+    const hasQuestions = questions !== null;
+    if (this.#cachedReason?.verdict !== verdict || this.#cachedReason.hasQuestions !== hasQuestions) {
+      const reason = context.store.read(
+        (run, { shownRun }) => shownRun && reasonFor(run, shownRun, verdict, questions),
+      );
+      this.#cachedReason = { verdict, hasQuestions, reason };
+    }
+    return this.#cachedReason.reason;
+  }
+
+  /** The shortest of the learner's stored solutions that wins. One for an earlier version of the level may not. */
+  get ownSolution(): string | undefined {
+    return this.context.progress()?.solutions.find(({ text }) => this.#wins(text))?.text;
+  }
+
+  #wins(userActsText: string): boolean {
+    const { store } = this.context;
+    const play = (story: string) => {
+      try {
+        const run = new Run(store.engine, story, userActsText);
+        const { place } = lookAhead(run, run.timeline.end, 0, false);
+        run.extendToPosition(place.position);
+        const isSolved = Boolean(run.session.judge(place.position)?.solvedAt);
+        run.free();
+        return isSolved;
+      } catch (error) {
+        if (isStoryError(error)) return false;
+        throw error;
+      }
+    };
+    const wins = this.#checkedSolutions.get(userActsText) ?? store.read((run) => play(run.story)) ?? false;
+    this.#checkedSolutions.set(userActsText, wins);
+    return wins;
   }
 
   /**
@@ -52,6 +135,7 @@ export class ChallengePlay {
     const text = store.read((run) => run.session.userActsText()) ?? '';
     if (this.#reportedSolutions.has(text)) return;
     this.#reportedSolutions.add(text);
+    this.#checkedSolutions.set(text, true);
     this.context.recordProgress({ done: true, solutions: [{ text, moves }] });
     const detail = { moves, fewest: this.challenge.fewest, solution: text };
     // A listener may call methods of the element, so the event is dispatched only after the page has been drawn.
@@ -59,13 +143,14 @@ export class ChallengePlay {
   }
 
   /**
-   * Turns *Next* into one step and *Play* into letting time run, and keeps menus from opening. Returns whether it took
-   * the intent.
+   * Turns *Next* into one step, *Play* into letting time run, and a press on the stage into a move. Returns whether it
+   * took the intent.
    */
   intercept(intent: Intent): boolean {
     if (intent.kind === 'next') this.oneStep();
     else if (intent.kind === 'play' && intent.direction === 'forwards') this.letItRun();
-    else return intent.kind === 'menu' && intent.target !== null;
+    else if (intent.kind === 'act') this.move(intent.line);
+    else return false;
     return true;
   }
 
@@ -92,9 +177,36 @@ export class ChallengePlay {
     this.letItRun();
   }
 
+  /** Plays to the verdict, or to where the moves have had their effect. After a verdict, time simply goes on. */
   letItRun(): void {
     this.#waitEnd = null;
-    this.context.store.withPlayer(letItRun);
+    this.context.store.withPlayer((presenter, player) => {
+      const { run, shownRun } = presenter;
+      if (run === null || shownRun === null) return;
+      if (isDecided(run.session.judge(shownRun.position))) return player.play('forwards');
+      this.#solutionMicros ??= durationOf(run, this.challenge.solution);
+      const outlook = lookAhead(run, shownRun, this.#solutionMicros, this.hasEndingStarted);
+      this.#outlook = { ...outlook, tryKey: this.#tryKey };
+      hurryTo(presenter, player, outlook.place, RUN_WALL_MS);
+    });
+  }
+
+  /** Plays the try again at the usual pace, from its first move to the place on screen. */
+  watchSlowly(): void {
+    this.context.store.withPlayer(({ shownRun }, player) => {
+      if (shownRun === null) return;
+      const { position, time, timeline } = shownRun;
+      const start: Place = timeline.acts.find(({ byHand }) => byHand) ?? timeline.begin;
+      player.goTo({ position: start.position, time: start.time });
+      player.playTo({ position, time });
+    });
+  }
+
+  /** Shows the whole chain of causes in *Why*. */
+  askWhy({ question, place }: Reason): void {
+    const { store } = this.context;
+    store.send({ kind: 'go', position: place.position, time: place.time });
+    if (question !== null) store.send({ kind: 'ask', question });
   }
 
   oneStep(): void {
@@ -109,8 +221,11 @@ export class ChallengePlay {
     const { store } = this.context;
     const now = store.state.shownRun?.time ?? 0;
     const end = (this.#waitEnd ?? now) + micros;
-    const waitMicros = Math.round(end - now);
-    store.withPlayer((presenter, player) => playFor(presenter, player, waitMicros, store.state.reducedMotion));
+    store.withPlayer((presenter, player) => {
+      const { run, shownRun } = presenter;
+      if (run === null || shownRun === null) return;
+      hurryTo(presenter, player, endOfWait(run, shownRun, Math.round(end)), waitWallMs(end - now));
+    });
     this.#waitEnd = store.state.playing === null ? null : end;
   }
 
@@ -140,6 +255,3 @@ export class ChallengePlay {
     this.context.redraw();
   }
 }
-
-/** Whether the challenge is solved, or can no longer be solved. */
-export const isDecided = (verdict: Verdict | null) => verdict !== null && (verdict.solvedAt !== null || verdict.failed);

@@ -7,12 +7,16 @@ import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, Verdict } from '../engine/view';
 import type { ShownRun } from '../model/store/state';
+import type { Move } from '../model/subjects/moves';
 import { withTerms } from '../panel/terms';
+import type { Term } from '../text/glossary';
 import { challengeWords as words } from '../text/labels/challenge';
 import { pageWords } from '../text/labels/page';
 import { formatDuration } from '../text/phrases';
 import { formatSeconds } from '../text/quantity';
-import { type ChallengePlay, isDecided } from './challenge';
+import type { ChallengePlay } from './challenge';
+import { isDecided } from './outlook';
+import type { Reason } from './reason';
 
 const WAIT_BUTTON_MICROS = [100_000, 1_000_000, 10_000_000];
 
@@ -29,52 +33,77 @@ export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigatio
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${withGlossaryTerms(challenge.text)}</p>
-      <p class="now">${notice || statusLine(play, shownRun) || words.timeIsPaused}</p>
+      <p class="now">${notice || statusLine(shownRun) || words.timeIsPaused}</p>
     </section>
-    <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
-      ${goalList(play, verdict)} ${moveButtons(play, verdict)}
+    <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}
+      data-outcome=${play.outcome ?? nothing}>
+      <div class="play">
+        ${goalList(play, verdict)} ${moveButtons(play, verdict)} ${timeControls(play, shownRun)}
+        ${outcomeView(play, verdict, shownRun)}
+      </div>
       <div class="lesson-help">${hintsAndHelp(play, verdict)}${navigation}</div>
-    </section>
-    ${timeControls(play, shownRun)}`;
+    </section>`;
 }
 
 /**
  * After a move the caption is the engine's narration of it. Only its headline is shown, since the rest assumes free
  * play.
  */
-function statusLine({ context, challenge, verdict }: ChallengePlay, { caption, narration }: ShownRun): unknown {
-  const hasStoppedForIdleness = context.store.state.idleNotice !== null;
-  const isStuck = hasStoppedForIdleness && !isDecided(verdict) && challenge.ending === null;
-  const storyText = narration === null ? (caption?.text ?? '') : '';
-  const text = isStuck ? words.atRest : storyText;
+function statusLine({ caption, narration }: ShownRun): unknown {
+  const text = narration === null ? (caption?.text ?? '') : '';
   return caption === null ? text : html`<b>${caption.headline}</b> ${withGlossaryTerms(text)}`;
 }
 
-function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, failed }: Verdict): TemplateResult {
-  const { goals, closing: closingRemark, ending } = play.challenge;
-  const isSolved = solvedAt !== null;
-  const isCourseLevel = play.context.progress() !== null;
+function goalList({ challenge }: ChallengePlay, { parts, failed }: Verdict): TemplateResult {
   const goalItem = (text: string, index: number) => {
     // A goal that is still open after a failed ending can no longer be reached.
-    const isMissed = failed && ending !== null && goalStates[index] === 'open';
-    const state = isMissed ? 'broken' : (goalStates[index] ?? 'open');
+    const isMissed = failed && challenge.ending !== null && parts[index] === 'open' && !parts.includes('broken');
+    const state = isMissed ? 'broken' : (parts[index] ?? 'open');
     const stateName = html`<span class="unseen">${words.goalStates[state]} </span>`;
     return html`<li data-state=${state}><i aria-hidden="true"></i><span>${stateName}${text}</span></li>`;
   };
-  const score = `${words.solvedIn({ moves })} ${comparedWithFewest(play.challenge, moves)}`.trim();
-  const solvedText = () => (play.isOwnWork ? score : words.solutionWasShown);
-  const outcome = isSolved ? solvedText() : failed && words.failed;
-  const news = isSolved ? 'solved' : 'failed';
-  return html`<div class="goal" data-news=${outcome ? news : nothing}>
+  return html`<div class="goal">
     <h3>${words.goal}</h3>
-    <div role="status" aria-atomic="false">
-      <ul>${goals.map(goalItem)}</ul>
-      ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
-      ${!outcome && play.hasEndingStarted ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
-      ${isSolved && closingRemark ? html`<p class="closing">${withGlossaryTerms(closingRemark)}</p>` : nothing}
-    </div>
-    ${isSolved && isCourseLevel ? actionButton(pageWords.nextLevel, 'primary', play.context.openNextLevel) : nothing}
+    <ul aria-live="polite">${challenge.goals.map(goalItem)}</ul>
   </div>`;
+}
+
+/** The verdict with its closing remark or its reason, and what can be done next. */
+function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun): TemplateResult {
+  const { outcome, reason, challenge, context } = play;
+  const isSolved = outcome === 'solved';
+  const score = `${words.solvedIn({ moves })} ${comparedWithFewest(challenge, moves)}`.trim();
+  const solvedText = play.isOwnWork ? score : words.solutionWasShown;
+  const headline = outcome && (isSolved ? solvedText : words.outcomes[outcome]);
+  const hasNextLevel = isSolved && context.progress() !== null;
+  // The live region is always there, so that screen readers notice what it gets.
+  return html`<div class="outcome" data-news=${outcome ? `${outcome} ${shownRun.position}` : nothing}>
+    <div role="status">
+      ${headline && html`<p class="verdict">${headline}</p>`}
+      ${isSolved && challenge.closing ? html`<p class="closing">${withGlossaryTerms(challenge.closing)}</p>` : nothing}
+      ${reason && reasonView(challenge, reason, shownRun)}
+    </div>
+    <div class="outcome-links">
+      ${reason ? undoButton(play) : nothing}
+      ${outcome && moves > 0 ? actionButton(words.watchSlowly, 'plain', () => play.watchSlowly()) : nothing}
+      ${reason?.question ? actionButton(words.askWhy, 'plain', () => play.askWhy(reason)) : nothing}
+    </div>
+    ${hasNextLevel ? actionButton(pageWords.nextLevel, 'primary', context.openNextLevel) : nothing}
+  </div>`;
+}
+
+/** It stands below the reason while there is one, and otherwise with the hints. */
+function undoButton({ context: { store } }: ChallengePlay): TemplateResult {
+  return actionButton(pageWords.undo, 'plain', () => store.send({ kind: 'undo' }), store.state.actToUndo !== null);
+}
+
+function reasonView({ goals }: Challenge, { goal, sentences, place }: Reason, { position, timeline }: ShownRun) {
+  const seconds = formatSeconds(place.time - timeline.begin.time);
+  const when = place.position < position ? words.earlier({ seconds }) : '';
+  const markedTerms = new Set<Term>();
+  const item = (sentence: string) => html`<li>${withTerms(sentence, markedTerms)}</li>`;
+  return html`<div class="reason"><p><b>${words.notMet({ goal: goals[goal] ?? '' })}</b> ${when}</p>
+    <ul>${guard([sentences], () => sentences.map(item))}</ul></div>`;
 }
 
 /**
@@ -88,41 +117,37 @@ function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | n
 }
 
 function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
-  const { challenge } = play;
-  const { ending } = challenge;
-  const isOver = isDecided(verdict);
-  const moveButton = ({ label, line }: Challenge['moves'][number], index: number) => {
-    const isEnabled = !isOver && verdict.available[index] === true;
-    const onClick = () =>
-      isEnabled ? play.move(line) : play.showNotice(isOver ? words.failed : words.moveUnavailable);
-    // A no-break space keeps "broker" and its number on one line.
-    return html`<button type="button" class="move" aria-disabled=${!isEnabled}
-      @click=${onClick}>${label.replace(/ (?=\d+$)/, '\u00a0')}</button>`;
+  const moveButton = ({ label, line, isAvailable }: Move) => {
+    const refusal = isDecided(verdict) ? words.outcomes.failed : words.moveUnavailable;
+    // A no-break space keeps "broker" and its number on one line. A setting's name may break after its dots.
+    const parts = label.replace(/ (?=\d+$)/, '\u00a0').split(/(?<=[a-z]\.)(?=[a-z])/);
+    return html`<button type="button" class="move" aria-disabled=${!isAvailable}
+      @click=${() => (isAvailable ? play.move(line) : play.showNotice(refusal))}
+      >${parts.map((part) => html`${part}<wbr />`)}</button>`;
   };
-  const canStartEnding = !isOver && !play.hasEndingStarted;
-  const finishButton =
-    ending && actionButton(words.startTest, 'move finish', () => play.playLines(ending), canStartEnding);
-  return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${verdict.solvedAt !== null}>
+  return html`<div class="moves" role="group" aria-label=${words.moves}>
     <h3>${words.moves}</h3>
-    <div>
-      ${challenge.moves.map(moveButton)}${finishButton}
-    </div>
-    <p class="quiet">${words.moveCount({ moves: verdict.moves })} ${comparedWithFewest(challenge, null)}</p>
+    <div>${play.moves.map(moveButton)}</div>
+    <p class="quiet">${words.moveCount({ moves: verdict.moves })} ${comparedWithFewest(play.challenge, null)}</p>
   </div>`;
 }
 
-function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
+/** The one button that leads to the verdict. After a lost try it starts over. */
+function mainButton(play: ChallengePlay): TemplateResult {
   const { store } = play.context;
+  const { ending } = play.challenge;
+  if (store.state.playing !== null) return actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }));
+  if (play.outcome === 'failed') return actionButton(words.tryAgain, 'primary', () => play.restart());
+  if (ending === null || play.hasEndingStarted) return actionButton(words.letItRun, 'primary', () => play.letItRun());
+  return actionButton(words.startTest, 'primary', () => play.playLines(ending));
+}
+
+function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
   const waitButton = (micros: number) =>
     html`<button type="button" class="plain" aria-label=${words.waitFor({ micros })}
       @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
-    ${actionButton(words.oneStep, 'primary try', () => play.oneStep())}
-    ${
-      store.state.playing === null
-        ? actionButton(words.letItRun, 'primary', () => play.letItRun())
-        : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))
-    }
+    ${actionButton(words.oneStep, 'primary try', () => play.oneStep())} ${mainButton(play)}
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAIT_BUTTON_MICROS.map(waitButton)}
       <span class="elapsed">${words.elapsed({ seconds: formatSeconds(time - timeline.begin.time) })}</span></div>
   </div>`;
@@ -133,7 +158,8 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
   const { hints, solution } = play.challenge;
   const { store, notes, saveNotes, progress } = play.context;
   const shownCount = notes.hints;
-  const ownSolution = progress()?.solutions[0]?.text;
+  const { ownSolution } = play;
+  const isOwnSolutionOutdated = ownSolution === undefined && Boolean(progress()?.solutions.length);
   const showSolution = () => {
     saveNotes({ hints: hints.length + 1 });
     void play.showSolution();
@@ -146,13 +172,14 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
     aria-atomic="false" ?hidden=${solvedAt !== null && !store.state.story?.showsSolution}>
       ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(play.challenge)}</ol>` : hintTexts}
     </div>
+    ${isOwnSolutionOutdated ? html`<p class="quiet outdated">${words.solutionIsOutdated}</p>` : nothing}
     <div class="help-buttons">
       ${
         offersHint
           ? actionButton(hintLabel, 'plain', () => saveNotes({ hints: shownCount + 1 }))
           : solution && actionButton(words.showSolution, 'plain', showSolution)
       }
-      ${actionButton(pageWords.undo, 'plain', () => store.send({ kind: 'undo' }), store.state.actToUndo !== null)}
+      ${play.reason ? nothing : undoButton(play)}
       ${actionButton(pageWords.startOver, 'plain', () => play.restart())}
       ${ownSolution && actionButton(words.replayOwnSolution, 'plain', () => play.replay(ownSolution))}
     </div>`;

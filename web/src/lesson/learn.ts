@@ -1,22 +1,28 @@
 // The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a
 // story with a challenge or with questions. A level is a lesson of the course, which is a separate download. An intent
-// is a user's request. `state.coursePage` is null while the list is closed, '' for the list, or the name of a level to
-// open.
+// is a user's request. `state.coursePage` is null while the list is closed, '' for the list, the name of a chapter for
+// its end, or that of a level to open.
 
 import { html, nothing, render } from 'lit/html.js';
-import type { Level } from '../engine/course';
+import type { Chapter, Level } from '../engine/course';
 import { progressOf } from '../model/saved/progress';
 import type { Intent } from '../model/store/intent';
 import type { Store } from '../model/store/store';
+import { movesOn } from '../model/subjects/moves';
+import { isEntity } from '../model/subjects/target';
 import { iconButton } from '../panel/controls';
 import { isTyping } from '../panel/keys';
+import { adoptStyle } from '../render/nodes';
+import { StagePopover } from '../render/stage/popover';
 import { fnv1aHash } from '../share/hash';
+import { challengeWords } from '../text/labels/challenge';
 import { courseWords as words } from '../text/labels/course';
 import { setLanguage } from '../text/language';
 import { withTranslatedTitles } from '../text/translation';
 import { ChallengePlay } from './challenge';
 import { challengeView } from './challenge_view';
-import { CourseDialog, PROGRESS_LINK } from './course_dialog';
+import { CoursePage, PROGRESS_LINK } from './course_page';
+import style from './learn.css?inline';
 import type { LessonContext, Notes } from './lesson_context';
 import { Questions } from './questions';
 
@@ -29,7 +35,8 @@ export class Learn {
   /** The playground is the whole page and owns its URL fragment, rather than being embedded in another page. */
   readonly #isFullPage: boolean;
   readonly #container = Object.assign(document.createElement('div'), { className: 'lesson' });
-  readonly #course: CourseDialog;
+  readonly #course: CoursePage;
+  readonly #movesMenu: StagePopover;
   readonly #lifetime = new AbortController();
   #isCourseRequested = false;
   /** The value of `state.coursePage` that was last acted on. */
@@ -44,7 +51,9 @@ export class Learn {
     this.#root = root;
     this.#store = store;
     this.#isFullPage = root.host.hasAttribute('fragment');
-    this.#course = new CourseDialog(root, store, (level) => this.#openLevel(level));
+    adoptStyle(root, style);
+    this.#course = new CoursePage(root, store, (page) => this.#goTo(page));
+    this.#movesMenu = new StagePopover((intent) => store.send(intent));
     store.intercept = (intent) => this.#intercept(intent);
     const { signal } = this.#lifetime;
     root.addEventListener('keydown', (event) => this.#answerByKey(event as KeyboardEvent), { signal });
@@ -59,7 +68,8 @@ export class Learn {
 
   end(): void {
     this.#lifetime.abort();
-    this.#course.end();
+    this.#course.close();
+    this.#movesMenu.element.remove();
     this.#container.remove();
   }
 
@@ -72,10 +82,22 @@ export class Learn {
     const text = isLesson ? this.#store.read((run) => run.story) : null;
     if (text !== this.#lessonText) this.#startLesson(text);
     if (shownRun !== null) this.#lesson?.update(shownRun);
+    const lesson = this.#lesson;
+    this.#store.lessonStage =
+      lesson instanceof ChallengePlay
+        ? { moves: lesson.moves }
+        : { hidesForecasts: shownRun !== null && lesson?.isAsking(shownRun) === true };
     this.#draw();
   }
 
   readonly #requestPage = (page: string | null) => this.#store.send({ kind: 'learn', page });
+
+  /** A level is opened directly, so that *Back* in the browser returns to the page that it was chosen on. */
+  #goTo(page: string | null): void {
+    const level = this.#course.levels.find(({ name }) => name === page);
+    if (level === undefined) this.#requestPage(page);
+    else void this.#openLevel(level);
+  }
 
   async #fetchCourse(page: string | null): Promise<void> {
     this.#isCourseRequested = true;
@@ -98,22 +120,25 @@ export class Learn {
   }
 
   /**
-   * Opens a level or the list, which reports an unknown name. This runs during a redraw, so intents wait for a
-   * microtask.
+   * Opens a level, the end of a chapter, or the list, which reports an unknown name. This runs during a redraw, so
+   * intents wait for a microtask.
    */
   #showPage(page: string | null): void {
     this.#handledPage = page;
     const level = this.#course.levels.find(({ name }) => name === page);
+    const chapter = this.#course.chapters.find(({ name }) => name === page);
     if (page === null) this.#course.close();
-    else if (level !== undefined) queueMicrotask(() => this.#openLevel(level));
+    else if (level !== undefined)
+      queueMicrotask(() => {
+        this.#requestPage(null);
+        void this.#openLevel(level);
+      });
+    else if (chapter !== undefined) this.#course.open(chapter);
     else {
-      this.#course.open(page === '' ? '' : words.unknownLevel({ name: page }));
+      this.#course.open(undefined, page === '' ? '' : words.unknownLevel({ name: page }));
       this.#handledPage = '';
       this.#importProgressLink();
-      queueMicrotask(() => {
-        this.#requestPage('');
-        if (this.#lesson !== null) this.#store.send({ kind: 'pause' });
-      });
+      queueMicrotask(() => this.#requestPage(''));
     }
   }
 
@@ -132,7 +157,6 @@ export class Learn {
   }
 
   async #openLevel({ name, title, text }: Level): Promise<void> {
-    this.#requestPage(null);
     if (text === null) return this.#openSearchLevel(name);
     // A level that is opened again asks its questions again.
     this.#store.storage.write(notesKey(text), null);
@@ -143,18 +167,29 @@ export class Learn {
 
   /** One level has no story: the learner chooses settings, and the search for a lost record tests them. */
   async #openSearchLevel(name: string): Promise<void> {
+    this.#requestPage('');
     const script = await this.#store.download('loss', import('./find_loss'), () => this.#requestPage(name));
-    const onSolved = (text: string) =>
+    const onSolved = (text: string) => {
       this.#course.progress.record(name, { done: true, solutions: [{ text, moves: 0 }] });
-    if (!this.#lifetime.signal.aborted) script?.openLossLevel(this.#root, this.#store, onSolved);
+      this.#course.redraw();
+    };
+    const onNext = () => this.#requestPage(this.#chapterOf(name)?.name ?? '');
+    if (!this.#lifetime.signal.aborted) script?.openLossLevel(this.#root, this.#store, { onSolved, onNext });
   }
 
-  /** Opens the next or the previous level, or the list if there is none. */
+  #chapterOf(levelName: string | undefined): Chapter | undefined {
+    return this.#course.chapters.find(({ levels }) => levels.some(({ name }) => name === levelName));
+  }
+
+  /** Opens the next or the previous level, the end of the chapter after its last one, or else the list. */
   #openNeighbour(step: 1 | -1): void {
     const { levels } = this.#course;
-    const level = this.#level && levels[levels.indexOf(this.#level) + step];
-    if (level === undefined) this.#requestPage('');
-    else void this.#openLevel(level);
+    const level = this.#level;
+    const chapter = this.#chapterOf(level?.name);
+    const neighbour = level && levels[levels.indexOf(level) + step];
+    if (step === 1 && chapter !== undefined && chapter.levels.at(-1) === level) this.#requestPage(chapter.name);
+    else if (neighbour === undefined) this.#requestPage('');
+    else void this.#openLevel(neighbour);
   }
 
   #startLesson(text: string | null): void {
@@ -173,6 +208,7 @@ export class Learn {
       redraw: this.#draw,
       progress: () => (this.#level ? progressOf(progress.all, this.#level.name) : null),
       recordProgress: (change) => this.#level && progress.record(this.#level.name, change),
+      goalQuestions: () => this.#level?.why ?? null,
       dispatch: (name, detail) =>
         this.#root.host.dispatchEvent(
           new CustomEvent(name, { detail: { level: this.#level?.name ?? null, ...detail } }),
@@ -189,7 +225,9 @@ export class Learn {
     const asksForMissingCourse = intent.kind === 'learn' && intent.page !== null && this.#course.chapters.length === 0;
     // An earlier download may have failed, so let `update` try again.
     if (asksForMissingCourse) this.#isCourseRequested = false;
-    if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
+    // A clicker does not move the run while a page of the course covers it.
+    if (this.#handledPage !== null && (intent.kind === 'next' || intent.kind === 'back')) return true;
+    if (this.#lesson instanceof ChallengePlay) return this.#offerMoves(intent) || this.#lesson.intercept(intent);
     const asksToContinue = intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
     if (asksToContinue && this.#lesson?.showQueuedQuestion()) return true;
     const isAtStoryEnd = shownRun?.nextAction === 'story';
@@ -198,11 +236,27 @@ export class Learn {
     return isLevelOver;
   }
 
+  /** In a challenge a menu has only the moves. Without any, what was pressed is selected. */
+  #offerMoves(intent: Intent): boolean {
+    const { state, lessonStage } = this.#store;
+    if (intent.kind !== 'menu' || intent.target === null || state.shownRun === null) return false;
+    const { target, at } = intent;
+    const actions = movesOn(lessonStage.moves ?? [], state.shownRun.board, target).map(
+      ({ line, label, isAvailable }) => ({ label, intent: isAvailable ? ({ kind: 'act', line } as const) : undefined }),
+    );
+    if (actions.length > 0 && at) {
+      this.#store.send({ kind: 'pause' });
+      this.#root.append(this.#movesMenu.element);
+      this.#movesMenu.show({ label: challengeWords.moves, actions }, at);
+    } else if (isEntity(target)) this.#store.send({ kind: 'select', entity: target });
+    return true;
+  }
+
   /** The keys 1 to 9 answer a question, unless a dialog or a comparison of two runs (`whatIf`) covers it. */
   #answerByKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
-    if (!isAnswerKey || this.#root.querySelector(':modal') || this.#store.state.whatIf !== null) return;
+    if (!isAnswerKey || this.#root.querySelector(':modal, .course') || this.#store.state.whatIf !== null) return;
     if (this.#lesson instanceof Questions && this.#lesson.answer(Number(key) - 1)) event.preventDefault();
   }
 
@@ -230,7 +284,7 @@ export class Learn {
   #levelNavigation(): unknown {
     const level = this.#level;
     const course = this.#course;
-    const chapter = level && course.chapters.find(({ levels }) => levels.includes(level));
+    const chapter = level && this.#chapterOf(level.name);
     if (!level || !chapter) return nothing;
     const { title, levels } = chapter;
     const label = words.levelNumber({
@@ -243,7 +297,7 @@ export class Learn {
     return html`${this.#lesson instanceof Questions ? outline : nothing}${course.storageNote(this.#draw)}
       <div class="level-nav" role="group" aria-label=${words.levels}>
         ${iconButton('stepBack', words.previous, () => this.#openNeighbour(-1))}
-        <button type="button" class="plain" aria-haspopup="dialog"
+        <button type="button" class="plain level-number"
           @click=${() => this.#requestPage('')}>${label}</button>
         ${iconButton('step', words.skip, () => this.#openNeighbour(1))}
       </div>`;

@@ -1,6 +1,7 @@
 // What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a
 // level of the course or a story that a user wrote.
 
+import type { GoalQuestion } from '../engine/course';
 import type { LevelProgress } from '../model/saved/progress';
 import type { Store } from '../model/store/store';
 
@@ -21,6 +22,8 @@ export interface LessonContext {
   /** Null if the lesson is not a level of the course. `recordProgress` then does nothing. */
   progress(): LevelProgress | null;
   recordProgress(change: Partial<LevelProgress>): void;
+  /** See `Level.why`. Null if the lesson is not a level of the course. */
+  goalQuestions(): GoalQuestion[][] | null;
   /** Dispatches an event on the playground's element. */
   dispatch(name: string, detail: object): void;
   openNextLevel(): void;

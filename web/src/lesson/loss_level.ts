@@ -4,7 +4,7 @@
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';
 import type { Store } from '../model/store/store';
-import { asOptions, choiceField } from '../panel/controls';
+import { asOptions, button, choiceField } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { levelWords as words } from '../text/labels/level';
 import style from './find_loss.css?inline';
@@ -34,8 +34,14 @@ const REQUEST: LossRequest = {
 const ONLY_TAB = 'level';
 const asText = (settings: Setting[]) => settings.map(({ name, value }) => `${name}=${value}`).join(' ');
 
-/** `onSolved` gets the settings that withstood the search. */
-export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (settings: string) => void): void {
+interface LevelEvents {
+  /** Gets the settings that withstood the search. */
+  onSolved(settings: string): void;
+  /** The learner goes on to the end of the course. */
+  onNext(): void;
+}
+
+export function openLossLevel(root: ShadowRoot, store: Store, { onSolved, onNext }: LevelEvents): void {
   // The level may have been chosen twice while this script was loading.
   if (root.querySelector('.loss-level') !== null) return;
   const onClose = () => {
@@ -58,10 +64,15 @@ export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (setting
   };
   // If no loss is found, the settings either solve the level or avoid the loss only by refusing writes.
   const noLossHeadline = () => (search.areSettingsSound ? words.solved : words.refusesWrites);
+  const finish = () => {
+    onClose();
+    onNext();
+  };
+  const closing = () => html`<p>${words.closingRemark}</p>${button(words.finish, finish, 'primary')}`;
   const panel = () => html`<p>${words.task}</p>
     <div class="loss-fields">${[...topicSettings, acks].map(settingField)}</div>
     ${search.view(words.startSearch, startSearch, noLossHeadline())}
-    ${search.areSettingsSound ? html`<p>${words.closingRemark}</p>` : nothing}`;
+    ${search.areSettingsSound ? closing() : nothing}`;
   const dialog = new TabbedDialog(root, { name: 'loss-level', words, style, onTabChange: () => {}, onClose, panel });
   store.send({ kind: 'pause' });
   dialog.draw(ONLY_TAB);

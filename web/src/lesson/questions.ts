@@ -66,6 +66,12 @@ export class Questions {
     return true;
   }
 
+  /** Whether a question waits for its answer at the position on screen. */
+  isAsking({ position }: ShownRun): boolean {
+    const isOpen = ({ at, reveal }: Ask) => at.position <= position && position < reveal.position;
+    return this.#questions.some((ask) => isOpen(ask) && this.#isUnanswered(ask));
+  }
+
   readonly #isUnanswered = ({ id }: Ask) => !Object.hasOwn(this.context.notes.answers, id);
 
   #visibleQuestion(shownRun: ShownRun): Ask | undefined {

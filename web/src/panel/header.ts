@@ -15,17 +15,18 @@ type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
 
 /** The header is drawn again only when something in it changes, not on every frame. */
 export function header(state: State, send: Send, hasSite: boolean): unknown {
-  const { clusterOpen, story, shownRun } = state;
-  return guard([clusterOpen, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite));
+  const { clusterOpen, coursePage, story, shownRun } = state;
+  return guard([clusterOpen, coursePage, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite));
 }
 
-function currentSection({ clusterOpen, story, shownRun }: State): Section {
+function currentSection({ clusterOpen, coursePage, story, shownRun }: State): Section {
+  if (coursePage !== null) return 'learn';
   if (clusterOpen || story?.title === words.yourCluster) return 'yourCluster';
   if (shownRun?.isFreePlay) return 'freePlay';
   return story?.level ? 'learn' : 'stories';
 }
 
-/** Free play that is already running is not started again: this only closes "Your cluster", which may cover it. */
+/** Free play that is already running is not started again: this only closes the page that may cover it. */
 const toFreePlay = ({ shownRun }: State): Intent =>
   shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
 
@@ -55,9 +56,10 @@ function siteLinks(state: State, send: Send): TemplateResult {
   const home = language ? `./?lang=${language.code}` : './';
   const homeWith = (parameter: string) => `${home}${language ? '&' : '?'}${parameter}`;
   // Within the course, Learn leads back to its list of levels.
-  const learn = state.story?.level
-    ? link('learn', homeWith('learn'), { kind: 'learn', page: '' })
-    : link('learn', sitePage('learn/'));
+  const learn =
+    currentSection(state) === 'learn'
+      ? link('learn', homeWith('learn'), { kind: 'learn', page: '' })
+      : link('learn', sitePage('learn/'));
   return html`<nav class="ways-in" aria-label=${words.navigation}>
     ${learn}
     ${link('freePlay', home, toFreePlay(state))}

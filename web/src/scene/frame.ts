@@ -6,6 +6,7 @@ import { emptyViewport, type Viewport } from '../engine/viewport';
 import type { ShownRun, State } from '../model/store/state';
 import type { Acks } from '../model/subjects/draft';
 import { type Entity, sameEntity } from '../model/subjects/entity';
+import type { LessonStage } from '../model/subjects/moves';
 import { countdownSeconds } from './timer';
 
 /** The user's choices that affect the picture. */
@@ -25,7 +26,7 @@ type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEv
 /**
  * `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions.
  */
-export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
+export interface Frame extends FromRun, LessonStage, Pick<State, (typeof OPTIONS)[number]> {
   /** The partitions, captions and acts of the whole run, not only of this position. */
   timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;
   /** Whether the user may act on the cluster. False in an embed with `controls="minimal"`. */
@@ -66,7 +67,16 @@ function withoutSetUpTraffic(board: Board): Board {
 }
 
 /** The fields that determine a picture, apart from the time and `focus`. */
-const PICTURE_INPUTS = [...OPTIONS, 'board', 'caption', 'canAct', 'acks', 'skipsWait'] as const;
+const PICTURE_INPUTS = [
+  ...OPTIONS,
+  'board',
+  'caption',
+  'canAct',
+  'acks',
+  'skipsWait',
+  'moves',
+  'hidesForecasts',
+] as const;
 
 /** Whether two frames differ only in their time, and no countdown shows that. */
 export function isSamePicture(a: Frame, b: Frame): boolean {

@@ -14,6 +14,7 @@ import { type Dictionary, language } from './language.ts';
 const LISTING_FIELDS = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
 const QUESTION_FIELDS = ['question', 'text', 'explanation'];
 const CHALLENGE_FIELDS = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
+const TITLE_FIELDS = ['title', 'summary', 'group', 'keep'];
 
 /**
  * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the
@@ -31,7 +32,7 @@ export function translated(english: string, scope = ''): string {
 }
 
 /** A copy of the stories' listings or of the course's chapters, with titles and summaries in the current language. */
-export const withTranslatedTitles = <T>(value: T): T => withTranslatedFields(value, ['title', 'summary', 'group'], '');
+export const withTranslatedTitles = <T>(value: T): T => withTranslatedFields(value, TITLE_FIELDS, '');
 
 /** A translated caption keeps its original in `english`. */
 type CaptionText = Pick<Caption, 'headline' | 'text'> & { english?: string };

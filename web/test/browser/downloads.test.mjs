@@ -159,7 +159,7 @@ async function tour() {
 
 /** @param {Page} page */
 async function close(page) {
-  if (await page.locator('dialog[open]').count()) await page.keyboard.press('Escape');
+  if (await page.locator('dialog[open], .course').count()) await page.keyboard.press('Escape');
   if (await page.locator('.what-if').isVisible()) await control(page, 'Close').click();
   if (await page.locator('.cluster-page').isVisible()) await control(page, 'Free play').click();
 }

@@ -125,8 +125,7 @@ async function playLevel({ name, text, nextLevel }) {
     if (moves.includes(line)) await press(all('.move')[moves.indexOf(line)]);
     else for (let i = 0; i < seconds && !find('.verdict'); i++) await press(all('.waits button')[1]);
   }
-  if (find('.finish')) await press(find('.finish'));
-  for (let i = 0; i < 5 && !find('.verdict'); i++) await press(all('.waits button')[2]);
+  if (!find('.closing')) await press(all('.challenge-time .primary')[1]);
   if (!find('.closing')) throw new Error(`${name} is not solved`);
   return [...looks, await lookAtStep()];
 }

@@ -2,13 +2,15 @@
 // The course, its questions and its challenges, played with the controls that are in sight.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { course } from '../../../tools/course.mjs';
 import { seriousViolations } from './accessibility.mjs';
-import { playUntil } from './clock.mjs';
-import { control, desktop, openTool, phone, playToRest, runText } from './controls.mjs';
+import { playFor, playUntil } from './clock.mjs';
+import { broker, control, desktop, openTool, phone, playToRest, runText } from './controls.mjs';
 import { tap, type } from './input_devices.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
+import { buttonsOfSolution } from './solution_buttons.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 /** @import { Level } from '../../src/engine/course' */
@@ -55,26 +57,6 @@ start b1
 run until orders-0 isr=1,2,3
 reveal`;
 
-/**
- * The names of the buttons that play a challenge's solution, read from its text.
- * @param {string | null} text
- */
-function buttonsOfSolution(text) {
-  const moves = [...(text ?? '').matchAll(/^move "(.*?)" "(.*?)"/gm)];
-  const lines = [...(text ?? '').matchAll(/^solution "(.*)"/gm)].flatMap(([, part = '']) => part.split('; '));
-  const buttons = lines.flatMap((line) => {
-    const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
-    if (count === undefined) return moves.find((move) => move[1] === line)?.[2] ?? line;
-    const tenths = unit === 's' ? 10 * Number(count) : Number(count) / 100;
-    return [
-      ...Array(Math.floor(tenths / 100)).fill('Wait 10 s'),
-      ...Array(Math.floor(tenths / 10) % 10).fill('Wait 1 s'),
-      ...Array(tenths % 10).fill('Wait 100 ms'),
-    ];
-  });
-  return /^ending /m.test(text ?? '') ? [...buttons, 'Put it to the test'] : buttons;
-}
-
 /** @param {Page} page */
 const verdict = (page) => page.locator('.lesson .verdict');
 /** @param {Page} page */
@@ -87,7 +69,7 @@ const levelShown = (page, name) =>
   Promise.all([page.waitForURL((url) => url.searchParams.get('learn') === name), page.locator('.level-nav').waitFor()]);
 /** @param {Page} page @param {string[]} names */
 async function pressAll(page, names) {
-  for (const name of names) await control(page, name).click();
+  for (const name of names) await control(page.locator('.lesson'), name).click();
 }
 
 /**
@@ -112,7 +94,7 @@ async function visit(options, query, work) {
 
 /**
  * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the
- * window.
+ * window, as has the goal. Returns the verdict, and for how long the page played after the last press.
  * @param {Page} page @param {string[]} names
  */
 function pressInSight(page, names) {
@@ -122,34 +104,98 @@ function pressInSight(page, names) {
       [...lesson.querySelectorAll('button')].find(
         (one) => (one.ariaLabel ?? one.textContent)?.replace(/\s/g, ' ') === name,
       );
-    const isOver = () => lesson.querySelector('.verdict') !== null;
-    const afterEnding = names.includes('Put it to the test') ? Array(30).fill('Wait 10 s') : [];
-    for (const name of [...names, ...afterEnding]) {
-      if (isOver()) break;
+    const isInSight = (/** @type {Element} */ element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return element.contains(root.elementFromPoint(x + width / 2, y + height / 2));
+    };
+    let playedMs = 0;
+    const hidden = [...lesson.querySelectorAll('.goal li, .move, .challenge-time .primary')].find(
+      (one) => !isInSight(one),
+    );
+    if (hidden) return { verdict: `${hidden.textContent} is not in sight`, playedMs };
+    for (const name of names) {
+      if (lesson.querySelector('[data-outcome=solved]')) break;
       const button = buttonNamed(name);
-      if (button === undefined || button.ariaDisabled === 'true') return `${name} cannot be pressed`;
-      const { x, y, width, height } = button.getBoundingClientRect();
-      if (root.elementFromPoint(x + width / 2, y + height / 2) !== button) return `${name} is not in sight`;
+      if (button === undefined || button.ariaDisabled === 'true' || !isInSight(button))
+        return { verdict: `${name} cannot be pressed`, playedMs };
       button.click();
       await Promise.resolve();
+      for (playedMs = 0; Reflect.get(root.host, 'playing') && playedMs < 10_000; playedMs += 100)
+        await Reflect.get(globalThis, 'nextFrame')(100);
     }
-    return lesson.querySelector('.verdict')?.textContent ?? 'not solved';
+    return { verdict: lesson.querySelector('.verdict')?.textContent ?? 'no verdict', playedMs };
   }, names);
 }
 
-test('every challenge is solved with the controls in sight', () =>
-  visit(desktop, '?learn', async (page) => {
-    assert.ok(challenges.length >= 24);
-    const unsolved = [];
+test('on a phone every challenge is solved through Let it run, within 3 s, with goal and moves in sight', () =>
+  visit({ ...phone, reducedMotion: 'no-preference' }, '?learn', async (page) => {
+    assert.ok(challenges.length >= 28);
+    const faults = [];
     for (const { name, text } of challenges) {
       await page.locator(`.course [data-level="${name}"]`).dispatchEvent('click');
       await levelShown(page, name);
-      const outcome = await pressInSight(page, buttonsOfSolution(text));
-      if (!outcome.startsWith('Solved in')) unsolved.push(`${name}: ${outcome}`);
-      await page.locator('.level-nav [aria-haspopup]').dispatchEvent('click');
+      const { verdict, playedMs } = await pressInSight(page, buttonsOfSolution(text));
+      if (!verdict.startsWith('Solved in') || playedMs > 3000) faults.push(`${name}: ${verdict}, ${playedMs} ms`);
+      await page.locator('.level-number').dispatchEvent('click');
     }
-    assert.deepEqual(unsolved, []);
+    assert.deepEqual(faults, []);
     assert.equal(await page.locator('.course [data-state=holds]').count(), challenges.length);
+  }));
+
+test('a move is made on the stage, and a miss is explained, watched slowly and followed into Why', () =>
+  visit({ ...desktop, reducedMotion: 'no-preference' }, '?learn=alive_but_out', async (page) => {
+    await levelShown(page, 'alive_but_out');
+    await broker(page, 3).click();
+    await control(page.locator('.st-popover'), 'Cut broker 3 off from broker 1').click();
+    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^Not yet/);
+    const reason = page.locator('.reason');
+    assert.match((await reason.textContent()) ?? '', /Broker 3 is out of the ISR.*as long as nothing is written/s);
+    assert.equal(await seriousViolations(page), '');
+    await control(page, 'All the causes').click();
+    await page.locator('.why').getByText('Why is broker 3 in the ISR?').waitFor();
+    await control(page, 'Close Inspect').click();
+
+    await control(page.locator('.st-stage'), 'Send a record').click();
+    assert.match((await pressInSight(page, ['Wait 10 s'])).verdict, /^no verdict/);
+    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^Solved in 2/);
+    await control(page, 'Watch it slowly').click();
+    await playFor(page, 3000);
+    assert.deepEqual([await of(page, 'playing'), await verdict(page).count()], ['forwards', 0]);
+    await playUntil(page, verdict(page));
+  }));
+
+test('an open question hides the countdown that would answer it', () =>
+  visit(desktop, '?learn=when_the_leader_dies', async (page) => {
+    await levelShown(page, 'when_the_leader_dies');
+    await control(page, /^Next: crash/).click();
+    await playUntil(page, control(page, 'Less than a second'));
+    const countdown = page.locator('.st-timer');
+    assert.equal(await countdown.count(), 0);
+    await control(page, 'Less than a second').click();
+    await countdown.waitFor();
+  }));
+
+test('the list is a page that survives a reload, and a solution for an earlier version of a level says so', () =>
+  visit(desktop, '?learn=three_copies', async (page) => {
+    await levelShown(page, 'three_copies');
+    const { progressLink } = JSON.parse(readFileSync('web/test/fixtures/released_work/5f4190f3.json', 'utf8'));
+    await page.evaluate((link) => location.assign(link), progressLink);
+    await page.getByText(/more levels are done/).waitFor();
+    await page.reload();
+    await page.locator('[data-state=holds] > [data-level=three_copies]').click();
+    await page.getByText('your stored solution no longer wins').waitFor();
+    assert.equal(await control(page, 'Replay my solution').count(), 0);
+    await control(page, 'Skip to the next level').click();
+    await control(page, 'Replay my solution').waitFor();
+
+    await control(page, 'Learn').click();
+    await page.locator('[data-level=in_charge]').click();
+    await page.getByText('min.insync.replicas=2').waitFor();
+    assert.deepEqual([await page.getByRole('dialog').count(), await page.locator('.board').isVisible()], [0, false]);
+    await control(page, 'Try it in free play').click();
+    await page.locator('.board').waitFor();
+    await page.goBack();
+    await page.getByText('The settings to take home').waitFor();
   }));
 
 /**
@@ -178,15 +224,13 @@ for (const [device, options, press] of /** @type {const} */ ([
         await levelShown(page, name);
         if (kind === 'story') await watchStory(page, press);
         else {
-          // The last wait is left to Let it run.
-          const buttons = buttonsOfSolution(text);
-          const lastMove = buttons.findLastIndex((button) => !button.startsWith('Wait'));
-          for (const button of buttons.slice(0, lastMove + 1)) await press(control(page, button));
-          if (await control(page, 'Let it run').isVisible()) await press(control(page, 'Let it run'));
-          await playToRest(page);
+          for (const button of buttonsOfSolution(text)) await press(control(page.locator('.lesson'), button));
         }
         await press(control(page, 'Next level'));
       }
+      assert.equal(await page.locator('.keep li').count(), 3);
+      await press(control(page, /^On to chapter 2/));
+      await levelShown(page, chapters[1]?.levels[0]?.name ?? '');
       const progress = await stored(page);
       for (const { name, text } of firstChapter) {
         assert.equal(progress[name]?.done, true, name);
@@ -207,12 +251,12 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
 
     await control(page, 'Start over').click();
     const [first = '', ...rest] = buttonsOfSolution(one.text);
-    await control(page, first).click();
+    await control(page.locator('.lesson'), first).click();
     await page.reload();
     await levelShown(page, one.name);
     await page.getByText('1 move so far.').waitFor();
     await page.locator('.hints').getByText('A solution').waitFor();
-    assert.match(await pressInSight(page, rest), /^Solved in/);
+    assert.match((await pressInSight(page, rest)).verdict, /^Solved in/);
 
     await control(page, 'Replay my solution').click();
     await playUntil(page, verdict(page).getByText('does not count'));
@@ -224,7 +268,7 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
   });
   await visit(desktop, `?learn=${other.name}`, async (page) => {
     await levelShown(page, other.name);
-    assert.match(await pressInSight(page, buttonsOfSolution(other.text)), /^Solved in/);
+    assert.match((await pressInSight(page, buttonsOfSolution(other.text))).verdict, /^Solved in/);
     await page.goto(link.slice(0, -5));
     await page.getByText('The link with your progress is damaged').waitFor();
     assert.deepEqual(Object.keys(await stored(page)), [other.name]);
@@ -254,13 +298,14 @@ test("a trainer's challenge and question, from the editor and as a link", async 
     await page.getByText('It is the first live replica in sync.').waitFor();
 
     await runText(page, OWN_CHALLENGE);
-    await control(page, 'Crash broker 3').click();
+    await control(page.locator('.lesson'), 'Crash broker 3').click();
     assert.deepEqual(await goalStates(page), ['open', 'open', 'broken']);
     await verdict(page).getByText('can no longer reach the goal').waitFor();
     await control(page, 'Undo').click();
     assert.deepEqual(await goalStates(page), ['open', 'open', 'holds']);
 
-    assert.equal(await page.locator('.st-verb, .st-send, .st-others').count(), 0);
+    const onStage = await page.locator('.st-verb, .st-send').evaluateAll((all) => all.map((one) => one.ariaLabel));
+    assert.deepEqual(onStage, ['Crash: broker 1', 'Crash: broker 3']);
     await openTool(page, 'Console');
     await page.getByLabel('Kafka command').fill('kafka-topics.sh --bootstrap-server b1:9092 --delete --topic orders');
     await page.keyboard.press('Enter');
@@ -268,7 +313,7 @@ test("a trainer's challenge and question, from the editor and as a link", async 
     assert.doesNotMatch(await of(page, 'text'), /delete/);
     await page.keyboard.press('Escape');
 
-    await control(page, 'Crash broker 1').click();
+    await control(page, 'Crash: broker 1').click();
     assert.deepEqual(await goalStates(page), ['holds', 'open', 'holds']);
     assert.equal(await of(page, 'playing'), undefined);
     assert.equal(await seriousViolations(page), '');
@@ -331,7 +376,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await playUntil(page, verdict(page));
   assert.deepEqual(await heard(), []);
   await pressAll(page, ['Start over', 'Let it run']);
-  await playUntil(page, page.locator('.now').getByText('the goal is not reached'));
+  await playUntil(page, verdict(page).getByText('Not yet'));
   await pressAll(page, ['Crash broker 1', 'Let it run']);
   await playUntil(page, verdict(page).getByText('Solved in 1 move. A search found no shorter way.'));
   const [{ solution, ...solved }, ...more] = await heard();

@@ -5,11 +5,19 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import * as planner from '../../engine/planner.js';
+import { challengeLevels, openChallenge } from './course_player.mjs';
 import { engine, Page, share } from './page_in_node.mjs';
-import { challenges } from './random_sessions.mjs';
 import { storageOf, visitBranches, WORK_FOLDER } from './released_work.mjs';
 
 after(() => share.close());
+
+/**
+ * By release: the challenges that were won there by one move, and now need a second.
+ * @type {Record<string, string[]>}
+ */
+const CHANGED_CHALLENGES = {
+  '5f4190f3': ['three_copies', 'survive_a_crash', 'any_one_zone', 'two_sites', 'two_leaders', 'who_may_lead'],
+};
 
 for (const file of readdirSync(WORK_FOLDER)) {
   const release = file.replace('.json', '');
@@ -49,17 +57,24 @@ for (const file of readdirSync(WORK_FOLDER)) {
     assert.deepEqual('text' in unpacked && share.readProgress(unpacked.text), levels);
   });
 
-  test(`${release}: each stored solution still solves its challenge`, () => {
+  test(`${release}: each stored solution still wins, or the page knows that its challenge has changed`, async () => {
     /** @type {import('../../src/model/saved/progress').Progress} */
     const levels = JSON.parse(progress).levels;
+    const outdated = [];
     for (const [name, { solutions }] of Object.entries(levels)) {
-      for (const { text, moves } of solutions) {
-        const level = challenges().find((level) => level.name === name) ?? assert.fail(`no challenge ${name}`);
-        const session = engine.open(level.text, text);
-        const verdict = session.judge(session.timeline(0).end.position);
-        assert.deepEqual([name, verdict?.solvedAt !== null, verdict?.moves], [name, true, moves]);
-        session.free();
+      for (const solution of solutions) {
+        const level = challengeLevels.find((level) => level.name === name) ?? assert.fail(`no challenge ${name}`);
+        const { play } = await openChallenge(level, [solution]);
+        if (play.ownSolution === undefined) outdated.push(name);
+        else {
+          const session = engine.open(level.text ?? '', solution.text);
+          const verdict = session.judge(session.timeline(0).end.position);
+          assert.deepEqual([name, verdict?.solvedAt !== null, verdict?.moves], [name, true, solution.moves]);
+          session.free();
+        }
+        play.context.store.close();
       }
     }
+    assert.deepEqual(outdated, CHANGED_CHALLENGES[release] ?? []);
   });
 }

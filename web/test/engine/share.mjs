@@ -10,7 +10,7 @@ import { createServer } from 'vite';
  *   typeof import('../../src/model/store/store') &
  *   typeof import('../../src/share/link') & typeof import('../../src/share/packed') &
  *   typeof import('../../src/model/saved/progress') & typeof import('../../src/model/saved/saved_work') &
- *   typeof import('../../src/cluster/inputs') &
+ *   typeof import('../../src/cluster/inputs') & typeof import('../../src/lesson/challenge') &
  *   { close: () => Promise<void> }
  * >}
  */
@@ -33,6 +33,7 @@ export async function loadShare() {
       'model/saved/progress.ts',
       'model/saved/saved_work.ts',
       'cluster/inputs.ts',
+      'lesson/challenge.ts',
     ].map(load),
   );
   // As in the page, where they are fetched along with the engine.

@@ -42,6 +42,8 @@ export class Player {
   #lastRedrawMs = 0;
   /** Speeds up one press of *Next* so that it fits into `MAX_NEXT_MS`. */
   #speedFactor = 1;
+  /** Set by `playTo`. A `speed` replaces that of the user's pace. */
+  #destination: { place: Place; speed: number | null } | null = null;
   /**
    * Whether to play idle fetches when no moment lies ahead. Pressing Play after the last moment allows it; 'showing'
    * once begun.
@@ -75,6 +77,7 @@ export class Player {
     const { schedule } = shownRun;
     const startMs = wallMsAt(schedule, shownRun, 'leaving');
     this.#isSearchingPastEnd = false;
+    this.#destination = null;
     this.#waitsUntilMs = 0;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
     this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
@@ -90,6 +93,20 @@ export class Player {
     }
   }
 
+  /** Plays forwards, and ends exactly at a place: within `maxWallMs`, or without that at the user's pace. */
+  playTo(place: Place, maxWallMs?: number): void {
+    const { shownRun } = this.presenter;
+    if (shownRun === null) return;
+    const wallMs = wallMsAt(shownRun.schedule, place) - wallMsAt(shownRun.schedule, shownRun, 'leaving');
+    if (wallMs <= 0) {
+      this.goTo(place);
+      return;
+    }
+    this.play('forwards', place);
+    this.#speedFactor = 1;
+    this.#destination = { place, speed: maxWallMs === undefined ? null : Math.max(1, wallMs / maxWallMs) };
+  }
+
   pause(): void {
     this.halt();
     this.presenter.set({ playing: null, skipNotice: null });
@@ -101,6 +118,7 @@ export class Player {
     this.#playback.stop();
     this.#isSearchingPastEnd = false;
     this.#speedFactor = 1;
+    this.#destination = null;
     this.#waitsUntilMs = 0;
     this.presenter.run?.cancelSearch();
   }
@@ -195,7 +213,12 @@ export class Player {
   #advance(now: number): void {
     const { pace, shownRun: lastFrame, playing } = this.presenter.state;
     const speedFactor = lastFrame?.isFreePlay ? speedUpFactor(lastFrame.board) : this.#speedFactor;
-    const frame = this.#playback.advance(now, pace.kind === 'event' ? pace.speed * speedFactor : 1);
+    const fixedSpeed = this.#destination?.speed ?? null;
+    const frame = this.#playback.advance(now, fixedSpeed ?? (pace.kind === 'event' ? pace.speed * speedFactor : 1));
+    if (frame?.isLast && this.#destination !== null) {
+      this.goTo(this.#destination.place);
+      return;
+    }
     if (frame === null || this.presenter.run === null) {
       if (playing !== null) this.presenter.set({ playing: null });
       return;
@@ -205,7 +228,7 @@ export class Player {
     this.#updateSkipNotice(point.segment);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
-    const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1;
+    const isUnhurried = playing === 'forwards' && pace.kind === 'event' && speedFactor === 1 && fixedSpeed === null;
     const isNarrated = lastFrame?.narration && !hasSeveralRecordsUnderWay(lastFrame.board);
     if (isUnhurried && isNarrated && this.#mustWaitForReader(lastFrame, now, pace.speed) && !isLast) {
       // Time waits just before the event, because a headline that stayed after it would be untrue.

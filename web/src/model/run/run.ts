@@ -369,7 +369,7 @@ function* computeUpTo(session: Session, position: number): Computation {
   }
 }
 
-function freeSession(session?: Session | null): void {
+export function freeSession(session?: Session | null): void {
   try {
     // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's
     // memory. So this harmless call is a probe: if it throws, `free` is skipped.

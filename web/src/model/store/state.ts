@@ -182,7 +182,7 @@ export class State {
   /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
   lossSearch: { paste?: string } | null = null;
   finderOpen = false;
-  /** The requested page of the course: '' for its list of levels, or the name of a level to open. Null if closed. */
+  /** The requested page of the course: '' for its list, or the name of a chapter or a level. Null if it is closed. */
   coursePage: string | null = null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen = false;

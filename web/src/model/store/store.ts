@@ -25,6 +25,7 @@ import type { OpenedLink } from '../saved/link_content';
 import { hasWork, type SavedWork } from '../saved/saved_work';
 import { noStorage } from '../saved/tab_storage';
 import { sameEntity } from '../subjects/entity';
+import type { LessonStage } from '../subjects/moves';
 import { Actions } from './actions';
 import type { Comparer } from './comparer';
 import { closingDock, isTabOpen, openingTab } from './dock';
@@ -41,6 +42,8 @@ export class Store {
   readonly download: Download;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
+  /** A lesson sets this while the page is drawn, before the stage is. */
+  lessonStage: LessonStage = {};
   /** False in an embed, which must not use the storage of the site around it. */
   readonly isFullPage: boolean;
   /** The call during which the engine panicked. */
@@ -368,9 +371,11 @@ export class Store {
     rule: ({ rule }) => this.#presenter.set({ rule }),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
-    learn: ({ page }) => this.#presenter.set({ coursePage: page }),
+    learn: ({ page }) =>
+      this.#setAndPauseIf(page !== null, { coursePage: page, ...(page !== null && { clusterOpen: false }) }),
     'find-loss': ({ request }) => this.#setAndPauseIf(request !== null, { lossSearch: request }),
-    'your-cluster': ({ open, pasted = null }) => this.#setAndPauseIf(open, { clusterOpen: open, pasted, whatIf: null }),
+    'your-cluster': ({ open, pasted = null }) =>
+      this.#setAndPauseIf(open, { clusterOpen: open, pasted, whatIf: null, coursePage: null }),
     edit: ({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null }),
     share: ({ open }, { playing }) => this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
     'what-if': ({ whatIf }, { playing }) =>

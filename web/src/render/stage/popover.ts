@@ -3,7 +3,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { Stepper, StepperAction } from '../../engine/view';
-import type { Send } from '../../model/store/intent';
+import type { ScreenRect, Send } from '../../model/store/intent';
 import { clamp } from '../../scene/geometry';
 import { allShapes, type Popover, type Shape } from '../../scene/shape';
 import { stageWords as words } from '../../text/labels/stage';
@@ -26,7 +26,7 @@ function stepper({ name, value, decrease, increase }: Stepper, send: Send): Temp
 export class StagePopover {
   readonly element = createElement('div', 'st-popover');
   /** The label of the popover that is open, and the rectangle on screen that it belongs to. */
-  #open: { label: string; at: DOMRect } | null = null;
+  #open: { label: string; at: ScreenRect } | null = null;
 
   constructor(private readonly send: Send) {
     const { element } = this;
@@ -39,7 +39,7 @@ export class StagePopover {
     for (const type of ['click', 'keydown']) element.addEventListener(type, (event) => event.stopPropagation());
   }
 
-  show(popover: Popover, at: DOMRect): void {
+  show(popover: Popover, at: ScreenRect): void {
     const { element } = this;
     element.togglePopover(false);
     this.#open = { label: popover.label, at };
@@ -63,7 +63,7 @@ export class StagePopover {
     else this.element.togglePopover(false);
   }
 
-  #draw({ label, steppers = [], actions }: Popover, at: DOMRect): void {
+  #draw({ label, steppers = [], actions }: Popover, at: ScreenRect): void {
     const action = ({ label, hint, intent, menu }: Popover['actions'][number]) => {
       const chosen = menu ? ({ kind: 'menu', target: menu, at } as const) : intent;
       const run = () => {

@@ -23,6 +23,9 @@ import { sendForm } from './send_form';
  */
 const RECORDS_STEP = 8;
 
+/** In px. A narrower stage offers a challenge's moves only in its menus, so that their own buttons stay in sight. */
+const MIN_WIDTH_FOR_MOVES = 560;
+
 /** `list` is a template below the stage, and `style` its style sheet. */
 type Script = { extensions: readonly Extension[]; style?: string; list?(scene: StageScene): unknown };
 
@@ -86,8 +89,10 @@ export class StageView {
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
       const scripts = this.#scriptsFor(frame);
+      const hasSpaceForMoves =
+        frame.moves === undefined || (this.#availableSize ?? this.#measure()).width >= MIN_WIDTH_FOR_MOVES;
       const plan = stagePlan(
-        frame,
+        hasSpaceForMoves ? frame : { ...frame, moves: undefined },
         scripts.flatMap(({ extensions }) => extensions),
       );
       const scene = stageScene(plan, this.#layoutFor(plan));

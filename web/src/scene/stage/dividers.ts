@@ -95,7 +95,7 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
   });
   const titleEnd = first.x + measure(title, small, true) + 1.2 * em;
   const spaces = freeStretches.map(({ x, width }) => ({ start: Math.max(x, titleEnd), end: x + width - 0.3 * em }));
-  const offered = plan.hasButtons ? [...commands, ...(rack === undefined ? [] : [menu])] : [];
+  const offered = plan.hasButtons && plan.frame.canAct ? [...commands, ...(rack === undefined ? [] : [menu])] : [];
   const buttons = offered.toReversed().flatMap(({ label, name, interaction }): Shape[] => {
     const width = measure(label, small, true) + 1.1 * em;
     const space = spaces.findLast(({ start, end }) => end - width >= start);

@@ -21,7 +21,8 @@ export const isLost = ({ lost = [] }: PartitionView, { name, offset }: { name?: 
   lost.some((record) => record.name === name && record.offset === offset);
 
 /** What will become of a record that the leader's log does not have. */
-export function doomOf({ partition, replica }: Panel, record: RecordView): 'lost' | 'diverging' | null {
+export function doomOf({ plan, partition, replica }: Panel, record: RecordView): 'lost' | 'diverging' | null {
+  if (plan.frame.hidesForecasts) return null;
   if (record.mark === 'lost') return 'lost';
   // While the leader is down, another replica may be elected.
   const leader = partition.replicas.find(({ named, role }) => named && role !== 'offline');

@@ -12,7 +12,7 @@ import { truncatedRecords } from './grid';
 import { doomOf, isLost, isSameRecord, ownHighWatermark, visibleRecords } from './log';
 import { type Chip, type Note, notesOf, PRIORITY } from './notes';
 import type { Panel } from './plan';
-import { isCaptionAbout, isLayerDrawn, isLayerRequested } from './subjects';
+import { isCaptionAbout, isLayerDrawn, isLayerRequested, namesInCaption } from './subjects';
 
 const OUTCOME = { priority: PRIORITY.outcome, startsLine: true };
 const FAULT = { look: 'fault', priority: PRIORITY.important, startsLine: true } as const;
@@ -80,7 +80,9 @@ function countdownNote(countdown: Countdown, time: number, wordings: readonly st
 export function sessionNotes(frame: Frame, broker: BrokerView): Note[] {
   const { board, time } = frame;
   const countdown = isLayerDrawn(frame, 'controller') ? sessionCountdown(board, broker) : null;
-  if (countdown === null) return [];
+  // A caption that speaks of the session needs its bar, and the question beside it is about something else.
+  const isHidden = frame.hidesForecasts && !namesInCaption(frame).includes('session');
+  if (countdown === null || isHidden) return [];
   return [countdownNote(countdown, time, words.session({ seconds: secondsLeft(countdown, time) }))];
 }
 
@@ -95,7 +97,7 @@ function lagNotes({ plan: { frame }, broker, replica }: Panel): Note[] {
   const style = isLate ? FAULT : ({ look: 'plain', startsLine: true } as const);
   const wordings = [words.behind({ records }), words.behindBriefly({ records })];
   const notes: Note[] = isBehind ? [{ ...style, wordings }] : [];
-  if (countdown === null) return notes;
+  if (countdown === null || frame.hidesForecasts) return notes;
   const seconds = secondsLeft(countdown, time);
   return [...notes, countdownNote(countdown, time, seconds > 0 ? words.lagTime({ seconds }) : [words.lagTimeOver])];
 }
@@ -105,7 +107,7 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   const { frame } = plan;
   const notes: Note[] = [];
   const [produce] = parkedAt(panel, 'produce');
-  if (produce && isLayerDrawn(frame, 'producer')) {
+  if (produce && isLayerDrawn(frame, 'producer') && !frame.hidesForecasts) {
     const attributes = { ...FOCUSABLE, 'aria-description': produce.tooltip };
     notes.push({
       part: 'wait',

@@ -2,6 +2,7 @@
 // readers the rows form a table, in which each panel has a full description.
 
 import type { BrokerView, Control } from '../../engine/view';
+import { movesNaming } from '../../model/subjects/moves';
 import { labelFor } from '../../text/label_file';
 import { boardWords } from '../../text/labels/board';
 import { stageWords as words } from '../../text/labels/stage';
@@ -118,7 +119,8 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
     ? { x: right(inner) - buttonsWidth, y: row.y + (row.height - buttonHeight(em)) / 2 }
     : { x: inner.x, y: y + nameHeight + height + 0.3 * em + air };
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
-  const buttons = hasButtons ? brokerButtons(broker, buttonArea, layout) : [];
+  const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
+  const buttons = hasButtons && hasActs ? brokerButtons(broker, buttonArea, layout) : [];
   const children = [...(isHighlighted(frame, broker.node) ? [glow] : []), name, ...shapes, ...buttons];
   const attributes = { role: 'rowheader', 'aria-selected': isSelected(frame, entity) && 'true' };
   const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };

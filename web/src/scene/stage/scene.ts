@@ -12,6 +12,7 @@ import { cardShape, clientPaths, formRect, placeCards } from './cards';
 import { clientCards } from './clients';
 import { gridOf } from './grid';
 import { headingControls, headingShapes } from './heading';
+import { withMoves, withoutLosses } from './lesson';
 import { type Sprite, spritesOf, trailPaths } from './messages';
 import type { Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
 import { rowCards, rowShapes, type StageWithArrows } from './rows';
@@ -28,7 +29,8 @@ export interface StageScene extends StageWithArrows {
 }
 
 /** In a cluster with more brokers than rows, the stage shows a single partition. */
-export function stagePlan(frame: Frame, extensions: readonly Extension[] = []): StagePlan {
+export function stagePlan(given: Frame, extensions: readonly Extension[] = []): StagePlan {
+  const frame = given.hidesForecasts ? { ...given, board: withoutLosses(given.board) } : given;
   const { board, timeline, canAct, isFreePlay, hasTakenOver } = frame;
   const names = partitionsOnStage(frame);
   const partitions = partitionViews(frame, board.brokers.length > MAX_STAGE_BROKERS ? names.slice(0, 1) : names);
@@ -47,7 +49,8 @@ export function stagePlan(frame: Frame, extensions: readonly Extension[] = []): 
     dividers: brokers.map(() => 0),
     extensions,
   };
-  return extensions.reduce((plan, extension) => extension.plan?.(plan) ?? plan, plain);
+  const plan = frame.moves === undefined ? plain : withMoves(plain, frame.moves);
+  return extensions.reduce((plan, extension) => extension.plan?.(plan) ?? plan, plan);
 }
 
 function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, lane }: StageLayout) {

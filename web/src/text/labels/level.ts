@@ -13,4 +13,5 @@ export const levelWords = labelFile('level', {
   refusesWrites: "Not yet. Nothing was lost, but these settings refuse writes while one broker is down.",
   solved: "Solved. The search found no loss, and writes go on with one broker down.",
   closingRemark: "With two copies in sync at every acknowledgement, one lost disk leaves one that may lead. With crashes as well, three faults break these settings too: try it under Inspect › Change, “Can my settings lose a record?”.",
+  finish: "Finish the course",
 });

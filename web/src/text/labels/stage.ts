@@ -116,6 +116,7 @@ export const stageWords = labelFile('stage', {
     stored: "",
   },
   send: "Send a record",
+  sendBriefly: "Send",
   loseAnswer: "Lose the answer",
   loseAnswerHint: "Sends a record, and loses the leader’s answer on its way back",
   waitFor: "and wait for",

@@ -1,37 +1,49 @@
-// The dialog that lists the course's chapters and levels with the learner's progress, which a link can carry to
-// another browser. The store's `coursePage` is '' while this list is shown, and null when the course is closed.
+// The course's own pages, in the place of the stage: the list of chapters and levels with the learner's progress, which
+// a link can carry to another browser, and the end of each chapter. The store's `coursePage` says which is shown.
 
-import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
 import { progressOf, readProgress, SavedProgress, writeProgress } from '../model/saved/progress';
 import { storageKey } from '../model/saved/tab_storage';
 import type { Store } from '../model/store/store';
 import { button, closeButton, copyText } from '../panel/controls';
-import { Modal } from '../panel/modal';
+import { adoptStyle } from '../render/nodes';
 import { pageAddress } from '../share/address';
 import { pack, unpack } from '../share/packed';
 import { copyLinkWords } from '../text/labels/copy_link';
 import { courseWords as words } from '../text/labels/course';
 import { setLanguage } from '../text/language';
-import style from './learn.css?inline';
+import { chapterEnd } from './chapter_end';
+import style from './course.css?inline';
 
 /** The start of the URL fragment in a link that carries progress. */
 export const PROGRESS_LINK = '#progress.';
 
-export class CourseDialog extends Modal {
+export class CoursePage {
   /** Empty until the course has been downloaded. */
   chapters: readonly Chapter[] = [];
   readonly progress: SavedProgress;
+  readonly #element = Object.assign(document.createElement('section'), { className: 'course' });
+  readonly #root: ShadowRoot;
   readonly #store: Store;
-  readonly #openLevel: (level: Level) => void;
+  /** Opens a level or one of these pages by its name. Null returns to the run. */
+  readonly #goTo: (page: string | null) => void;
+  /** The chapter whose end is shown. Undefined for the list. */
+  #endedChapter: Chapter | undefined;
   #notice = '';
   #progressLink: { address: string; copyStatus: string } | null = null;
 
-  constructor(root: ShadowRoot, store: Store, openLevel: (level: Level) => void) {
-    const onClose = () => store.state.coursePage === '' && store.send({ kind: 'learn', page: null });
-    super(root, 'large-dialog', { name: 'course', style, onClose });
+  constructor(root: ShadowRoot, store: Store, goTo: (page: string | null) => void) {
+    this.#goTo = goTo;
+    this.#root = root;
     this.#store = store;
-    this.#openLevel = openLevel;
+    this.#element.setAttribute('aria-labelledby', 'course-title');
+    this.#element.addEventListener('keydown', (event) => {
+      // The shortcuts of the page are for the run, which is out of sight.
+      event.stopPropagation();
+      if (event.key === 'Escape') this.#goTo(null);
+    });
+    adoptStyle(root, style);
     this.progress = new SavedProgress(store.isFullPage ? () => localStorage : null, storageKey('progress'));
   }
 
@@ -39,12 +51,23 @@ export class CourseDialog extends Modal {
     return this.chapters.flatMap(({ levels }) => levels);
   }
 
-  open(notice: string): void {
+  /** Shows the end of a chapter, or else the list. */
+  open(endedChapter: Chapter | undefined, notice = ''): void {
+    this.#endedChapter = endedChapter;
     this.#notice = notice;
     this.#progressLink = null;
     // Another tab may have changed the stored progress.
     this.progress.reload();
-    this.show(this.#content());
+    this.#root.querySelector('.playground > .cluster-page')?.before(this.#element);
+    this.redraw();
+    this.#element.scrollTo(0, 0);
+    // An embed that opens with the list must not take the focus from the page around it.
+    if (this.#store.isFullPage || this.#root.activeElement !== null)
+      this.#element.querySelector('h2')?.focus({ preventScroll: true });
+  }
+
+  close(): void {
+    this.#element.remove();
   }
 
   /** Adds the progress that a link's fragment carries, and reports the result. */
@@ -58,35 +81,47 @@ export class CourseDialog extends Modal {
       this.progress.add(progressOrProblem);
       this.#notice = words.progressAdded({ count: this.#countDone(this.levels) - doneBefore });
     }
-    this.#redraw();
+    this.redraw();
   }
 
   readonly #isDone = ({ name }: Level) => progressOf(this.progress.all, name).done;
   readonly #countDone = (levels: readonly Level[]) => levels.filter(this.#isDone).length;
-  readonly #redraw = () => this.element.open && this.show(this.#content());
+  readonly redraw = () => {
+    const chapter = this.#endedChapter;
+    render(
+      chapter ? chapterEnd(chapter, this.chapters, this.#goTo, (intent) => this.#store.send(intent)) : this.#list(),
+      this.#element,
+    );
+  };
 
-  #content(): TemplateResult {
-    const nextLevel = this.levels.find((level) => !this.#isDone(level));
+  /** The first level that is not done, from the one on screen on. */
+  get #nextLevel(): Level | undefined {
+    const { levels } = this;
+    const current = levels.findIndex(({ name }) => name === this.#store.state.story?.level);
+    return [...levels.slice(Math.max(0, current)), ...levels].find((level) => !this.#isDone(level));
+  }
+
+  #list(): TemplateResult {
+    const nextLevel = this.#nextLevel;
     const nextLabel = this.levels.some(this.#isDone) ? words.resume : words.start;
     const link = this.#progressLink;
-    const chapterItem = ({ title, summary, levels }: Chapter, index: number) => html`<li>
-      <h3><span class="quiet">${index + 1}</span> ${title}</h3>
-      <p class="quiet">${summary}
-        <span>${words.doneCount({ done: this.#countDone(levels), all: levels.length })}</span></p>
-      ${this.levelList(levels)}
+    const chapterItem = ({ name, title, summary, levels }: Chapter, index: number) => html`<li>
+      <div class="chapter-head">
+        <h3><span class="chapter-number">${index + 1}</span> ${title}</h3>
+        <p class="quiet">${summary}
+          <span>${words.doneCount({ done: this.#countDone(levels), all: levels.length })}</span></p>
+      </div>
+      <ol class="levels">${levels.map((level) => this.#levelItem(level, level === nextLevel))}
+        <li data-kind="end">${this.#link(name, html`<i></i><span>${words.keep}</span>`)}</li></ol>
     </li>`;
     const notice = this.#notice && html`<p class="note">${this.#notice}</p>`;
     return html`<div class="course-head">
-        <h2 id="course-title">${words.title}</h2>
-        ${closeButton(() => this.#store.send({ kind: 'learn', page: null }))}
+        <h2 id="course-title" tabindex="-1">${words.title}</h2>
+        ${closeButton(() => this.#goTo(null))}
         <p class="quiet">${words.introduction}</p>
-        ${
-          nextLevel &&
-          html`<button type="button" class="primary" autofocus
-            @click=${() => this.#openLevel(nextLevel)}>${nextLabel({ title: nextLevel.title })}</button>`
-        }
+        ${nextLevel && button(nextLabel({ title: nextLevel.title }), () => this.#goTo(nextLevel.name), 'primary')}
       </div>
-      <div role="status">${notice}${this.storageNote(this.#redraw)}</div>
+      <div role="status">${notice}${this.storageNote(this.redraw)}</div>
       <ol class="chapters">${this.chapters.map(chapterItem)}</ol>
       <div class="course-foot">
         <p class="quiet">${this.#store.isFullPage ? words.storedLocally : words.notStored}</p>
@@ -99,9 +134,21 @@ export class CourseDialog extends Modal {
       </div>`;
   }
 
+  /** A link to a level or to the end of a chapter. */
+  #link(name: string, content: TemplateResult): TemplateResult {
+    const onClick = (event: MouseEvent) => {
+      // With a modifier key, the browser opens the address in another tab or window.
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      this.#goTo(name);
+    };
+    return html`<a href=${this.#addressOf(name)} data-level=${name}
+      aria-current=${name === this.#store.state.story?.level} @click=${onClick}>${content}</a>`;
+  }
+
   /** The address that opens a level; with an empty name, the list of levels. */
   #addressOf(levelName: string): string {
-    const address = new URL(pageAddress((this.element.getRootNode() as ShadowRoot).host as HTMLElement));
+    const address = new URL(pageAddress(this.#root.host as HTMLElement));
     address.searchParams.set('learn', levelName);
     return address.href;
   }
@@ -111,9 +158,9 @@ export class CourseDialog extends Modal {
     setLanguage(this.#store.language);
     const copyStatus = (await copyText(address)) ? copyLinkWords.copied : copyLinkWords.notCopied;
     this.#progressLink = { address, copyStatus };
-    this.#redraw();
-    this.element.querySelector('input')?.focus();
-    this.element.querySelector('input')?.select();
+    this.redraw();
+    this.#element.querySelector('input')?.focus();
+    this.#element.querySelector('input')?.select();
   }
 
   levelList(levels: readonly Level[]): TemplateResult {
@@ -121,7 +168,7 @@ export class CourseDialog extends Modal {
   }
 
   /** Below a level's title is the learner's best solution, else the number of right answers, else the kind of level. */
-  #levelItem(level: Level): TemplateResult {
+  #levelItem(level: Level, isNext = false): TemplateResult {
     const { name, kind, title, asks: hasQuestions } = level;
     const { done, solutions, answers } = progressOf(this.progress.all, name);
     const [best] = solutions;
@@ -131,20 +178,11 @@ export class CourseDialog extends Modal {
     const solutionText = best && (kind === 'search' ? best.text : words.solvedIn({ moves: best.moves }));
     const scoreText =
       verdicts.length > 0 && words.predicted({ right: verdicts.filter(Boolean).length, all: verdicts.length });
-    const onClick = (event: MouseEvent) => {
-      // With a modifier key, the browser opens the address in another tab or window.
-      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-      event.preventDefault();
-      this.#openLevel(level);
-    };
-    return html`<li data-state=${done ? 'holds' : 'open'}>
-      <a href=${this.#addressOf(name)} data-level=${name} aria-current=${name === this.#store.state.story?.level}
-        @click=${onClick}>
-        <i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
-        <span>${title}
-          <small>${solutionText || scoreText || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
-      </a>
-    </li>`;
+    const content = html`<i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
+      <span>${title}
+        <small>${solutionText || scoreText || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>`;
+    return html`<li data-state=${done ? 'holds' : 'open'} data-kind=${kind} ?data-next=${isNext}
+      >${this.#link(name, content)}</li>`;
   }
 
   /** Says why progress is not saved. Offers to back up unreadable progress, unless the browser `refused` storage. */

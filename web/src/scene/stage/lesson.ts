@@ -1,0 +1,47 @@
+// What a lesson changes in the stage's plan. A challenge keeps those of the usual buttons that make one of its moves,
+// and an open question hides what would answer it.
+
+import type { Board, Control, SentRecordView } from '../../engine/view';
+import { isSend, type Move, movesNaming } from '../../model/subjects/moves';
+import { stageWords as words } from '../../text/labels/stage';
+import type { Card, StagePlan } from './plan';
+
+export function withMoves(plan: StagePlan, moves: readonly Move[]): StagePlan {
+  const { frame, brokers, cards } = plan;
+  const { controllers, producers, groups } = frame.board;
+  const available = moves.filter(({ isAvailable }) => isAvailable);
+  const limited = <Process extends { controls?: Control[] }>(process: Process): Process => ({
+    ...process,
+    controls: (process.controls ?? []).filter(({ line }) => available.some((move) => move.line === line)),
+  });
+  const withSendButton = (card: Card): Card => {
+    const [send] = card.kind === 'producer' ? movesNaming(available, ...card.nodes).filter(isSend) : [];
+    return send ? { ...card, buttons: [{ label: words.sendBriefly, description: send.label, line: send.line }] } : card;
+  };
+  const board = {
+    ...frame.board,
+    controllers: controllers.map(limited),
+    producers: producers.map(limited),
+    ...(groups && { groups: groups.map((group) => ({ ...group, addMember: null })) }),
+  };
+  return {
+    ...plan,
+    frame: { ...frame, board },
+    brokers: brokers.map(limited),
+    // Moves that are not available count too, so that the layout stays the same throughout.
+    hasButtons: [...brokers, ...controllers].some(({ node }) => movesNaming(moves, node).length > 0),
+    cards: cards.map(withSendButton),
+  };
+}
+
+/** The engine knows that a record is lost long before the run shows it. On this board it is only at risk. */
+export function withoutLosses(board: Board): Board {
+  const atRisk = (record: SentRecordView): SentRecordView =>
+    record.mark === 'lost' ? { ...record, mark: null, safety: 'atRisk' } : record;
+  const producers = board.producers.map(({ told = [], tally, ...producer }) => ({
+    ...producer,
+    told: told.map(atRisk),
+    ...(tally && { tally: { ...tally, atRisk: tally.atRisk + tally.lost, lost: 0 } }),
+  }));
+  return { ...board, producers, partitions: board.partitions.map((partition) => ({ ...partition, lost: [] })) };
+}

@@ -1,0 +1,74 @@
+// @ts-check
+// The course's challenges, played through the page's own code: the solution, every move in turn, and wrong tries.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { challengeLevels, LET_IT_RUN, movesOfSolution, openChallenge } from './course_player.mjs';
+import { wrongTries } from './course_wrong_tries.mjs';
+import { share } from './page_in_node.mjs';
+
+after(() => share.close());
+
+for (const level of challengeLevels) {
+  const tryOut = async (/** @type {string[]} */ presses) => (await openChallenge(level)).tryOut(presses);
+
+  test(`${level.name}: the solution wins, every move in turn does not, and a wrong try is told why`, async () => {
+    const { challenge, tryOut: tryFirst } = await openChallenge(level);
+    const solution = movesOfSolution(challenge);
+    const { outcome, skipped } = tryFirst(solution);
+    assert.deepEqual([outcome, skipped], ['solved', []]);
+    assert.ok(Number(challenge.fewest) >= 2, 'a single pick is no challenge');
+    assert.equal(level.why?.length, challenge.goals.length);
+
+    const all = challenge.moves.map(({ line }) => line);
+    for (const presses of [all, all.flatMap((line) => [line, LET_IT_RUN])]) {
+      const { outcome, reason } = await tryOut(presses);
+      assert.ok((outcome === 'failed' || outcome === 'rests') && reason !== '', `${outcome}: ${presses}`);
+    }
+    // The order of the buttons is not what protects it: after the solution's moves, the others spoil it.
+    const others = all.filter((line) => !solution.includes(line));
+    const spoilt = await tryOut([...solution, ...others]);
+    const wasWonBefore = spoilt.moves === challenge.fewest;
+    assert.ok(spoilt.outcome !== 'solved' || wasWonBefore, 'the other moves do no harm');
+
+    const tries = wrongTries[level.name] ?? [];
+    assert.ok(tries.length >= 3);
+    const lineOf = (/** @type {string} */ press) =>
+      challenge.moves.find(({ label }) => label === press)?.line ??
+      (press === 'run' ? LET_IT_RUN : press.replace('wait', 'run'));
+    for (const [presses, goal, reason] of tries) {
+      const told = await tryOut(presses.split('; ').map(lineOf));
+      const isRight = told.goal?.startsWith(goal) && told.reason.includes(reason) && told.skipped.length === 0;
+      assert.ok(isRight, `${presses}: ${JSON.stringify(told)}`);
+    }
+  });
+}
+
+/** A challenge of a user's own. @param {string} lines */
+const ownChallenge = (lines) =>
+  openChallenge({
+    kind: 'challenge',
+    name: 'own',
+    title: '',
+    asks: false,
+    text: `cluster brokers=3\ntopic orders assignment=1,2,3\nsettle\nbegin\nchallenge "Try."\n${lines}`,
+  });
+
+test('Let it run waits for the check of preferred leaders, which comes every five minutes', async () => {
+  const { tryOut } = await ownChallenge(`move "stop b1"\nmove "start b1"
+    goal "Broker 1 leads again" "orders-0 leader=1 and b1 restarts=1"`);
+  assert.equal(tryOut(['stop b1', LET_IT_RUN, 'start b1']).outcome, 'solved');
+});
+
+test('Let it run waits as long as a goal has to hold', async () => {
+  const { tryOut } = await ownChallenge(`move "crash b1"\ngoal "Broker 2 leads" "orders-0 leader=2" for=400s
+    solution "crash b1; run 420s"`);
+  assert.equal(tryOut(['crash b1']).outcome, 'solved');
+});
+
+test('a challenge that names no questions is told what its last move has led to', async () => {
+  const { tryOut } = await ownChallenge('move "crash b1"\ngoal "Broker 3 leads" "orders-0 leader=3"');
+  const { outcome, goal, reason } = tryOut(['crash b1']);
+  assert.deepEqual([outcome, goal], ['rests', 'Broker 3 leads']);
+  assert.match(reason, /Broker 2 leads/);
+});

@@ -1,0 +1,236 @@
+// @ts-check
+// Plausible wrong tries at each challenge of the course. Each has its presses, the start of the part of the goal that
+// it misses, and words of the reason. A press is a move's label, a wait, or `run` for *Let it run*.
+
+/** @type {Record<string, [presses: string, goal: string, reason: string][]>} */
+export const wrongTries = {
+  three_copies: [
+    [
+      'Send a record to the leader',
+      'All three',
+      'logs of brokers 1, 2. Broker 3 is not in the ISR of orders-0. Broker 3 is down',
+    ],
+    ['Start broker 3', 'All three', 'No new record has been sent'],
+    [
+      'Send a record to the leader; Send a copy to broker 1; Start broker 3',
+      'No broker turns',
+      'Broker 1 refused Produce from admin for orders-0',
+    ],
+    [
+      'Send a record to the leader; Send a copy to broker 3; Start broker 3',
+      'No broker turns',
+      '“Send a copy to broker 3” has ruled that out',
+    ],
+  ],
+  written_not_readable: [
+    ['Send a record', 'The consumer has not', 'ISR (1, 2, 3) has 3 members'],
+    ['Shut down broker 3; wait 3s; Send a record', 'The consumer has not', 'ISR (1, 2) has 2 members'],
+    ['Freeze broker 2; Send a record', 'The consumer has not', 'ISR (1, 3) has 2 members'],
+    ['Freeze broker 3; run; Send a record', 'The consumer has not', 'ISR (1, 2) has 2 members'],
+  ],
+  survive_a_crash: [
+    ['Force orders to disk', 'orders keeps', 'Broker 1 lost its disk'],
+    ['Copy orders to broker 2; Copy payments to broker 1', 'orders keeps', 'Brokers 1 and 2 lost their disks'],
+    ['Copy orders to all three', 'payments keeps', 'Broker 2 lost its disk'],
+    [
+      'Copy orders to all three; Copy payments to all three; wait 1s; Switch broker 3 off, as a spare',
+      'orders keeps',
+      'Broker 3 is down',
+    ],
+  ],
+  third_in_line: [
+    ['Shut down broker 1', 'Broker 3 leads', 'Broker 3 could lead as well, but it comes later'],
+    ['Shut down broker 1; run; Start broker 1', 'Broker 3 leads', 'Broker 2 leads'],
+    ['Shut down broker 1; run; Shut down broker 2', 'At least two', '(3) has 1 member'],
+    ['Shut down broker 3; run; Start broker 3', 'Broker 3 leads', 'Broker 1 leads'],
+    ['Shut down broker 1; run; Shut down broker 2; run; Shut down broker 3', 'There is always', 'Nobody leads'],
+  ],
+  alive_but_out: [
+    ['Cut broker 3 off from broker 1', 'Broker 3 is out', 'stays in sync for as long as nothing is written'],
+    ['Freeze broker 3; Send a record', 'No broker is ever', 'has fenced broker 3'],
+    ['Cut broker 3 off from broker 2; Send a record', 'Broker 3 is out', 'Its position is 2'],
+  ],
+  refused: [
+    ['Shut down broker 2; run; Send a record', 'The producer is told', 'has 2 members, and acks=all needs 2'],
+    ['Set min.insync.replicas=3; run; Send a record', 'The producer is told', 'has 3 members, and acks=all needs 3'],
+    ['Shut down broker 2; Shut down broker 3', 'The producer is told', 'No new record has been sent'],
+    ['Crash broker 1', 'Broker 1 stays', '“Crash broker 1”'],
+  ],
+  sent_into_the_dark: [
+    ['Send a record; wait 1s; Crash broker 1', 'No broker ever', 'in the log of broker 1'],
+    ['Crash broker 1; wait 2s; Send a record', 'No broker ever', 'logs of brokers 2, 3'],
+    ['Send a record; wait 100ms; Crash broker 2', 'No broker ever', 'logs of brokers 1, 3'],
+    ['Crash broker 1; Crash broker 2', 'At most one', '“Crash broker 2”'],
+  ],
+  lose_with_acks_1: [
+    ['Send a record; wait 100ms; Crash broker 1', 'Another leader', 'logs of brokers 1, 2, 3'],
+    ['Isolate broker 2; Send a record', 'Another leader', 'logs of brokers 1, 3'],
+    ['Crash broker 1; Send a record', 'Another leader', 'logs of brokers 2, 3'],
+  ],
+  nothing_failed: [
+    ['Send a record; wait 3s; Elect the preferred leader', 'Another leader', 'logs of brokers 1, 2, 3'],
+    ['Send a record; wait 1s; Crash broker 2', 'Every broker', '“Crash broker 2”'],
+    ['Shut down broker 2', 'Every broker', '“Shut down broker 2”'],
+    ['Elect the preferred leader; run; Send a record', 'Another leader', 'logs of brokers 1, 2, 3'],
+  ],
+  all_can_mean_one: [
+    ['Send a record; wait 1s; Cut the power of broker 1', 'No broker has', 'logs of brokers 2, 3'],
+    ['Shut down broker 2; run; Send a record; wait 1s; Cut the power of broker 1', 'No broker has', 'log of broker 3'],
+    [
+      'Shut down broker 2; Shut down broker 3; run; Send a record',
+      'No broker has',
+      'log of broker 1. No broker has flushed it',
+    ],
+    [
+      'Shut down broker 2; Shut down broker 3; run; Send a record; wait 1s; Shut down broker 1',
+      'No broker has',
+      'Every copy is flushed',
+    ],
+  ],
+  read_then_gone: [
+    [
+      'Start broker 3; run; Crash broker 1; Crash broker 2; run; Force an unclean election',
+      'A record that',
+      'logs of brokers 1, 2, 3',
+    ],
+    ['Crash broker 1; Crash broker 2; Start broker 3', 'Broker 3 leads', 'Only an unclean election would choose it'],
+    ['Crash broker 1; Start broker 3; run; Force an unclean election', 'Broker 3 leads', 'Broker 2 leads'],
+    [
+      'Crash broker 1; Crash broker 2; Isolate broker 3; Start broker 3; run; Force an unclean election',
+      'Broker 3 leads',
+      '“Isolate broker 3”',
+    ],
+  ],
+  the_safe_settings: [
+    ['Crash all three processes', 'An acknowledged', 'logs of brokers 1, 2, 3'],
+    ['Cut the power of broker 1; Cut the power of broker 2', 'An acknowledged', 'log of broker 3'],
+    ['Destroy the disk of broker 1', 'Every broker keeps', '“Destroy the disk of broker 1”'],
+  ],
+  twice_in_the_log: [
+    ["Lose the producer's next request; Send a record", 'The log has', 'has it once'],
+    ['Lose the next answer to the consumer; Send a record', 'The log has', 'has it once'],
+    ['Send a record; wait 1s; Lose the next answer to the producer', 'The log has', 'has it once'],
+    ['Crash broker 1; Send a record', 'The log has', 'has it once'],
+  ],
+  failed_but_stored: [
+    ['Shut down broker 2; Shut down broker 3; run; Send a record', 'The consumer reads', 'No leader ever wrote it'],
+    ['Shut down broker 3; run; Send a record', 'The producer reports', 'ISR (1, 2) has 2 members'],
+    ['Freeze broker 3; run; Send a record', 'The producer reports', 'every in-sync replica had it'],
+    [
+      'Freeze broker 3; Shut down broker 2; run; Send a record',
+      'The consumer reads',
+      'refuses acks=all with NOT_ENOUGH_REPLICAS',
+    ],
+  ],
+  stored_once_read_twice: [
+    ['Send a record; wait 10s; Crash the consumer; Start the consumer', 'The application', 'has committed offset 2'],
+    [
+      'Send a record; wait 1s; Shut down the consumer; run; Start the consumer',
+      'The application',
+      'has committed offset 2',
+    ],
+    ['Send a record; wait 1s; Crash broker 1', 'The application', 'has committed offset 2'],
+    ['Send a record; wait 1s; Crash the consumer', 'The application', 'The group has no members'],
+  ],
+  held_by_a_stranger: [
+    [
+      'Send a plain record; wait 1s; Begin a transaction; Send a record in the transaction',
+      'The consumer has not',
+      'The last stable offset is the high watermark, 2',
+    ],
+    [
+      'Begin a transaction; Send a plain record',
+      'The consumer has not',
+      'The last stable offset is the high watermark, 2',
+    ],
+    [
+      'Begin a transaction; Send a record in the transaction; wait 1s; Send a plain record; Commit the transaction',
+      'The consumer has not',
+      '“Commit the transaction”',
+    ],
+  ],
+  restart_them_all: [
+    ['Shut down broker 1', 'Never fewer', '(2) has 1 member'],
+    ['Lift the throttle of broker 3; run; Shut down broker 1; Shut down broker 2', 'Never fewer', '(3) has 1 member'],
+    [
+      'Lift the throttle of broker 3; run; Shut down broker 1; run; Start broker 1',
+      'Broker 2 has',
+      'not made the move “Shut down broker 2”',
+    ],
+    ['Shut down broker 3; run; Start broker 3', 'Broker 1 has', 'not made the move “Shut down broker 1”'],
+  ],
+  ready_or_not: [
+    ['Shut down broker 2', 'Never fewer', 'Broker 3 still has to copy'],
+    ['wait 10s; Crash broker 2; Start broker 2', 'All three', 'Broker 2 did not stop cleanly'],
+    ['wait 10s; Shut down broker 2', 'Broker 2 has', 'not made the move “Start broker 2”'],
+  ],
+  move_the_leader: [
+    ['Reassign to 3, 1, 2', 'Broker 3 leads', 'A manual preferred election would move it'],
+    ['Reassign to 2, 3, 1; wait 1s; Elect the preferred leader', 'Broker 3 leads', 'Broker 2 leads'],
+    [
+      'Reassign to 3, 1, 2; wait 1s; Force an unclean election',
+      'Broker 3 leads',
+      'A manual preferred election would move it',
+    ],
+    ['Shut down broker 1', 'Every broker', '“Shut down broker 1”'],
+  ],
+  writes_again: [
+    ['Send a record', 'The producer is told', '(1) has 1 member, and needs 2'],
+    ['Set min.insync.replicas=1; wait 1s; Send a record', 'Writes always', 'acks=all needs 1'],
+    ['Elect the preferred leader; Send a record', 'The producer is told', 'NOT_ENOUGH_REPLICAS'],
+    ['Reassign to 1, 4', 'The producer is told', 'No new record has been sent'],
+  ],
+  finish_the_move: [
+    ['Throttle at 800 KB/s; wait 10s; Verify the move', 'Only broker 2', 'It is not catching up'],
+    ['Verify the move; Throttle at 2 MB/s', 'No throttle', 'still throttled'],
+    ['Throttle at 50 MB/s; wait 1s', 'The throttle never', '“Throttle at 50 MB/s”'],
+    ['Throttle at 2 MB/s', 'No throttle', '--verify clears the throttle'],
+  ],
+  room_on_the_disk: [
+    ['Set retention.bytes to 3 MB', 'No disk', 'retention deletes only whole segments'],
+    ['Set retention.bytes to 10 MB; Set segment.bytes to 1 MB', 'No disk', 'not above retention.bytes (10 MB)'],
+    ['Set retention.bytes to 1 MB; Set segment.bytes to 1 MB', 'The log has', 'larger than retention.bytes'],
+    ['Set retention.ms to 1 second; Set segment.bytes to 1 MB', 'The log has', 'older than retention.ms'],
+  ],
+  any_one_zone: [
+    ['Use brokers 2, 4, 5', 'A write succeeds without zone a', 'has 2 members, and needs 3'],
+    ['Use brokers 1, 2, 5; Set min.insync.replicas=2', 'A write succeeds without zone a', '(5) has 1 member'],
+    ['Use brokers 2, 3, 4; Set min.insync.replicas=2', 'A write succeeds without zone b', '(2) has 1 member'],
+    ['Use brokers 1, 3; Set min.insync.replicas=2', 'There are always', '“Use brokers 1, 3”'],
+  ],
+  two_sites: [
+    ['Set min.insync.replicas=3', 'A write succeeds', 'has 2 members, and needs 3'],
+    ['Keep two copies at each site', 'Nothing is acknowledged', 'ISR (1, 2) has 2 members, and acks=all needs 2'],
+    ['Keep two copies at each site; Set min.insync.replicas=4', 'A write succeeds', 'has 3 members, and needs 4'],
+    ['Keep one copy at each site', 'There are always', '“Keep one copy at each site”'],
+  ],
+  nobody_takes_over: [
+    ['Crash controller 1; Crash broker 1', 'No other broker', 'reaches 2 of 3 voters'],
+    ['Crash controller 1; Crash controller 2', 'Broker 1 is down', 'not made the move “Crash broker 1”'],
+    ['Crash broker 2; Crash broker 1', 'Both followers', '“Crash broker 2”'],
+    ['Crash broker 1', 'No other broker', 'reaches 3 of 3 voters'],
+  ],
+  two_leaders: [
+    [
+      'Send a record; wait 1s; Cut broker 1 off from the controller',
+      'Broker 1 acknowledges',
+      'logs of brokers 1, 2, 3',
+    ],
+    ['Cut broker 1 off from broker 2; Send a record', 'Brokers 1 and 2', 'Broker 1 is not fenced'],
+    ['Crash broker 1; Send a record', 'Brokers 1 and 2', 'Broker 1 is down'],
+    ['Cut broker 1 off from the controller', 'Broker 1 acknowledges', 'No new record has been sent'],
+  ],
+  before_leader_epochs: [
+    ['wait 2s; Crash broker 1; Crash broker 2', 'An acknowledged', 'brokers 1, 2, 3. Broker 3 leads'],
+    ['Crash broker 1', 'An acknowledged', 'brokers 1, 2, 3. Broker 2 leads'],
+    ['Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. Broker 1 leads'],
+    ['Crash broker 1; Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. Nobody leads'],
+  ],
+  who_may_lead: [
+    ['Start broker 1', 'A leader has', 'Broker 1 led last, and is elected only when ISR and ELR are both empty'],
+    ['Start broker 3', 'A leader has', 'ELR: 1, 2'],
+    ['Set min.insync.replicas=1; wait 1s; Start broker 2', 'A leader has', 'ISR and ELR are empty'],
+    ['Start broker 2', 'It accepts', '(2) has 1 member, and needs 2'],
+    ['Start broker 1; Start broker 2', 'Only one', '“Start broker 2”'],
+  ],
+};
