@@ -15,6 +15,8 @@ export interface GoalQuestion {
   steps?: number;
   producer?: string;
   n?: number;
+  /** The answer about a record begins with the leader that wrote it, which matters where timing does. */
+  withWriter?: boolean;
   /** Keeps to what the answer says about this broker. */
   about?: number;
   /** Asks it so many seconds after a caption of the challenge's ending, and not where the try ends. */

@@ -77,7 +77,7 @@ function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun
   const headline = outcome && (isSolved ? solvedText : words.outcomes[outcome]);
   const hasNextLevel = isSolved && context.progress() !== null;
   // The live region is always there, so that screen readers notice what it gets.
-  return html`<div class="outcome" data-news=${outcome ? `${outcome} ${shownRun.position}` : nothing}>
+  return html`<div class="outcome" data-news=${outcome ? `${outcome} ${moves}` : nothing}>
     <div role="status">
       ${headline && html`<p class="verdict">${headline}</p>`}
       ${isSolved && challenge.closing ? html`<p class="closing">${withGlossaryTerms(challenge.closing)}</p>` : nothing}

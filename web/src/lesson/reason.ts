@@ -23,7 +23,7 @@ const MAX_STEPS = 2;
 
 const whyIds = (names: string) => new Set(names.split(/\s+/).map((name) => `why-${name}`));
 /** First steps of an answer that say nothing about the goal. */
-const PREAMBLES = whyIds('stored-by none-refused does-not-act-yet');
+const PREAMBLES = whyIds('none-refused does-not-act-yet');
 /** Later steps that only lead from a fact to its cause, or say which message or timer comes next. */
 const DETAILS = whyIds(`on-its-way request-not-arrived response-not-arrived asked received waits-in-socket behind
   gives-up tries-again next-heartbeat next-registration session-ends leads-until asks-for-metadata kept-with
@@ -36,7 +36,7 @@ export function reasonFor(run: Run, at: Place, { parts }: Verdict, questions: Go
   const wanted = questions?.[goal] ?? [];
   const place = placeOf(run, at, wanted[0]?.during);
   const reason: Reason = { goal, sentences: [], question: null, place };
-  for (const { during, about, steps = MAX_STEPS, lines, ...fields } of wanted) {
+  for (const { during, about, withWriter, steps = MAX_STEPS, lines, ...fields } of wanted) {
     if (fields.kind === 'made' || fields.kind === 'unmade') {
       reason.sentences.push(...aboutMoves(run, place, fields.kind, lines));
       continue;
@@ -44,7 +44,7 @@ export function reasonFor(run: Run, at: Place, { parts }: Verdict, questions: Go
     const question = completed(run, place, fields);
     if (question === null) return { ...reason, sentences: [words.nothingSent] };
     const answer = run.session.answerAt(place.position, question);
-    const said = summaryOf(answer?.chain ?? [], about).slice(0, steps);
+    const said = summaryOf(answer?.chain ?? [], about, withWriter).slice(0, steps);
     if (answer === null || said.length === 0) continue;
     // The answer about a record calls it "it", so the question is needed too.
     reason.sentences.push(...(question.kind === 'loss' ? [say(answer.title)] : []), ...said);
@@ -70,8 +70,8 @@ function completed(run: Run, { position }: Place, question: GoalQuestion): Quest
 }
 
 /** The steps of an answer without its details. With `about`, the first step and then those about that broker. */
-function summaryOf(chain: readonly Step[], about: number | undefined): string[] {
-  const messages = messagesOf(chain).filter(({ id }) => !PREAMBLES.has(id));
+function summaryOf(chain: readonly Step[], about: number | undefined, withWriter = false): string[] {
+  const messages = messagesOf(chain).filter(({ id }) => !PREAMBLES.has(id) && (withWriter || id !== 'why-stored-by'));
   const isAbout = ({ args }: Message) => about === undefined || args?.broker === about || args?.node === `b${about}`;
   return messages.filter((message, index) => index === 0 || (!DETAILS.has(message.id) && isAbout(message))).map(say);
 }

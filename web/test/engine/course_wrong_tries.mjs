@@ -65,7 +65,7 @@ export const wrongTries = {
   lose_with_acks_1: [
     ['Send a record; wait 100ms; Crash broker 1', 'Another leader', 'logs of brokers 1, 2, 3'],
     ['Isolate broker 2; Send a record', 'Another leader', 'logs of brokers 1, 3'],
-    ['Crash broker 1; Send a record', 'Another leader', 'logs of brokers 2, 3'],
+    ['Crash broker 1; Send a record', 'Another leader', 'Broker 2 wrote it as leader'],
   ],
   nothing_failed: [
     ['Send a record; wait 3s; Elect the preferred leader', 'Another leader', 'logs of brokers 1, 2, 3'],
