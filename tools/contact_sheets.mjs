@@ -6,13 +6,13 @@
 // It plays the story files in the page of dist/, so a changed caption needs no new build. Without names it takes all
 // shipped stories. What the test over all steps would find is printed below each picture.
 
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import groups from '../crates/scenario/stories.json' with { type: 'json' };
 import { faultsOfStep, goToStep, provideChecks } from '../web/test/browser/legibility.mjs';
 import { openPage, openSite, waitForEngine } from '../web/test/browser/site.mjs';
 import { Stop, script } from './command.mjs';
+import { shippedStories } from './shipped_stories.mjs';
 
 const FORMATS = {
   desktop: { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 0.625, columns: 2, rows: 3 },
@@ -45,8 +45,8 @@ async function* stepsOf(page, wanted) {
   const { width = 0, height = 0 } = page.viewportSize() ?? {};
   // Without the page's header and time bar.
   const clip = { x: 0, y: 48, width, height: height - 100 };
-  for (const { name } of groups.flatMap(({ stories }) => stories)) {
-    const text = readFileSync(`crates/scenario/stories/${name}.story`, 'utf8');
+  for (const { listing, text } of shippedStories()) {
+    const { name } = listing;
     const ids = [...text.matchAll(/^say (\S+)/gm)]
       .map(([, id = '']) => id)
       .filter((id) => wanted.length === 0 || wanted.includes(name) || wanted.includes(`${name}/${id}`));
