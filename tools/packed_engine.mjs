@@ -4,7 +4,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
-import { pageModule } from './page_module.mjs';
 
 /**
  * The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). Matches may be long (fb).
@@ -27,7 +26,7 @@ export function packedEngine() {
 
 /** Packing takes seconds, so the result is kept beside the module. */
 async function packed() {
-  const module = pageModule();
+  const module = readFileSync(built('engine_bg.wasm'));
   const hash = createHash('sha256').update(module).update(METHOD).digest('hex');
   const file = built('engine_bg.wasm.xz');
   const stamp = built('.packed-from');

@@ -6,7 +6,6 @@ import { gzip } from 'pako';
 import { defineConfig } from 'vite';
 import { licenseNotices } from '../tools/licenses.mjs';
 import { scriptAndModule } from '../tools/one_file.mjs';
-import { pageModule } from '../tools/page_module.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
 
@@ -45,7 +44,7 @@ function modulesWithin() {
     load(id) {
       if (!id.endsWith('/web/src/engine/wasm_modules.ts')) return undefined;
       const exports = Object.entries(moduleByFunction).map(([functionName, module]) => {
-        const bytes = module === 'engine' ? pageModule() : readFileSync(`${top}web/engine/${module}_bg.wasm`);
+        const bytes = readFileSync(`${top}web/engine/${module}_bg.wasm`);
         const packed = gzip(bytes, { level: 9 });
         const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
         return `export const ${functionName} = async () => WebAssembly.compileStreaming(${response});`;

@@ -1,7 +1,4 @@
 //! The shipped stories, and the part of a stored run that still plays.
-//!
-//! The page downloads the shipped stories apart from the engine, so its packed copy of the module has blanks in place
-//! of their texts (`tools/page_module.mjs`).
 
 use view::session::{self, OpenOptions};
 use view::story::playable;

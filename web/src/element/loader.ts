@@ -1,7 +1,6 @@
-// Downloads what plays a story. An `EngineHost` wraps either its reel, which arrives quickly, or the engine. The engine
-// has no story texts: a shipped story's text comes with its reel, or with the script that has all of them. This file
-// also loads the story finder's cards, each of which has a story's listing (name and title), a picture and search
-// words.
+// Downloads what plays a story. An `EngineHost` wraps either its reel, which arrives quickly, or the engine. A shipped
+// story's text comes with its reel, or with the script that has all of them. This file also loads the story finder's
+// cards, each of which has a story's listing (name and title), a picture and search words.
 
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';

@@ -1,4 +1,4 @@
-// Adds the shipped stories to an engine. The page's copy of the WebAssembly module lacks their texts.
+// Gives an engine the page's list of stories, which has the titles, groups and order of the catalogue.
 
 import type { Engine } from './engine';
 import type { StoryListing } from './view';

@@ -5,7 +5,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { pageModule } from '../../../tools/page_module.mjs';
 import * as glue from '../../engine/engine.js';
 import { brokenLines, interfaceLines } from './interface.mjs';
 
@@ -55,7 +54,7 @@ test('a signature may grow, but not change', () => {
   assert.equal(brokenLines(['engine: version(): string'], ['engine: version(): number']).length, 1);
 });
 
-test('the module gives its stories as 0c618b0 did, and the page downloads it without their texts', () => {
+test('the module gives its stories as 0c618b0 did', () => {
   glue.initSync({ module: readFileSync('web/engine/engine_bg.wasm') });
   const name = 'replication_factor_one';
   const { summary, ...listing } =
@@ -63,9 +62,5 @@ test('the module gives its stories as 0c618b0 did, and the page downloads it wit
   assert.deepEqual(listing, { name, title: 'Replication factor one', group: null });
   assert.ok(glue.storyText(name).startsWith(`# ${summary?.slice(0, 20)}`));
   assert.throws(() => glue.storyText('none'), { code: 'unknown-story' });
-
-  const downloaded = pageModule();
-  assert.ok(WebAssembly.validate(downloaded));
   assert.ok(glue.stories().length >= 86);
-  for (const { name } of glue.stories()) assert.ok(!downloaded.includes(glue.storyText(name)), name);
 });
