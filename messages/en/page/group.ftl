@@ -25,6 +25,10 @@ addMember = Add a member
 
 saved = { $group } saved { $offset }
     .short = saved { $offset }
+savedWithLag = { $group } saved { $offset }, lag { $lag }
+    .short = saved { $offset }, lag { $lag }
+    .shorter = lag { $lag }
+coordinatorRole = coordinator
 pending = { $offset } if the transaction commits
     .short = pending { $offset }
 nothingSaved = nothing saved

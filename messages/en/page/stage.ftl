@@ -48,6 +48,7 @@ downBy =
     .power-lost = down: no power
     .disk-lost = down: disk lost
     .halted = down
+unregistered = not registered
 membership =
     .in = in sync
     .out = not in sync

@@ -30,6 +30,12 @@ addMember = Añadir miembro
 # en: 430d80eb
 saved = { $group } guardó { $offset }
     .short = guardó { $offset }
+# en: f282b2aa
+savedWithLag = { $group } guardó { $offset }, lag { $lag }
+    .short = guardó { $offset }, lag { $lag }
+    .shorter = lag { $lag }
+# en: a74a6a57
+coordinatorRole = coordinador
 # en: 92639d58
 pending = { $offset } si hay commit
     .short = pendiente { $offset }

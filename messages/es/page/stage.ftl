@@ -60,6 +60,8 @@ downBy =
     .power-lost = caído: sin luz
     .disk-lost = caído: sin disco
     .halted = caído
+# en: da1ca19c
+unregistered = no registrado
 # en: df69d93a
 membership =
     .in = en el ISR

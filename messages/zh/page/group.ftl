@@ -27,6 +27,12 @@ addMember = 添加成员
 # en: 430d80eb
 saved = { $group } 已存 { $offset }
     .short = 已存 { $offset }
+# en: f282b2aa
+savedWithLag = { $group } 已存 { $offset }，滞后 { $lag }
+    .short = 已存 { $offset }，滞后 { $lag }
+    .shorter = 滞后 { $lag }
+# en: a74a6a57
+coordinatorRole = 协调器
 # en: 92639d58
 pending = 事务提交后为 { $offset }
     .short = 待定 { $offset }

@@ -59,6 +59,8 @@ downBy =
     .power-lost = 宕机：断电
     .disk-lost = 宕机：磁盘丢失
     .halted = 宕机
+# en: da1ca19c
+unregistered = 未注册
 # en: df69d93a
 membership =
     .in = 同步

@@ -35,8 +35,10 @@ export interface Card {
 
 /** A label below the logs that points at an offset, such as a consumer's position. */
 export interface Mark {
-  kind: 'position' | 'saved' | 'pending' | 'stable';
+  kind: 'position' | 'saved' | 'pending' | 'stable' | 'lag';
   offset: number;
+  /** A bar runs from `offset` to here, such as over the offsets of a lag. */
+  end?: number;
   wordings: readonly string[];
   question: Question;
 }

@@ -23,7 +23,10 @@ const showsDelays = (frame: Frame) => !frame.isFigure || isLayerDrawn(frame, 'fe
 export function stateNotes(broker: BrokerView): Note[] {
   const style = { ...FAULT, part: 'state', priority: PRIORITY.outcome };
   if (broker.state !== 'down') return notesOf([brokerStateLabel(broker)], style);
-  return [{ ...style, wordings: [words.downBy[broker.ended ?? 'halted'], words.down] }];
+  const down = { ...style, wordings: [words.downBy[broker.ended ?? 'halted'], words.down] };
+  // A broker without a registration has the epoch -1.
+  const isUnregistered = broker.brokerEpoch < 0 && broker.ended !== undefined;
+  return [down, ...notesOf([isUnregistered && words.unregistered], { ...style, priority: PRIORITY.outcome + 1 })];
 }
 
 /** A broker's faulty links to clients and controllers. Fetch arrows show those between brokers, and a split its own. */

@@ -16,7 +16,7 @@ import { isCaptionAbout, isLayerDrawn } from './subjects';
 const FREE_PLAY_CONSUMER = 'consumer';
 const LINE_PX = 3;
 const PIN = '▲';
-const MARK_LOOKS = { position: 'plain', saved: 'quiet', pending: 'fault', stable: 'fault' } as const;
+const MARK_LOOKS = { position: 'plain', saved: 'quiet', pending: 'fault', stable: 'fault', lag: 'strong' } as const;
 
 export function rulerShapes(grid: Grid, { frame }: StagePlan, layout: StageLayout): Shape[] {
   const { em, small, measure, heading } = layout;
@@ -120,26 +120,41 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
     ...positionMarks(plan, partition),
   ];
   const lineCount = Math.floor(foot.height / height) - waterLineCount(plan);
-  for (const [index, { kind, offset, wordings, question }] of marks.slice(0, lineCount).entries()) {
+  for (const [index, { kind, offset, end: barEnd = offset, wordings, question }] of marks
+    .slice(0, lineCount)
+    .entries()) {
     const look = MARK_LOOKS[kind];
-    const isBold = look === 'fault';
+    const isBold = look === 'fault' || look === 'strong';
     const pinWidth = measure(PIN, small, isBold);
     const pinX = grid.xOf(offset) + (grid.step - pinWidth) / 2;
     const widthOf = (text: string) => measure(text, small, isBold) + 1;
-    const pinned = wordings.flatMap((wording) => [
+    const y = foot.y + (index + waterLineCount(plan)) * height + 2;
+    const bar = {
+      x: grid.xOf(offset),
+      y: y + 0.2 * height,
+      width: grid.xOf(barEnd) - grid.xOf(offset),
+      height: 0.6 * height,
+    };
+    if (bar.width > 0) shapes.push({ part: 'span', rect: bar, look: 'inkBar', corners: 'chip' });
+    const besideBar = (text: string) => [
+      { text, x: bar.x - 0.4 * em - widthOf(text) },
+      { text, x: right(bar) + 0.4 * em },
+    ];
+    const atPin = (wording: string) => [
       { text: `${PIN} ${wording}`, x: pinX },
       { text: `${wording} ${PIN}`, x: pinX + pinWidth - widthOf(`${wording} ${PIN}`) },
-    ]);
+    ];
+    const pinned = wordings.flatMap(bar.width > 0 ? besideBar : atPin);
     const isVisible = offset >= grid.firstOffset;
     const unpinned = wordings.map((wording) => (isVisible ? wording : `← ${wording}`));
     const text = unpinned.find(fitsIn(end - start - 1, layout, isBold));
     const place =
-      pinned.find(({ text, x }) => isVisible && x >= start && x + widthOf(text) <= end) ??
-      (text === undefined ? undefined : { text, x: clamp(pinX, start, end - widthOf(text)) });
+      pinned.find(({ text, x }) => (isVisible || bar.width > 0) && x >= start && x + widthOf(text) <= end) ??
+      (text === undefined || bar.width > 0 ? undefined : { text, x: clamp(pinX, start, end - widthOf(text)) });
     if (place === undefined) continue;
     const rect = {
       x: place.x,
-      y: foot.y + (index + waterLineCount(plan)) * height + 2,
+      y,
       width: widthOf(place.text),
       height,
     };

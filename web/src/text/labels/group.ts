@@ -12,6 +12,8 @@ export const groupWords = labelFile('group', {
   coordinator: ($: { coordinator: Value; loading: Value }) => ((selects($.coordinator, 'none') ? "no coordinator" : (selects($.loading, 'true') ? text`broker ${$.coordinator} loads it` : text`broker ${$.coordinator} coordinates`))),
   addMember: "Add a member",
   saved: ($: { offset: Value; group: Value }) => ([text`${$.group} saved ${$.offset}`, text`saved ${$.offset}`] as [string, string]),
+  savedWithLag: ($: { offset: Value; lag: Value; group: Value }) => ([text`${$.group} saved ${$.offset}, lag ${$.lag}`, text`saved ${$.offset}, lag ${$.lag}`, text`lag ${$.lag}`] as [string, string, string]),
+  coordinatorRole: "coordinator",
   pending: ($: { offset: Value }) => ([text`${$.offset} if the transaction commits`, text`pending ${$.offset}`] as [string, string]),
   nothingSaved: "nothing saved",
   noMembers: "no members",

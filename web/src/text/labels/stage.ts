@@ -44,6 +44,7 @@ export const stageWords = labelFile('stage', {
     'disk-lost': "down: disk lost",
     halted: "down",
   },
+  unregistered: "not registered",
   membership: {
     in: "in sync",
     out: "not in sync",

@@ -18,7 +18,7 @@ import { transactionWords } from '../../../text/labels/transaction';
 import { isSelected } from '../../frame';
 import { FOCUSABLE, type Shape } from '../../shape';
 import { readNotes } from '../clients';
-import { type Note, notesOf } from '../notes';
+import { type Note, notesOf, PRIORITY } from '../notes';
 import type { Card, Extension, Mark, StagePlan } from '../plan';
 import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../subjects';
 
@@ -142,6 +142,14 @@ export const groupsAndTransactions: Extension = {
     };
   },
 
+  /** Where the partition that stores a group is drawn, its leader is marked as the coordinator. */
+  notes({ partition, replica, broker }, { frame }) {
+    const isStore = frame.board.groups?.some(({ storedIn }) => storedIn === partition?.name) ?? false;
+    if (!isStore || !replica?.named) return [];
+    const look = broker.state === 'down' ? 'fault' : 'strongAccent';
+    return notesOf([words.coordinatorRole], { look, priority: PRIORITY.outcome + 2, startsLine: true, isLarge: true });
+  },
+
   marks(partition, { frame }) {
     const { name } = partition;
     const held = heldBack(partition);
@@ -151,9 +159,14 @@ export const groupsAndTransactions: Extension = {
       : [];
     const saved = (frame.board.groups ?? []).flatMap(({ name: group, offsets }) =>
       (['saved', 'pending'] as const).flatMap((kind): Mark[] => {
-        const offset = offsets.find((entry) => entry.partition === name)?.[kind] ?? null;
+        const { [kind]: offset = null, lag = null } = offsets.find((entry) => entry.partition === name) ?? {};
+        if (offset === null) return [];
         const question = { kind: 'lag', group, partition: name } as const;
-        return offset === null ? [] : [{ kind, offset, question, wordings: words[kind]({ offset, group }) }];
+        if (kind === 'pending' || lag === null || !isAnyCaptionAbout(frame, 'saved-offsets'))
+          return [{ kind, offset, question, wordings: words[kind]({ offset, group }) }];
+        return [
+          { kind: 'lag', offset, end: offset + lag, question, wordings: words.savedWithLag({ offset, group, lag }) },
+        ];
       }),
     );
     return [...stable, ...saved];
