@@ -61,7 +61,8 @@ const facts = content.stories.flatMap((story) => {
 
 /**
  * The stories that have an error or setting, those about it first.
- * @param {'errors' | 'settings'} kind @param {string} name
+ * @param {'errors' | 'settings'} kind
+ * @param {string} name
  */
 function usesOf(kind, name) {
   const uses = facts.flatMap((story) => {

@@ -23,7 +23,9 @@ const { escapeHtml } = markdown.utils;
 
 /**
  * The picture of a story's caption, or of its key moment.
- * @param {string} name @param {string} lang @param {string} [id]
+ * @param {string} name
+ * @param {string} lang
+ * @param {string} [id]
  */
 function stillOf(name, lang, id = cards.find((card) => card.name === name)?.moment) {
   const steps = content.stories.find((story) => story.name === name)?.steps[lang];

@@ -44,7 +44,8 @@ export function say(id, code, args = {}) {
 
 /**
  * Returns the function that looks an English text up in one of a language's JSON files.
- * @param {string} code @param {'stories' | 'engine'} file
+ * @param {string} code
+ * @param {'stories' | 'engine'} file
  * @returns {(context: string, english: string) => string}
  */
 export function dictionary(code, file) {

@@ -24,8 +24,10 @@ export function isUpToDate(stamp, inputs) {
 }
 
 /**
- * Does the work unless it was done with the same inputs. @param {string} stamp @param {string[]} inputs @param
- * {() => void} work
+ * Does the work unless it was done with the same inputs.
+ * @param {string} stamp
+ * @param {string[]} inputs
+ * @param {() => void} work
  */
 export function once(stamp, inputs, work) {
   if (isUpToDate(stamp, inputs)) return;

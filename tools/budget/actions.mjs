@@ -65,7 +65,8 @@ async function seeks(site) {
 
 /**
  * In ms, less what it costs to measure doing nothing.
- * @param {Page} tab @param {Action[]} actions
+ * @param {Page} tab
+ * @param {Action[]} actions
  */
 async function threadTimes(tab, actions) {
   const session = await tab.context().newCDPSession(tab);

@@ -21,7 +21,8 @@ const FIRST_STORY = 'the_life_of_a_batch';
 
 /**
  * A script and all that it imports statically.
- * @param {string} dist @param {string} file
+ * @param {string} dist
+ * @param {string} file
  * @returns {string[]}
  */
 function withImports(dist, file, seen = new Set()) {

@@ -5,8 +5,8 @@
 import { element, engineReady, withSite } from './site.mjs';
 
 /**
- * The name, the pasted settings, the faults that are not allowed, and the answer. @type
- * {[string, string, string[], string][]}
+ * The name, the pasted settings, the faults that are not allowed, and the answer.
+ * @type {[string, string, string[], string][]}
  */
 const SEARCHES = [
   ['acks=1', 'acks=1', ['Lost disk'], 'lost with 1 fault'],

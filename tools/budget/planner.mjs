@@ -16,8 +16,8 @@ const LARGE = { partitions: 80_000, brokers: 96 };
 const TOO_LARGE = { partitions: 200_010, brokers: 96 };
 
 /**
- * As kafka-topics prints it: ten partitions to a topic, three copies, and one in a thousand with a late replica. @param
- * {typeof SMALL} size
+ * As kafka-topics prints it: ten partitions to a topic, three copies, and one in a thousand with a late replica.
+ * @param {typeof SMALL} size
  */
 function described({ partitions, brokers }) {
   let seed = 1;

@@ -22,7 +22,9 @@ import { serveBuilt } from './served.mjs';
 
 /**
  * @template T
- * @param {Build} build @param {string[]} flags Chromium's. @param {(site: Site) => Promise<T>} work
+ * @param {Build} build
+ * @param {string[]} flags Chromium's.
+ * @param {(site: Site) => Promise<T>} work
  */
 export async function withSite({ folder }, flags, work) {
   /** @type {Map<string, string>} */

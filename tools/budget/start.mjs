@@ -91,7 +91,10 @@ export async function useSlowLine(tab) {
 
 /**
  * @template T
- * @param {Site} site @param {string} address @param {boolean} isSlow @param {(tab: Page) => Promise<T>} measure
+ * @param {Site} site
+ * @param {string} address
+ * @param {boolean} isSlow
+ * @param {(tab: Page) => Promise<T>} measure
  */
 async function visit(site, address, isSlow, measure) {
   const tab = await site.newTab();

@@ -6,7 +6,9 @@ const cluster = (partitions) => `cluster brokers=3\ntopic t partitions=${partiti
 
 /**
  * One `produce` takes at most 10,000 records.
- * @param {string} record @param {number} count @param {number} rate Per second.
+ * @param {string} record
+ * @param {number} count
+ * @param {number} rate Per second.
  */
 function produce(record, count, rate) {
   let lines = '';
@@ -41,7 +43,8 @@ export const waitingRecords = (count) =>
 
 /**
  * 32 brokers, with a producer for each of the first 32 partitions. Its rate keeps at least one message each in flight.
- * @param {number} topics @param {number} partitions Of each topic.
+ * @param {number} topics
+ * @param {number} partitions Of each topic.
  */
 export function busyCluster(topics, partitions) {
   /** @type {(count: number, line: (index: number) => string) => string[]} */

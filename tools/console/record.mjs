@@ -105,8 +105,9 @@ function runProcess(program, args) {
 }
 
 /**
- * Without stack frames, usage tables, and this run's port and folder. @param {string} output @param {number | null}
- * status
+ * Without stack frames, usage tables, and this run's port and folder.
+ * @param {string} output
+ * @param {number | null} status
  */
 function cleaned(output, status) {
   const text = output

@@ -23,7 +23,10 @@ assert.ok(existsSync(libs), `${libs} is missing; npm run lab -- run the_life_of_
 
 /**
  * Runs the page's script and asks one question. With HIGHWATER_RECORD=1 the script's output becomes a test input.
- * @param {Kafka} kafka @param {string} name @param {string[]} question @returns {Answer}
+ * @param {Kafka} kafka
+ * @param {string} name
+ * @param {string[]} question
+ * @returns {Answer}
  */
 function ask(kafka, name, question) {
   kafka.sh(readFileSync(join(root, 'web/src/cluster/collect.sh'), 'utf8').replace('localhost:9092', kafka.servers));
@@ -43,7 +46,9 @@ function ask(kafka, name, question) {
 
 /**
  * Does what each step says. A step for several machines is done by its parts.
- * @param {Kafka} kafka @param {Answer} answer @param {() => void} [whileStopped]
+ * @param {Kafka} kafka
+ * @param {Answer} answer
+ * @param {() => void} [whileStopped]
  */
 async function follow(kafka, { steps }, whileStopped) {
   const needsParts = (/** @type {Step} */ { text, parts }) => parts.length > 0 && !text.startsWith('Remove');

@@ -31,7 +31,8 @@ export const packed = (value) => gzip(JSON.stringify(value), { level: 9, memLeve
 
 /**
  * A copy of an explanation in which the fields `message` and `title` are formatted.
- * @param {unknown} value @param {(message: any) => string} format
+ * @param {unknown} value
+ * @param {(message: any) => string} format
  */
 export function withText(value, format) {
   return JSON.parse(
@@ -41,7 +42,9 @@ export function withText(value, format) {
 
 /**
  * A board with the event log's lines and the answers about its high watermarks.
- * @param {Session} session @param {number} position @param {string[]} partitions
+ * @param {Session} session
+ * @param {number} position
+ * @param {string[]} partitions
  * @param {(message: any) => string} format
  */
 export function explainedFrame(session, position, partitions, format) {

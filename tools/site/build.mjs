@@ -74,7 +74,8 @@ function step(name, inputs, args) {
 
 /**
  * Links the files of a step into dist, or copies them if that is on another disk.
- * @param {string} name @param {string} to
+ * @param {string} name
+ * @param {string} to
  */
 function publish(name, to) {
   for (const file of filesAt(`${CACHE}/${name}`)) {

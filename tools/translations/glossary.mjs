@@ -31,7 +31,9 @@ export function rulesOf(glossary) {
 
 /**
  * The words to avoid in a Fluent, JSON or Markdown file, with the numbers of their lines. Search words may be any.
- * @param {string} file its name @param {string} text @param {Rule[]} rules
+ * @param {string} file its name
+ * @param {string} text
+ * @param {Rule[]} rules
  */
 export function avoidedWords(file, text, rules) {
   const lines = proseLines(file, text);

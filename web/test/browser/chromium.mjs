@@ -74,7 +74,8 @@ export async function newPage(browser, address, options) {
 /**
  * Like `page.setViewportSize`, but Chromium then rasterises only one pixel of each frame. Layout, hit testing and
  * screenshots have the whole viewport.
- * @param {Page} page @param {ViewportSize} viewport
+ * @param {Page} page
+ * @param {ViewportSize} viewport
  */
 export async function setViewport(page, viewport) {
   const [session] = await Promise.all([page.context().newCDPSession(page), page.setViewportSize(viewport)]);

@@ -166,7 +166,8 @@ async function close(page) {
 
 /**
  * Lets files hang on this page, then fail, and later arrive.
- * @param {Page} page @param {string[]} files
+ * @param {Page} page
+ * @param {string[]} files
  */
 async function obstruct(page, files) {
   const server = { state: 'hangs', held: /** @type {Route[]} */ ([]) };

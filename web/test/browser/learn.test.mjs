@@ -95,7 +95,8 @@ async function visit(options, query, work) {
 /**
  * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the
  * window, as has the goal. Returns the verdict, and for how long the page played after the last press.
- * @param {Page} page @param {string[]} names
+ * @param {Page} page
+ * @param {string[]} names
  */
 function pressInSight(page, names) {
   return page.locator('.lesson').evaluate(async (lesson, names) => {
@@ -200,7 +201,8 @@ test('the list is a page that survives a reload, and a solution for an earlier v
 
 /**
  * Goes through a story, and gives the first answer to each question.
- * @param {Page} page @param {(target: Locator) => Promise<unknown>} press
+ * @param {Page} page
+ * @param {(target: Locator) => Promise<unknown>} press
  */
 async function watchStory(page, press) {
   const next = page.locator('.primary').filter({ visible: true });

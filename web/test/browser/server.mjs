@@ -72,7 +72,9 @@ async function startServer() {
     /**
      * Adds a page beside the files of dist, or replaces the one of that name. Playwright's `route` would do, but it
      * slows every request of the page and switches the cache off.
-     * @param {string} file @param {string} body @param {Record<string, string>} [headers]
+     * @param {string} file
+     * @param {string} body
+     * @param {Record<string, string>} [headers]
      */
     servePage(file, body, headers = {}) {
       ownPages.set(file, { body, headers });

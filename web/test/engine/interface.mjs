@@ -94,9 +94,10 @@ function covers(/** @type {string} */ type, /** @type {string} */ released) {
 }
 
 /**
- * The lines of a release that no current line fulfils. A function may have gained optional parameters, and a union
- * more alternatives. The names of parameters do not matter.
- * @param {string[]} releasedLines @param {string[]} currentLines
+ * The lines of a release that no current line fulfils. A function may have gained optional parameters, and a union more
+ * alternatives. The names of parameters do not matter.
+ * @param {string[]} releasedLines
+ * @param {string[]} currentLines
  */
 export function brokenLines(releasedLines, currentLines) {
   const current = currentLines.map(parse);
