@@ -104,17 +104,21 @@ export function placeCards(plan: StagePlan, layout: StageLayout, speechOf: Place
   });
 }
 
+const TALLY_NAMES = ['safe', 'atRisk', 'lost'] as const;
+
+const tallyLabelWidths = ({ measure, small }: StageLayout) =>
+  TALLY_NAMES.map((name) => measure(words.tally[name], small, true) + 1);
+
 /** Three large numbers. */
 function tallyShape(tally: NonNullable<Card['tally']>, area: Rect, layout: StageLayout): Shape {
   const { em, small, measure } = layout;
-  const names = ['safe', 'atRisk', 'lost'] as const;
-  const widths = names.map((name) => measure(words.tally[name], small, true) + 1);
+  const widths = tallyLabelWidths(layout);
   const gap = (area.width - sum(widths)) / 2.4;
   const digitsHeight = area.height - LINE_HEIGHT * small;
   let x = area.x;
-  const children = names.flatMap((name, index): Shape[] => {
+  const children = TALLY_NAMES.flatMap((name, index): Shape[] => {
     const count = `${tally[name]}`;
-    const width = (widths[index] ?? 0) + Math.min(0, gap);
+    const width = widths[index] ?? 0;
     const fontSize = Math.min(SIZE.tallyDigits * em, (small * (width + gap - 4)) / measure(count, small, true));
     const look = tally[name] === 0 ? 'quiet' : TALLY_LOOKS[name];
     const digits = { x, y: area.y, width: width + Math.max(0, gap - 4), height: digitsHeight };
@@ -130,7 +134,7 @@ function tallyShape(tally: NonNullable<Card['tally']>, area: Rect, layout: Stage
 
 /** The tally in one line, where there is no space for large numbers. */
 function tallyNotes({ tally }: Card): Note[] {
-  const names = (['safe', 'atRisk', 'lost'] as const).filter((name) => tally?.[name]);
+  const names = TALLY_NAMES.filter((name) => tally?.[name]);
   return names.flatMap((name, index) => {
     const style = { part: 'count', look: TALLY_LOOKS[name], priority: PRIORITY.aside, startsLine: index === 0 };
     return notesOf([words.counted({ count: tally?.[name] ?? 0, what: words.tally[name] })], style);
@@ -229,7 +233,8 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   let notes = setNotes(rest);
   // In free play the tally is always there, and old results make way for it.
   const neededHeight = form ? Math.min(notes.height, 3.4 * em) : notes.height;
-  if (tally && isWide && end - top - neededHeight >= SIZE.tally * em - 1) {
+  const fitsTally = isWide && sum(tallyLabelWidths(layout)) + 0.5 * small <= inner.width;
+  if (tally && fitsTally && end - top - neededHeight >= SIZE.tally * em - 1) {
     const area = form
       ? takeFromBottom(SIZE.tally * em)
       : { ...inner, y: Math.min(end - SIZE.tally * em, top + notes.height + em), height: SIZE.tally * em };
