@@ -321,4 +321,4 @@ takeOverHint = Muestra los botones para tumbar brokers y enviar registros
 # en: 92d50752
 figureTime = Tiempo
 # en: 155d47b9
-figureHint = Arrastra →
+figureHint = Mueve →

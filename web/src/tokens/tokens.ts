@@ -96,5 +96,5 @@ export function cssColour(name: string): string {
   const [, top, share, background] = name.match(/^(\S+) (\d+%) (\S+)$/) ?? [];
   if (top && background) return `color-mix(in srgb,${cssColour(top)} ${share},${cssColour(background)})`;
   if (name === 'transparent') return name;
-  return ['card', 'data', 'water'].includes(name) ? `var(--${name})` : `var(--hw-${name})`;
+  return ['card', 'data', 'water', 'good'].includes(name) ? `var(--${name})` : `var(--hw-${name})`;
 }

@@ -104,6 +104,26 @@ test('a recording spares a figure and a minimal embed the engine, unless it is o
   await page.close();
 });
 
+test('a sweep without a recording is computed by the engine, and `at` moves its act', async () => {
+  const story = readFileSync('crates/scenario/tests/sweeps/leader_dies.story', 'utf8');
+  const { page, problems } = await openEmbed(site, element(story, 'controls="figure" at="600ms"'));
+  await page.getByRole('radio', { name: 'acks=1' }).check();
+  assert.equal(await copiesOf(page, 'D'), 3);
+  await page.evaluate(() => document.querySelector('highwater-playground')?.seek('200ms'));
+  assert.match(`${await page.getByRole('status').textContent()}`, /^Lost/);
+  assert.deepEqual([await copiesOf(page, 'D'), problems], [1, []]);
+  await page.close();
+});
+
+test('a figure says if a rule of Kafka is switched off', async () => {
+  const story = 'without_recognising_copies_a_lost_answer_makes_two_records';
+  const figure = `<highwater-playground controls="figure" story="${story}"></highwater-playground>`;
+  const { page, asked } = await openEmbed(site, figure);
+  await page.locator('.figure .not-kafka').waitFor();
+  assert.deepEqual(engines(asked), []);
+  await page.close();
+});
+
 test('a figure whose story fails keeps its fallback, and says why', async () => {
   const failing = element(`${STORY}\nexpect orders-0 hw=7`, 'controls="figure"').replace('<script', 'A still<script');
   const { page } = await openEmbed(site, failing);

@@ -71,6 +71,12 @@ test('without scripts, and in print, each figure is a still picture with all its
     assert.equal(await page.locator('figure .still svg:visible').count(), FIGURES);
     assert.equal(await page.getByRole('slider').count(), 0);
     assert.equal(await page.locator('#figure-one-log .captions li:visible').count(), 3);
+    // An SVG shape whose colour names an unknown custom property is black.
+    const unknownColours = await page.evaluate(() => {
+      const names = new Set(document.body.innerHTML.match(/(?<=var\()--[\w-]+/g));
+      return [...names].filter((name) => getComputedStyle(document.body).getPropertyValue(name) === '');
+    });
+    assert.deepEqual(unknownColours, []);
     assert.ok(await page.locator('#figure-leader-dies svg:visible').getByText('acks=all').isVisible());
     await page.close();
   }
