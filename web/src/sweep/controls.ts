@@ -13,11 +13,12 @@ import { inLanguage, language } from '../text/language';
 import { type Axis, axisOf, markSpans, outcomeSpans, type Span } from './axis';
 import { frameAt, openingPlace, type SweepPlace, type SweepSource, sampleFrames, stretchAt } from './source';
 import style from './sweep.css?inline';
-import { barLabel, barText, momentText, outcomeWord, verdictOf } from './words';
+import { barLabel, barText, momentText, outcomeWord, splitLabel, verdictOf } from './words';
 
 export type SweepStage = Pick<FigureStage, 'reserve' | 'show'>;
 
 const SLIDER_STEPS = 1_000;
+const DRAG_THRESHOLD_PX = 8;
 /** Besides each boundary and mark, the arrow keys stop at this many even places. */
 const EVEN_STOPS = 20;
 const KEY_DIRECTIONS: Record<string, 1 | -1> = {
@@ -33,6 +34,8 @@ export class SweepControls {
   readonly #language = language;
   readonly #axis: Axis;
   #place: SweepPlace;
+  /** Where a finger has landed on a bar, as long as it may still want to scroll. */
+  #touchStartX: number | null = null;
 
   /** `container` must be in the document. */
   constructor(
@@ -96,12 +99,16 @@ export class SweepControls {
   readonly #onInput = ({ target }: Event): void =>
     this.goTo(this.#axis.timeAt((target as HTMLInputElement).valueAsNumber / SLIDER_STEPS));
 
-  /** A finger that lands on a bar may want to scroll, so only its tap or its sideways drag counts. */
+  /** A finger counts only when it taps or drags sideways. */
   #onPointer(event: PointerEvent, bar: number): void {
     const element = event.currentTarget as HTMLElement;
-    if (event.type === 'pointerdown' && event.button === 0) element.setPointerCapture(event.pointerId);
-    const mayScroll = event.pointerType === 'touch' && Math.abs(event.movementX) <= Math.abs(event.movementY);
-    if (!element.hasPointerCapture(event.pointerId) || (mayScroll && event.type !== 'pointerup')) return;
+    if (event.type === 'pointerdown' && event.button === 0) {
+      element.setPointerCapture(event.pointerId);
+      this.#touchStartX = event.pointerType === 'touch' ? event.clientX : null;
+    }
+    const hasMoved = Math.abs(event.clientX - (this.#touchStartX ?? 0)) > DRAG_THRESHOLD_PX;
+    if (hasMoved || event.type === 'pointerup') this.#touchStartX = null;
+    if (!element.hasPointerCapture(event.pointerId) || this.#touchStartX !== null) return;
     const { left, width } = element.getBoundingClientRect();
     this.#show({ bar, time: this.#axis.timeAt((event.clientX - left) / width) });
   }
@@ -142,8 +149,10 @@ export class SweepControls {
 
   #lane(bar: SweepBar, index: number): TemplateResult {
     const { report } = this.source;
-    const label = html`<span title=${barLabel(bar)}>${barLabel(bar)}</span>`;
-    const radio = html`<label><input type="radio" name="sweep-bar" aria-describedby="sweep-bar-${index}"
+    const [name, value] = splitLabel(barLabel(bar));
+    const label = html`<span class="sweep-label"><span title=${name + value}>${name}</span>${value}</span>`;
+    const radio = html`<label><input type="radio" name="sweep-bar"
+      aria-label=${barLabel(bar)} aria-describedby="sweep-bar-${index}"
       .checked=${live(index === this.#place.bar)} @change=${() => this.#show({ bar: index })} />${label}</label>`;
     const onPointer = (event: PointerEvent) => this.#onPointer(event, index);
     const spans = outcomeSpans(report, bar).map(

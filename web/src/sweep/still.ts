@@ -4,11 +4,11 @@
 import type { SweepBar, SweepStretch } from '../engine/explain';
 import type { Rect } from '../scene/geometry';
 import type { Pen } from '../share/picture/pen';
-import { measureText, wrapLines } from '../share/picture/text';
+import { measureText, truncate, wrapLines } from '../share/picture/text';
 import { axisOf, markSpans, outcomeSpans, type Span } from './axis';
 import { type RecordedSweep, recordedSource } from './recorded';
 import { frameAt, openingPlace, stretchAt } from './source';
-import { barLabel, barText, momentText, outcomeWord, verdictOf } from './words';
+import { barLabel, barText, momentText, outcomeWord, splitLabel, verdictOf } from './words';
 
 const ROW_HEIGHT = 26;
 const BAR_HEIGHT = 20;
@@ -62,7 +62,10 @@ export function sweepStill(sweep: RecordedSweep) {
     for (const [index, label] of labels.entries()) {
       const area = { x: 0, y: (index + 1) * ROW_HEIGHT, width: left - PADDING, height: ROW_HEIGHT };
       const isChosen = index === 0 || index === place.bar + 1;
-      pen.text(label, area, { bold: isChosen, colour: isChosen ? 'ink' : 'quiet' });
+      const font = { bold: isChosen };
+      const [name, value] = splitLabel(label);
+      const shortened = truncate(name, area.width - measureText(value, pen.small, font), pen.small, font) + value;
+      pen.text(shortened, area, { ...font, colour: isChosen ? 'ink' : 'quiet' });
     }
     for (const [index, bar] of report.bars.entries())
       for (const span of outcomeSpans(report, bar)) {

@@ -7,6 +7,12 @@ import { markSpans, outcomeSpans } from './axis';
 /** A bar of a story that compares no settings has no label of its own. */
 export const barLabel = ({ label }: SweepBar): string => label || words.outcomeLabel;
 
+/** Labels often differ only in a value at their end, so only the part before it may be shortened. */
+export function splitLabel(label: string): [name: string, value: string] {
+  const value = label.match(/=\S{1,8}$/)?.[0] ?? '';
+  return [label.slice(0, label.length - value.length), value];
+}
+
 export const outcomeWord = ({ outcome }: Pick<SweepStretch, 'outcome'>): string => words.outcomes[outcome];
 
 export function verdictOf({ outcome, reason, record, count }: SweepStretch): { headline: string; text: string } {

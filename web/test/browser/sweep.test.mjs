@@ -81,6 +81,36 @@ test('keys and the mouse move the act and choose the setting', async () => {
   await page.close();
 });
 
+test('a figure fits a phone in each language, and a finger drags along its bars', async () => {
+  const story = LEADER_DIES.replace('compare acks=all', 'compare "a very long name of a setting=all" acks=all');
+  const figures = ['en', 'es', 'zh'].map((lang) => element(`controls="figure" lang="${lang}"`, story));
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+  const { page, problems } = await openEmbed(site, `<meta charset="utf-8">${figures.join('')}`, phone);
+  for (const [index, lost] of ['Lost.', 'Perdido.', '丢失。'].entries()) {
+    const figure = page.locator('highwater-playground').nth(index);
+    await figure.scrollIntoViewIfNeeded();
+    assert.equal(await figure.getByRole('status').locator('b').textContent(), lost);
+    assert.ok(Number((await figure.boundingBox())?.height) <= 480, lost);
+  }
+
+  const first = page.locator('highwater-playground').first();
+  await first.scrollIntoViewIfNeeded();
+  const bar = await first.locator('.sweep-bar').first().boundingBox();
+  assert.ok(bar);
+  const devTools = await page.context().newCDPSession(page);
+  const touch = (/** @type {'touchStart' | 'touchMove'} */ type, /** @type {number} */ share) =>
+    devTools.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x: bar.x + share * bar.width, y: bar.y + 9 }] });
+  await touch('touchStart', 0.1);
+  assert.ok(await first.getByRole('radio', { name: 'acks=1' }).isChecked(), 'the finger may still want to scroll');
+  for (const share of [0.5, 0.9]) await touch('touchMove', share);
+  await first.getByRole('status').getByText('Safe.').waitFor();
+  assert.ok(await first.getByRole('radio', { name: 'acks=0' }).isChecked());
+  await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  assert.equal(await seriousViolations(page), '');
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
 test('What if refuses an act with too many moments', async () => {
   const story = 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nrun 60s\ncrash b1';
   const { page } = await openEmbed(site, element('what-if="moment=1" controls="minimal"', story), wide);
