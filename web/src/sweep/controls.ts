@@ -99,18 +99,20 @@ export class SweepControls {
   readonly #onInput = ({ target }: Event): void =>
     this.goTo(this.#axis.timeAt((target as HTMLInputElement).valueAsNumber / SLIDER_STEPS));
 
-  /** A finger counts only when it taps or drags sideways. */
+  /** A finger counts only once it drags sideways. Its tap arrives as a click. */
   #onPointer(event: PointerEvent, bar: number): void {
     const element = event.currentTarget as HTMLElement;
     if (event.type === 'pointerdown' && event.button === 0) {
       element.setPointerCapture(event.pointerId);
       this.#touchStartX = event.pointerType === 'touch' ? event.clientX : null;
     }
-    const hasMoved = Math.abs(event.clientX - (this.#touchStartX ?? 0)) > DRAG_THRESHOLD_PX;
-    if (hasMoved || event.type === 'pointerup') this.#touchStartX = null;
-    if (!element.hasPointerCapture(event.pointerId) || this.#touchStartX !== null) return;
-    const { left, width } = element.getBoundingClientRect();
-    this.#show({ bar, time: this.#axis.timeAt((event.clientX - left) / width) });
+    if (Math.abs(event.clientX - (this.#touchStartX ?? 0)) > DRAG_THRESHOLD_PX) this.#touchStartX = null;
+    if (element.hasPointerCapture(event.pointerId) && this.#touchStartX === null) this.#goToPointer(event, bar);
+  }
+
+  #goToPointer({ currentTarget, clientX }: MouseEvent, bar: number): void {
+    const { left, width } = (currentTarget as HTMLElement).getBoundingClientRect();
+    this.#show({ bar, time: this.#axis.timeAt((clientX - left) / width) });
   }
 
   #template(): TemplateResult {
@@ -160,7 +162,8 @@ export class SweepControls {
     );
     return html`${report.bars.length > 1 ? radio : label}
       <div class="sweep-bar" id="sweep-bar-${index}" role="img" aria-label=${barText(report, bar)}
-        @pointerdown=${onPointer} @pointermove=${onPointer} @pointerup=${onPointer}>${spans}</div>`;
+        @pointerdown=${onPointer} @pointermove=${onPointer}
+        @click=${(event: MouseEvent) => this.#goToPointer(event, index)}>${spans}</div>`;
   }
 
   /** The other verdicts lie unseen behind the current one, so that the figure's height never changes. */

@@ -19,7 +19,7 @@ const MAX_LABEL_SHARE = 0.45;
 const MIN_WIDTH_FOR_MARKS = 576;
 
 const HARM = { fill: 'warning', text: 'on-accent', accent: 'warning' };
-const OPEN = { fill: 'hatch', text: 'ink', accent: 'ink' };
+const OPEN = { fill: 'ink 28% paper', text: 'ink', accent: 'ink' };
 /** As in sweep.css. */
 const COLOURS: Record<SweepStretch['outcome'], typeof HARM> = {
   lost: { fill: 'error', text: 'on-accent', accent: 'error' },
