@@ -17,6 +17,8 @@ import { comparisonCamera } from '../src/share/picture/comparison_camera';
 import { captureAnimation, captureStoryboard } from '../src/share/picture/interval';
 import { commonSizes, type Picture, renderPicture } from '../src/share/picture/picture';
 import { encodeGif, pngScale } from '../src/share/picture/pixels';
+import { recordSweep } from '../src/sweep/record';
+import type { RecordedSweep } from '../src/sweep/recorded';
 import { loadMessages } from '../src/text/messages';
 import { storyTitle } from '../src/text/page';
 import { sentenceCase } from '../src/text/quantity';
@@ -25,6 +27,7 @@ import { startEngine } from './engine';
 import { PICTURE_HELP } from './picture_help';
 import { Rasteriser } from './rasteriser';
 import { SourceFile } from './source_file';
+import { renderSweep } from './sweep_picture';
 
 const stringOption = { type: 'string' } as const;
 const options = {
@@ -126,9 +129,12 @@ export async function pictureCommand(args: string[]): Promise<number> {
   const engine = startEngine();
   await loadMessages();
   const { text, title } = loadStory(engine, request.story);
+  const namesNoMoment = !request.isInterval && request.at === undefined && request.change === undefined;
   let run: Run;
+  let sweep: RecordedSweep | null;
   try {
     run = new Run(engine, text);
+    sweep = namesNoMoment ? recordSweep(engine, text) : null;
   } catch (error) {
     if (!isStoryError(error)) throw error;
     console.error(`${request.story}:${error.line}:${error.column}: ${error.reason}`);
@@ -136,7 +142,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
   }
   const camera = new RunCamera(engine, run, title);
   const subject = request.change === undefined ? oneRun(camera) : twoRuns(engine, camera, request.change);
-  const file = await drawFile(subject, request);
+  const file = await drawFile(subject, sweep, request);
   mkdirSync(dirname(request.out), { recursive: true });
   writeFileSync(request.out, file);
   console.log(`${request.out}: ${Math.ceil(file.length / 1000)} KB`);
@@ -173,7 +179,12 @@ function twoRuns(engine: Engine, storyCamera: RunCamera, change: string): Subjec
   };
 }
 
-async function drawFile(subject: Subject, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
+/** A sweep is drawn in place of the subject. */
+async function drawFile(
+  subject: Subject,
+  sweep: RecordedSweep | null,
+  request: ReturnType<typeof parseRequest>,
+): Promise<Uint8Array> {
   const { theme, width, format } = request;
   const { camera, defaults, resolve } = subject;
   const place = (name: keyof typeof defaults) =>
@@ -183,6 +194,7 @@ async function drawFile(subject: Subject, request: ReturnType<typeof parseReques
   if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
   const frames = format === '.gif' ? captureAnimation(camera, { from, to }, request.speed) : null;
   const renderStill = (): Picture => {
+    if (sweep !== null) return renderSweep(sweep, theme, width);
     const shots = request.isInterval ? captureStoryboard(camera, { from, to }) : [camera.shot(place('at'))];
     return renderPicture(shots, theme, commonSizes(shots, width));
   };

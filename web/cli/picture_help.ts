@@ -7,4 +7,5 @@ STORY is a .story file or a shipped story's name.
       PLACE is a caption's id, a time such as 3.2s, begin or end. An interval is animated in a GIF of up to 60 s;
       an SVG or PNG shows one picture for each of up to 12 captions. \
 --font adds a font for other scripts, such as Chinese.
-      --what-if draws the story beside a run with one change, such as acks=all; by default at their end.`;
+      --what-if draws the story beside a run with one change, such as acks=all; by default at their end.
+      Without these options, an SVG or PNG of a story with a sweep shows its bars.`;

@@ -326,6 +326,22 @@ test('picture draws a comparison, with both outcomes', () => {
   assert.deepEqual([status, stderr.includes('acks=all')], [2, true]);
 });
 
+test('picture draws the bars of a sweep, and check tests them', () => {
+  const story = readFileSync(
+    new URL('../../../crates/scenario/tests/sweeps/leader_dies.story', import.meta.url),
+    'utf8',
+  );
+  const cwd = folderWith({ 'my.story': story, 'wrong.story': story.replace('outcomes safe\n', 'outcomes lost\n') });
+  assert.equal(command(cwd, 'picture', 'my.story', '--out', 'x.svg').status, 0);
+  assert.match(
+    readFileSync(join(cwd, 'x.svg'), 'utf8'),
+    /acks=1: safe from 0 µs to 126 ms; lost from 126 ms to 306 ms/,
+  );
+  const { status, stdout, stderr } = command(cwd, 'check', 'my.story', 'wrong.story');
+  assert.equal(status, 1);
+  assert.match(stdout + stderr, /wrong\.story:\d+:1: found outcomes safe; expected outcomes lost/);
+});
+
 test('picture says what is wrong, and then writes nothing', () => {
   const files = {
     'my.story': pictured,
