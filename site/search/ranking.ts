@@ -7,7 +7,7 @@ import { searchOptions, termsOf, type Vocabulary, wholeNamesIn } from '../../web
 export type { Vocabulary };
 
 export interface SearchDocument {
-  kind: 'story' | 'error' | 'setting' | 'manual';
+  kind: 'story' | 'error' | 'setting' | 'essay' | 'manual';
   /** From the site's top. */
   path: string;
   title: string;

@@ -69,6 +69,7 @@ site-browse = Or look through the lists:
 site-kind-story = Story
 site-kind-error = Error
 site-kind-setting = Setting
+site-kind-essay = Learn
 site-kind-manual = Manual
 
 ## The meaning of errors for which errors.ftl has no sentence, or one that needs the event around it

@@ -116,6 +116,8 @@ site-kind-story = Historia
 site-kind-error = Error
 # en: 8da67a18
 site-kind-setting = Ajuste
+# en: b1c70604
+site-kind-essay = Aprender
 # en: 3f68b3f7
 site-kind-manual = Manual (en inglés)
 # en: 56c7a27c

@@ -112,6 +112,8 @@ site-kind-story = 故事
 site-kind-error = 错误
 # en: 8da67a18
 site-kind-setting = 设置
+# en: b1c70604
+site-kind-essay = 学习
 # en: 3f68b3f7
 site-kind-manual = 手册（英文）
 # en: 56c7a27c
