@@ -26,6 +26,7 @@ site-steps = Step by step
 site-play-from-here = Play from here
 site-in-this-story = In this story
 site-related = Related stories
+site-embed = Put this story into your own page
 
 ## Errors and settings
 

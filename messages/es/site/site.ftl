@@ -41,6 +41,8 @@ site-play-from-here = Reproducir desde aquí
 site-in-this-story = En esta historia
 # en: 8564acd6
 site-related = Historias relacionadas
+# en: 6e99d946
+site-embed = Pon esta historia en tu propia página
 # en: f74cdcb6
 site-errors = Errores
 # en: baf60b37

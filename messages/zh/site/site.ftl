@@ -38,6 +38,8 @@ site-play-from-here = 从这里播放
 site-in-this-story = 本故事中
 # en: 8564acd6
 site-related = 相关故事
+# en: 6e99d946
+site-embed = 把这个故事放进你自己的页面
 # en: f74cdcb6
 site-errors = 错误
 # en: baf60b37

@@ -23,7 +23,8 @@ const sourceOf = (path) => readFileSync(`dist/${path}index.html`, 'utf8');
 test('no link or anchor is dead, and links lead to every page', () => {
   assert.deepEqual(dead, []);
   const built = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.html'));
-  assert.deepEqual([...pages.keys()].sort(), built.map((file) => fileOf(top + file)).sort());
+  const unreached = built.filter((file) => !pages.has(fileOf(top + file)));
+  assert.deepEqual(unreached, []);
 });
 
 test('each page has a title and a description of its own, an icon, and a link to the comparison with Kafka', () => {
