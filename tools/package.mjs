@@ -50,7 +50,7 @@ export function packElement() {
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
     setup();
-    build({ site: false });
+    build();
     const packed = packElement();
     console.log(`
 The package is ${packed}

@@ -1,8 +1,18 @@
 // `npm start`: brings what is missing, builds, serves dist and prints the address.
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { build } from './build.mjs';
-import { script } from './command.mjs';
+import { root, script } from './command.mjs';
 import { setup } from './setup.mjs';
+
+/** Redirects `/stories` to `/stories/`, as web servers do. */
+function redirectToFolder({ url }, response, next) {
+  const [, path, query] = url.match(/^((?:\/\w[\w.-]*)+)(\?.*)?$/) ?? [];
+  const isFolder = path && existsSync(join(root, 'dist', path, 'index.html'));
+  if (isFolder) response.writeHead(302, { location: `${path}/${query ?? ''}` }).end();
+  else next();
+}
 
 await script(async () => {
   setup();
@@ -11,6 +21,7 @@ await script(async () => {
   const server = await preview({
     configFile: 'web/vite.config.mjs',
     logLevel: 'warn',
+    plugins: [{ name: 'folders', configurePreviewServer: ({ middlewares }) => void middlewares.use(redirectToFolder) }],
     // A port that is taken is no reason to stop: the next free one is used and printed.
     preview: { host: process.env.HOST ?? 'localhost', port: Number(process.env.PORT ?? 4173), strictPort: false },
   });
