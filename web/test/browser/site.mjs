@@ -61,6 +61,12 @@ export async function openPage(site, { driven = false, prepare, ...options } = {
 }
 
 /**
+ * For a test that leaves pages, which cancels their downloads. A missing file is still an error in the console.
+ * @param {string[]} problems
+ */
+export const withoutFailedRequests = (problems) => problems.filter((problem) => !/^http\S+ failed$/.test(problem));
+
+/**
  * Serves an embedding page with this body in place of the one before, and returns its address.
  * @param {string} [policy] A content security policy.
  */

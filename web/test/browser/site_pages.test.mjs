@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import { shippedStories } from '../../../tools/shipped_stories.mjs';
 import { loadAxe } from './accessibility.mjs';
 import { crawl, fileOf } from './crawl.mjs';
-import { openPage, openSite, shown } from './site.mjs';
+import { openPage, openSite, shown, withoutFailedRequests } from './site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -125,7 +125,7 @@ for (const [colorScheme, viewport, kinds] of /** @type {const} */ ([
       const found = violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
       assert.deepEqual({ path, found, overflow }, { path, found: [], overflow: 0 });
     }
-    assert.deepEqual(problems, []);
+    assert.deepEqual(withoutFailedRequests(problems), []);
     await page.close();
   });
 }

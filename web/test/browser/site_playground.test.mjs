@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { control, desktop, phone } from './controls.mjs';
-import { of, openPage, openSite, shown, waitForEngine } from './site.mjs';
+import { of, openPage, openSite, shown, waitForEngine, withoutFailedRequests } from './site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -70,7 +70,7 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.goBack();
   await waitForEngine(page);
   assert.equal(await of(page, 'text'), text);
-  assert.deepEqual(problems, []);
+  assert.deepEqual(withoutFailedRequests(problems), []);
   await page.close();
 });
 
