@@ -4,6 +4,7 @@
 import { html, nothing, render } from 'lit/html.js';
 import { isStoryError, type Sweep } from '../engine/engine';
 import type { StoryError } from '../engine/view';
+import { usedProducersFilter } from '../model/playback/comparison';
 import type { Store } from '../model/store/store';
 import { FigureStage } from '../render/stage/figure_stage';
 import { SweepControls } from '../sweep/controls';
@@ -46,12 +47,24 @@ export class MomentView {
     const { engine } = this.store;
     try {
       this.#sweep ??= engine.startSweep(this.story) as Sweep;
-      if (advanceOneSlice(this.#sweep)) this.#showWhenLoaded(liveSource(engine, this.#sweep));
+      if (advanceOneSlice(this.#sweep)) this.#showWhenLoaded(this.#sourceOf(this.#sweep));
       else this.#continueLater(this.#sweep.progress());
     } catch (error) {
       if (!isStoryError(error)) throw error;
       this.#refuse(error);
     }
+  }
+
+  #sourceOf(sweep: Sweep): SweepSource {
+    const source = liveSource(this.store.engine, sweep);
+    const { shownRun } = this.store.state;
+    if (!shownRun?.isFreePlay) return source;
+    const withUsedProducers = usedProducersFilter(shownRun.timeline);
+    const boardAt: SweepSource['boardAt'] = (bar, wanted) => {
+      const [time, board] = source.boardAt(bar, wanted);
+      return [time, withUsedProducers(board)];
+    };
+    return { ...source, boardAt, isFreePlay: true };
   }
 
   #refuse({ code, reason }: StoryError): void {

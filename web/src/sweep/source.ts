@@ -12,6 +12,8 @@ import type { Frame } from '../scene/frame';
 export interface SweepSource {
   report: SweepReport;
   timeline: Frame['timeline'];
+  /** The stage of free play leaves out that its connections are slowed. */
+  isFreePlay?: boolean;
   /** The board for a moment, and the earlier moment for which it was computed. */
   boardAt(bar: number, time: number): TimedBoard;
 }
@@ -90,11 +92,12 @@ function withoutIdleTraffic(board: Board, { showsEnd }: SweepReport): Board {
 }
 
 /** Between two boards only the messages move. */
-export function frameAt({ report, timeline, boardAt }: SweepSource, { bar, time }: SweepPlace): Frame {
+export function frameAt(source: SweepSource, { bar, time }: SweepPlace): Frame {
+  const { report, timeline, boardAt, isFreePlay = false } = source;
   const [since, board] = boardAt(bar, time);
   const { partition } = stretchAt(report.bars[bar] as SweepBar, time);
   const frame = figureFrame({ board, timeline, time: board.time + (report.showsEnd ? 0 : time - since) });
-  return board.partitionCount > 1 ? { ...frame, openPartition: partition } : frame;
+  return { ...frame, isFreePlay, openPartition: board.partitionCount > 1 ? partition : null };
 }
 
 /** A few frames of each bar, to find what the stage needs for all of them. */

@@ -17,6 +17,22 @@ import { type PlaybackSchedule, wallMsAt } from './schedule';
 /** The two runs number their steps differently, so their shared time line uses the time as the position too. */
 export const placeAtTime = (time: number): Place => ({ position: time, time });
 
+/**
+ * Free play has one producer for each value of acks. The returned function removes from a board those that the user has
+ * not used. The stage is redrawn whenever the board is another object, so it caches its results.
+ */
+export function usedProducersFilter({ acts }: Timeline): (board: Board) => Board {
+  const usedProcesses = acts.flatMap(({ processes }) => processes);
+  const unused: readonly string[] = FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name));
+  const filteredBoards = new WeakMap<Board, Board>();
+  return (board) => {
+    const producers = board.producers.filter(({ node }) => !unused.includes(node));
+    const filtered = filteredBoards.get(board) ?? { ...board, producers };
+    filteredBoards.set(board, filtered);
+    return filtered;
+  };
+}
+
 export class Comparison {
   /** The run as it was, and the changed one. */
   readonly runs: readonly [Run, Run];
@@ -25,9 +41,7 @@ export class Comparison {
   readonly end: number;
   /** Where *Back* and *Next* stop. */
   readonly #stopTimes: readonly number[];
-  /** Free play has one producer for each value of acks. Those that the user has not used are not drawn. */
-  readonly #unusedProducers: readonly string[];
-  readonly #filteredBoards = new WeakMap<Board, Board>();
+  readonly #filterBoard: (board: Board) => Board;
 
   constructor(
     engine: Engine,
@@ -38,8 +52,7 @@ export class Comparison {
     const original = this.runs[0].timeline;
     const changed = this.runs[1].timeline;
     this.end = original.end.time;
-    const usedProcesses = original.acts.flatMap(({ processes }) => processes);
-    this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name)) : [];
+    this.#filterBoard = isFreePlay ? usedProducersFilter(original) : (board) => board;
     // Playback also stops at the first difference and at the end.
     const stopMoment = (time: number): Moment => ({
       ...placeAtTime(time),
@@ -75,11 +88,7 @@ export class Comparison {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionAtTime(time);
-    const fullBoard = run.board(position, viewport);
-    const producers = fullBoard.producers.filter(({ node }) => !this.#unusedProducers.includes(node));
-    // The stage is redrawn whenever the board is another object, so each filtered board is cached.
-    const board = this.#filteredBoards.get(fullBoard) ?? { ...fullBoard, producers };
-    this.#filteredBoards.set(fullBoard, board);
+    const board = this.#filterBoard(run.board(position, viewport));
     const recentEvents = run.session.latestEvents(position, eventsNeeded(timeline, board));
     const focus = partition === null ? [] : [partition];
     return { timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
