@@ -53,7 +53,7 @@ export default function configure(eleventy) {
   eleventy.setUseGitIgnore(false);
   eleventy.setLibrary('md', markdown);
   eleventy.addPassthroughCopy('site/assets/icon.svg');
-  eleventy.addPassthroughCopy('site/learn/*.{css,js,svg,story}');
+  eleventy.addPassthroughCopy('site/learn/essay.js');
   eleventy.addPassthroughCopy({ 'target/site/search/search.js': 'assets/search.js' });
 
   const data = {

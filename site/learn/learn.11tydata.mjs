@@ -9,7 +9,6 @@ const languageOf = ({ page }) => page.inputPath.match(/\.(\w+)\.md$/)?.[1] ?? 'e
 export default {
   layout: 'essay.njk',
   playground: true,
-  styles: ['/learn/essay.css'],
   section: 'learn',
   translated: '/learn/',
   /** @param {Parameters<typeof languageOf>[0]} data */
