@@ -111,7 +111,7 @@ test('at their key moments, stories show every log and nothing covers anything',
     for (const [story, sign = ''] of [
       ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch.look-diverging'],
       ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
-      ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="saved"]'],
+      ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="lag"]'],
       ['an_abandoned_transaction_blocks_read_committed&at=blocked', '.st-mark[data-mark="stable"]'],
     ]) {
       const check = async (/** @type {Page} */ page) => {
