@@ -18,6 +18,7 @@ event-given-with-size = { $records ->
 }
 event-disk-full = Broker { $broker } halted: an append did not fit on its disk, which has { $used_size } of { $size } in use.
     The records on the disk are intact.
+event-start-failed = Broker { $broker } exited while it started: its disk is full, so it cannot write its metadata log.
 event-recovery-began = Broker { $broker } began to recover its logs, because it had not stopped cleanly. It has { $size } to
     scan, and serves nothing until then.
 event-recovery-ended = Broker { $broker } finished recovering its logs.
@@ -168,8 +169,8 @@ why-disk-use = { $has_deleted ->
         for log.segment.delete.delay.ms.
    *[false] The logs of broker { $broker } use { $used } of { $capacity }.
 }
-why-halted = Broker { $broker } halted because an append did not fit on its disk. Its records are intact. If it is started without
-    more space, it halts again at the next append that does not fit.
+why-halted = Broker { $broker } halted because an append did not fit on its disk. Its records are intact. It does not start until
+    its disk has more space.
 why-log-size = The log of { $partition } has { $bytes }.
 why-kept-without-limit = Its topic has no limit on size (retention.bytes=-1), and Kafka deletes nothing to make room.
 why-kept-below-limit = That is not above retention.bytes ({ $limit }), which takes no account of the disk's size.

@@ -15,6 +15,7 @@ event-given-with-size = { $records ->
 }
 # en: 8a4964e6
 event-disk-full = El broker { $broker } se paró en seco: una escritura no cupo en su disco, que tiene en uso { $used_size } de { $size }. Los registros del disco están intactos.
+event-start-failed = El broker { $broker } terminó durante el arranque: su disco está lleno y no puede escribir su log de metadatos.
 # en: acd0c6e9
 event-recovery-began = El broker { $broker } empezó a recuperar sus logs, porque no se había apagado limpiamente. Debe revisar { $size }, y hasta entonces no atiende a nadie.
 # en: 29458c26
@@ -217,8 +218,7 @@ why-disk-use = { $has_deleted ->
     [true] Los logs del broker { $broker } usan { $used } de { $capacity }. Eso incluye { $deleted } de archivos borrados, que quedan durante log.segment.delete.delay.ms.
    *[false] Los logs del broker { $broker } usan { $used } de { $capacity }.
 }
-# en: 29cc5ee0
-why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. Si arranca sin más espacio, volverá a pararse con la próxima escritura que no quepa.
+why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. No arranca hasta que su disco tenga más espacio.
 # en: aed8bb47
 why-log-size = El log de { $partition } ocupa { $bytes }.
 # en: 2c7e040e

@@ -86,7 +86,7 @@ pub fn other_configs() -> JsValue {
     to_js(&view::story::config::other_configs())
 }
 
-/// The remarks on a story without errors: the settings on each line that are not modelled.
+/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would refuse.
 #[wasm_bindgen(js_name = findRemarks, unchecked_return_type = "view.StoryError[]")]
 #[must_use]
 pub fn find_remarks(text: &str) -> JsValue {

@@ -34,7 +34,7 @@ focus orders-0 b2
 show for 10ms
 run until b3 disk=full
 run until orders-0 leader=none
-say offline "Broker 3 has halted too, and the partition is offline." "Only starting them would not help, because the next write would halt them again. So they will get larger disks first."
+say offline "Broker 3 has halted too, and the partition is offline." "Only starting them would not help, because a broker does not start on a full disk. So they will get larger disks first."
 focus orders-0 b3
 expect b3.orders-0 leo=5
 run 1s

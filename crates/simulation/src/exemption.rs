@@ -3,9 +3,9 @@
 //!
 //! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps (`Gaps`), or
 //! when a replica that has lost records beyond what min ISR covers becomes leader. It ends when the ISR has all that is
-//! committed again and no log differs from the leader's. From then on only the records that were lost meanwhile may be
-//! missing. The exemption returns only if a replica restarts with a high watermark or log start checkpoint from before
-//! the loss.
+//! committed again, the ELR is empty, and no running replica's log differs from the leader's. From then on only the
+//! records that were lost meanwhile may be missing. The exemption returns only if a replica restarts with a log, a high
+//! watermark or a log start from before the loss.
 
 use std::sync::Arc;
 

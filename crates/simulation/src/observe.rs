@@ -1011,6 +1011,14 @@ events! {
         }
     }
 
+    /// A broker exited at its start, because its disk was full.
+    StartFailed { broker: BrokerId } => {
+        moment DiskFull;
+        trace Always format!("{broker} cannot open its metadata log: disk full");
+        page "start-failed";
+        rule &FULL_DISK_HALTS;
+    }
+
     /// A broker began to scan its logs after an unclean stop.
     RecoveryBegan { broker: BrokerId, bytes: u64 } => {
         moment LogRecovery("log-recovery", 7, "log recovery");

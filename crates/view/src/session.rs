@@ -102,7 +102,7 @@ pub fn find_errors(text: &str) -> Vec<StoryError> {
     Story::find_errors(text).iter().map(story_error).collect()
 }
 
-/// The remarks on a story without errors: the settings on each line that are not modelled.
+/// The remarks on a story without errors: settings that are not modelled, and flags that Kafka would refuse.
 pub fn find_remarks(text: &str) -> Vec<StoryError> {
     Story::parse(text).iter().flat_map(Story::remarks).map(|remark| story_error(&remark)).collect()
 }

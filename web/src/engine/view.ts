@@ -1682,6 +1682,7 @@ caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from
 | { "kind": "txn-marker-written", partition: string, offset: number, committed: boolean, }
 | { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, }
 | { "kind": "disk-full", broker: number, partition: string, used: number, capacity: number, }
+| { "kind": "start-failed", broker: number, }
 | { "kind": "recovery-began", broker: number, bytes: number, }
 | { "kind": "recovery-ended", broker: number, }
 | { "kind": "retention-deleted", broker: number, partition: string, to: number, segments: number, bytes: number, cause: string, }

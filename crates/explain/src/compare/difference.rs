@@ -109,7 +109,9 @@ fn entry(happened: TimedEvent) -> Option<Entry> {
         Acknowledged { .. } | SendFailed { .. } | Answered { .. } | ConsumerRead { .. } => true,
         IsrChanged { .. } | LeaderElected { .. } | Finding { .. } => true,
         Refused { api, .. } => api == "Produce",
-        Plain(PlainEvent(plain)) => matches!(plain.kind, "truncated" | "disk-full" | "follower-restarted"),
+        Plain(PlainEvent(plain)) => {
+            matches!(plain.kind, "truncated" | "disk-full" | "start-failed" | "follower-restarted")
+        }
         _ => false,
     };
     let mut identity = has_consequences.then(|| event::message(&happened.event))?;

@@ -130,7 +130,7 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
 
 /// Suggests starting brokers that are down, so that they are active and the partition has a leader.
 fn suggest_restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
-    // A broker that halted would halt again at its next append, unless it has been given space, which here means that
+    // A broker that halted would halt again at its start or soon after, unless it has been given space, which here means that
     // its disk is less than half full.
     let has_free_space = |broker: &BrokerView| broker.disk.as_ref().is_none_or(|disk| disk.used < disk.capacity / 2);
     let is_full =

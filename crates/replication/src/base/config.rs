@@ -106,7 +106,7 @@ impl Value for i64 {
 
 impl Value for bool {
     fn parse(text: &str, _: Kind) -> Option<Self> {
-        text.parse().ok()
+        [true, false].into_iter().find(|value| value.print().eq_ignore_ascii_case(text))
     }
     fn print(&self) -> String {
         self.to_string()
@@ -265,7 +265,9 @@ impl GroupProtocol {
 
 impl Value for GroupProtocol {
     fn parse(text: &str, _: Kind) -> Option<Self> {
-        [GroupProtocol::Classic, GroupProtocol::Consumer].into_iter().find(|protocol| protocol.name() == text)
+        [GroupProtocol::Classic, GroupProtocol::Consumer]
+            .into_iter()
+            .find(|protocol| protocol.name().eq_ignore_ascii_case(text))
     }
 
     fn print(&self) -> String {
@@ -291,13 +293,13 @@ impl<T: Value> Field for T {
     }
 }
 
-/// `fields` are in the order of `settings`.
+/// `fields` are in the order of `settings`. Blanks around a value do not count. Source: ConfigDef.parseType.
 fn set_field(settings: &[Setting], fields: &mut [&mut dyn Field], name: &str, text: &str) -> Result<(), ConfigError> {
     let Some(index) = index_of(settings, name) else {
         return Err(ConfigError::UnknownName { known: settings.iter().map(|setting| setting.name).collect() });
     };
     let kind = settings[index].kind;
-    fields[index].set(text, kind).ok_or(ConfigError::NotOfKind { kind })
+    fields[index].set(text.trim_ascii(), kind).ok_or(ConfigError::NotOfKind { kind })
 }
 
 fn index_of(settings: &[Setting], name: &str) -> Option<usize> {
@@ -356,6 +358,8 @@ const INT_MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i32::MAX as i64 };
 const COUNT: Kind = Kind::Int { least: 1, most: i32::MAX as i64 };
 /// Kafka has no upper bound; this one keeps a run playable.
 const INTERNAL_PARTITIONS: Kind = Kind::Int { least: 1, most: 1_000 };
+/// Kafka declares the replication factors of its internal topics as SHORT.
+const INTERNAL_REPLICAS: Kind = Kind::Int { least: 1, most: i16::MAX as i64 };
 const COUNT_OR_ZERO: Kind = Kind::Int { least: 0, most: i32::MAX as i64 };
 const BYTE_RATE: Kind = Kind::Int { least: 0, most: i64::MAX };
 
@@ -379,6 +383,8 @@ settings! {
         replica_fetch_min_bytes: i32 = "1" "replica.fetch.min.bytes" COUNT_OR_ZERO, "A follower's parked Fetch is answered once this many bytes are available.";
         replica_fetch_max_bytes: i32 = "1048576" "replica.fetch.max.bytes" COUNT_OR_ZERO, "Bytes per partition in one response to a follower; the first batch is always sent.";
         replica_fetch_response_max_bytes: i32 = "10485760" "replica.fetch.response.max.bytes" COUNT_OR_ZERO, "Bytes in one response to a follower; the first batch is always sent.";
+        fetch_max_bytes: i32 = "57671680" "fetch.max.bytes" Kind::Int { least: 1024, most: i32::MAX as i64 },
+            "Bytes in one response to any Fetch, whatever its sender asks for; the first batch is always sent.";
         replica_fetch_backoff: Millis = "1000" "replica.fetch.backoff.ms" INT_MS_OR_ZERO, "How long a partition is left out of fetching after an error.";
         replica_socket_timeout: Millis = "30000" "replica.socket.timeout.ms" INT_MS, "Bounds only how long a follower takes to connect; must be at least replica.fetch.wait.max.ms.";
         replica_selector: Option<String> = "" "replica.selector.class" Kind::Text, "With RackAwareReplicaSelector a leader sends consumers to an in-sync replica in their own rack.";
@@ -395,7 +401,7 @@ settings! {
         request_timeout: Millis = "30000" "request.timeout.ms" INT_MS, "A follower gives up on an unanswered Fetch after this long.";
         offsets_topic_partitions: i32 = "50" "offsets.topic.num.partitions" INTERNAL_PARTITIONS,
             "Partitions of __consumer_offsets; a group's name hashes to one of them.";
-        offsets_topic_replication_factor: i32 = "3" "offsets.topic.replication.factor" COUNT,
+        offsets_topic_replication_factor: i32 = "3" "offsets.topic.replication.factor" INTERNAL_REPLICAS,
             "Replicas of __consumer_offsets; with fewer brokers it is not created, and no group works.";
         offsets_commit_timeout: Millis = "5000" "offsets.commit.timeout.ms" INT_MS,
             "How long a group coordinator waits for the high watermark before it answers with an error.";
@@ -423,7 +429,7 @@ settings! {
             "Whether a group with members may change to the consumer protocol (upgrade), and back (downgrade).";
         transaction_log_partitions: i32 = "50" "transaction.state.log.num.partitions" INTERNAL_PARTITIONS,
             "Partitions of __transaction_state; a transactional id hashes to one of them.";
-        transaction_log_replication_factor: i32 = "3" "transaction.state.log.replication.factor" COUNT,
+        transaction_log_replication_factor: i32 = "3" "transaction.state.log.replication.factor" INTERNAL_REPLICAS,
             "Replicas of __transaction_state; with fewer brokers it is not created.";
         transaction_log_min_isr: i32 = "2" "transaction.state.log.min.isr" COUNT,
             "min.insync.replicas of __transaction_state.";
@@ -478,7 +484,7 @@ settings! {
         unclean_leader_election: bool = "false" "unclean.leader.election.enable" Kind::Bool, "Whether a replica outside the ISR and ELR may lead when no member is alive.";
         max_message_bytes: i32 = "1048588" "max.message.bytes" COUNT_OR_ZERO, "Largest record batch the leader accepts, in bytes.";
         flush_messages: i64 = "9223372036854775807" "flush.messages" Kind::Int { least: 1, most: i64::MAX }, "The log is flushed to disk after this many records.";
-        retention_bytes: i64 = "-1" "retention.bytes" Kind::Int { least: -1, most: i64::MAX }, "A replica deletes its oldest segments as long as this many bytes remain; -1 for no limit.";
+        retention_bytes: i64 = "-1" "retention.bytes" Kind::Int { least: i64::MIN, most: i64::MAX }, "A replica deletes its oldest segments as long as this many bytes remain; -1 for no limit.";
         retention_ms: Millis = "604800000" "retention.ms" Kind::Millis { least: -1, most: i64::MAX }, "A segment is deleted when its newest record is older than this; -1 for no limit.";
         segment_bytes: i32 = "1073741824" "segment.bytes" Kind::Int { least: 1 << 20, most: i32::MAX as i64 }, "Largest size of a segment, the unit that retention deletes.";
         segment_ms: Millis = "604800000" "segment.ms" MS, "A record that is this much newer than the first of its segment starts a new segment.";
@@ -591,7 +597,35 @@ pub fn has_cluster_default(topic_setting: &str) -> bool {
     ![LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].contains(&topic_setting)
 }
 
+/// Every setting that can be changed on a single running broker.
+pub fn dynamic_broker_settings() -> impl Iterator<Item = &'static Setting> {
+    DynamicBrokerConfig::SETTINGS.iter().chain(BrokerConfig::RECONFIGURABLE)
+}
+
+/// Whether this is one of `dynamic_broker_settings`.
+pub fn is_dynamic_broker_setting(name: &str) -> bool {
+    dynamic_broker_settings().any(|setting| setting.name == name)
+}
+
+/// Checks the value of a setting of one broker, or of the default for all brokers and topics.
+pub fn check_dynamic_setting(name: &str, text: &str) -> Result<(), ConfigError> {
+    match DynamicBrokerConfig::default().set(name, text) {
+        Err(ConfigError::UnknownName { .. }) if is_dynamic_broker_setting(name) => {
+            BrokerConfig::default().set(name, text)
+        }
+        Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set_default(name, text),
+        result => result,
+    }
+}
+
 impl TopicConfig {
+    /// Sets a value from its cluster-wide default. Unlike a topic's own retention time, that one may be any negative
+    /// number. Source: KafkaConfig.logRetentionTimeMillis.
+    pub fn set_default(&mut self, name: &str, text: &str) -> Result<(), ConfigError> {
+        let is_unlimited = name == "retention.ms" && matches!(text.trim_ascii().parse::<i64>(), Ok(..0));
+        self.set(name, if is_unlimited { "-1" } else { text })
+    }
+
     /// Whether retention can delete records within a run.
     pub fn has_retention_limit(&self) -> bool {
         self.retention_bytes >= 0 || (Millis(0)..WEEK).contains(&self.retention_ms)
@@ -604,7 +638,25 @@ impl TopicConfig {
     }
 }
 
+/// The definition of a broker setting, looked up at compile time.
+const fn broker_setting(name: &str) -> Setting {
+    let mut index = 0;
+    while !BrokerConfig::SETTINGS[index].name.eq_ignore_ascii_case(name) {
+        index += 1;
+    }
+    BrokerConfig::SETTINGS[index]
+}
+
 impl BrokerConfig {
+    /// The settings that the metadata log can override, for one broker or for all.
+    /// Source: DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.
+    pub const RECONFIGURABLE: &[Setting] = &[
+        broker_setting("log.segment.delete.delay.ms"),
+        broker_setting("producer.id.expiration.ms"),
+        broker_setting("transaction.partition.verification.enable"),
+        broker_setting("group.consumer.assignment.interval.ms"),
+    ];
+
     /// The first setting that is below `replica.fetch.wait.max.ms` although it must not be. Such a broker does not
     /// start.
     /// Source: KafkaConfig.validateValues.

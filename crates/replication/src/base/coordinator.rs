@@ -12,6 +12,11 @@ use super::id::java_hash;
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 pub const TRANSACTION_STATE_TOPIC: &str = "__transaction_state";
 
+/// Source: Topic.isInternal.
+pub fn is_internal_topic(name: &str) -> bool {
+    matches!(name, OFFSETS_TOPIC | TRANSACTION_STATE_TOPIC | "__share_group_state")
+}
+
 /// Kafka creates both topics with these settings. Tools print them; nothing here compacts or compresses a log.
 pub const INERT_TOPIC_SETTINGS: [&str; 2] = ["cleanup.policy", "compression.type"];
 

@@ -145,6 +145,7 @@ impl ErrorCode {
                 "The requested offset is not within the range of offsets maintained by the server."
             }
             ErrorCode::UnknownTopicOrPartition => "This server does not host this topic-partition.",
+            ErrorCode::InvalidTopicException => "The request attempted to perform an operation on an invalid topic.",
             ErrorCode::LeaderNotAvailable => {
                 "There is no leader for this topic-partition as we are in the middle of a leadership election."
             }

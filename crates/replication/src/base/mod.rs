@@ -6,6 +6,7 @@
 pub mod chunks;
 pub mod config;
 pub mod config_conflicts;
+pub mod config_errors;
 pub mod coordinator;
 pub mod epoch;
 pub mod error_code;

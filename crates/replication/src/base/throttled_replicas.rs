@@ -29,9 +29,14 @@ impl ThrottledReplicas {
         if text.trim_ascii() == "*" {
             return Some(ThrottledReplicas::All);
         }
-        let number = |digits: &str| digits.parse().ok().filter(|_| digits.bytes().all(|digit| digit.is_ascii_digit()));
+        // Kafka's check passes a number of any length, and an asterisk between commas. Neither names a replica.
+        let number = |digits: &str| {
+            let is_number = !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_digit());
+            is_number.then(|| digits.parse().unwrap_or(i32::MAX))
+        };
         let mut replicas = Set::new();
-        for entry in text.split(',').map(str::trim_ascii).filter(|entry| !entry.is_empty()) {
+        let entries = Vec::from_iter(text.split(',').map(str::trim_ascii).filter(|entry| !entry.is_empty()));
+        for entry in entries.iter().filter(|_| entries != ["*"]) {
             let (partition, broker) = entry.split_once(':')?;
             replicas.insert((number(partition)?, number(broker)?));
         }
@@ -54,7 +59,8 @@ mod tests {
 
     #[test]
     fn a_list_is_an_asterisk_or_pairs_of_numbers() {
-        for valid in ["", " ", "*", "* ", "100:10", "100:10,12:10", "100:10, 12:10 ", "100:10,"] {
+        for valid in ["", " ", "*", "* ", "100:10", "100:10,12:10", "100:10, 12:10 ", "100:10,", "*,", "0:99999999999"]
+        {
             assert!(ThrottledReplicas::from_text(valid).is_some(), "{valid}");
         }
         for invalid in ["100", "100:", ":10", "100:0,10", "100: 0", "-1:2", "+1:2", "1:2:3", "*,100:10", "**"] {

@@ -234,6 +234,10 @@ pub enum Why {
         used: u64,
         capacity: u64,
     },
+    /// A broker exits at its start, because its disk is full.
+    StartedOnFullDisk {
+        broker: BrokerId,
+    },
     /// Retention has deleted a replica's oldest segments. Source: UnifiedLog.deleteOldSegments.
     SegmentsDeleted {
         partition: TopicPartition,

@@ -96,6 +96,7 @@ impl Broker {
         id: TopicPartition,
         offset: Offset,
     ) -> Result<(Offset, Offset), ErrorCode> {
+        self.check_not_internal(id)?;
         let partition = self.hosted(id)?;
         if partition.as_leader().is_none() {
             return Err(ErrorCode::NotLeaderOrFollower);

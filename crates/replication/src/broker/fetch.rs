@@ -35,6 +35,8 @@ impl Broker {
                 return context.out.reply(connection, correlation, Response::Fetch(response));
             }
         };
+        // Source: KafkaApis.handleFetchRequest.
+        request.max_bytes = request.max_bytes.min(context.config.broker().fetch_max_bytes);
         let unknown = self.split_off_unknown(&mut request);
         self.wake_for_replica_selector(&request);
         // A session's idle partitions, in which nothing has changed, are left out of `request` but still count.

@@ -272,6 +272,9 @@ impl Broker {
         if context.is_disk_full {
             return;
         }
+        for fetched in response.partitions.iter().filter(|fetched| !fetched.records.is_empty()) {
+            self.start_retention_after_roll(context, fetched.partition);
+        }
         for (id, end) in diverging {
             self.truncate_on_fetch_response(context, source, id, end);
         }
@@ -479,10 +482,13 @@ fn process_partition(
         return PartitionOutcome::Diverging(end);
     }
     let id = fetched.partition;
+    let is_refused = |partition: &Arc<Partition>| partition.exceeds_segment(&fetched.records, &context.config.rules);
     // When the disk fills up in the middle of a write, recovery keeps the batches that were written completely.
     let fitting_batches = match context.disk.capacity {
-        Some(_) => context.count_fitting(id, &mut fetched.records.iter().map(|batch| batch.size)),
-        None => fetched.records.len(),
+        Some(_) if !partitions.get(&id).is_some_and(is_refused) => {
+            context.count_fitting(id, &mut fetched.records.iter().map(|batch| batch.size))
+        }
+        _ => fetched.records.len(),
     };
     let (Some(partition), Some(log)) = (partitions.get_mut(&id), context.disk.logs.get_mut(&id)) else {
         return PartitionOutcome::Failed;

@@ -41,6 +41,8 @@ pub struct MetadataLoader {
     pub published: bool,
     /// When `published` became true, which is when the logs were loaded.
     pub(super) published_at: SimTime,
+    /// Whether the image overrides one of the broker's static settings.
+    pub(super) overrides_config: bool,
     in_flight: Option<CorrelationId>,
     /// The wait after the next lost connection. `None` stands for `RECONNECT`, the shortest.
     reconnect: Option<Millis>,
@@ -117,6 +119,10 @@ impl Broker {
                 self.add_to_delta(&mut delta, record);
                 Arc::make_mut(&mut self.metadata.image).apply(record);
             }
+        }
+        if delta.broker_config {
+            self.metadata.overrides_config =
+                self.metadata.image.reconfigured(self.id, context.config.broker()).is_some();
         }
         if self.metadata.published {
             self.publish(context, &delta);
@@ -305,6 +311,7 @@ impl Broker {
         let partition = Partition::new(id, self.id, checkpointed, log, topic_config);
         self.partitions.insert(id, Arc::new(partition));
         self.note_high_watermark(context, id);
+        self.start_retention_after_roll(context, id);
     }
 
     /// Source: BrokerMetadataPublisher, DynamicConfigPublisher.

@@ -61,7 +61,8 @@ mod why;
 
 use std::sync::Arc;
 
-use crate::base::config::NodeConfig;
+use crate::base::config::{NodeConfig, ProcessConfig};
+use crate::base::coordinator::is_internal_topic;
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::IncarnationId;
@@ -197,6 +198,10 @@ impl Broker {
             broker.shut_down(&mut context);
             return broker;
         }
+        if context.disk.is_full() {
+            broker.halt_at_start(&mut context);
+            return broker;
+        }
         context.out.set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
         if context.disk.raft.is_some() {
             broker.observe_quorum(&mut context);
@@ -212,7 +217,9 @@ impl Broker {
         if self.lifecycle.state == BrokerState::ShuttingDown {
             return;
         }
-        let mut context = Context { disk, at, config, out, is_disk_full: false };
+        let reconfigured = self.reconfigured(config);
+        let mut context =
+            Context { disk, at, config: reconfigured.as_ref().unwrap_or(config), out, is_disk_full: false };
         let context = &mut context;
         // Fetch sessions skip idle partitions, so those that the input may change are made active first.
         self.wake_before(context, &input);
@@ -240,6 +247,15 @@ impl Broker {
             self.lifecycle.state = BrokerState::ShuttingDown;
             context.out.halt();
         }
+    }
+
+    /// The process's configuration with the dynamic settings that override it. `None` if there are none.
+    fn reconfigured(&self, config: &NodeConfig) -> Option<NodeConfig> {
+        if !self.metadata.overrides_config {
+            return None;
+        }
+        let process = ProcessConfig::Broker(self.metadata.image.reconfigured(self.id, config.broker())?);
+        Some(NodeConfig { process, ..config.clone() })
     }
 
     fn handle_request(&mut self, context: &mut Context<'_>, envelope: &Envelope, request: &Request) {
@@ -426,6 +442,15 @@ impl Broker {
             Err(ErrorCode::UnknownTopicOrPartition)
         } else {
             Err(ErrorCode::UnknownTopicId)
+        }
+    }
+
+    /// Clients may neither write to Kafka's own topics nor delete their records.
+    /// Source: ReplicaManager.appendToLocalLog, deleteRecordsOnLocalLog.
+    fn check_not_internal(&self, partition: TopicPartition) -> Result<(), ErrorCode> {
+        match self.metadata.image.topic_name(partition.topic) {
+            Some(name) if is_internal_topic(name) => Err(ErrorCode::InvalidTopicException),
+            _ => Ok(()),
         }
     }
 

@@ -34,7 +34,9 @@ impl Broker {
         for (partition, batch) in &request.batches {
             let result = match unverified.iter().find(|(other, _)| other == partition) {
                 Some((_, error)) => Err(*error),
-                None => self.append(context, *partition, batch, AppendOrigin::Client, request.acks),
+                None => self
+                    .check_not_internal(*partition)
+                    .and_then(|()| self.append(context, *partition, batch, AppendOrigin::Client, request.acks)),
             };
             if let Ok(appended) = &result {
                 appends.push((*partition, appended.high_watermark_rose));
@@ -89,6 +91,9 @@ impl Broker {
         let hosted = self.partitions.get_mut(&partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let log = context.disk.log_or_new(partition);
         let appended = Arc::make_mut(hosted).append_as_leader(log, batch, origin, acks, &partition_ctx);
+        if log.has_rolled() {
+            self.start_retention_after_roll(context, partition);
+        }
         match (&appended, batch.producer) {
             (Ok(appended), Some(producer)) if appended.is_duplicate => context.out.explain(Why::DuplicateBatch {
                 partition,

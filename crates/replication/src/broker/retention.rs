@@ -3,17 +3,18 @@
 //! Deleted segment files are renamed first, and free their space only after `log.segment.delete.delay.ms`.
 //!
 //! Kafka always runs this task. With default settings it cannot delete anything within a run, so here its timer starts
-//! only when a replica has a retention or segment setting. The checks then happen at the times when Kafka's would.
+//! only when a replica has a retention or segment setting, or a closed segment that DeleteRecords could free. The checks
+//! then happen at the times when Kafka's would.
 //!
 //! Source: LogManager.cleanupLogs, UnifiedLog.deleteOldSegments, LocalLog.deleteSegmentFiles.
 
 use super::{Broker, Context};
-use crate::base::config::{NodeConfig, TopicConfig};
-use crate::base::coordinator::CoordinatorType;
+use crate::base::config::{ConfigResource, NodeConfig, TopicConfig};
 use crate::base::id::{TopicId, TopicPartition};
 use crate::base::time::{Micros, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::{DeletionCause, Why};
+use crate::log::log::Log;
 use crate::outbox::Delay;
 
 impl Broker {
@@ -27,17 +28,35 @@ impl Broker {
 
     /// Starts the task if a replica with these settings needs it.
     pub(super) fn maybe_start_retention(&mut self, context: &mut Context<'_>, topic: TopicId, config: &TopicConfig) {
-        let is_needed = config.has_retention_limit() || config.has_segment_limit();
-        if is_needed && !self.runs_retention && !self.is_compacted(topic) {
+        if config.has_retention_limit() || config.has_segment_limit() {
+            self.start_retention(context, topic);
+        }
+    }
+
+    /// Starts the task if this replica has a closed segment.
+    pub(super) fn start_retention_after_roll(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        if !self.runs_retention && context.disk.log(id).is_some_and(Log::has_rolled) {
+            self.start_retention(context, id.topic);
+        }
+    }
+
+    fn start_retention(&mut self, context: &mut Context<'_>, topic: TopicId) {
+        if !self.runs_retention && !self.is_compacted(topic) {
             self.runs_retention = true;
             let delay = self.next_retention_check(context.at, context.config).since(context.at);
             context.out.set_timer(Timer::LogRetention, Delay::Exactly(delay));
         }
     }
 
-    /// The internal topics have `cleanup.policy=compact`, so retention does not apply to them.
+    /// A broker creates the internal topics with `cleanup.policy=compact`, so retention does not apply to them. It does
+    /// apply to one that was created by hand.
     fn is_compacted(&self, topic: TopicId) -> bool {
-        self.metadata.image.topic_name(topic).is_some_and(|name| CoordinatorType::of_topic(name).is_some())
+        let image = &self.metadata.image;
+        image.topic_name(topic).is_some_and(|name| {
+            image
+                .settings_of(ConfigResource::Topic(name.clone()))
+                .any(|setting| setting == ("cleanup.policy", "compact"))
+        })
     }
 
     pub(super) fn apply_retention(&mut self, context: &mut Context<'_>) {

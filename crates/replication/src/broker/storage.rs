@@ -46,6 +46,7 @@ pub(super) fn load(context: &mut Context<'_>) {
     let marker = disk.clean_shutdown.take();
     // Source: LogLoader.removeTempFilesAndCollectSwapFiles.
     disk.segments_to_delete.clear();
+    disk.partial_write_bytes = 0;
     for (partition, log) in &mut disk.logs {
         let start = disk.log_start_offset_checkpoint.get(partition).copied();
         Arc::make_mut(log).load(marker.is_some(), start.unwrap_or(Offset::ZERO), expired_until);
@@ -63,6 +64,7 @@ impl Context<'_> {
         {
             if used + needed > capacity {
                 self.is_disk_full = true;
+                self.disk.partial_write_bytes = capacity.saturating_sub(used);
                 self.out.explain(Why::DiskFull { partition, needed, used, capacity });
             } else {
                 used += needed;
@@ -74,6 +76,14 @@ impl Context<'_> {
 }
 
 impl Broker {
+    /// A broker writes to its metadata log before it loads the other logs. So on a full disk it exits before recovery or
+    /// retention can free any space. Source: KafkaRaftLog.createLog; observed on 4.3.1.
+    pub(super) fn halt_at_start(&mut self, context: &mut Context<'_>) {
+        context.out.explain(Why::StartedOnFullDisk { broker: self.id });
+        self.lifecycle.state = BrokerState::ShuttingDown;
+        context.out.halt();
+    }
+
     pub fn log_recovery(&self) -> Option<LogRecovery> {
         self.log_recovery
     }

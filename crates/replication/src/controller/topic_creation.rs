@@ -6,11 +6,12 @@
 //!
 //! Source: ReplicationControlManager.createTopics, createTopic, validateManualPartitionAssignment; Topic.validate.
 
-use super::config_control::{add_clear_elr_records, validate_topic_config};
+use super::config_control::add_clear_elr_records;
 use super::placement::{UsableBroker, place};
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::ControllerConfig;
+use crate::base::config_errors::{validate_topic_config, validate_topic_name};
 use crate::base::coordinator::{INERT_TOPIC_SETTINGS, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use crate::base::epoch::{LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
@@ -22,8 +23,6 @@ use crate::quorum::image::MetadataImage;
 
 /// Most partitions one request may ask for. Source: ReplicationControlManager.MAX_PARTITIONS_PER_BATCH.
 const MAX_PARTITIONS_PER_BATCH: i64 = 10_000;
-/// Source: Topic.MAX_NAME_LENGTH.
-const MAX_NAME_LENGTH: usize = 249;
 
 pub(super) type ApiError = (ErrorCode, String);
 
@@ -45,6 +44,9 @@ impl Controller {
                 Err((ErrorCode::PolicyViolation, text.into()))
             } else if is_duplicate {
                 Err((ErrorCode::InvalidRequest, "Duplicate topic name.".into()))
+            } else if &*topic.name == "__cluster_metadata" {
+                // Source: ControllerApis.createTopics.
+                Err((ErrorCode::InvalidRequest, format!("Creation of internal topic {} is prohibited.", topic.name)))
             } else {
                 self.create_topic(next_topic, topic, context.config)
             };
@@ -194,21 +196,7 @@ fn answer(topic: &CreatableTopic, id: TopicId, error: Option<&ApiError>) -> Crea
 
 /// Source: Topic.validate, ReplicationControlManager.validateNewTopicNames.
 fn validate_name(image: &MetadataImage, name: &str) -> Result<(), ApiError> {
-    let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    let fault = match name {
-        "" => Some("the empty string is not allowed".into()),
-        "." | ".." => Some(format!("'{name}' is not allowed")),
-        _ if name.len() > MAX_NAME_LENGTH => {
-            Some(format!("the length of '{name}' is longer than the max allowed length {MAX_NAME_LENGTH}"))
-        }
-        _ if !name.chars().all(legal) => {
-            Some(format!("'{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"))
-        }
-        _ => None,
-    };
-    if let Some(fault) = fault {
-        return Err((ErrorCode::InvalidTopicException, format!("Topic name is invalid: {fault}")));
-    }
+    validate_topic_name(name).map_err(|text| (ErrorCode::InvalidTopicException, text))?;
     if image.topic_ids.contains_key(name) {
         let text = format!("Topic '{name}' already exists.");
         return Err((ErrorCode::TopicAlreadyExists, text));

@@ -35,6 +35,8 @@ pub struct Disk {
     pub stray_logs: Vec<TopicPartition>,
     /// The total size of `stray_logs`.
     pub stray_bytes: u64,
+    /// What a failed append wrote before the space ran out. It stays until the logs are recovered.
+    pub partial_write_bytes: u64,
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
     /// File `recovery-point-offset-checkpoint`.
@@ -69,6 +71,11 @@ impl Disk {
         self.logs.values().map(|log| log.size_in_bytes()).sum::<u64>()
             + self.bytes_awaiting_deletion()
             + self.stray_bytes
+    }
+
+    /// Whether nothing more can be written.
+    pub fn is_full(&self) -> bool {
+        self.capacity.is_some_and(|capacity| self.used_bytes() + self.partial_write_bytes >= capacity)
     }
 
     /// The size of the deleted logs and segments that `log.segment.delete.delay.ms` still keeps on the disk.

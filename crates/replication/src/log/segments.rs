@@ -44,6 +44,11 @@ impl Log {
         (0..self.closed_segments.len() + 1).map(move |n| *self.closed_segments.get(n).unwrap_or(&active))
     }
 
+    /// Whether there is a segment before the active one.
+    pub fn has_rolled(&self) -> bool {
+        !self.closed_segments.is_empty()
+    }
+
     fn active_segment(&self) -> Segment {
         let base_offset = self.closed_segments.last().map_or(self.segment_base_offset(), |last| last.end_offset);
         Segment { base_offset, end_offset: self.log_end_offset(), bytes: self.active_size }
@@ -117,7 +122,7 @@ impl Log {
     }
 
     /// The batches in a segment's file, even those below the log start offset.
-    fn stored_batches(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {
+    pub fn stored_batches(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {
         let hidden = &self.hidden[self.hidden.partition_point(|batch| batch.last_offset() < segment.base_offset)..];
         let batches = hidden.iter().chain(self.batches_from(segment.base_offset));
         batches.take_while(move |batch| batch.base_offset < segment.end_offset)

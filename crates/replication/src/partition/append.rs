@@ -30,7 +30,7 @@ pub struct AppendInfo {
 }
 
 impl Partition {
-    /// Validates and appends a producer's batch or a coordinator's marker. After an error the log is unchanged.
+    /// Validates and appends a producer's batch or a coordinator's marker. After an error the log has the same records.
     /// Source: Partition.appendRecordsToLeader.
     pub fn append_as_leader(
         &mut self,
@@ -41,6 +41,8 @@ impl Partition {
         context: &PartitionContext<'_>,
     ) -> Result<AppendInfo, Why> {
         self.may_append(batch, origin, acks)?;
+        // The segment rolls even for a batch that then turns out to be a duplicate or out of sequence.
+        log.maybe_roll(batch.size, batch, &self.topic_config);
         let duplicate = match log.producers.validate(batch, origin, &context.config.rules) {
             Validation::Valid => None,
             Validation::Duplicate(original) => Some(original),
@@ -48,7 +50,6 @@ impl Partition {
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
-            log.maybe_roll(batch.size, batch, &self.topic_config);
             log.append(Arc::new(RecordBatch { base_offset, leader_epoch: self.leader_epoch, ..batch.clone() }));
             self.maybe_flush(log);
         }
@@ -104,41 +105,51 @@ impl Partition {
         Err(Why::Refused { partition, error })
     }
 
-    /// Appends fetched batches unchanged. It stops at the first batch of a later epoch than this follower knows, which
-    /// might not belong to its leader's log (KAFKA-18723). It fails without appending if a batch is corrupt, and also
-    /// fails if the batches overlap the log.
-    /// Source: Partition.appendRecordsToFollowerOrFutureReplica, UnifiedLog.appendAsFollower.
+    /// The fetched batches that a follower appends: those before the first of a later epoch than it knows, which might
+    /// not belong to its leader's log (KAFKA-18723).
+    fn of_known_epochs<'a>(&self, batches: &'a [Arc<RecordBatch>], rules: &Rules) -> &'a [Arc<RecordBatch>] {
+        // A story can switch this safety rule off, to show what it prevents.
+        let is_unknown =
+            |batch: &Arc<RecordBatch>| batch.leader_epoch > self.leader_epoch && rules.on(Rule::RecordsOfKnownEpochs);
+        &batches[..batches.iter().position(is_unknown).unwrap_or(batches.len())]
+    }
+
+    /// Whether a follower refuses these batches for their size. They are one append, which has to fit into a segment.
+    pub fn exceeds_segment(&self, batches: &[Arc<RecordBatch>], rules: &Rules) -> bool {
+        total_size(self.of_known_epochs(batches, rules)) > self.topic_config.segment_bytes as u64
+    }
+
+    /// Appends fetched batches unchanged. It fails without appending if a batch is corrupt, if the batches overlap the
+    /// log, or if together they are larger than a segment.
+    ///
+    /// Differs: before it refuses the size, Kafka notes the leader epochs of all batches; here only that of the first.
+    /// Source: Partition.appendRecordsToFollowerOrFutureReplica, UnifiedLog.append.
     pub fn append_as_follower(
         &mut self,
         log: &mut Log,
         batches: &[Arc<RecordBatch>],
         rules: &Rules,
     ) -> Result<(), ErrorCode> {
-        // A story can switch this safety rule off, to show what it prevents.
-        let has_known_epoch = |batch: &&Arc<RecordBatch>| {
-            batch.leader_epoch <= self.leader_epoch || !rules.on(Rule::RecordsOfKnownEpochs)
-        };
-        if batches.iter().take_while(has_known_epoch).any(|batch| batch.is_corrupt) {
+        let batches = self.of_known_epochs(batches, rules);
+        let (Some(first), Some(last)) = (batches.first(), batches.last()) else { return Ok(()) };
+        if batches.iter().any(|batch| batch.is_corrupt) {
             return Err(ErrorCode::CorruptMessage);
         }
+        if first.base_offset < log.log_end_offset() {
+            let is_log_empty = log.log_start_offset() == log.log_end_offset();
+            if !is_log_empty || first.last_offset() < log.log_end_offset() {
+                return Err(ErrorCode::UnknownServerError);
+            }
+            // The leader's log starts in the middle of this batch.
+            self.truncate_fully_and_start_at(log, first.base_offset);
+        }
+        if self.exceeds_segment(batches, rules) {
+            log.epochs.assign(first.leader_epoch, first.base_offset);
+            return Err(ErrorCode::RecordListTooLarge);
+        }
         // The batches of one response are one append, so a follower's segments need not match its leader's.
-        if let Some(last) = batches.last() {
-            log.maybe_roll(batches.iter().map(|batch| batch.size).sum(), last, &self.topic_config);
-        }
-        for batch in batches {
-            if batch.leader_epoch > self.leader_epoch && rules.on(Rule::RecordsOfKnownEpochs) {
-                break;
-            }
-            if batch.base_offset < log.log_end_offset() {
-                let is_log_empty = log.log_start_offset() == log.log_end_offset();
-                if !is_log_empty || batch.last_offset() < log.log_end_offset() {
-                    return Err(ErrorCode::UnknownServerError);
-                }
-                // The leader's log starts in the middle of this batch.
-                self.truncate_fully_and_start_at(log, batch.base_offset);
-            }
-            log.append(batch.clone());
-        }
+        log.maybe_roll(total_size(batches), last, &self.topic_config);
+        batches.iter().for_each(|batch| log.append(batch.clone()));
         self.maybe_flush(log);
         Ok(())
     }
@@ -155,4 +166,8 @@ impl Partition {
             log.flush();
         }
     }
+}
+
+fn total_size(batches: &[Arc<RecordBatch>]) -> u64 {
+    batches.iter().map(|batch| batch.size).sum()
 }

@@ -331,19 +331,25 @@ fn records_from(batch: &RecordBatch, start: Offset) -> impl Iterator<Item = Foun
     all.filter(move |found| found.offset >= start)
 }
 
+/// Only the first segment with such a record is searched, so there is no result if that record is below the log start
+/// and no later one is in its segment. Source: UnifiedLog.searchOffsetInLocalLog.
 fn first_record_since(log: &Log, timestamp: i64) -> Option<FoundOffset> {
+    let segment =
+        log.segments().find(|segment| log.stored_batches(*segment).any(|batch| batch.max_timestamp() >= timestamp))?;
     let start = log.log_start_offset();
-    log.batches_from(start).find_map(|batch| records_from(batch, start).find(|found| found.timestamp >= timestamp))
+    log.stored_batches(segment).find_map(|batch| records_from(batch, start).find(|found| found.timestamp >= timestamp))
 }
 
-/// The earliest record, if several have that timestamp. Source: LogSegment.maxTimestampSoFar.
+/// The earliest record, if several have that timestamp. It may be below the log start, for as long as its segment exists.
+/// Source: UnifiedLog.fetchOffsetByTimestamp, LogSegment.maxTimestampSoFar.
 fn record_with_max_timestamp(log: &Log) -> Option<FoundOffset> {
-    let start = log.log_start_offset();
     let mut best: Option<FoundOffset> = None;
-    for batch in log.batches_from(start) {
-        for found in records_from(batch, start) {
-            if best.is_none_or(|best| found.timestamp > best.timestamp) {
-                best = Some(found);
+    for segment in log.segments() {
+        for batch in log.stored_batches(segment) {
+            for found in records_from(batch, batch.base_offset) {
+                if best.is_none_or(|best| found.timestamp > best.timestamp) {
+                    best = Some(found);
+                }
             }
         }
     }

@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use crate::base::config::{ConfigResource, DynamicBrokerConfig, TopicConfig, has_cluster_default};
+use crate::base::config::{BrokerConfig, ConfigResource, DynamicBrokerConfig, TopicConfig, has_cluster_default};
 use crate::base::id::{BrokerId, DirectoryId, TopicId, TopicPartition};
 use crate::base::map::Map;
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -177,9 +177,13 @@ impl MetadataImage {
         let Some(name) = self.topic_name(topic) else {
             return config;
         };
-        let defaults = self.settings_of(ConfigResource::Cluster).filter(|(setting, _)| has_cluster_default(setting));
-        for (setting, value) in defaults.chain(self.settings_of(ConfigResource::Topic(name.clone()))) {
-            // The controller has validated the values, so this fails only for names that are not topic settings.
+        // The controller has validated the values, so setting one fails only if it is not a topic setting.
+        for (setting, value) in self.settings_of(ConfigResource::Cluster) {
+            if has_cluster_default(setting) {
+                let _ = config.set_default(setting, value);
+            }
+        }
+        for (setting, value) in self.settings_of(ConfigResource::Topic(name.clone())) {
             let _ = config.set(setting, value);
         }
         config
@@ -188,12 +192,26 @@ impl MetadataImage {
     /// The dynamic settings of a broker: its own, else the cluster-wide default, else Kafka's.
     pub fn dynamic_broker_config(&self, broker: BrokerId) -> DynamicBrokerConfig {
         let mut config = DynamicBrokerConfig::default();
-        for (setting, value) in
-            self.settings_of(ConfigResource::Cluster).chain(self.settings_of(ConfigResource::Broker(broker)))
-        {
+        for (setting, value) in self.settings_for_broker(broker) {
             let _ = config.set(setting, value);
         }
         config
+    }
+
+    /// A broker's static settings with the values that the metadata log has for them. `None` if it has none.
+    pub fn reconfigured(&self, broker: BrokerId, config: &BrokerConfig) -> Option<BrokerConfig> {
+        let mut changed = None;
+        for (name, value) in self.settings_for_broker(broker) {
+            if BrokerConfig::RECONFIGURABLE.iter().any(|setting| setting.name == name) {
+                let _ = changed.get_or_insert_with(|| config.clone()).set(name, value);
+            }
+        }
+        changed
+    }
+
+    /// The cluster-wide defaults, and then the broker's own settings, which win.
+    fn settings_for_broker(&self, broker: BrokerId) -> impl Iterator<Item = (&str, &str)> {
+        self.settings_of(ConfigResource::Cluster).chain(self.settings_of(ConfigResource::Broker(broker)))
     }
 
     /// The names and values that are stored for one resource, sorted by name.

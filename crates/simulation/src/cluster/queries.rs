@@ -1,5 +1,8 @@
 //! Read-only access to the cluster: its processes, replicas, logs and metadata.
 
+use std::borrow::Cow;
+
+use replication::base::config::BrokerConfig;
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicPartition};
 use replication::base::metric::Metric;
@@ -172,6 +175,13 @@ impl Cluster {
             }
         }
         replicas
+    }
+
+    /// A broker's settings, with the dynamic ones that the controller's metadata has for it.
+    pub fn broker_config(&self, broker: BrokerId) -> Option<Cow<'_, BrokerConfig>> {
+        let config = self.slot(NodeId::Broker(broker))?.config.broker();
+        let changed = self.metadata().and_then(|image| image.reconfigured(broker, config));
+        Some(changed.map_or(Cow::Borrowed(config), Cow::Owned))
     }
 
     /// Every log of a partition, whether or not its process is up.

@@ -58,6 +58,8 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             Why::Raft(event) => Some(raft::reported(*event)),
             // A transactional call can end in the step of the operation that makes it, and such a step has no actor.
             Why::Txn(event) => txn::change(event, step.actor()),
+            // A start has no actor either.
+            &Why::StartedOnFullDisk { broker } => Some(Change::StartFailed { broker }),
             _ => change(why),
         };
         if let Some(change) = found {

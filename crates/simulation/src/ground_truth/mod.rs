@@ -220,6 +220,10 @@ pub struct PartitionTruth {
     pub recovery: Option<Recovery>,
     /// Brokers whose checkpoint was above the high watermark at that recovery, and has not been written since.
     pub stale_checkpoints: Set<BrokerId>,
+    /// Brokers that were down at a recovery with a log that differs from the leader's, and have not loaded it since.
+    pub diverged: Set<BrokerId>,
+    /// Whether one of them has loaded that log since the partition was last healthy.
+    pub diverged_replica_returned: bool,
     /// Below this offset, batches may have been written over lost ones (`Gaps::reused_offsets`).
     pub reused_below: Offset,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.

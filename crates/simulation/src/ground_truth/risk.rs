@@ -23,7 +23,10 @@ pub struct Recovery {
 impl PartitionTruth {
     /// Whether anything has happened that counts towards an exemption.
     pub(crate) fn is_at_risk(&self) -> bool {
-        self.worst_failures.lossy_disks > 0 || self.riskiest_election != Election::Clean || self.gaps != Gaps::default()
+        self.worst_failures.lossy_disks > 0
+            || self.diverged_replica_returned
+            || self.riskiest_election != Election::Clean
+            || self.gaps != Gaps::default()
     }
 
     /// Whether a replica that has just been loaded got its high watermark from before the last loss.
@@ -45,6 +48,7 @@ impl PartitionTruth {
         let is_leader_in_doubt = self.damaged_replica_has_led || self.riskiest_election == Election::LastKnownLeader;
         self.riskiest_election == Election::Unclean
             || self.gaps != Gaps::default()
+            || self.diverged_replica_returned
             || is_leader_in_doubt && self.has_uncovered_loss(cluster)
     }
 

@@ -259,6 +259,8 @@ impl GroundTruth {
                     gaps: Gaps::default(),
                     recovery: None,
                     stale_checkpoints: Set::new(),
+                    diverged: Set::new(),
+                    diverged_replica_returned: false,
                     reused_below: Offset::ZERO,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,

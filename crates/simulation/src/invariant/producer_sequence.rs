@@ -96,8 +96,8 @@ pub(super) fn may_be_forgotten(
 /// The lowest `producer.id.expiration.ms` among the brokers.
 pub(super) fn shortest_expiration(world: &World) -> Millis {
     let mut shortest = Millis(i64::MAX);
-    for (_, slot) in world.cluster.brokers() {
-        shortest = shortest.min(slot.config.broker().producer_id_expiration);
+    for config in world.cluster.brokers().filter_map(|(broker, _)| world.cluster.broker_config(broker)) {
+        shortest = shortest.min(config.producer_id_expiration);
     }
     shortest
 }

@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use replication::base::epoch::LeaderEpoch;
-use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
+use replication::base::id::{BrokerId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::txn::TxnState;
@@ -120,8 +120,7 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
 /// I-52: for every open transaction in the log, its coordinator knows that it owes this partition a marker.
 pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &mut Report) {
     let cluster = &world.cluster;
-    let verifies =
-        |leader| cluster.slot(NodeId::Broker(leader)).is_some_and(|slot| slot.config.broker().transaction_verification);
+    let verifies = |leader| cluster.broker_config(leader).is_some_and(|config| config.transaction_verification);
     for open in transactional_batches(world, partition)
         .iter()
         .filter(|written| written.outcome == Outcome::Open && verifies(written.leader))

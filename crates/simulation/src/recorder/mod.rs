@@ -315,6 +315,7 @@ impl Recorder<'_> {
         if before.is_none()
             && let Some(tracked) = self.truth.partition_mut(partition)
         {
+            tracked.diverged_replica_returned |= tracked.diverged.remove(&broker);
             tracked.gaps.stale_checkpoint |= tracked.has_stale_high_watermark(broker, &after);
             let checkpoint = disk.log_start_offset_checkpoint.get(&partition);
             tracked.gaps.stale_log_start |= tracked.has_stale_log_start(checkpoint, &after);

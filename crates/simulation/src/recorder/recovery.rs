@@ -14,6 +14,7 @@ use crate::queries::{Replica, accepts_requests, first_difference_from};
 /// Ends the partition's exemption and resets its failure counts, if it is healthy again.
 pub(crate) fn end_if_recovered(truth: &mut GroundTruth, cluster: &Cluster, partition: TopicPartition) {
     let Some(leader) = leader_of_healthy(cluster, partition) else { return };
+    let Some(diverged) = absent_diverged_replicas(cluster, partition, truth.gaps(partition)) else { return };
     let was_exempt = truth.partitions.get(&partition).is_some_and(|tracked| tracked.is_exempt(cluster));
     if let Some(transactions) = truth.txn.as_mut().filter(|_| was_exempt)
         && let Some(log) = leader.leader.and_then(|broker| cluster.log(broker, partition))
@@ -25,6 +26,7 @@ pub(crate) fn end_if_recovered(truth: &mut GroundTruth, cluster: &Cluster, parti
         let Replica { leader_epoch, high_watermark, log_end_offset, .. } = leader;
         tracked.recovery = Some(Recovery { step: cluster.steps, leader_epoch, high_watermark, log_end_offset });
         tracked.true_high_watermark = high_watermark;
+        tracked.diverged = diverged;
         tracked.stale_checkpoints = Set::new();
         for (broker, slot) in cluster.brokers() {
             if slot.disk.high_watermark_checkpoint.get(&partition).is_some_and(|offset| *offset > high_watermark) {
@@ -36,11 +38,12 @@ pub(crate) fn end_if_recovered(truth: &mut GroundTruth, cluster: &Cluster, parti
         tracked.reused_below = leader.log_end_offset;
     }
     (tracked.gaps, tracked.riskiest_election) = (Gaps::default(), Election::Clean);
+    tracked.diverged_replica_returned = false;
     (tracked.damaged, tracked.damaged_replica_has_led) = (Set::new(), false);
     (tracked.failures, tracked.worst_failures) = (FailureCount::default(), FailureCount::default());
 }
 
-/// The leader, if every ISR member has all committed records and no replica's log differs from the leader's.
+/// The leader, if every ISR member has all committed records and every running replica is in its epoch.
 fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Replica> {
     let registration = cluster.registration(partition)?;
     let min_isr = cluster.metadata()?.effective_min_insync_replicas(partition);
@@ -48,7 +51,7 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
         return None;
     }
     let (broker, leader) = cluster.acting_leader(partition)?;
-    let (leading, leaders_log) = (cluster.leading(broker, partition)?, cluster.log(broker, partition)?);
+    let leading = cluster.leading(broker, partition)?;
     let is_in_sync = |id: &BrokerId| {
         // A member must also have all that the leader believes it has.
         let believed = leading.follower(*id).map(|known| known.log_end_offset);
@@ -64,9 +67,27 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
         && leader.high_watermark >= leading.epoch_start_offset
         && leading.proposed_isr.is_none()
         && registration.isr.iter().all(is_in_sync)
-        && cluster.replicas(partition).iter().all(is_current)
-        && cluster.logs(partition).iter().all(|(_, log)| is_prefix_of_leader(log, leaders_log));
+        && cluster.replicas(partition).iter().all(is_current);
     is_healthy.then_some(leader)
+}
+
+/// The brokers whose log differs from the leader's, if none of them delays a recovery. One that does not run its replica
+/// is outside the ISR and truncates before it joins, unless leader epochs cannot reveal the difference (`gaps`).
+fn absent_diverged_replicas(cluster: &Cluster, partition: TopicPartition, gaps: Gaps) -> Option<Set<BrokerId>> {
+    let registration = cluster.registration(partition)?;
+    let leaders_log = cluster.log(registration.leader?, partition)?;
+    let mut diverged = Set::new();
+    for (broker, log) in cluster.logs(partition) {
+        if is_prefix_of_leader(log, leaders_log) {
+            continue;
+        }
+        let may_join_as_it_is = gaps.logs_may_differ() && registration.replicas.contains(&broker);
+        if may_join_as_it_is || cluster.replica(broker, partition).is_some() {
+            return None;
+        }
+        diverged.insert(broker);
+    }
+    Some(diverged)
 }
 
 /// Whether a log is a prefix of the leader's and knows the epoch of its last record. A log that was truncated within a

@@ -363,7 +363,9 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
             Change::ControllerActivated { controller, .. } => {
                 add(Kind::ControllerElected, None, Some(*controller), None, Reason::None);
             }
-            Change::DiskFull { broker: id, .. } => add(Kind::Halted, None, broker(id), None, Reason::None),
+            Change::DiskFull { broker: id, .. } | Change::StartFailed { broker: id } => {
+                add(Kind::Halted, None, broker(id), None, Reason::None)
+            }
             Change::RecoveryBegan { broker: id, .. } => add(Kind::RecoveryBegan, None, broker(id), None, Reason::None),
             Change::RecoveryEnded { broker: id } => add(Kind::RecoveryEnded, None, broker(id), None, Reason::None),
             Change::FollowerRestarted { broker: id, partition, .. } => {

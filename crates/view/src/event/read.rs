@@ -243,7 +243,7 @@ impl EventReader<'_> {
             },
             Change::ProcessEnded { node, end } => match end {
                 End::Stopped => Event::ProcessStopped { node: self.node(*node) },
-                // `Change::DiskFull` already says that the broker has halted.
+                // `Change::DiskFull` or `Change::StartFailed` already says that the broker has halted.
                 End::Halted if node.broker().is_some() => return None,
                 End::Crashed | End::PowerLost | End::DiskLost | End::Halted => {
                     Event::ProcessCrashed { node: self.node(*node) }

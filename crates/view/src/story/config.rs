@@ -129,20 +129,19 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         choices: choices.to_vec(),
         default: setting.default,
         meaning: setting.meaning,
-        // Only topic settings can be changed at run time.
-        // Source: DynamicBrokerConfig.AllDynamicConfigs of 4.3 has none of the settings of processes that are modelled.
+        // The page changes only a topic's settings through the controller. `config broker` takes a few of the others.
         dynamic: scope == ConfigScope::Topic,
     }
 }
 
-/// The minimum and maximum as text. A maximum that is only the limit of the type is left empty.
+/// The minimum and maximum as text. A bound that is only the limit of the type is left empty.
 fn bounds(kind: Kind) -> (String, String) {
     let (Kind::Millis { least, most } | Kind::Int { least, most }) = kind else {
         return (String::new(), String::new());
     };
     let is_limit_of_type = most == i64::MAX || most == i64::from(i32::MAX);
     let most = if is_limit_of_type { String::new() } else { most.to_string() };
-    (least.to_string(), most)
+    (if least == i64::MIN { String::new() } else { least.to_string() }, most)
 }
 
 fn unit(setting: &Setting) -> &'static str {

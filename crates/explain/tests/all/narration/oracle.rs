@@ -186,8 +186,11 @@ impl Oracle {
         for (broker, slot) in before.brokers() {
             let node = NodeId::Broker(broker);
             let is_up = after.node(node).is_some();
-            let is_full = |why: &Why| matches!(why, Why::DiskFull { .. });
-            if before.node(node).is_some() && !is_up && observed.step.explained.iter().any(is_full) {
+            let is_full = |why: &Why| match why {
+                Why::DiskFull { .. } => before.node(node).is_some(),
+                why => *why == Why::StartedOnFullDisk { broker },
+            };
+            if !is_up && observed.step.explained.iter().any(is_full) {
                 self.add(after, "halted", Some(node), None);
             }
             match [before, after].map(|cluster| cluster.log_recovery(broker).is_some()) {

@@ -39,7 +39,7 @@ impl SentMarkers {
 }
 
 /// Whether commit or abort is decided, no state record waits for replication, and no leader has refused a marker for
-/// an old epoch.
+/// good.
 fn is_sending_markers(entry: &TxnEntry) -> bool {
     entry.metadata.prepared().is_some() && !entry.is_writing && !entry.markers_cancelled
 }
@@ -135,7 +135,7 @@ impl Broker {
             |to: &BrokerId| txn.sent_markers.get(to).is_some_and(|sent| sent.correlation == envelope.correlation);
         let Some(leader) = envelope.connection.to.broker().filter(is_awaited) else { return };
         context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
-        let mut has_failed = false;
+        let (mut has_failed, mut has_thrown) = (false, false);
         for (key, marker) in txn.sent_markers.remove(&leader).map_or(Vec::new(), |sent| sent.markers) {
             let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_sending_markers(entry)) else { continue };
             let answers = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
@@ -145,9 +145,13 @@ impl Broker {
                     ErrorCode::InvalidProducerEpoch | ErrorCode::TransactionCoordinatorFenced => {
                         entry.markers_cancelled = true
                     }
+                    ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge => has_thrown = true,
                     _ => has_failed = true,
                 }
             }
+            // Kafka's handler throws at an error that it does not expect, and so drops the rest of the response too.
+            // Only a coordinator that loads these transactions again resumes them.
+            entry.markers_cancelled |= has_thrown;
         }
         if has_failed {
             self.retry_markers_later(context);

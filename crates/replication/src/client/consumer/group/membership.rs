@@ -196,7 +196,10 @@ impl Member<'_> {
                 self.group.member = member;
             }
             _ if error != ErrorCode::RebalanceInProgress && !error.is_retriable() => {
+                // A member of the consumer protocol keeps its epoch. Source: AbstractMembershipManager.transitionToFatal.
+                let generation = if self.is_classic() { NO_GENERATION } else { self.group.generation };
                 self.end_membership(Phase::Failed);
+                self.group.generation = generation;
                 self.apply_assignment(Assignment::new());
                 // The exception's class name without its package.
                 self.throw(error.exception().rsplit('.').next().unwrap_or_default());

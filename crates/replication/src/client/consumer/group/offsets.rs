@@ -188,8 +188,8 @@ impl Member<'_> {
             offsets.iter_mut().for_each(|(name, committed)| committed.topic_id = ids.get(&name.topic).copied());
         }
         let member = group.member.filter(|_| group.phase != Phase::Unsubscribed);
-        let generation =
-            if group.generation == JOIN_EPOCH && !self.is_classic() { NO_GENERATION } else { group.generation };
+        let has_no_epoch = !self.is_classic() && (group.generation == JOIN_EPOCH || group.phase == Phase::Failed);
+        let generation = if has_no_epoch { NO_GENERATION } else { group.generation };
         Some(Request::OffsetCommit(Box::new(OffsetCommitRequest {
             group: group.name.clone(),
             member,
@@ -219,7 +219,9 @@ impl Member<'_> {
             }
             (_, CommitKind::Sync) if error.is_retriable() => return,
             (_, kind) if error.is_retriable() => {
-                if kind == CommitKind::Auto {
+                // With the consumer protocol an auto-commit waits for the next interval: it never gets the exception that
+                // would make it back off. Source: CommitRequestManager.maybeResetTimerWithBackoff.
+                if kind == CommitKind::Auto && is_classic {
                     self.group.next_auto_commit = self.at + self.config.retry_backoff;
                 }
                 "RetriableCommitFailedException"
