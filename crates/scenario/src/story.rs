@@ -61,9 +61,12 @@ impl Story {
         errors
     }
 
-    /// One remark for each line that has settings which are not modelled.
+    /// One remark for each line that has settings which are not modelled, or a flag where Kafka refuses it.
     pub fn remarks(&self) -> Vec<StoryError> {
         let remarks = self.lines.iter().filter_map(|line| {
+            if let Some((flag, advice)) = line.tool.as_ref().and_then(|tool| tool.misplaced_flag()) {
+                return Some(StoryError::new(Code::MisplacedFlag, line.at, flag, format!("it {advice}")));
+            }
             let (_, at) = line.ignored.first()?;
             let names = Vec::from_iter(line.ignored.iter().map(|(name, _)| name.as_str())).join(", ");
             Some(StoryError::new(Code::SettingIgnored, *at, names, "without effect here"))

@@ -1,7 +1,7 @@
 //! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
 //! A story is a scenario as text, and the console's prompt takes its commands too.
 
-use replication::base::config::{DynamicBrokerConfig, broker_setting_name, has_cluster_default};
+use replication::base::config::{broker_setting_name, dynamic_broker_settings, has_cluster_default};
 use replication::base::id::NodeId;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
@@ -165,11 +165,11 @@ fn add_flag_values(
 ) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
-    // For brokers, offer the topic settings that have a cluster-wide default, by their broker names, and the rates.
+    // For brokers, offer the topic settings that have a cluster-wide default, by their broker names, and their own.
     let mut settings: Vec<_> =
         flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)).collect();
     if is_about_brokers && !flag.settings.is_empty() {
-        settings.extend(DynamicBrokerConfig::SETTINGS);
+        settings.extend(dynamic_broker_settings());
     }
     for setting in settings {
         let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };

@@ -7,8 +7,9 @@
 
 use replication::base::config::Setting;
 
-use crate::context::{Context, ignored};
+use crate::context::{Context, Mode, ignored};
 use crate::failure::{Failure, Outcome};
+use crate::properties::is_listed;
 use crate::text::nearest;
 
 const KAFKA_VERSION: &str = "4.3.1";
@@ -91,6 +92,8 @@ pub struct KafkaTool {
     pub summary: &'static str,
     /// Each subcommand with its own flags, separated by blanks. Flags that are not named here belong to all.
     pub subcommands: &'static [(&'static str, &'static str)],
+    /// The flags that come before a subcommand, separated by blanks. All others but `--help` come after it.
+    pub leading_flags: &'static str,
     /// Whether it runs when it is given no arguments. Otherwise it prints its help then.
     pub runs_without_arguments: bool,
     /// Whether it uses words that belong to no flag, such as a file name.
@@ -108,6 +111,7 @@ impl KafkaTool {
         name: "",
         summary: "",
         subcommands: &[],
+        leading_flags: "",
         runs_without_arguments: false,
         takes_operands: false,
         flags: &[],
@@ -131,6 +135,11 @@ impl KafkaTool {
         if options.has("version") {
             return context.finish(Ok(format!("{KAFKA_VERSION}\n")));
         }
+        // Earlier releases took a flag on either side, so a story with one on the wrong side still plays.
+        if let Some((flag, advice)) = options.misplaced_flag().filter(|_| context.mode == Mode::Console) {
+            let failure = Failure::illegal_argument(&format!("unrecognized arguments: '{flag}'"));
+            return Err(self.reported(failure.with_note(format!("{flag} {advice}.")), while_parsing));
+        }
         if self.subcommands.is_empty() && !self.takes_operands && !options.operands.is_empty() {
             context.note(&format!("Kafka ignores words that belong to no flag: {}.", options.operands.join(", ")));
         }
@@ -138,6 +147,11 @@ impl KafkaTool {
         let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
         let while_parsing = false;
         outcome.map_err(|failure| self.reported(failure, while_parsing))
+    }
+
+    /// The first flag that is on the wrong side of the subcommand, and where it belongs.
+    pub fn misplaced_flag(&'static self, args: &[String]) -> Option<(String, String)> {
+        Options::parse(self, args).ok()?.misplaced_flag()
     }
 
     /// Turns an exception into the tool's output. Any other failure is returned as it is.
@@ -206,6 +220,8 @@ pub struct Options<'a> {
     pub operands: Vec<&'a str>,
     /// Each flag with its value, in the order given.
     pub given: Vec<(&'static str, &'a str)>,
+    /// How many of the flags come before the first operand.
+    leading: usize,
 }
 
 impl<'a> Options<'a> {
@@ -214,7 +230,7 @@ impl<'a> Options<'a> {
         if lists.map(|arg| arg.split([',', ':']).count()).sum::<usize>() > MAX_ITEMS {
             return Err(Failure::too_large("arguments and list items", MAX_ITEMS));
         }
-        let mut options = Options { tool, args, operands: Vec::new(), given: Vec::new() };
+        let mut options = Options { tool, args, operands: Vec::new(), given: Vec::new(), leading: 0 };
         let mut rest = args.iter().map(String::as_str).peekable();
         while let Some(arg) = rest.next() {
             let written = arg.strip_prefix("--").or(arg.strip_prefix('-')).unwrap_or_default();
@@ -232,6 +248,7 @@ impl<'a> Options<'a> {
                 None => rest.next().ok_or_else(|| tool.missing_value(flag.name))?,
             };
             options.given.push((flag.name, value));
+            options.leading += usize::from(options.operands.is_empty());
         }
         Ok(options)
     }
@@ -329,6 +346,15 @@ impl<'a> Options<'a> {
     }
 
     // The methods below are for the tools with subcommands, and fail with argparse4j's messages.
+
+    fn misplaced_flag(&self) -> Option<(String, String)> {
+        let (subcommand, _) = self.tool.subcommands.iter().find(|(name, _)| Some(name) == self.operands.first())?;
+        let belongs_before = |name| is_listed(self.tool.leading_flags, name);
+        let mut flags = self.given.iter().enumerate();
+        let (_, (name, _)) = flags.find(|(index, (name, _))| belongs_before(name) != (*index < self.leading))?;
+        let side = if belongs_before(name) { "before" } else { "after" };
+        Some((format!("--{name}"), format!("belongs {side} {subcommand}")))
+    }
 
     pub fn subcommand(&self) -> Outcome<&'static str> {
         let subcommands = self.tool.subcommands;

@@ -5,8 +5,15 @@ use replication::base::config::{Kind, MigrationPolicy, Setting, TopicConfig};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{MAX_ITEMS, Options};
-use crate::settings::Scope;
+use crate::settings::{self, Scope};
 use crate::text::quoted;
+
+/// The value to write on a `config` line of a story, so that exactly `value` is stored. There, no value at all deletes the
+/// setting, and a word is put into lower case. A blank after it prevents both, and is dropped.
+pub fn verbatim(value: &str) -> String {
+    let would_change = value.is_empty() || value.contains(|c: char| c.is_ascii_uppercase());
+    if would_change { format!("{value} ") } else { value.into() }
+}
 
 /// Whether Kafka has this topic setting, and the engine lacks it.
 pub fn is_unmodelled_topic_setting(name: &str) -> bool {
@@ -93,6 +100,12 @@ impl Properties {
 
     pub fn is_true(&self, name: &str, default: bool) -> bool {
         self.get(name).map_or(default, |value| value.trim().eq_ignore_ascii_case("true"))
+    }
+
+    /// Fails with Kafka's ConfigException if it refuses one of the values.
+    pub fn check(&self, scope: Scope) -> Outcome {
+        let checked = self.0.iter().try_for_each(|(name, value)| settings::check(scope, name, value));
+        checked.map_err(|message| Failure::exception("org.apache.kafka.common.config.ConfigException", &message))
     }
 
     /// Keeps the settings that are modelled, and names the others in a note.

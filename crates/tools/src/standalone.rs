@@ -100,6 +100,12 @@ impl CommandLine {
         &self.args
     }
 
+    /// The first flag that is on the wrong side of the subcommand, and where it belongs. Kafka refuses such a command,
+    /// and so does the console, but `run` takes it.
+    pub fn misplaced_flag(&self) -> Option<(String, String)> {
+        kafka::find(&self.program)?.misplaced_flag(&self.args)
+    }
+
     /// Checks the arguments without a cluster.
     pub fn check(&self, names: &dyn Names) -> Result<Effect, CommandError> {
         let (mut host, mut files) = (NoCluster { cluster: Cluster::new(0), names }, Files::new());

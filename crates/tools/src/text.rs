@@ -7,6 +7,14 @@ pub fn lines(text: &str) -> Vec<&str> {
     text.split_terminator('\n').collect()
 }
 
+/// Splits a list as Java does, which drops empty items at its end. Source: String.split.
+pub fn java_split(text: &str, separator: char) -> Vec<&str> {
+    match text.trim_end_matches(separator) {
+        "" if !text.is_empty() => Vec::new(),
+        items => items.split(separator).collect(),
+    }
+}
+
 pub fn join_lines(lines: &[&str]) -> String {
     if lines.is_empty() { String::new() } else { lines.join("\n") + "\n" }
 }

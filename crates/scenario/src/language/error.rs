@@ -68,6 +68,8 @@ codes! {
     NotModelled = "not-modelled" "the model cannot run {}",
     /// A remark and no mistake: the line has settings of Kafka that the model lacks.
     SettingIgnored = "setting-ignored" "not modelled: {}",
+    /// A remark too: the line plays, but Kafka's tool refuses a flag on that side of its subcommand.
+    MisplacedFlag = "misplaced-flag" "Kafka would refuse {} here",
     // Names.
     NoCluster = "no-cluster" "{} needs a cluster",
     ClusterTwice = "cluster-twice" "a second {}",

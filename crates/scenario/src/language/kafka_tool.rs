@@ -2,8 +2,8 @@
 //! --describe`.
 //!
 //! The tool checks its arguments here, without a cluster, and says which story command does the same. Parsing that command
-//! declares the names that the line introduces, and gives the page and the lab (which runs stories on a real Kafka) a
-//! `Command` that they know. The runner still runs the tool itself.
+//! declares the names that the line introduces, and gives the page a `Command` that it knows. The runner and the lab
+//! (which runs stories on a real Kafka) still run the tool itself.
 
 use std::sync::Arc;
 
@@ -58,11 +58,9 @@ fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Decla
             (Group::Administration, Lab::Runs, Command::VerifyReassignment { plan, preserve_throttles: false })
         }
         Effect::Query(Some(query)) => (Group::Checking, Lab::Runs, Command::Print(query)),
-        Effect::Query(None) => (Group::Checking, Lab::Skips, Command::KafkaTool),
+        Effect::Query(None) => (Group::Checking, Lab::Runs, Command::KafkaTool),
         Effect::Change(Some(equivalent)) => parse(&equivalent).map(|line| (line.group, line.lab, line.command))?,
-        Effect::Change(None) => {
-            (Group::Administration, Lab::Refuses("no single story command does the same"), Command::KafkaTool)
-        }
+        Effect::Change(None) => (Group::Administration, Lab::Runs, Command::KafkaTool),
         // A console client. `start` is the story line that starts it.
         Effect::Client { start, topic } => {
             let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");

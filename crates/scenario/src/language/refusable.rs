@@ -28,6 +28,7 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
             Value::Partition(PartitionName { topic: topic.into(), partition: partition.parse().ok()? })
         }
         Kind::Replicas => Value::Replicas(ids(text)?),
+        Kind::Assignment if text.is_empty() => Value::Assignment(Vec::new()),
         Kind::Assignment if text.split('/').count() as i64 <= limits::PARTITIONS => {
             let mut partitions = Vec::new();
             for list in text.split('/') {
@@ -37,8 +38,8 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
         }
         // A count bounded by the number of brokers is a replication factor. Accept any that Kafka's protocol can carry.
         Kind::Count { most: limits::BROKERS, .. } => Value::Number(text.parse::<i16>().ok()?.into()),
-        // Zero, such as `partitions=0`, is left for the controller to refuse.
-        Kind::Count { .. } if text == "0" => Value::Number(0),
+        // Too small a number, such as `partitions=0`, is left for the controller to refuse.
+        Kind::Count { .. } => Value::Number(text.parse::<i32>().ok().filter(|count| *count <= 0)?.into()),
         _ => return None,
     })
 }

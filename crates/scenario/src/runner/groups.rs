@@ -83,9 +83,10 @@ impl Runner {
     fn commit_as_tool(
         &mut self,
         group: &str,
-        offsets: Vec<(NamedPartition, i64)>,
+        mut offsets: Vec<(NamedPartition, i64)>,
         at: SourceLocation,
     ) -> Result<ErrorCode, StoryError> {
+        replication::base::sort::sort(&mut offsets);
         let offsets = offsets.into_iter().map(|(name, offset)| (name, CommittedOffset::new(Offset(offset), None)));
         let request = OffsetCommitRequest {
             group: group.into(),

@@ -69,6 +69,20 @@ fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
 }
 
 #[test]
+fn a_dead_replica_with_another_log_is_an_exemption_only_while_it_returns() {
+    let story = "cluster brokers=2\ntopic t assignment=1,2 unclean.leader.election.enable=true\nhold-replica b2 t-0\n\
+                 run until t-0 isr=1\nproduce t old\nrun 6s\ncrash b1\nrun until t-0 leader=2 max=10min\n\
+                 produce t new\nrun 20s\nstart b1\nrun 20s";
+    let mut history = run(&Story::parse(story).unwrap()).unwrap().history;
+    let partition = history.world().cluster.partition_named("t", 0).unwrap();
+    let mut states = Vec::new();
+    history.each_step(0, history.end(), &mut |_, world| states.push(is_exempt(world, partition)));
+    states.dedup();
+    assert_eq!(states, [false, true, false, true, false]);
+    assert_eq!(history.check(), []);
+}
+
+#[test]
 fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
     let name = "scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log";
     for (more_lines, expected) in [("run 60s\n", true), ("lose-disk b2\nstart b2\nrun 60s\n", false)] {

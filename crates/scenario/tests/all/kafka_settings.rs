@@ -139,3 +139,15 @@ fn defaults_for_topics_are_converted() {
         assert_eq!(parse(&format!("cluster brokers=1 {setting}")).unwrap_err().code, code, "{setting}");
     }
 }
+
+/// Kafka 4.3.1 refuses the first of these commands, and so does the console (`kafka_checks_session.txt`).
+#[test]
+fn a_story_with_a_flag_on_the_wrong_side_of_a_subcommand_plays_with_a_remark() {
+    let wrong = "kafka-metadata-quorum describe --status --bootstrap-server localhost:9092";
+    let right = "kafka-metadata-quorum --bootstrap-server localhost:9092 describe --status";
+    let printed = |line| run(&parse(line).unwrap()).unwrap().executed.last().unwrap().printed.clone().unwrap();
+    assert_eq!(printed(wrong), printed(right));
+    let [remark] = &remarks(wrong)[..] else { panic!("expected one remark") };
+    assert!(remark.contains("--bootstrap-server") && remark.contains("it belongs before describe"), "{remark}");
+    assert!(remarks(right).is_empty());
+}

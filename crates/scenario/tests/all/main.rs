@@ -11,6 +11,7 @@ mod errors;
 mod gaps;
 mod groups;
 mod jumps;
+mod kafka_definitions;
 mod kafka_settings;
 mod language;
 mod least_min_isr;

@@ -1,4 +1,4 @@
-//! Whole sessions typed into the console: three recorded with Kafka's real tools, and the examples of the manual.
+//! Whole sessions typed into the console: those recorded with Kafka's real tools, and the examples of the manual.
 
 use crate::terminal::{Terminal, assert_contains};
 
@@ -20,7 +20,14 @@ fn words(text: &str) -> Vec<&str> {
 fn comparable(output: &str) -> String {
     // argparse4j justifies its messages to the terminal's width.
     if output.starts_with("kafka-") && words(output).get(1) == Some(&"error:") {
-        return words(output).join(" ");
+        // The console suggests flags in a remark of its own.
+        return words(output.split("Did you mean:").next().unwrap_or_default()).join(" ");
+    }
+    // kafka-delete-records prints from an immutable map, whose order differs from one JVM to the next.
+    if output.starts_with("Executing records delete operation") {
+        let mut lines = Vec::from_iter(output.lines());
+        lines.sort_by_key(|line| line.strip_prefix("partition: "));
+        return lines.join("\n");
     }
     // The console leaves out this advertisement.
     let lines = output.split_inclusive('\n').filter(|line| !line.starts_with("The consumer rebalance protocol "));
@@ -70,6 +77,16 @@ fn the_tools_for_groups_print_what_the_real_ones_printed_and_fail_where_they_fai
 #[test]
 fn throttles_and_retention_print_what_the_real_tools_printed() {
     replay(include_str!("kafka_throttles_session.txt"), 40);
+}
+
+#[test]
+fn the_tools_accept_and_refuse_what_the_real_ones_did() {
+    replay(include_str!("kafka_checks_session.txt"), 140);
+}
+
+#[test]
+fn an_operators_commands_print_what_the_real_tools_printed() {
+    replay(include_str!("kafka_operations_session.txt"), 110);
 }
 
 #[test]

@@ -32,5 +32,5 @@ fn only_a_static_setting_cannot_be_updated_dynamically() {
         |setting: &str| terminal.enter(&format!("kafka-configs --alter --broker-defaults --add-config {setting}"));
     let refusal = "Cannot update these configs dynamically: [log.retention.hours]";
     assert_contains(&alter("log.retention.hours=1").output, refusal);
-    assert_contains(&alter("producer.id.expiration.ms=1000").notes, "without effect here: producer.id.expiration.ms.");
+    assert_contains(&alter("num.io.threads=4").notes, "without effect here: num.io.threads.");
 }

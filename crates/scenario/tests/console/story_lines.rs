@@ -123,7 +123,7 @@ fn story_commands_with_the_name_of_a_tool_keep_their_meaning() {
 }
 
 #[test]
-fn the_lab_gets_the_story_command_that_does_the_same() {
+fn a_line_has_the_story_command_that_does_the_same() {
     let last = |line: &str| story(line).lines.pop().map(|line| (line.command.clone(), line.lab)).unwrap();
     for (tool, plain) in [
         (
@@ -137,7 +137,7 @@ fn the_lab_gets_the_story_command_that_does_the_same() {
     ] {
         assert_eq!(last(tool), last(plain));
     }
-    assert_eq!(last("kafka-topics --describe --topic 'o.*'"), (Command::KafkaTool, Lab::Skips));
+    assert_eq!(last("kafka-topics --describe --topic 'o.*'"), (Command::KafkaTool, Lab::Runs));
 }
 
 #[test]

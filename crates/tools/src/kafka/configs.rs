@@ -1,9 +1,10 @@
 //! kafka-configs, for topics and brokers. Source: ConfigCommand.
 
 use replication::base::config::{
-    BrokerConfig, ControllerConfig, DynamicBrokerConfig, TopicConfig, broker_setting_name, has_cluster_default,
+    BrokerConfig, ControllerConfig, TopicConfig, broker_setting_name, has_cluster_default, is_dynamic_broker_setting,
     topic_setting_name,
 };
+use replication::base::config_errors::validate_topic_name;
 use replication::base::error_code::ErrorCode;
 
 use crate::context::{Context, Effect};
@@ -13,9 +14,10 @@ use crate::options::{
 };
 use crate::printed::admin::execution_failure;
 use crate::printed::configs::{Entities, describe, error_heading};
-use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
-use crate::settings::Scope;
-use crate::text::{duplicates, is_name_char, quoted};
+use crate::printed::hash_order;
+use crate::properties::{Properties, is_among, is_listed, verbatim};
+use crate::settings::{self, Scope};
+use crate::text::{duplicates, is_name_char, java_split, quoted};
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-configs",
@@ -75,6 +77,9 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         return invalid("--entity-default must not be specified with --describe of topics");
     }
     context.announce(Effect::Query(None))?;
+    if let Entities::Topics(Some(name)) = &entities {
+        validate_topic_name(name).or_else(|message| invalid(&message))?;
+    }
     if options.has("all") {
         context.note("Only the settings that the model has are listed.");
     }
@@ -134,9 +139,7 @@ fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
 fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (target, settings) = match entities {
         Entities::Topics(Some(name)) if !name.is_empty() => {
-            let settings =
-                parse_changes(options, context)?.modelled(&|name| !is_unmodelled_topic_setting(name), context);
-            (format!("topic {}", quoted(name)), settings)
+            (format!("topic {}", quoted(name)), topic_settings(&parse_changes(options, context)?, options, context)?)
         }
         Entities::Topics(_) => return invalid("An entity name must be specified with --alter of topics"),
         Entities::Brokers(None) => {
@@ -146,11 +149,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
         }
         Entities::Brokers(Some(id)) => {
             let settings = dynamic_settings(&parse_changes(options, context)?, options, context)?;
-            if settings.0.iter().any(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)) {
-                return Err(Failure::not_modelled(
-                    "dynamic settings of a single broker other than its throttle rates (--entity-default sets them for all)",
-                ));
-            }
+            check_single_broker(&settings, options, context)?;
             (format!("broker b{id}"), settings)
         }
         Entities::BrokerDefaults => {
@@ -169,12 +168,48 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
     context.finish(text.map_err(with_arguments))
 }
 
+/// Fails as the tool does when the cluster refuses its request. That is the outcome of a valid command line, so a story
+/// with it still runs.
+fn refused<T>(error: ErrorCode, message: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<T> {
+    context.announce(Effect::Query(None))?;
+    Err(Failure::from(failure_heading(options) + &execution_failure(error, message)))
+}
+
+/// The modelled ones among the given topic settings. The controller checks their values, and this the others'.
+fn topic_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+    let is_modelled = |name: &str| is_among(TopicConfig::SETTINGS, name);
+    for (name, value) in given.0.iter().filter(|(name, value)| !is_modelled(name) && !value.is_empty()) {
+        if let Err(message) = settings::check(Scope::Topic, name, value.trim()) {
+            return refused(ErrorCode::InvalidConfig, &message, options, context);
+        }
+    }
+    // A story line would take `Retention.ms` for `retention.ms`.
+    let is_passed_on = |name: &str| is_modelled(name) || !Scope::Topic.has(&name.to_ascii_lowercase());
+    Ok(given.modelled(&is_passed_on, context))
+}
+
+/// Fails if one of the settings is a default for topics, which a single broker cannot have here.
+fn check_single_broker(settings: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    // Source: ConfigurationControlManager.isDisallowedBrokerMinIsrTransition.
+    let has_elr = context.cluster().metadata().is_none_or(|image| image.elr_enabled());
+    if has_elr && settings.get("min.insync.replicas").is_some() {
+        let message = "Broker-level min.insync.replicas cannot be altered while ELR is enabled.";
+        return refused(ErrorCode::InvalidConfig, message, options, context);
+    }
+    match settings.0.iter().all(|(name, _)| is_dynamic_broker_setting(name)) {
+        true => Ok(()),
+        false => {
+            Err(Failure::not_modelled("a single broker's defaults for topics (--entity-default sets them for all)"))
+        }
+    }
+}
+
 fn failure_heading(options: &Options<'_>) -> String {
     error_heading(&options.args.join(" "))
 }
 
 /// The settings to add and to delete. As in a story, an empty value deletes a setting.
-fn parse_changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Properties> {
+fn parse_changes(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let (added, path) = (options.get("add-config"), options.get("add-config-file"));
     if added.is_some() && path.is_some() {
         return invalid("Only one of --add-config or --add-config-file must be specified");
@@ -194,16 +229,20 @@ fn parse_changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Proper
         };
         settings.set(name.trim(), value.replace(['[', ']'], "").trim());
     }
-    if let Some((name, _)) = settings.0.iter().find(|(_, value)| value.is_empty()) {
-        return Err(Failure::not_modelled(&format!("an empty value for {name} (--delete-config removes a setting)")));
+    for (_, value) in &mut settings.0 {
+        *value = verbatim(value);
     }
     for names in options.all("delete-config") {
-        for name in names.split(',') {
-            settings.set(name.trim(), "");
-        }
+        settings.0.extend(java_split(names, ',').into_iter().map(|name| (name.trim().into(), String::new())));
     }
-    match settings.0.iter().find(|(name, _)| name.is_empty() || !name.chars().all(|c| is_name_char(c) || c == '$')) {
-        Some((name, _)) => invalid(&format!("Invalid character found for config key: {name}")),
+    let names = Vec::from_iter(settings.0.iter().map(|(name, _)| name.clone()));
+    if let Some(name) = names.iter().find(|name| name.is_empty() || !name.chars().all(|c| is_name_char(c) || c == '$'))
+    {
+        return invalid(&format!("Invalid character found for config key: {name}"));
+    }
+    // Source: ConfigAdminManager.preprocess.
+    match duplicates(&names, ",") {
+        Some(_) => refused(ErrorCode::InvalidRequest, "Error due to duplicate config keys", options, context),
         None => Ok(settings),
     }
 }
@@ -226,8 +265,8 @@ fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Con
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
     let read_only: Vec<_> = read_only.map(|(name, _)| &**name).collect();
     if !read_only.is_empty() {
-        context.announce(Effect::Query(None))?;
-        let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));
+        let names = hash_order::string_set(read_only.clone()).join(", ");
+        let message = format!("Cannot update these configs dynamically: [{names}]");
         let is_in_model =
             |name: &&str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
         let note = if read_only.iter().all(is_in_model) {
@@ -235,13 +274,12 @@ fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Con
         } else {
             "A broker reads this from its properties file when it starts."
         };
-        let output = failure_heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
-        return Err(Failure::from(output).with_note(note.into()));
+        return refused(ErrorCode::InvalidRequest, &message, options, context).map_err(|it| it.with_note(note.into()));
     }
     let is_modelled = |name: &str| {
         let topic_name = topic_setting_name(name);
         let is_topic_default = is_among(TopicConfig::SETTINGS, topic_name) && has_cluster_default(topic_name);
-        (is_topic_default && broker_setting_name(topic_name) == name) || is_among(DynamicBrokerConfig::SETTINGS, name)
+        (is_topic_default && broker_setting_name(topic_name) == name) || is_dynamic_broker_setting(name)
     };
     let mut modelled = given.modelled(&is_modelled, context);
     for (name, _) in &mut modelled.0 {

@@ -78,6 +78,10 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.stdout(&options.replace_deprecated("Option", names_old_first)?);
     let timeout_ms = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
     let consumer = Consumer::start(options, context)?;
+    // The time to join a group counts towards `--timeout-ms`. Source: ConsumerWrapper.receive.
+    if consumer.has_group && timeout_ms.is_none() {
+        consumer.await_assignment(context)?;
+    }
     let is_quiet = consumer.read_until_quiet(timeout_ms.map_or(SECOND, |ms| ms * 1_000), context)?;
     let has_ended = consumer.is_done(context.host) || (is_quiet && timeout_ms.is_some());
     if has_ended || context.must_end {
@@ -138,6 +142,8 @@ fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<P
         }
         settings.set("auto.offset.reset", "earliest");
     }
+    // Kafka's tool only logs this exception, and the console leaves its log out.
+    settings.check(Scope::Consumer).map_err(|exception| Failure::refusal(exception.0.message))?;
     Ok(settings.known_to(Scope::Consumer, context).modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
 }
 
@@ -190,6 +196,7 @@ fn partitions_to_read(
 pub struct Consumer {
     name: String,
     formatter: Formatter,
+    has_group: bool,
     /// Whether it commits when it closes: it is in a group, and enable.auto.commit is on.
     commits: bool,
     /// The number of steps that the run had taken when it started.
@@ -208,10 +215,10 @@ impl Consumer {
         let partitions = partitions_to_read(&filter, options, context)?;
         let has_group = settings.get("group.id").is_some();
         let commits = has_group && settings.is_true("enable.auto.commit", true);
-        let consumer = Consumer { name, formatter, commits, started_at: context.cluster().steps };
+        let consumer = Consumer { name, formatter, has_group, commits, started_at: context.cluster().steps };
         context.act(&line)?;
         if has_group {
-            return consumer.join(&partitions, context).map(|()| consumer);
+            return consumer.subscribe(&partitions, context).map(|()| consumer);
         }
         // With --partition the tool seeks by itself, whatever auto.offset.reset says.
         let from_start = match options.has("partition") {
@@ -225,11 +232,14 @@ impl Consumer {
         Ok(consumer)
     }
 
-    /// Subscribes and waits for an assignment. A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
-    fn join(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
+    fn subscribe(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
         let mut topics: Vec<_> = partitions.iter().map(|name| &*name.topic).collect();
         topics.dedup();
-        context.act(&format!("subscribe {} by={}", topics.join(" "), self.name))?;
+        context.act(&format!("subscribe {} by={}", topics.join(" "), self.name)).map(drop)
+    }
+
+    /// A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
+    fn await_assignment(&self, context: &mut Context<'_>) -> Outcome {
         let mut has_partitions = |host: &mut dyn Host| {
             let consumer = host.cluster().client_named(&self.name).and_then(|id| host.cluster().consumer(id));
             consumer.is_some_and(|consumer| !consumer.assigned().is_empty())

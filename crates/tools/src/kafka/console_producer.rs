@@ -102,6 +102,7 @@ impl Producer {
                 settings.set(setting, value);
             }
         }
+        settings.check(Scope::Producer)?;
         let reader = Properties::of("reader", options, context)?;
         let reader =
             LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context));
@@ -132,6 +133,7 @@ impl Producer {
             if self.is_sync {
                 context.act(&std::mem::take(&mut unsent))?;
                 self.flush(context)?;
+                self.check_answer(context.host)?;
             }
             Ok(())
         });
@@ -144,6 +146,19 @@ impl Producer {
         // Skip up to a second of linger.ms, during which the slow-motion animation would show nothing.
         let linger_ms = self.setting("linger.ms", context.host).parse::<u64>().unwrap_or(0);
         context.sleep(linger_ms.min(1_000) * 1_000)
+    }
+
+    /// With `--sync`, the first record that fails ends the tool with its exception. Source: ConsoleProducer.send.
+    fn check_answer(&self, host: &mut dyn Host) -> Outcome {
+        let output = host.print(&Tool::ConsoleProducer(self.name.clone())).output;
+        let exception = output.lines().find(|line| !line.starts_with('['));
+        match exception.map(|line| line.split_once(": ").unwrap_or((line, ""))) {
+            Some((class, message)) => Err(Failure::exception(class, message)
+                .wrapped_in("java.util.concurrent.ExecutionException")
+                .trace()
+                .into()),
+            None => Ok(()),
+        }
     }
 
     /// The value of one of this producer's settings; empty if the producer or the setting does not exist.
@@ -166,7 +181,9 @@ impl Producer {
 
     /// The warnings and errors that it has printed up to the run's current position.
     pub fn output(&self, host: &mut dyn Host) -> String {
-        host.print(&Tool::ConsoleProducer(self.name.clone())).output
+        let output = host.print(&Tool::ConsoleProducer(self.name.clone())).output;
+        // With `--sync` a failure is thrown, not logged.
+        output.split_inclusive('\n').filter(|line| !self.is_sync || line.contains("] WARN ")).collect()
     }
 
     /// Waits for outstanding answers, prints the warnings, and closes the producer if all records were answered.

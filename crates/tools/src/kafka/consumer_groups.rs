@@ -6,14 +6,14 @@ use itertools::Itertools;
 use replication::base::iso_duration;
 use replication::base::set::Set;
 
-use crate::context::{Context, Effect};
+use crate::context::{Context, Effect, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
     BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, cannot_parse, flag, switch, unmodelled,
 };
-use crate::printed::Tool;
 use crate::printed::groups::{self, GroupsTool, Reset, ResetError, ResetTo, Show};
-use crate::text::quoted;
+use crate::printed::{Tool, hash_order};
+use crate::text::{java_split, quoted};
 
 const STATES: &str = "PreparingRebalance CompletingRebalance Stable Dead Empty Assigning Reconciling";
 const TYPES: &str = "Classic Consumer";
@@ -128,7 +128,9 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
 /// error message.
 fn parse_filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
     let Some(given) = options.get(flag).filter(|given| !given.is_empty()) else { return Ok(Vec::new()) };
-    let known = given.split(',').map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
+    let known = java_split(given, ',')
+        .into_iter()
+        .map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
     let invalid = || {
         options.usage_error(&format!("Invalid {what} list '{given}'. Valid {flag}s are: {}", valid.replace(' ', ", ")))
     };
@@ -172,11 +174,12 @@ fn delete(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         "The consumer does not support topic-specific offset deletion from a consumer group.",
     )?;
     let line = |group: &str| format!("groups delete {}", quoted(group));
-    for group in announce(named, &|group| Effect::Change(group.map(line)), context)? {
-        let printed = context.act(&line(&group))?;
-        context.stdout(&printed);
+    let names = announce(named, &|group| Effect::Change(group.map(line)), context)?;
+    let mut outputs = Vec::new();
+    for group in hash_order::string_set(names.iter().map(String::as_str).collect()) {
+        outputs.push((group, context.act(&line(group))?));
     }
-    Ok(())
+    context.finish(Ok(groups::deleted_together(&outputs)))
 }
 
 fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -186,7 +189,14 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         context.stderr(NO_EXECUTE_WARNING);
     }
     let named = named_groups("reset-offsets", options)?;
-    let (scope, to, execute) = (parse_scope(options)?, parse_target(options)?, options.has("execute"));
+    let (scope, execute) = (parse_scope(options)?, options.has("execute"));
+    let to = match parse_target(options) {
+        // The tool reads a number only when it needs it, and then reports the failure like one of the cluster.
+        Err(failure) if failure.0.class.starts_with("joptsimple.") && context.mode == Mode::Console => {
+            return context.finish(Ok(format!("{} {}", groups::FAILED, failure.message_and_trace())));
+        }
+        to => to?,
+    };
     // A story line writes partition 1 of topic `t` as `t-1`. If a topic has that name, the line would reset the topic.
     for (topic, number) in &scope {
         let name = scope_name(topic, *number);
@@ -202,7 +212,8 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     for group in announce(named, &effect, context)? {
         let reset = reset_of(&group);
         // `plan` turns every error into output, so look for a usage error first: it has to fail the command.
-        if let Err(ResetError::Usage(message)) = reset.new_offsets(context.cluster(), &mut String::new()) {
+        let mut warnings = String::new();
+        if let Err(ResetError::Usage(message)) = reset.new_offsets(context.cluster(), &mut warnings) {
             return Err(options.usage_error(message.trim_end()));
         }
         let (offsets, mut printed) = reset.plan(context.cluster());
@@ -215,6 +226,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             let group = if options.all("group").len() == 1 { String::new() } else { group + "," };
             let rows =
                 offsets.iter().map(|(name, offset)| format!("{group}{},{},{offset}\n", name.topic, name.partition));
+            context.stderr(&warnings);
             printed = rows.collect::<String>() + "\n";
         }
         context.stdout(&printed);
@@ -253,7 +265,7 @@ fn parse_scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
             scope.push((written.into(), None));
             continue;
         };
-        for number in numbers.split(',') {
+        for number in java_split(numbers, ',') {
             let invalid =
                 |_| options.usage_error(&format!("Invalid partition '{number}' specified in topic arg '{written}''"));
             scope.push((topic.into(), Some(number.parse().map_err(invalid)?)));
@@ -270,7 +282,8 @@ fn parse_target(options: &Options<'_>) -> Outcome<ResetTo> {
     };
     options.forbid(target, RESET_TARGET_FLAGS)?;
     let value = options.required(target)?;
-    let number = || value.parse().map_err(|_| cannot_parse(target, value, &Failure::number_format(value)));
+    let cause = Failure::number_format(value).wrapped_in("joptsimple.internal.ReflectionException");
+    let number = || value.parse().map_err(|_| cannot_parse(target, value, &cause));
     Ok(match target {
         "to-earliest" => ResetTo::Earliest,
         "to-latest" => ResetTo::Latest,

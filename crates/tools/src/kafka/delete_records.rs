@@ -55,7 +55,12 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         let leader = cluster.metadata().and_then(|image| topics::leader(image, registration)).ok_or_else(|| {
             Failure::refusal(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
         })?;
-        let before = if *offset == ALL_COMMITTED { String::new() } else { format!(" before={offset}") };
+        let before = match *offset {
+            ALL_COMMITTED => String::new(),
+            // A story line has no negative offsets. The largest is just as out of range.
+            ..0 => format!(" before={}", i64::MAX),
+            _ => format!(" before={offset}"),
+        };
         lines.push(format!("request delete-records {leader} {name}{before}"));
     }
     for (index, line) in lines.iter().enumerate() {

@@ -9,7 +9,7 @@ use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options,
 use crate::printed::Tool;
 use crate::printed::offsets::{self, OffsetsQuery, Time};
 use crate::printed::topics::is_internal;
-use crate::text::is_digits;
+use crate::text::{is_digits, java_split};
 
 /// The exception that the tool prints without a stack trace.
 const TERSE_EXCEPTION: &str = "org.apache.kafka.tools.TerseException";
@@ -90,11 +90,13 @@ fn parse_rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
                 "--topic-partitions cannot be used with --topic or --partitions",
             ));
         }
-        return written.split(',').map(parse_rule).collect();
+        return java_split(written, ',').into_iter().map(parse_rule).collect();
     }
     let filter = TopicFilter::new(options.get("topic"))?;
-    let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
-    let ranges = numbers.split(',').map(|number| number.parse().map(range_of_one));
+    let Some(numbers) = options.get("partitions").filter(|numbers| !numbers.is_empty()) else {
+        return Ok(vec![(filter, vec![ALL_PARTITIONS])]);
+    };
+    let ranges = java_split(numbers, ',').into_iter().map(|number| number.parse().map(range_of_one));
     let message =
         format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
     Ok(vec![(

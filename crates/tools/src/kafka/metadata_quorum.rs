@@ -15,6 +15,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         ("add-controller", "dry-run"),
         ("remove-controller", "controller-id controller-directory-id dry-run"),
     ],
+    leading_flags: "bootstrap-server bootstrap-controller command-config",
     flags: &[
         switch("status", "With describe: leader, epoch and voters"),
         switch("replication", "With describe: how far each node has copied the metadata log"),

@@ -18,8 +18,8 @@ use crate::options::{
 };
 use crate::printed::reassignment::{self, Plan};
 use crate::printed::{PartitionName, Tool, admin, forwarding, throttle, topics};
-use crate::properties::is_listed;
-use crate::text::{duplicates, is_name_char, quoted};
+use crate::properties::{is_listed, verbatim};
+use crate::text::{duplicates, is_name_char, java_split, quoted};
 use crate::{Effect, printed};
 
 // The names of the two flags that take a file.
@@ -118,7 +118,8 @@ fn check_distinct(items: &[String], separator: &str, message: &str) -> Outcome {
 
 fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let path = options.required(TOPICS_FILE)?;
-    let brokers = options.required("broker-list")?.split(',').map(parse_int).collect::<Result<Vec<_>, _>>()?;
+    let brokers =
+        java_split(options.required("broker-list")?, ',').into_iter().map(parse_int).collect::<Result<Vec<_>, _>>()?;
     check_distinct(
         &brokers.iter().map(ToString::to_string).collect::<Vec<_>>(),
         ", ",
@@ -277,7 +278,7 @@ fn alter_reachable(requests: Vec<AlterConfigsRequest>, context: &mut Context<'_>
             ConfigResource::Cluster => "config cluster".into(),
         };
         for (name, value) in &request.configs {
-            line += &format!(" {name}={}", quoted(value.as_deref().unwrap_or_default()));
+            line += &format!(" {name}={}", quoted(&value.as_deref().map(verbatim).unwrap_or_default()));
         }
         is_complete &= throttle::is_reachable(context.cluster(), request) && context.request(&line)?.is_ok();
     }
@@ -288,7 +289,8 @@ fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
     let output = reassignment::clearing_output(context.cluster(), plan);
     let mut requests = throttle::clear_requests(context.cluster(), plan);
     // The tool does not get to the topics if a broker times out.
-    requests.retain(|request| output.is_ok() || matches!(request.resource, ConfigResource::Broker(_)));
+    let reaches_brokers = reassignment::reaches_brokers_to_clear(context.cluster(), plan);
+    requests.retain(|request| reaches_brokers || matches!(request.resource, ConfigResource::Broker(_)));
     let is_complete = alter_reachable(requests, context)?;
     context.finish(match output {
         Ok(text) if !is_complete => {

@@ -10,8 +10,9 @@ use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled};
 use crate::printed::topics::{self, DescribeFilter, DescribeOptions};
 use crate::printed::{Tool, admin, forwarding};
-use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
-use crate::text::{join_lines, quoted};
+use crate::properties::{Properties, is_among, is_listed};
+use crate::settings::Scope;
+use crate::text::{java_split, join_lines, quoted};
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-topics",
@@ -171,16 +172,19 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
 fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (partitions, factor) = (options.integer("partitions")?, options.integer("replication-factor")?);
     let topic = options.required("topic")?;
-    let mut line = format!(
-        "topic {}{}{}",
-        quoted(topic),
-        assignment_argument(options, 0)?,
-        parse_configs(options, context)?.story_words()
-    );
+    let (assignment, configs) = (assignment_argument(options, 0)?, parse_configs(options)?);
+    let modelled = configs.modelled(&|name| is_among(TopicConfig::SETTINGS, name), context);
+    if topic.is_empty() {
+        return Err(Failure::illegal_argument("The given topic name '' cannot be represented in a request."));
+    }
+    let mut line = format!("topic {}{assignment}{}", quoted(topic), modelled.story_words());
+    // The tool checks the values first. Here that comes after `announce_request` if it can, so that a story can show it.
     if factor.is_some_and(|factor| !(1..=32767).contains(&factor)) {
+        configs.check(Scope::Topic)?;
         return Err(Failure::illegal_argument("The replication factor must be between 1 and 32767 inclusive"));
     }
     if partitions.is_some_and(|count| count < 1) {
+        configs.check(Scope::Topic)?;
         return Err(Failure::illegal_argument("The partitions must be greater than 0"));
     }
     for (key, number) in [("partitions", partitions), ("replication-factor", factor)] {
@@ -189,6 +193,7 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         }
     }
     context.announce_request(&line)?;
+    configs.check(Scope::Topic)?;
     let cluster = context.cluster();
     let is_skipped = options.has("if-not-exists") && cluster.partition_named(topic, 0).is_some();
     if is_skipped && forwarding::reaches_controller(cluster, None) {
@@ -197,8 +202,7 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish_with_request(&line)
 }
 
-fn parse_configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
-    let is_modelled = |name: &str| is_among(TopicConfig::SETTINGS, name);
+fn parse_configs(options: &Options<'_>) -> Outcome<Properties> {
     let mut properties = Properties::default();
     for pair in options.all("config") {
         let split = pair.split_once('=').map(|(name, value)| (name.trim(), value.trim()));
@@ -207,12 +211,12 @@ fn parse_configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Pr
                 "requirement failed: Invalid topic config: all configs to be added must be in the format \"key=val\".",
             ));
         };
-        if !is_modelled(name) && !is_unmodelled_topic_setting(name) {
+        if !Scope::Topic.has(name) {
             return Err(Failure::illegal_argument(&format!("Unknown topic config name: {name}")));
         }
         properties.set(name, value);
     }
-    Ok(properties.modelled(&is_modelled, context))
+    Ok(properties)
 }
 
 /// `--replica-assignment` as the ` assignment=…` of a story line; empty without that flag. The flag lists all
@@ -222,17 +226,15 @@ fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Out
         return Ok(String::new());
     };
     let mut lists = Vec::new();
-    for list in written.split(',') {
-        lists.push(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)).collect::<Result<Vec<_>, _>>()?);
+    for list in java_split(written, ',') {
+        let ids = java_split(list, ':').into_iter().map(|id| parse_int(id.trim()).map(BrokerId));
+        lists.push(ids.collect::<Result<Vec<_>, _>>()?);
     }
     if let Some(mistake) = admin::assignment_error(&lists) {
         return Err(Failure::illegal_argument(&mistake));
     }
-    if lists.len() <= existing_partitions {
-        return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
-    }
-    let mut added = lists[existing_partitions..].iter().map(|replicas| topics::ids(replicas));
-    Ok(format!(" assignment={}", added.join("/")))
+    let mut added = lists.iter().skip(existing_partitions).map(|replicas| topics::ids(replicas));
+    Ok(format!(" assignment={}", quoted(&added.join("/"))))
 }
 
 /// Sends a request for each matching topic, and reports the first that fails. It goes on after a failure, because
@@ -253,7 +255,13 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
     }
     let mut result = Ok(String::new());
     for topic in require_matching_topics(filter, options, context)? {
-        result = result.and(context.request(&line(&topic, context)?)?);
+        // The line's own output is that of a command which lists the existing partitions as they are. The typed list may
+        // pass the tool's checks where that one does not.
+        let text = context.request(&line(&topic, context)?)?.map_err(|failure| {
+            let refusal = count.and(context.host.history()).and_then(|history| admin::latest_refusal(history));
+            refusal.map_or(failure, |message| admin::topic_failure(&message))
+        });
+        result = result.and(text);
     }
     context.finish(result)
 }

@@ -20,6 +20,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         ("find-hanging", "broker-id max-transaction-timeout topic partition"),
         ("forceTerminateTransaction", "transactionalId"),
     ],
+    leading_flags: "bootstrap-server command-config version",
     flags: &[
         flag("transactional-id", "TRANSACTIONAL-ID", "With describe: the id to describe"),
         flag("topic", "TOPIC", "With describe-producers, find-hanging and abort"),

@@ -27,6 +27,7 @@ use simulation::history::{History, Position};
 use super::reassignment::{any_in_progress, json, json_entry, json_of_entries, plural};
 use super::topics::{ids, partitions_of};
 use super::{Printout, Text};
+use crate::text::duplicates;
 
 /// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
@@ -46,6 +47,14 @@ pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
         }
     }
     printed
+}
+
+/// The controller's message, if it has refused the latest request.
+pub(crate) fn latest_refusal(history: &History) -> Option<String> {
+    let now = history.position();
+    let (tag, _) = history.choices().iter().rfind(|(at, choice)| **at < now && asks_controller(&choice.act))?;
+    let Answer::Response(response) = history.track().answer(*tag as u32, now)? else { return None };
+    response.errors().into_iter().find(|(error, _)| error.is_error())?.1.map(String::from)
 }
 
 fn asks_controller(act: &Act) -> bool {
@@ -234,10 +243,8 @@ fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
 /// Source: TopicCommand.parseReplicaAssignment; observed on 4.3.1.
 pub(crate) fn assignment_error(assignment: &[Vec<BrokerId>]) -> Option<String> {
     for (n, replicas) in assignment.iter().enumerate() {
-        let duplicate = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
-        if let Some(at) = duplicate {
-            let id = replicas[at].0;
-            return Some(format!("Partition replica lists may not contain duplicate entries: {id}"));
+        if let Some(repeated) = duplicates(&Vec::from_iter(replicas.iter().map(|id| id.0.to_string())), ",") {
+            return Some(format!("Partition replica lists may not contain duplicate entries: {repeated}"));
         }
         if replicas.len() != assignment[0].len() {
             let ids = ids(replicas).replace(',', ", ");
@@ -346,9 +353,11 @@ fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerI
     command
 }
 
-/// The replicas of the existing partitions and then of the new ones, if the request gives them.
+/// The replicas of the existing partitions and then of the new ones, if the request gives them. The tool drops the
+/// former, once it has checked that all lists are equally long. So one of another length is replaced by the first.
 fn whole_assignment(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> Option<Vec<Vec<BrokerId>>> {
-    Some(assigned.iter().chain(request.assignments.as_ref()?).cloned().collect())
+    let existing = assigned.iter().map(|list| if list.len() == assigned[0].len() { list } else { &assigned[0] });
+    Some(existing.chain(request.assignments.as_ref()?).cloned().collect())
 }
 
 /// Replicas of each partition of a topic.

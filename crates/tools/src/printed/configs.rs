@@ -1,14 +1,13 @@
 //! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
 //!
-//! Differs: `--all` lists only the settings that the model has, and the only dynamic ones of a single broker are its
-//! throttle rates.
+//! Differs: `--all` lists only the settings that the model has, and a single broker has no defaults for topics of its own.
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
 use itertools::Itertools;
 use replication::base::config::{
     BrokerConfig, ConfigResource, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig, broker_setting_name,
-    has_cluster_default,
+    dynamic_broker_settings, has_cluster_default,
 };
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
@@ -18,6 +17,7 @@ use simulation::cluster::Cluster;
 
 use super::admin::execution_failure;
 use super::{Text, hash_order, topics};
+use crate::settings::{described, described_default};
 
 // The levels at which a setting can have a value, from the strongest to the weakest.
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
@@ -96,7 +96,12 @@ fn describe_topic(image: &MetadataImage, name: &str, all: bool) -> String {
         let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
         if all || own.is_some() {
             let [cluster_default, built_in] = broker_levels(image, setting);
-            section.add_or(&[(TOPIC, setting.name, own), cluster_default, built_in], setting.default);
+            // Among the synonyms only a topic's own value is printed as it was parsed, and the others as they were written.
+            let own = own.map(|value| described(setting.name, value));
+            let (_, _, inherited) = cluster_default;
+            let inherited = described_default(setting.name, inherited.unwrap_or(setting.default));
+            let levels = [(TOPIC, setting.name, own.as_deref()), cluster_default, built_in];
+            section.add_with_value(&levels, own.as_deref().unwrap_or(&inherited));
         }
     }
     for (setting, synonym, default) in INTERNAL_TOPIC_SETTINGS {
@@ -117,23 +122,25 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
         }
     }
     let process = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.config.process);
-    let (true, Some(ProcessConfig::Broker(config))) = (all, process) else {
-        return section.with_heading(format!("Dynamic configs for broker {} are:\n", id.0));
-    };
-    for setting in TopicConfig::SETTINGS.iter().filter(|setting| has_cluster_default(setting.name)) {
-        section.add(&broker_levels(image, setting));
+    let Some(ProcessConfig::Broker(config)) = process else { return String::new() };
+    for setting in TopicConfig::SETTINGS.iter().filter(|setting| all && has_cluster_default(setting.name)) {
+        section.add_parsed(setting, &broker_levels(image, setting));
     }
     for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !HIDDEN_BROKER_SETTINGS.contains(&setting.name)) {
-        let own = config.get(setting.name).filter(|value| value != setting.default);
-        let default = Some(setting.default).filter(|value| !value.is_empty());
-        section.add(&[(STATIC, setting.name, own.as_deref()), (DEFAULT, setting.name, default)]);
+        let (name, own) = (setting.name, stored(image, ConfigResource::Broker(id), setting.name));
+        if all || own.is_some() {
+            let in_file = config.get(name).filter(|value| value != setting.default);
+            let default = Some(setting.default).filter(|value| !value.is_empty());
+            let (own, in_file) = ((BROKER, name, own), (STATIC, name, in_file.as_deref()));
+            section.add_parsed(setting, &[own, cluster_wide(image, name), in_file, (DEFAULT, name, default)]);
+        }
     }
-    section.with_heading(format!("All configs for broker {} are:\n", id.0))
+    section.with_heading(format!("{} configs for broker {} are:\n", if all { "All" } else { "Dynamic" }, id.0))
 }
 
 fn describe_defaults(image: &MetadataImage) -> String {
     let mut section = Section::default();
-    for setting in TopicConfig::SETTINGS.iter().chain(DynamicBrokerConfig::SETTINGS) {
+    for setting in TopicConfig::SETTINGS.iter().chain(dynamic_broker_settings()) {
         if let synonym @ (.., Some(_)) = cluster_wide(image, setting.name) {
             section.add(&[synonym]);
         }
@@ -170,15 +177,19 @@ pub(super) fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, nam
 struct Section(Map<String, String>);
 
 impl Section {
+    /// Adds a setting's line. The first level gives its name, and the first that has a value gives its value.
     fn add(&mut self, levels: &[Synonym<'_>]) {
-        self.add_or(levels, "null");
+        self.add_with_value(levels, levels.iter().find_map(|(.., value)| *value).unwrap_or("null"));
     }
 
-    /// Adds a setting's line. The first level gives its name, and the first that has a value gives its value, which is
-    /// otherwise `fallback`.
-    fn add_or(&mut self, levels: &[Synonym<'_>], fallback: &str) {
+    /// Like `add`, with the value as it was parsed.
+    fn add_parsed(&mut self, setting: &Setting, levels: &[Synonym<'_>]) {
+        let value = levels.iter().find_map(|(.., value)| *value).unwrap_or("null");
+        self.add_with_value(levels, &described(setting.name, value));
+    }
+
+    fn add_with_value(&mut self, levels: &[Synonym<'_>], value: &str) {
         let (_, name, _) = levels[0];
-        let value = levels.iter().find_map(|(.., value)| *value).unwrap_or(fallback);
         let mut set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
         let synonyms = set.join(", ");
         self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));

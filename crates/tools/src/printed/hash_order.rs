@@ -35,6 +35,15 @@ pub fn broker_set(ids: Vec<BrokerId>) -> Vec<BrokerId> {
     in_set_order(ids, |id| id.0 as u32)
 }
 
+/// Reorders entries as a `HashMap` has them whose keys are their topics and partitions. Source: TopicPartition.hashCode.
+pub fn sort_by_partition<T>(entries: &mut [T], key: impl Fn(&T) -> (&str, i32)) {
+    let buckets = buckets(entries.len()).max(DEFAULT_BUCKETS);
+    sort_by_key(entries, |entry| {
+        let (topic, partition) = key(entry);
+        bucket((partition as u32).wrapping_add(31).wrapping_mul(31).wrapping_add(string_hash(topic)), buckets)
+    });
+}
+
 fn in_set_order<T: Copy + Ord>(items: Vec<T>, hash: fn(T) -> u32) -> Vec<T> {
     let mut seen = replication::base::set::Set::new();
     let mut items: Vec<_> = items.into_iter().filter(|item| seen.insert(*item)).collect();

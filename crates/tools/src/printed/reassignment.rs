@@ -6,12 +6,14 @@
 
 use std::fmt::Write;
 
+use replication::base::error_code::ErrorCode;
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::base::sort::sort;
 use replication::log::metadata_record::PartitionRegistration;
 use simulation::cluster::Cluster;
 
+use super::admin::uncaught;
 use super::topics::{self, ids};
 use super::{Text, forwarding, hash_order};
 use crate::kafka::metadata;
@@ -179,11 +181,23 @@ pub(super) fn brokers_to_clear(cluster: &Cluster, plan: &Plan) -> Vec<BrokerId> 
 pub fn clearing_output(cluster: &Cluster, plan: &Plan) -> Text {
     let brokers = brokers_to_clear(cluster, plan);
     let out = format!("Clearing broker-level throttles on broker{} {}\n", plural(brokers.len()), ids(&brokers));
-    if brokers.iter().any(|id| !is_alive(cluster, *id)) {
+    if !reaches_brokers_to_clear(cluster, plan) {
         return Err(out + UNREACHABLE);
     }
     let topics = hash_order::string_set(topics_of(plan));
-    Ok(format!("{out}Clearing topic-level throttles on topic{} {}\n", plural(topics.len()), topics.join(",")))
+    let out = format!("{out}Clearing topic-level throttles on topic{} {}\n", plural(topics.len()), topics.join(","));
+    // The tool asks for every topic, whether or not it has throttles. Source: clearTopicLevelThrottles.
+    match topics.iter().find(|topic| cluster.partition_named(topic, 0).is_none()) {
+        Some(topic) => {
+            let text = format!("The topic '{topic}' does not exist.");
+            Err(format!("{out}Error: {}", uncaught(ErrorCode::UnknownTopicOrPartition, &text, "")))
+        }
+        None => Ok(out),
+    }
+}
+
+pub(crate) fn reaches_brokers_to_clear(cluster: &Cluster, plan: &Plan) -> bool {
+    brokers_to_clear(cluster, plan).iter().all(|id| is_alive(cluster, *id))
 }
 
 pub(super) fn plural(count: usize) -> &'static str {

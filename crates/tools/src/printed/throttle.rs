@@ -3,7 +3,7 @@
 //! A throttle has two parts: on each topic the replicas that are throttled, and on each broker the rate.
 //!
 //! Differs: the tool sends one request for each topic and broker, one after another, and none that would change nothing when it
-//! clears. It deletes a list of replicas that Kafka would set to the empty string.
+//! clears.
 //!
 //! Source: ReassignPartitionsCommand.modifyReassignmentThrottle, calculateProposedMoveMap, clearAllThrottles.
 
@@ -72,11 +72,7 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
     }
     let (mut requests, rate) = (Vec::new(), rate.to_string());
     for (topic, [sources, destinations]) in &mut scope.lists_by_topic {
-        requests.push(request(
-            topic_resource(topic),
-            REPLICA_LISTS,
-            [list(sources).as_deref(), list(destinations).as_deref()],
-        ));
+        requests.push(request(topic_resource(topic), REPLICA_LISTS, [Some(&list(sources)), Some(&list(destinations))]));
     }
     for id in &scope.brokers {
         requests.push(request(ConfigResource::Broker(*id), RATES, [Some(&rate); 2]));
@@ -85,10 +81,10 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
 }
 
 /// The value of one of the `REPLICA_LISTS`, in which the tool sorts the entries as text.
-fn list(entries: &mut Vec<String>) -> Option<String> {
+fn list(entries: &mut Vec<String>) -> String {
     sort(entries);
     entries.dedup();
-    (!entries.is_empty()).then(|| entries.join(","))
+    entries.join(",")
 }
 
 /// The deletions of `--verify` and `--cancel`, brokers first. A broker that is down and not in the plan keeps its rates.

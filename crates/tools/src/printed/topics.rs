@@ -9,7 +9,8 @@
 use std::fmt::Write;
 
 use itertools::Itertools;
-use replication::base::config::{ConfigResource, DynamicBrokerConfig};
+use replication::base::config::{ConfigResource, is_dynamic_broker_setting};
+use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, NodeId, TopicId};
 use replication::base::sort::sort_by_key;
 use replication::log::metadata_record::PartitionRegistration;
@@ -19,7 +20,7 @@ use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::{Text, admin, forwarding, hash_order};
-use crate::properties::is_among;
+use crate::settings::{described, described_default};
 
 /// The arguments of `--describe`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -68,7 +69,7 @@ impl DescribeFilter {
 
 /// Kafka's own topics. Source: Topic.INTERNAL_TOPICS.
 pub(crate) fn is_internal(topic: &str) -> bool {
-    matches!(topic, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
+    is_internal_topic(topic)
 }
 
 /// The command line, without `--bootstrap-server`.
@@ -239,10 +240,11 @@ fn describe_partition(
 
 /// The `Configs:` field: the topic's own settings, and the cluster-wide defaults that it inherits.
 fn configs(image: &MetadataImage, name: &str) -> String {
-    let mut configs: Vec<_> = image.settings_of(ConfigResource::Topic(name.into())).collect();
+    let own = image.settings_of(ConfigResource::Topic(name.into()));
+    let mut configs = Vec::from_iter(own.map(|(name, value)| (name, described(name, value))));
     for (name, value) in image.settings_of(ConfigResource::Cluster) {
-        if !is_among(DynamicBrokerConfig::SETTINGS, name) && configs.iter().all(|(own, _)| *own != name) {
-            configs.push((name, value));
+        if !is_dynamic_broker_setting(name) && configs.iter().all(|(own, _)| *own != name) {
+            configs.push((name, described_default(name, value)));
         }
     }
     sort_by_key(&mut configs, |(name, _)| (hash_order::topic_setting_rank(name), *name));

@@ -3,9 +3,14 @@
 //! `kafka.txt` is generated from Kafka's ConfigDefs. With it, stories and tools tell a setting that is not modelled from
 //! a typing mistake.
 
+mod check;
+
 use std::sync::LazyLock;
 
 use replication::base::config::{TopicConfig, broker_setting_name, has_cluster_default};
+
+pub use self::check::check;
+pub(crate) use self::check::{described, described_default};
 
 /// What a setting configures in Kafka.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,7 +28,7 @@ pub enum Scope {
 
 impl Scope {
     /// Its name in `kafka.txt`.
-    fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Scope::Broker => "broker",
             Scope::Dynamic => "dynamic",

@@ -26,7 +26,7 @@ const FACTOR_CHANGE: Arg =
 
 const THROTTLE: Arg = optional(
     "throttle",
-    Kind::Amount(Amount { least: 1, most: limits::BYTES, is_rate: true, may_be_off: false }),
+    Kind::Amount(Amount { least: 0, most: limits::BYTES, is_rate: true, may_be_off: false }),
     "limits the copying, like --throttle, until `reassign verify` clears it; repeat the line to change it",
 );
 

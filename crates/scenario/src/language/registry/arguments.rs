@@ -183,6 +183,7 @@ pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> 
 /// A setting's type and range, worded for an error message.
 fn describe_setting_kind(kind: SettingKind) -> String {
     let from = |what: &str, least: i64, most: i64| match most {
+        i64::MAX if least == i64::MIN => format!("expected {what}"),
         i64::MAX => format!("expected {what} from {least}"),
         _ => format!("expected {what} from {least} to {most}"),
     };

@@ -3,8 +3,8 @@
 
 use itertools::Itertools;
 use replication::base::config::{
-    BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
-    TopicConfig, has_cluster_default,
+    BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig, TopicConfig,
+    check_dynamic_setting, has_cluster_default,
 };
 use replication::base::rule::Rule;
 use replication::message::Request;
@@ -47,7 +47,7 @@ const CONFIG_CLUSTER: Spec = Spec {
     group: Group::Administration,
     positional: &[],
     named: &[ANSWER_NAME],
-    extra: Extra::Settings(&[TopicConfig::SETTINGS, DynamicBrokerConfig::SETTINGS]),
+    extra: Extra::Settings(&[TopicConfig::SETTINGS, DynamicBrokerConfig::SETTINGS, BrokerConfig::RECONFIGURABLE]),
     help: "Changes the defaults for all topics and brokers. The change goes through the controller; an empty value \
            restores Kafka's default.",
     example: "config cluster unclean.leader.election.enable=true",
@@ -69,9 +69,9 @@ const CONFIG_BROKER: Spec = Spec {
     group: Group::Administration,
     positional: &[required("broker", Kind::Broker, "")],
     named: &[ANSWER_NAME],
-    extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS]),
-    help: "Changes the replication throttles of one running broker. They apply only to the replicas that a topic's settings \
-           list; an empty value removes one.",
+    extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS, BrokerConfig::RECONFIGURABLE]),
+    help: "Changes dynamic settings of one running broker. Its throttles apply only to the replicas that a topic's settings \
+           list. An empty value removes a setting.",
     example: "config broker b1 leader.replication.throttled.rate=1000000",
     menu: Menu::of(&[(MenuTarget::Broker, "Replication throttle")])
         .form(&[
@@ -227,17 +227,18 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
     Ok(args.extra_pairs())
 }
 
-/// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting.
+/// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting, and a blank
+/// sets it to the empty text.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
-    // This only checks each value: as a broker's setting, or else as a topic's.
-    apply_settings(args, &mut |name, text| match DynamicBrokerConfig::default().set(name, text) {
+    // This only checks each value.
+    apply_settings(args, &mut |name, text| match resource {
         _ if text.is_empty() => Ok(()),
-        Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set(name, text),
-        result => result,
+        ConfigResource::Topic(_) => TopicConfig::default().set(name, text),
+        _ => check_dynamic_setting(name, text),
     })?;
     let configs: Vec<_> = given_settings(args)?
         .into_iter()
-        .map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into())))
+        .map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.trim().into())))
         .collect();
     ask_controller(args, Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
 }

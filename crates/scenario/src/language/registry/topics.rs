@@ -139,7 +139,7 @@ fn create_partitions(args: &mut Args<'_>) -> BuildResult {
 /// Lets later lines name `count` partitions of the topic. It never lowers the number, since the request may be refused.
 fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<(), StoryError> {
     let known = args.declared.topics.get(topic).copied().unwrap_or(0);
-    check_partition_limit(args, (count - known).max(0))?;
+    check_partition_limit(args, count.saturating_sub(known).max(0))?;
     args.declared.topics.insert(topic.into(), count.max(known));
     Ok(())
 }

@@ -181,7 +181,27 @@ pub fn deleted(group: &str, error: ErrorCode) -> String {
         return format!("Deletion of requested consumer groups ('{group}') was successful.\n");
     }
     let cause = format!("{}: {}", error.exception(), message(error, "deleteConsumerGroups"));
-    format!(
-        "\nError: Deletion of some consumer groups failed:\n* Group '{group}' could not be deleted due to: {cause}\n"
-    )
+    format!("{DELETION_FAILED}* Group '{group}' could not be deleted due to: {cause}\n")
+}
+
+const DELETION_FAILED: &str = "\nError: Deletion of some consumer groups failed:\n";
+
+/// The output of one `--delete`, from what `deleted` gives for each of its groups.
+/// Source: ConsumerGroupCommand.deleteGroups.
+pub(crate) fn deleted_together(outputs: &[(&str, String)]) -> String {
+    let (mut failures, mut names) = (String::new(), Vec::new());
+    for (group, output) in outputs {
+        match output.strip_prefix(DELETION_FAILED) {
+            Some(failure) => failures += failure,
+            None => names.push(format!("'{group}'")),
+        }
+    }
+    match (failures.as_str(), names.join(", ").as_str()) {
+        ("", "") => String::new(),
+        ("", names) => format!("Deletion of requested consumer groups ({names}) was successful.\n"),
+        (_, "") => format!("{DELETION_FAILED}{failures}"),
+        (_, names) => {
+            format!("{DELETION_FAILED}{failures}\nThese consumer groups were deleted successfully: {names}\n")
+        }
+    }
 }

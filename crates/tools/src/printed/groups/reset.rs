@@ -3,14 +3,16 @@
 //! Source: ConsumerGroupCommand.resetOffsets, OffsetsUtils.
 
 use replication::base::error_code::ErrorCode;
-use replication::base::group::{Assignment, GroupState};
+use replication::base::group::GroupState;
 use replication::base::id::NamedPartition;
+use replication::base::set::Set;
 use simulation::cluster::Cluster;
 
 use super::{FAILED, failed, look_up, offset_at, table};
+use crate::printed::hash_order;
 use crate::printed::log_line::{Level, log_line};
 use crate::printed::offsets::Time;
-use crate::printed::table::row;
+use crate::printed::table::{row, width};
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reset {
@@ -75,15 +77,16 @@ impl Reset {
         match self.new_offsets(cluster, &mut notices) {
             Err(ResetError::Cluster(printed) | ResetError::Usage(printed)) => (Vec::new(), printed),
             Ok(offsets) => {
-                let rows =
-                    offsets.iter().map(|(name, offset)| row(&[&self.group, &name.topic, &name.partition, offset]));
+                let rows = Vec::from_iter(
+                    offsets.iter().map(|(name, offset)| row(&[&self.group, &name.topic, &name.partition, offset])),
+                );
                 let columns = [
                     ("GROUP", self.group.chars().count().max(15), true),
-                    ("TOPIC", 15, true),
+                    ("TOPIC", width(&rows, 1).max(15), true),
                     ("PARTITION", 10, true),
                     ("NEW-OFFSET", 0, true),
                 ];
-                let printed = notices + &table(&columns, &rows.collect::<Vec<_>>());
+                let printed = notices + &table(&columns, &rows);
                 (offsets, printed)
             }
         }
@@ -100,7 +103,7 @@ impl Reset {
             return Ok(Vec::new());
         }
         let committed = group.map(|group| group.offsets).unwrap_or_default();
-        let partitions =
+        let mut partitions =
             if self.scope.is_empty() { committed.keys().cloned().collect() } else { self.partitions(cluster)? };
         let (mut missing, mut offline) = (Vec::new(), Vec::new());
         for name in &partitions {
@@ -118,6 +121,14 @@ impl Reset {
             let text = format!("The partitions \"{}\" have no leader", offline.join(","));
             return Err(thrown(ErrorCode::LeaderNotAvailable, &text));
         }
+        if let ResetTo::ShiftBy(_) = self.to
+            && let Some(name) = partitions.iter().find(|name| !committed.contains_key(name))
+        {
+            return Err(ResetError::Usage(format!(
+                "Cannot shift offset for partition {name} since there is no current committed offset\n"
+            )));
+        }
+        hash_order::sort_by_partition(&mut partitions, |name| (&name.topic, name.partition));
         partitions
             .iter()
             .map(|name| {
@@ -127,18 +138,16 @@ impl Reset {
             .collect()
     }
 
-    /// Source: OffsetsUtils.parseTopicPartitionsToReset.
-    fn partitions(&self, cluster: &Cluster) -> Result<Assignment, ResetError> {
-        let mut names = Assignment::new();
+    /// The partitions that are named, and then those of whole topics. Source: OffsetsUtils.parseTopicPartitionsToReset.
+    fn partitions(&self, cluster: &Cluster) -> Result<Vec<NamedPartition>, ResetError> {
+        let (mut names, mut of_topics) = (Vec::new(), Set::new());
         for (topic, number) in &self.scope {
             let named = |partition| NamedPartition { topic: topic.as_str().into(), partition };
             match (number, cluster.partition_named(topic, 0)) {
-                (Some(number), _) => {
-                    names.insert(named(*number));
-                }
+                (Some(number), _) => names.push(named(*number)),
                 (None, Some(first)) => {
                     let of_topic = cluster.partitions().into_iter().filter(|id| id.topic == first.topic);
-                    names.extend(of_topic.map(|id| named(id.partition)));
+                    of_topics.extend(of_topic.map(|id| named(id.partition)));
                 }
                 (None, None) => {
                     let unknown = ErrorCode::UnknownTopicOrPartition;
@@ -146,7 +155,16 @@ impl Reset {
                 }
             }
         }
-        Ok(names)
+        names.extend(of_topics);
+        let mut seen = Set::new();
+        match names.iter().find(|name| !seen.insert(*name)) {
+            // Kafka's message goes on with the addresses of two objects.
+            Some(name) => {
+                let text = format!("Duplicate key {name} (attempted merging values … and …)");
+                Err(format!("{FAILED} {text}\njava.lang.IllegalStateException: {text}\n").into())
+            }
+            None => Ok(names),
+        }
     }
 
     /// The new offset of one partition, whose committed offset is `current`. Warnings are added to `notices`.
@@ -167,12 +185,7 @@ impl Reset {
             (ResetTo::Latest, _) | (ResetTo::Current, None) => end,
             (ResetTo::Current, Some(current)) => return Ok(current),
             (ResetTo::Offset(offset), _) => offset,
-            (ResetTo::ShiftBy(records), Some(current)) => current.saturating_add(records),
-            (ResetTo::ShiftBy(_), None) => {
-                return Err(ResetError::Usage(format!(
-                    "Cannot shift offset for partition {name} since there is no current committed offset\n"
-                )));
-            }
+            (ResetTo::ShiftBy(records), current) => current.unwrap_or(0).saturating_add(records),
             (ResetTo::Age(ms), _) => {
                 offset_at(cluster, name, Time::At((cluster.now.as_millis() - ms).max(0))).unwrap_or_else(|| {
                     let NamedPartition { topic, partition } = name;
