@@ -208,11 +208,18 @@ pub enum Act {
     },
 }
 
-/// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the other forms also take
+/// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the forms after it also take
 /// arguments that the language would refuse, such as a topic that does not exist.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "tool", rename_all = "snake_case")]
 pub enum Tool {
+    /// A story line that is written as one of Kafka's commands. It is run word for word.
+    Typed {
+        text: String,
+        /// Whether the command may change the cluster.
+        #[serde(default, skip_serializing_if = "is_false")]
+        changes: bool,
+    },
     /// The tool that a story line stands for.
     Line {
         // Renamed, because `line` in a recording is the line number.

@@ -114,7 +114,7 @@ impl Exclusion {
             Exclusion::Unobservable => "expectations that cannot be observed on a real cluster",
             Exclusion::Address => "addresses that a tool was given or prints",
             Exclusion::LogFolder => "the folders of logs in an assignment that a tool prints",
-            Exclusion::OrderOfTopics => "the order of several elected partitions in what a tool prints",
+            Exclusion::OrderOfTopics => "the order of several partitions that a tool has elected or deleted records of",
             Exclusion::ElectionWinner => "which of two equal controllers wins an election",
             Exclusion::QuorumEpoch => "the number of the quorum's epoch, and single votes",
             Exclusion::MetadataOffset => "offsets and lags in the metadata log",
@@ -169,7 +169,7 @@ impl Exclusion {
                 "a real disk also holds indexes, checkpoints and the metadata log, in whole pages; which append does not \
                  fit is compared"
             }
-            Exclusion::RecordTime => "the lab's records carry the time they were made, the engine's none",
+            Exclusion::RecordTime => "the lab's records carry the time they were made, the engine's the model's time",
             Exclusion::ModelTime => "the lab keeps a story's order and not its times",
             Exclusion::RunningSession => {
                 "the lab reads the cluster only after it has settled, which is when the session has ended"
@@ -184,7 +184,7 @@ impl Exclusion {
             }
             Exclusion::Address => "the lab uses whichever ports are free, and the console omits the cluster's address",
             Exclusion::LogFolder => "each lab has a folder of its own; the console shows Kafka's default",
-            Exclusion::OrderOfTopics => "they come out of a Java hash map; the console sorts them by name",
+            Exclusion::OrderOfTopics => "they come out of a Java hash map; the console has a fixed order",
             Exclusion::ElectionWinner => {
                 "election time-outs are random. Voters with the same changes in their logs and the same connections \
                  swap names in the replay; combined nodes are replayed with up to 32 seeds. The lab lets c1 win the \

@@ -1,8 +1,8 @@
 //! Converts between acts (the operations in a recording of real Kafka) and runs of Kafka's command-line tools.
 //!
 //! Some tools only read. Others send the request of an act, and then both their effect and their output are compared.
-//! The lab, which makes the recordings, runs exactly the command line that the page's console shows, with plans and
-//! topic lists in files.
+//! The lab, which makes the recordings, runs a story's Kafka commands word for word. For its other lines it runs the
+//! command line that the page's console shows, with plans and topic lists in files.
 
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
@@ -56,6 +56,7 @@ impl Tool {
                 let additional = !matches!(**act, Act::ReassignPlan { additional: false, .. });
                 return Some(Invocation::Change { request: request(act)?, additional });
             }
+            Tool::Typed { text, .. } => return Some(Invocation::Typed(text.clone())),
             Tool::Line { line, .. } => return Invocation::parse(line, partitions),
             Tool::ReassignWith { options, plan } => {
                 let plan =
@@ -72,6 +73,8 @@ impl Tool {
 /// One run of a tool, in the engine's types.
 #[derive(Clone, Debug)]
 pub enum Invocation {
+    /// A command line as the story has it.
+    Typed(String),
     /// A tool that only reads.
     Query(Printed),
     /// A tool that sends one request. `additional` is the `--additional` flag of a reassignment.

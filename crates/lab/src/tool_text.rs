@@ -39,6 +39,11 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             left_out.push(Exclusion::LogFolder);
             line = kept;
         }
+        // The engine's batches are a few bytes larger than Kafka's.
+        if let Some(kept) = without_sizes(&line) {
+            left_out.push(Exclusion::DiskUsage);
+            line = kept;
+        }
         // The messages about a failed request contain times and counters.
         if line.contains("Call(callName=") || line.contains(" request with correlation id ") {
             left_out.push(Exclusion::WallTime);
@@ -58,6 +63,11 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             line = with_sorted_replicas(&line);
         }
         lines.push(line);
+    }
+    if command.contains("kafka-delete-records") && lines.len() > 3 {
+        // After two lines of heading, the partitions come in an order that differs from one JVM to the next.
+        lines[2..].sort();
+        left_out.push(Exclusion::OrderOfTopics);
     }
     if prints_tables(command) {
         lines = masked(&lines, &mut left_out);
@@ -124,6 +134,17 @@ fn without_folders(line: &str) -> Option<String> {
         line.split('"').map(|part| if part.starts_with('/') { "…".into() } else { part.to_string() }).collect();
     let kept = parts.join("\"");
     (kept != line).then_some(kept)
+}
+
+/// Masks the sizes in what kafka-log-dirs prints, unless they are 0. `None` if the line has none.
+fn without_sizes(line: &str) -> Option<String> {
+    const SIZE: &str = "\"size\":";
+    let (first, rest) = line.split_once(SIZE)?;
+    let masked = rest.split(SIZE).map(|part| match part.starts_with('0') {
+        true => format!("{SIZE}{part}"),
+        false => format!("{SIZE}…{}", part.trim_start_matches(|letter: char| letter.is_ascii_digit())),
+    });
+    Some(first.to_string() + &String::from_iter(masked))
 }
 
 /// Replaces each run of digits by `…`.
@@ -206,6 +227,12 @@ mod tests {
             &["due to error: Call(callName=x, tries=439174) timed out at 1796066068444"],
             &["due to error: Call(callName=x, tries=…) timed out at …"],
             &[Exclusion::WallTime],
+        );
+        check(
+            "kafka-log-dirs.sh",
+            &[r#"{"size":97},{"size":0}"#],
+            &[r#"{"size":…},{"size":0}"#],
+            &[Exclusion::DiskUsage],
         );
         check("kafka-get-offsets.sh", &["t:0:12"], &["t:0:12"], &[]);
     }

@@ -152,13 +152,19 @@ final class ConsumerApplication extends Application {
             readState();
         } catch (RuntimeException error) {
             facts.put("error", error.getClass().getSimpleName());
+            readAssignment();
         }
+    }
+
+    private List<String> readAssignment() {
+        List<String> assigned = consumer.assignment().stream().map(TopicPartition::toString).sorted().toList();
+        facts.put("assigned", assigned.isEmpty() ? "none" : String.join(",", assigned));
+        return assigned;
     }
 
     /** Only this thread may use the consumer, so it copies what the lab asks for. */
     private void readState() {
-        List<String> assigned = consumer.assignment().stream().map(TopicPartition::toString).sorted().toList();
-        facts.put("assigned", assigned.isEmpty() ? "none" : String.join(",", assigned));
+        List<String> assigned = readAssignment();
         if (hasGroup) {
             generation = consumer.groupMetadata().generationId();
             memberId = consumer.groupMetadata().memberId();

@@ -2,7 +2,7 @@
 //! down.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use bytes::{Buf, Bytes};
 use kafka_protocol::records::{Record, RecordBatchDecoder};
@@ -13,6 +13,17 @@ const BATCH_PREFIX_BYTES: usize = 12;
 
 /// The records in a folder's segments. A batch that is only partly written is skipped.
 pub fn records(folder: &Path) -> Vec<Record> {
+    let bytes = segments(folder).into_iter().filter_map(|path| fs::read(path).ok());
+    bytes.flat_map(|bytes| batches(&Bytes::from(bytes))).flatten().collect()
+}
+
+/// The offset at which a folder's last segment begins, which is its name. A log without records ends there.
+pub fn active_segment_base(folder: &Path) -> Option<i64> {
+    segments(folder).last()?.file_stem()?.to_str()?.parse().ok()
+}
+
+/// A folder's segment files, oldest first.
+fn segments(folder: &Path) -> Vec<PathBuf> {
     let mut segments: Vec<_> = fs::read_dir(folder)
         .into_iter()
         .flatten()
@@ -20,8 +31,7 @@ pub fn records(folder: &Path) -> Vec<Record> {
         .filter(|path| path.extension().is_some_and(|extension| extension == "log"))
         .collect();
     segments.sort();
-    let bytes = segments.into_iter().filter_map(|path| fs::read(path).ok());
-    bytes.flat_map(|bytes| batches(&Bytes::from(bytes))).flatten().collect()
+    segments
 }
 
 /// The records of each whole batch.

@@ -108,7 +108,7 @@ async fn compile_host(kafka: &Kafka) -> LabResult<PathBuf> {
     if !output.status.success() {
         // The likely cause is a Java runtime without a compiler. Only stories that use this Java host need one.
         return Err(LabError(format!(
-            "Stories with a quorum, groups, transactions, throttles or a steady writer need a JDK (Debian: apt install \
+            "Stories with a quorum, groups, transactions, throttles, a steady writer or Kafka's commands need a JDK (Debian: apt install \
              openjdk-17-jdk-headless). Compiling the lab's clients failed:\n{}",
             String::from_utf8_lossy(&output.stderr)
         )));

@@ -24,9 +24,7 @@ use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{Kafka, VERSION};
 use crate::recorder::Recorder;
 use crate::spec::{ClusterSpec, changed_settings};
-use crate::support::{
-    commands, has_java_clients, has_retention, has_throttles, left_out, mistakes_in_comments, refusals,
-};
+use crate::support::{commands, has_retention, left_out, mistakes_in_comments, needs_java_host, refusals};
 
 /// The metadata version of a new 4.3.1 cluster.
 const METADATA_VERSION: &str = "4.3-IV0";
@@ -138,7 +136,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     if watch.is_some() {
         eprintln!("starting {} …", describe_nodes(&spec));
     }
-    let mut cluster = Cluster::start(kafka, spec.clone(), has_java_clients(&story) || has_throttles(&story)).await?;
+    let mut cluster = Cluster::start(kafka, spec.clone(), needs_java_host(&story)).await?;
     if watch.is_some() {
         let ms = recorder.elapsed_ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);

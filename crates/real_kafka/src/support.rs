@@ -15,6 +15,8 @@ use scenario::printed::Tool;
 use scenario::story::Story;
 use simulation::raft::Setup;
 
+use crate::cluster::tools::class;
+
 /// The command line of kafka-consumer-groups or kafka-transactions that a line stands for.
 pub(crate) fn tool_command(command: &Command) -> Option<String> {
     match command {
@@ -23,6 +25,21 @@ pub(crate) fn tool_command(command: &Command) -> Option<String> {
         Command::Txn(command) => command.command_line(),
         _ => None,
     }
+}
+
+/// Whether the line is one of Kafka's commands that the lab runs word for word.
+pub(crate) fn is_typed(line: &Line) -> bool {
+    // The ids in a change of voters are the engine's own, so the lab rebuilds that command.
+    let Some(tool) = line.tool.as_ref().filter(|_| !matches!(line.command, Command::Quorum(_))) else { return false };
+    // The console words its help itself, has only some of all settings, and invents ids and hosts.
+    let cannot_be_compared =
+        |word: &String| ["--help", "-h", "--all", "cluster-id", "list-endpoints"].contains(&&**word);
+    class(tool.program()).is_some() && !tool.args().is_empty() && !tool.args().iter().any(cannot_be_compared)
+}
+
+/// Whether the story's tools run in one JVM that the lab keeps, and not each in a new one.
+pub(crate) fn needs_java_host(story: &Story) -> bool {
+    has_java_clients(story) || has_throttles(story) || story.lines.iter().any(|line| is_typed(line))
 }
 
 const MAX_BYTES_PER_LINE: u64 = 200_000_000;
@@ -198,7 +215,7 @@ fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'st
 /// Whether the lab skips a line: it switches one of Kafka's safety rules off, or only prints something that the lab
 /// does not compare.
 pub(crate) fn is_left_out(line: &Line) -> bool {
-    line.lab == Lab::Skips
+    line.lab == Lab::Skips || line.command == Command::KafkaTool && !is_typed(line)
 }
 
 /// The text of the lines that the lab skips.

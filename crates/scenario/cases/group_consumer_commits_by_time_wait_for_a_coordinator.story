@@ -10,7 +10,8 @@ subscribe orders by=manual
 settle
 stop b2
 run until b2 state=down
-run 6s
+# The first automatic commit fails at the stopped coordinator. The next one, an interval later, is queued.
+run 11s
 request produce b1 orders-0 key=a
 run until manual received=1
 commit by=manual mode=async

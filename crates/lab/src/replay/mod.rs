@@ -43,8 +43,7 @@ use crate::facts::{self, Facts};
 use crate::internal_log::without_idle_changes;
 use crate::quorum::Controller;
 use crate::recording::{
-    Line, REASSIGNMENT_TIMEOUT_MS, RETENTION_CHECK_INTERVAL, RecordedAct, Recording, Snapshot, Wait, WaitCondition,
-    has_facts,
+    Line, REASSIGNMENT_TIMEOUT_MS, RecordedAct, Recording, Snapshot, Wait, WaitCondition, has_facts,
 };
 
 /// The cluster counts as settled after this long without a change. It exceeds the longest reconnect backoff.
@@ -104,8 +103,8 @@ pub struct Replay {
     closed_connections: u32,
     /// The number of records produced so far.
     records_produced: u32,
-    /// Whether produced records carry the current time, which retention by time needs. Otherwise their timestamp is 0.
-    stamps_records: bool,
+    /// The last exception of each consumer's `poll()` that was about a position, and not about its group.
+    read_errors: BTreeMap<NodeId, &'static str>,
 }
 
 /// Replays a recording, optionally with one safety rule of Kafka switched off, which lets tests prove that a comparison
@@ -123,17 +122,22 @@ pub(crate) fn replay_from_seed(
 ) -> ReplayResult<Recording> {
     for seed in first_seed..first_seed + MAX_SEEDS {
         let mut replay = Replay::new(recording, without, seed)?;
-        let replayed = play(&mut replay, recording);
-        if !replay.needs_another_seed {
-            return replayed;
+        let replayed = play(&mut replay, recording, None);
+        if replay.needs_another_seed {
+            continue;
         }
+        return match replayed.as_ref().ok().and_then(|ours| timing::first_early_end(recording, ours)) {
+            Some(snapshot) => play(&mut Replay::new(recording, without, seed)?, recording, Some(snapshot)),
+            None => replayed,
+        };
     }
     Err(Unsupported(format!("none of {MAX_SEEDS} seeds elects the controllers that Kafka elected")))
 }
 
-fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
+/// `early_snapshot` is as in `Pacer`.
+fn play(replay: &mut Replay, recording: &Recording, early_snapshot: Option<u32>) -> ReplayResult<Recording> {
     let mut lines = Vec::new();
-    let mut pacer = timing::Pacer::of(recording);
+    let mut pacer = timing::Pacer::of(recording, early_snapshot);
     for line in &recording.lines {
         pacer.wait_for(line, replay);
         lines.push(match line {
@@ -142,7 +146,7 @@ fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
                 ..recorded_act.clone()
             }),
             Line::Wait(wait) => {
-                let met = replay.wait(&wait.condition)?;
+                let met = replay.wait(&pacer.condition_of(wait))?;
                 replay.run_for(POLL_INTERVAL);
                 Line::Wait(Wait { met, duration_ms: replay.move_duration(&wait.condition), ..wait.clone() })
             }
@@ -177,7 +181,7 @@ impl Replay {
             proposal_counts_at_hold: BTreeMap::new(),
             closed_connections: 0,
             records_produced: 0,
-            stamps_records: recording.header.properties.contains_key(RETENTION_CHECK_INTERVAL),
+            read_errors: BTreeMap::new(),
         };
         if let Some(rule) = without {
             replay.operate(Operation::SwitchRule { rule, on: false })?;
@@ -285,7 +289,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Starts a broker and waits, as the lab does, until its new incarnation is registered and unfenced.
+    /// Starts a broker and waits, as the lab does, until its new incarnation is registered and unfenced, or has halted.
     fn start(&mut self, id: i32) -> ReplayResult<()> {
         let node = self.node(id);
         self.operate(Operation::Start(node))?;
@@ -298,6 +302,7 @@ impl Replay {
             let image = replay.cluster().metadata();
             let registration = image.and_then(|image| image.brokers.get(&broker));
             registration.is_some_and(|registration| registration.incarnation.0 == incarnation && !registration.fenced)
+                || replay.cluster().node(NodeId::Broker(broker)).is_none()
         });
         Ok(())
     }
@@ -378,6 +383,7 @@ impl Replay {
             self.closed_connections += 1;
         }
         self.collect_answers(&step.completed);
+        self.collect_read_errors(&step);
         self.note_sent(step.number);
         true
     }

@@ -210,7 +210,7 @@ impl Replay {
         numbered: Option<Numbered>,
         size: Option<u32>,
     ) -> RecordBatch {
-        let timestamp = if self.stamps_records { self.cluster().now.as_millis() } else { 0 };
+        let timestamp = self.cluster().now.as_millis();
         let record = |(key, value): &(Option<String>, Option<String>)| {
             let n = self.records_produced;
             self.records_produced += 1;

@@ -44,9 +44,9 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     Ok(())
 }
 
-/// Whether a recorded line runs `kafka-reassign-partitions` as the page's console implements it.
+/// Whether a recorded line runs a tool as the page's console implements it.
 fn runs_console_tool(line: &Line) -> bool {
-    matches!(line, Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { .. }), .. }))
+    matches!(line, Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { .. } | Tool::Typed { .. }), .. }))
 }
 
 fn add_controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {

@@ -4,8 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use replication::base::id::NodeId;
 use replication::base::time::Millis;
 use replication::client::admin::API_TIMEOUT;
+use replication::message::application::{Completion, ReadError};
 use scenario::facts::unmet;
 use scenario::language::command::Command;
 use scenario::language::condition::{Condition, ExpectedValue, Subject};
@@ -14,6 +16,7 @@ use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
 use scenario::printed::{Printout, Tool};
 use serde_json::Value;
+use simulation::event::Step;
 
 use super::{Replay, ReplayResult, Unsupported};
 use crate::facts::{Facts, is_met};
@@ -75,10 +78,28 @@ impl Replay {
         self.at_last_poll.insert(consumer.into(), facts);
     }
 
+    /// The lab's application reports every exception of `poll()` as `error`, where a story's fact has only those of a group.
+    pub(super) fn collect_read_errors(&mut self, step: &Step) {
+        for completion in &step.completed {
+            if let (Completion::ReadFailed { error, .. }, Some(consumer)) = (completion, step.actor()) {
+                let exception = match error {
+                    ReadError::OffsetOutOfRange { .. } => "OffsetOutOfRangeException",
+                    ReadError::LogTruncation { .. } => "LogTruncationException",
+                    _ => continue,
+                };
+                self.read_errors.insert(consumer, exception);
+            }
+        }
+    }
+
     /// The engine's value of one fact, as a story would write it.
     fn fact(&self, subject: &str, name: &str) -> Option<String> {
         if let Some(value) = self.at_last_poll.values().find_map(|facts| facts.get(subject)?.get(name)) {
             return Some(value.clone());
+        }
+        let read_error = self.cluster().client_named(subject).and_then(|id| self.read_errors.get(&NodeId::Client(id)));
+        if let ("error", Some(exception)) = (name, read_error) {
+            return Some(exception.to_string());
         }
         // The location would only appear in an error, which is discarded here.
         let parsed = Subject::read(subject, SourceLocation::START, &self.declared).ok()?;

@@ -18,23 +18,27 @@ impl Replay {
         let printout = match tool.invocation(self.partitions.keys()) {
             Some(Invocation::Query(tool)) => query(self.cluster(), &tool),
             Some(Invocation::Change { request, additional }) => self.run_admin_tool(&request, additional),
-            Some(Invocation::Reassignment { command, plan }) => return self.reassignment_tool(&command, &plan),
+            Some(Invocation::Reassignment { command, plan }) => {
+                return self.console_tool(&command, &[("plan.json", &plan)]);
+            }
+            Some(Invocation::Typed(command)) => return self.console_tool(&command, &[]),
             None => None,
         };
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("{tool:?}")))
     }
 
-    /// Runs `kafka-reassign-partitions` as the page's console implements it, which sets and clears throttles with
-    /// several requests.
-    fn reassignment_tool(&mut self, command: &str, plan: &str) -> ReplayResult<Value> {
+    /// Runs a command line as the page's console does, with these names and contents of files.
+    fn console_tool(&mut self, command: &str, files: &[(&str, &str)]) -> ReplayResult<Value> {
         let from = self.runner.history.position();
-        let output =
-            self.runner.run_tool(&format!("{command} --bootstrap-server localhost:9092"), &[("plan.json", plan)]);
+        let output = self.runner.run_tool(command, files);
         let output = output.map_err(|error| Unsupported(format!("{command}: {error}")))?;
         self.note_sent_since(from);
+        self.name_partitions();
         // Notes are the console's own remarks, which Kafka's tool does not print.
         let chunks = output.chunks.iter().filter(|chunk| chunk.stream != Stream::Note);
         let printed: String = chunks.map(|chunk| chunk.text.as_str()).collect();
+        let printed =
+            if command.contains("kafka-metadata-quorum") { self.with_recorded_ids(&printed) } else { printed };
         Ok(json!({"command": command, "printed": Vec::from_iter(printed.lines()), "exit": output.status}))
     }
 

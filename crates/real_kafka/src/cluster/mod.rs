@@ -9,7 +9,7 @@ mod coordinators;
 mod java_clients;
 pub mod observe;
 mod quorum;
-mod tools;
+pub(crate) mod tools;
 mod voters;
 
 use std::collections::BTreeMap;
@@ -368,7 +368,7 @@ impl Cluster {
         loop {
             let log = self.metadata();
             let unfenced = registration_count(&log) > before && log.is_unfenced(node);
-            if unfenced && self.lists_brokers(node, &[node]).await {
+            if unfenced && self.lists_brokers(node, &[node]).await || self.processes.has_halted_on_full_disk(node) {
                 return Ok(());
             }
             if begin.elapsed() > 2 * WAIT_TIMEOUT || self.processes.state(node) == "down" {

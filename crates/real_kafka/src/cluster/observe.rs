@@ -112,7 +112,11 @@ impl Cluster {
         let state = self.processes.state(broker);
         let mut replica = Replica {
             state: state.into(),
-            leo: records.last().map_or(0, |record| record.offset + 1),
+            leo: records
+                .last()
+                .map(|record| record.offset + 1)
+                .or_else(|| disk::active_segment_base(&folder))
+                .unwrap_or(0),
             log: Vec::new(),
             hw: Value::Null,
             hw_checkpoint: disk::checkpoint(&self.processes.data(broker), topic, number),

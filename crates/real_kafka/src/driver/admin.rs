@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lab::act::{Act, Tool as LabTool};
 use lab::tool::act_for;
 use replication::client::admin::API_TIMEOUT;
-use scenario::language::command::AdminRequest;
+use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::printed::Tool;
 use scenario::printed::topics::DescribeOptions;
 
@@ -15,6 +15,19 @@ use crate::error::LabResult;
 use crate::wire::partition_of;
 
 impl Driver<'_> {
+    /// Runs a line that is one of Kafka's commands, word for word.
+    pub(super) async fn run_typed(&mut self, line: &Line) -> LabResult<()> {
+        self.send_batches().await?;
+        self.snapshot_if_stable().await?;
+        let changes = line.group.acts();
+        self.tool_waited_ms = if changes && !self.cluster.has_majority() { API_TIMEOUT.0 as u32 } else { 0 };
+        self.act(Act::Tool(LabTool::Typed { text: line.text.clone(), changes })).await?;
+        if let Command::Admin(admin) = &line.command {
+            self.cluster.learn_partitions(&admin.request).await?;
+        }
+        self.snapshot_if_stable().await
+    }
+
     /// Sends a request over the protocol if there is an `Act` (an action on the real cluster) for it. Otherwise, and
     /// whenever the story prints the result, Kafka's own tool sends it.
     pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> LabResult<()> {

@@ -12,7 +12,7 @@ use super::{Driver, consuming};
 use crate::cluster::observe::SETTLE_TIME_AFTER_STEP;
 use crate::error::{LabError, LabResult};
 use crate::expectation;
-use crate::support::is_left_out;
+use crate::support::{is_left_out, is_typed};
 
 impl Driver<'_> {
     /// Runs a story that `crate::support` has found runnable, including the acts written in its comments.
@@ -20,8 +20,6 @@ impl Driver<'_> {
         let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
         let printed = story.lines.iter().filter_map(|line| match &line.command {
             Command::Print(Tool::RequestOutput(name)) => Some(name.clone()),
-            // A line that is written as one of Kafka's commands runs that tool.
-            Command::Admin(admin) if line.tool.is_some() => admin.name.clone(),
             _ => None,
         });
         self.printed_requests = printed.collect();
@@ -47,6 +45,7 @@ impl Driver<'_> {
                     self.recorder.write(Line::Expect(expect));
                     Ok(())
                 }
+                _ if is_typed(line) => self.run_typed(line).await,
                 _ => self.run_line(line).await,
             };
             result.map_err(|error| at_line(at, &line.text, error))?;

@@ -122,7 +122,10 @@ impl<'a> Driver<'a> {
         let is_read_only = match &act {
             Act::Tool(tool) => !matches!(
                 tool,
-                LabTool::Ask { .. } | LabTool::ReassignWith { .. } | LabTool::Line { changes: true, .. }
+                LabTool::Ask { .. }
+                    | LabTool::ReassignWith { .. }
+                    | LabTool::Line { changes: true, .. }
+                    | LabTool::Typed { changes: true, .. }
             ),
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };

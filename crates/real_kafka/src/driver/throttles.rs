@@ -32,7 +32,7 @@ impl Driver<'_> {
                 ("--verify".into(), self.targets(plan))
             }
             Command::Admin(admin @ AdminRequest { request: Request::AlterPartitionReassignments(request), .. }) => {
-                let Some(options) = self.throttle_options(line, admin, request) else { return Ok(false) };
+                let Some(options) = self.throttle_options(admin, request) else { return Ok(false) };
                 let plan = request.partitions.iter().map(|target| {
                     let name = format!("{}-{}", target.partition.topic, target.partition.partition);
                     (name, target.replicas.iter().flatten().map(|id| id.0).collect())
@@ -50,18 +50,10 @@ impl Driver<'_> {
     /// The tool's options for a request; `None` if the request leaves throttles alone.
     fn throttle_options(
         &mut self,
-        line: &Line,
         admin: &AdminRequest,
         request: &AlterPartitionReassignmentsRequest,
     ) -> Option<String> {
-        let Some(rate) = admin.throttle else {
-            // Only the tool clears throttles when it cancels; the bare request does not.
-            let cancels = self.has_throttles && line.tool.is_some() && request.partitions.first()?.replicas.is_none();
-            return cancels.then(|| {
-                format!("--cancel{}", if line.text.contains(PRESERVE_THROTTLES) { PRESERVE_THROTTLES } else { "" })
-            });
-        };
-        let mut options = format!("--execute --throttle {rate}");
+        let mut options = format!("--execute --throttle {}", admin.throttle?);
         if admin.additional && !self.reassignments_in_progress().is_empty() {
             options += " --additional";
         }

@@ -12,6 +12,10 @@ expect b2.t-0 log=k0,k1
 run until app acknowledged=3
 expect t-0 isr=1
 start b2
+expect b2 state=down disk=full
+# A little more space lets it start, but the same append halts it again.
+capacity b2 2.9MB
+start b2
 expect b2 disk=ok
 run until b2 disk=full
 capacity b2 off
