@@ -15,6 +15,7 @@ event-given-with-size = { $records ->
 }
 # en: 8a4964e6
 event-disk-full = El broker { $broker } se paró en seco: una escritura no cupo en su disco, que tiene en uso { $used_size } de { $size }. Los registros del disco están intactos.
+# en: 0f0ae2cf
 event-start-failed = El broker { $broker } terminó durante el arranque: su disco está lleno y no puede escribir su log de metadatos.
 # en: acd0c6e9
 event-recovery-began = El broker { $broker } empezó a recuperar sus logs, porque no se había apagado limpiamente. Debe revisar { $size }, y hasta entonces no atiende a nadie.
@@ -218,6 +219,7 @@ why-disk-use = { $has_deleted ->
     [true] Los logs del broker { $broker } usan { $used } de { $capacity }. Eso incluye { $deleted } de archivos borrados, que quedan durante log.segment.delete.delay.ms.
    *[false] Los logs del broker { $broker } usan { $used } de { $capacity }.
 }
+# en: 3840dffc
 why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. No arranca hasta que su disco tenga más espacio.
 # en: aed8bb47
 why-log-size = El log de { $partition } ocupa { $bytes }.

@@ -15,6 +15,7 @@ event-given-with-size = { $records ->
 }
 # en: 8a4964e6
 event-disk-full = Broker { $broker } 终止了：磁盘放不下一次追加，{ $size } 中已用 { $used_size }。磁盘上的记录完好无损。
+# en: 0f0ae2cf
 event-start-failed = Broker { $broker } 在启动时退出了：磁盘已满，无法写入元数据日志。
 # en: acd0c6e9
 event-recovery-began = Broker { $broker } 上次没有正常关闭，所以开始恢复日志。它要扫描 { $size }，完成之前不提供任何服务。
@@ -203,6 +204,7 @@ why-disk-use = { $has_deleted ->
     [true] Broker { $broker } 的日志占用了 { $capacity } 中的 { $used }。其中有 { $deleted } 是已删除的文件，它们会保留 log.segment.delete.delay.ms。
    *[false] Broker { $broker } 的日志占用了 { $capacity } 中的 { $used }。
 }
+# en: 3840dffc
 why-halted = Broker { $broker } 因磁盘放不下一次追加而终止。它的记录完好无损。在磁盘有更多空间之前，它无法启动。
 # en: aed8bb47
 why-log-size = { $partition } 的日志有 { $bytes }。

@@ -39,14 +39,19 @@ pub fn was_ever_exempt(world: &World, partition: TopicPartition) -> bool {
 }
 
 /// Whether a missing record was lost during an exemption that has ended. One that outlived the exemption was on every
-/// member of the ISR then, so it can only be missing after a later loss.
+/// member of the ISR then, so it can only be missing after a later loss. What a broker that was down with a diverged log
+/// loses afterwards says nothing about that.
 pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: Offset, epoch: LeaderEpoch) -> bool {
-    last_recovery(world, partition).is_some_and(|recovery| {
+    let Some(tracked) = world.truth.partitions.get(&partition) else { return false };
+    tracked.recovery.is_some_and(|recovery| {
         let holds_it = |batch: &Arc<RecordBatch>| {
             batch.leader_epoch == epoch && (batch.base_offset..batch.next_offset()).contains(&offset)
         };
         let is_later_loss = |loss: &Arc<Loss>| {
-            loss.partition == partition && loss.step > recovery.step && loss.batches.iter().any(holds_it)
+            loss.partition == partition
+                && loss.step > recovery.step
+                && !tracked.diverged.contains(&loss.broker)
+                && loss.batches.iter().any(holds_it)
         };
         epoch <= recovery.leader_epoch && !world.truth.losses.iter().any(is_later_loss)
     })

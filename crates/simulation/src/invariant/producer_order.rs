@@ -11,7 +11,7 @@ use replication::log::record_batch::NO_SEQUENCE;
 use replication::node::Node;
 
 use super::producer_sequence::{may_be_forgotten, shortest_expiration};
-use super::{Check, Invariant, Report};
+use super::{Check, Invariant, Report, deleted_below};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -30,10 +30,12 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let expiration = shortest_expiration(world);
+    // A leader forgets a producer with its last record, which a replica may still hold or get back in a crash.
+    let deleted = deleted_below(world, partition);
     for (broker, log) in world.cluster.logs(partition) {
         // The newest record of each producer epoch, and its timestamp.
         let mut newest_by_epoch: Map<ProducerIdAndEpoch, (RecordId, i64)> = Map::new();
-        for batch in log.batches() {
+        for batch in log.batches_from(deleted) {
             let Some(producer) = batch.producer.filter(|_| batch.base_sequence != NO_SEQUENCE) else {
                 continue;
             };
