@@ -39,6 +39,8 @@ export interface Mark {
   offset: number;
   /** A bar runs from `offset` to here, such as over the offsets of a lag. */
   end?: number;
+  /** The caption speaks of it. */
+  isLit?: boolean;
   wordings: readonly string[];
   question: Question;
 }

@@ -11,7 +11,7 @@ import { FOCUSABLE, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
 import { HEADING_LINE, waterLineCount } from './layout';
 import type { Grid, Mark, Panel, StageLayout, StagePlan } from './plan';
-import { isCaptionAbout, isLayerDrawn } from './subjects';
+import { isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
 
 const FREE_PLAY_CONSUMER = 'consumer';
 const LINE_PX = 3;
@@ -81,7 +81,8 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
     .filter(({ node }) => marked.includes(node))
     .map(({ node, position: offset }) => {
       const wordings = words.position({ node, offset });
-      return { kind: 'position', offset, wordings, question: { kind: 'consumer', node } };
+      const isLit = isHighlighted(frame, node);
+      return { kind: 'position', offset, wordings, isLit, question: { kind: 'consumer', node } };
     });
 }
 
@@ -105,10 +106,10 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
     const x = grid.xOf(offset);
     const places = wordings.slice((offset === 0 || frame.isFigure) && hasLeader ? 1 : 0).flatMap((text) => {
       const width = measure(text, small, isLit) + 1;
-      return [x - 0.55 * em - width, x + 0.55 * em].map((left) => ({
-        text,
-        rect: { ...foot, x: left, width, height },
-      }));
+      // Right of the line, the word "committed" would stand below the records that are not.
+      const isLeftOnly = hasLeader && text === wordings[0];
+      const lefts = [x - 0.55 * em - width, ...(isLeftOnly ? [] : [x + 0.55 * em])];
+      return lefts.map((left) => ({ text, rect: { ...foot, x: left, width, height } }));
     });
     const place = places.find(({ rect }) => rect.x >= start && right(rect) <= end);
     if (place && isLit) shapes.push({ part: 'glow', rect: inflate(place.rect, 4, 0), look: 'glow', corners: 'chip' });
@@ -120,10 +121,9 @@ export function footShapes(grid: Grid, plan: StagePlan, layout: StageLayout): Sh
     ...positionMarks(plan, partition),
   ];
   const lineCount = Math.floor(foot.height / height) - waterLineCount(plan);
-  for (const [index, { kind, offset, end: barEnd = offset, wordings, question }] of marks
-    .slice(0, lineCount)
-    .entries()) {
-    const look = MARK_LOOKS[kind];
+  for (const [index, mark] of marks.slice(0, lineCount).entries()) {
+    const { kind, offset, end: barEnd = offset, wordings, question } = mark;
+    const look = mark.isLit ? 'strong' : MARK_LOOKS[kind];
     const isBold = look === 'fault' || look === 'strong';
     const pinWidth = measure(PIN, small, isBold);
     const pinX = grid.xOf(offset) + (grid.step - pinWidth) / 2;
