@@ -26,6 +26,8 @@ async function acts(site) {
     ...repeat(12, { key: 'ArrowLeft' }),
     ...repeat(5, { key: 'End' }, { key: 'Home' }),
   ]);
+  // A story shows the send button once the reader has taken over. Older builds always show it.
+  for (const button of await tab.getByRole('button', { name: 'Take over' }).all()) await button.click();
   const sends = await threadTimes(tab, repeat(7, { click: '.st-send, .send' }));
   await tab.close();
   return [
