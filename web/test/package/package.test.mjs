@@ -377,7 +377,9 @@ test('the examples of the README run', () => {
   assert.ok(readFileSync(join(project, 'docs/payments.story'), 'utf8').startsWith(`${story}\n---\n `));
   assert.equal(readFileSync(join(project, 'docs/payments.md'), 'utf8'), examples('markdown'));
 
-  folderWith({ 'docs/payments.md': examples('markdown').replace('hw=1', 'hw=2') }, project);
+  // The manual's sample of a failed check is about its first page.
+  const firstPage = blocks.find(({ lang }) => lang === 'markdown')?.value ?? '';
+  folderWith({ 'docs/payments.md': firstPage.replace('hw=1', 'hw=2') }, project);
   const { status, stdout } = command(project, 'check', 'docs/**/*.md');
   assert.deepEqual([status, stdout], [1, `${examples('text')}\n`]);
 });
