@@ -9,10 +9,14 @@ import type { Frame } from './frame';
 
 export const isSendButtonProducer = (node: string): boolean => FREE_PLAY_PRODUCERS.includes(node);
 
-/** The send button has a producer for each value of acks. To the user they are one. */
+/**
+ * The send button has a producer for each value of acks. To the user they are one. A client that is named after its
+ * role, such as `consumer` or `producer-2`, has that word translated.
+ */
 export function processName(node: string): string {
   if (isSendButtonProducer(node)) return stageWords.producer;
-  return node === 'consumer' ? stageWords.consumer : nodeName(node);
+  const [, role, suffix = ''] = /^(producer|consumer)(-\d+|-acks-all)?$/.exec(node) ?? [];
+  return role === 'producer' || role === 'consumer' ? stageWords[role] + suffix : nodeName(node);
 }
 
 /** `standing` is the replica's own view of its role, compared with the controller's metadata. */

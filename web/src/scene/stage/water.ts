@@ -6,7 +6,7 @@ import { stageWords as words } from '../../text/labels/stage';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, inflate, type Rect, right } from '../geometry';
-import { consumerPositionsOn } from '../replica';
+import { consumerPositionsOn, processName } from '../replica';
 import { FOCUSABLE, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
 import { HEADING_LINE, waterLineCount } from './layout';
@@ -80,7 +80,7 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
     .flatMap((replica) => consumerPositionsOn(frame.board, partition, replica))
     .filter(({ node }) => marked.includes(node))
     .map(({ node, position: offset }) => {
-      const wordings = words.position({ node, offset });
+      const wordings = words.position({ node: processName(node), offset });
       const isLit = isHighlighted(frame, node);
       return { kind: 'position', offset, wordings, isLit, question: { kind: 'consumer', node } };
     });

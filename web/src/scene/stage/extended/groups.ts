@@ -16,6 +16,7 @@ import { groupWords as words } from '../../../text/labels/group';
 import { stageWords } from '../../../text/labels/stage';
 import { transactionWords } from '../../../text/labels/transaction';
 import { isSelected } from '../../frame';
+import { processName } from '../../replica';
 import { FOCUSABLE, type Shape } from '../../shape';
 import { readNotes } from '../clients';
 import { type Note, notesOf, PRIORITY } from '../notes';
@@ -44,7 +45,7 @@ function memberNotes({ frame, partitions }: StagePlan, member: GroupView['member
   return [
     {
       part: 'member',
-      wordings: [node],
+      wordings: [processName(node)],
       look,
       startsLine: true,
       priority: MEMBER_PRIORITY,
