@@ -2,31 +2,43 @@
 // Reads the course for the page, which downloads it when a learner first opens it.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { Cast } from './cast.mjs';
+
+/** @import { Chapter, Level } from '../web/src/engine/course' */
+/** @typedef {Omit<Level, 'text' | 'asks'> & { names?: import('./cast.mjs').Names }} ListedLevel */
 
 const folder = new URL('../crates/scenario/', import.meta.url);
 
+/** @returns {(Omit<Chapter, 'levels'> & { levels: ListedLevel[] })[]} */
+const listedChapters = () => JSON.parse(readFileSync(new URL('course.json', folder), 'utf8'));
+
 /**
  * The chapters of `course.json`, with the text of each level.
- * @returns {import('../web/src/engine/course').Chapter[]}
+ * @returns {Chapter[]}
  */
 export function course() {
-  /** @type {import('../web/src/engine/course').Chapter[]} */
-  const chapters = JSON.parse(readFileSync(new URL('course.json', folder), 'utf8'));
-  return chapters.map((chapter) => ({
+  const casts = castsOfShippedStories();
+  return listedChapters().map((chapter) => ({
     ...chapter,
-    levels: chapter.levels.map(({ kind, name, title, why }) => {
-      const text = kind === 'search' ? null : storyText(name);
-      return { kind, name, title, text, asks: /^ask /m.test(text ?? ''), ...(why && { why }) };
+    levels: chapter.levels.map(({ kind, name, title, why, formerNames }) => {
+      const text = kind === 'search' ? null : (casts.get(name)?.story ?? storyText(`course/${name}`));
+      const asks = /^ask /m.test(text ?? '');
+      return { kind, name, title, text, asks, ...(why && { why }), ...(formerNames && { formerNames }) };
     }),
   }));
 }
 
+/** By the name of each level that plays a shipped story, not one of the course's own. */
+export function castsOfShippedStories() {
+  const levels = listedChapters().flatMap(({ levels }) => levels);
+  const shipped = levels.filter(({ name }) => existsSync(new URL(`stories/${name}.story`, folder)));
+  return new Map(shipped.map(({ name, names }) => [name, new Cast(storyText(`stories/${name}`), names)]));
+}
+
 /**
- * A story of the course's own, or else a shipped one, without its recorded output.
- * @param {string} name
+ * A story without its recorded output.
+ * @param {string} path
  */
-function storyText(name) {
-  const own = new URL(`course/${name}.story`, folder);
-  const file = existsSync(own) ? own : new URL(`stories/${name}.story`, folder);
-  return readFileSync(file, 'utf8').split(/(?<=\n)---\n/)[0] ?? '';
+function storyText(path) {
+  return readFileSync(new URL(`${path}.story`, folder), 'utf8').split(/(?<=\n)---\n/)[0] ?? '';
 }

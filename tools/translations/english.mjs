@@ -31,6 +31,7 @@ export function course() {
   if (!existsSync(join(root, 'crates/scenario/course.json'))) return [];
   return JSON.parse(read('crates/scenario/course.json')).flatMap(({ title, summary, keep, levels }) => [
     ...texts('chapters', [title, summary, ...keep, ...levels.map((level) => level.title)]),
+    ...texts('cast', ['producer', 'consumer', ...levels.flatMap(phrasesOf)]),
     ...levels.flatMap(({ name }) => {
       const own = `crates/scenario/course/${name}.story`;
       const shipped = `crates/scenario/stories/${name}.story`;
@@ -38,6 +39,12 @@ export function course() {
       return existsSync(join(root, shipped)) ? tasks(name, read(shipped)) : [];
     }),
   ]);
+}
+
+/** Both sides of each entry in a level's `names` that is a phrase. A numbered client needs no entry. */
+function phrasesOf({ names = {} }) {
+  const phrases = Object.entries(names).filter(([name]) => name.includes(' '));
+  return phrases.flat().filter((words) => !/-\d+$/.test(words));
 }
 
 /** Which of a command's quoted words are text. The others are conditions and story lines. */

@@ -10,6 +10,7 @@ import { root } from '../command.mjs';
 import { course } from '../course.mjs';
 import { messagesOfReels } from '../reels/reels.mjs';
 import { shippedStories } from '../shipped_stories.mjs';
+import { entriesWithCast } from './cast.mjs';
 import * as english from './english.mjs';
 import { fluentEntries } from './fluent.mjs';
 import { compiledFile, labelFiles } from './label_modules.mjs';
@@ -22,10 +23,11 @@ const LABEL_IMPORTS = `import { selects } from '/web/src/text/label_file.ts';
 export function translationOf(language) {
   const file = (name) => readJson(join(messages, language.code, `${name}.json`));
   const current = (name, texts) => entriesOf(name, texts, file(name)).filter(({ state }) => state === 'current');
-  const stories = [...current('stories', english.stories()), ...current('course', english.course())].map((entry) =>
+  const written = [...current('stories', english.stories()), ...current('course', english.course())].map((entry) =>
     // People also search by the English names of things.
     entry.context.endsWith(' keywords') ? { ...entry, translation: `${entry.translation} ${entry.english}` } : entry,
   );
+  const stories = [...written, ...entriesWithCast(written)];
   // Keyed by their English, these need no comparison with the engine: what has changed is not found.
   const lists = Object.entries(file('engine')).flatMap(([context, byEnglish]) =>
     Object.entries(byEnglish).flatMap(([english, translation]) =>

@@ -14,7 +14,7 @@ move "produce orders value=new" "Send a record" limit=1
 move "cut b3-b1" "Cut broker 3 off from broker 1" limit=1
 move "cut b3-b2" "Cut broker 3 off from broker 2" limit=1
 move "pause b3" "Freeze broker 3" limit=1
-goal "Broker 3 is out of the ISR" "orders-0 isr=1,2"
+goal "Broker 3 is out of the ISR" "orders-0 isr=1,2 and b3 state=running"
 goal never "No broker is ever fenced" "c1 FencedBrokerCount=1.."
 hint "Followers fetch only from the leader."
 hint "A follower that has every record is not behind, even if it has stopped fetching."

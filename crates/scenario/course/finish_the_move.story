@@ -1,26 +1,26 @@
 # A move ends only if its throttle is above the rate of writes, and the throttle stays until somebody removes it.
 cluster brokers=2
-topic clicks assignment=1
+topic orders assignment=1
 producer producer linger.ms=0
-produce clicks c{n} count=4 size=1MB
+produce orders value=order-{n} count=4 size=1MB
 settle
-reassign clicks-0 replicas=2 throttle=500KB/s
-produce clicks c{n} first=4 count=300 size=1MB rate=1
+reassign orders-0 replicas=2 throttle=500KB/s
+produce orders value=order-{n} first=4 count=300 size=1MB rate=1
 run 3s
 
 begin
 challenge "Finish the move to broker 2, and leave no throttle behind." "The partition is being copied with a throttle of 500 KB a second, while the producer writes 1 MB a second. Other topics need the network too, so the copying must stay throttled."
-move "reassign clicks-0 replicas=2 throttle=800KB/s" "Throttle at 800 KB/s" limit=1
-move "reassign clicks-0 replicas=2 throttle=2MB/s" "Throttle at 2 MB/s" limit=1
-move "reassign clicks-0 replicas=2 throttle=50MB/s" "Throttle at 50 MB/s" limit=1
-move "reassign verify clicks-0=2" "Verify the move"
-goal "Only broker 2 has the partition" "clicks-0 replicas=2"
+move "reassign orders-0 replicas=2 throttle=800KB/s" "Throttle at 800 KB/s" limit=1
+move "reassign orders-0 replicas=2 throttle=2MB/s" "Throttle at 2 MB/s" limit=1
+move "reassign orders-0 replicas=2 throttle=50MB/s" "Throttle at 50 MB/s" limit=1
+move "reassign verify orders-0=2" "Verify the move"
+goal "Only broker 2 has the partition" "orders-0 replicas=2"
 goal "No throttle is left" "b1 leader-throttle=none and b2 follower-throttle=none"
 goal never "The throttle never exceeds 5 MB a second" "b2 follower-throttle=5.1MB.."
 hint "The new replica has to copy the old records and all that arrive meanwhile."
 hint "Verifying removes the throttle, but only when the move is complete."
-solution "reassign clicks-0 replicas=2 throttle=2MB/s; run 10s; reassign verify clicks-0=2"
-trap "reassign clicks-0 replicas=2 throttle=800KB/s; run 10s; reassign verify clicks-0=2"
-trap "reassign verify clicks-0=2; reassign clicks-0 replicas=2 throttle=2MB/s"
-trap "reassign clicks-0 replicas=2 throttle=50MB/s; run 10s; reassign verify clicks-0=2"
+solution "reassign orders-0 replicas=2 throttle=2MB/s; run 10s; reassign verify orders-0=2"
+trap "reassign orders-0 replicas=2 throttle=800KB/s; run 10s; reassign verify orders-0=2"
+trap "reassign verify orders-0=2; reassign orders-0 replicas=2 throttle=2MB/s"
+trap "reassign orders-0 replicas=2 throttle=50MB/s; run 10s; reassign verify orders-0=2"
 closing "A move gains only what its throttle leaves after the new writes. When it is complete, kafka-reassign-partitions --verify removes the throttle; nothing else does."

@@ -5,23 +5,24 @@ producer producer
 produce orders value=old
 settle
 run 6s
-producer payments transactional.id=payments
+producer producer-2 transactional.id=producer-2
 consumer consumer isolation.level=read_committed
 consume orders-0
 run until consumer received=1
 settle
 
 begin
-challenge "Keep a committed record from the consumer, and break nothing." "The consumer uses read_committed. A second producer, payments, writes to the same partition in transactions. Let a second pass after each move." shortest=true
+challenge "Keep a committed record from the consumer, and break nothing." "The consumer uses read_committed. A second producer writes to the same partition in transactions. Let a second pass after each move." shortest=true
 move "produce orders value=new" "Send a plain record" limit=1
-move "transaction begin payments" "Begin a transaction" limit=1
-move "produce orders value=held from=payments" "Send a record in the transaction" limit=1
-move "transaction commit payments" "Commit the transaction" limit=1
+move "transaction begin producer-2" "Begin a transaction" limit=1
+move "produce orders value=held from=producer-2" "Send a record in the transaction" limit=1
+move "transaction commit producer-2" "Commit the transaction" limit=1
 goal "The plain record is acknowledged" "producer acknowledged=2.."
 goal "The consumer does not get it for 20 seconds" "producer acknowledged=2.. and consumer received=1" for=20s
 goal never "The consumer has not read it yet" "consumer received=2.."
+goal never "producer-2 gets no error" "not producer-2 exception=none"
 hint "A read_committed consumer stops at the first record of a transaction that is still open."
 hint "The transaction's record has to be in the log first. Wait a second before you send the plain one."
-solution "transaction begin payments; produce orders value=held from=payments; run 1s; produce orders value=new; run 22s"
-trap "produce orders value=new; run 1s; transaction begin payments; produce orders value=held from=payments"
+solution "transaction begin producer-2; produce orders value=held from=producer-2; run 1s; produce orders value=new; run 22s"
+trap "produce orders value=new; run 1s; transaction begin producer-2; produce orders value=held from=producer-2"
 closing "read_committed stops at the last stable offset, where the oldest open transaction begins. Every record behind it waits, whoever wrote it, until that transaction ends or times out."

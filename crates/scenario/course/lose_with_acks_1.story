@@ -14,6 +14,7 @@ move "isolate b1" "Isolate broker 1" limit=1
 move "isolate b2" "Isolate broker 2" limit=1
 goal "The producer is told that a new record is written" "producer acknowledged=2.."
 goal "Another leader goes on without it" "producer lost=1.."
+goal "No broker has crashed" "not b1 state=down"
 hint "With acks=1 the leader answers before any follower has the record."
 hint "The followers fetch within a millisecond, unless they cannot reach the leader."
 hint "Isolate the leader, send at once, and wait for the election."

@@ -2,11 +2,11 @@
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer producer linger.ms=0
-produce orders o{n} count=4 size=1MB
+produce orders value=order-{n} count=4 size=1MB
 settle
 stop b3
 run until b3 state=down
-produce orders o{n} first=4 count=3 size=1MB
+produce orders value=order-{n} first=4 count=3 size=1MB
 run 10s
 bandwidth b2 100KB/s only=disk
 bandwidth b3 500KB/s only=network

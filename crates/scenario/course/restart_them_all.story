@@ -14,6 +14,7 @@ settle
 begin
 challenge "Restart all three brokers without ever stopping writes." "Writes need two replicas in sync. Broker 3 runs, but a throttle keeps it from fetching."
 move "release-replica b3" "Lift the throttle of broker 3" limit=1
+move "crash b1" "Crash broker 1, to save time" limit=1
 move "stop b1" "Shut down broker 1"
 move "stop b2" "Shut down broker 2"
 move "stop b3" "Shut down broker 3"
@@ -24,7 +25,7 @@ goal "Broker 1 has been restarted" "b1 restarts=1.."
 goal "Broker 2 has been restarted" "b2 restarts=1.."
 goal "Broker 3 has been restarted" "b3 restarts=1.."
 goal "All three are in sync" "orders-0 isr-size=3"
-goal never "Never fewer than two are in sync" "orders-0 isr-size=0..1"
+goal never "Writes never stop" "orders-0 isr-size=0..1 or b1 state=down and orders-0 isr=1,2,3 or b1 state=down and orders-0 isr=1,2 or b1 state=down and orders-0 isr=1,3"
 hint "Look at the ISR, not at which brokers are running."
 hint "Let broker 3 catch up first. Then restart one broker at a time, and go on only when all three are in sync again."
 solution "release-replica b3; run 2s"
@@ -32,4 +33,5 @@ solution "stop b1; run 5s; start b1; run 10s"
 solution "stop b2; run 5s; start b2; run 10s"
 solution "stop b3; run 5s; start b3; run 10s"
 trap "stop b1; run 5s; start b1; run 5s; release-replica b3"
+trap "release-replica b3; run 2s; crash b1"
 closing "A broker that runs is not always a replica in sync. Before each step of a rolling restart, wait until UnderReplicatedPartitions is 0."

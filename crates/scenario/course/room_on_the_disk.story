@@ -3,7 +3,7 @@ cluster brokers=2 log.retention.check.interval.ms=1000 log.segment.delete.delay.
 topic orders assignment=1,2
 producer producer linger.ms=0
 capacity b1 b2 10MB
-produce orders o{n} count=2 size=1MB
+produce orders value=order-{n} count=2 size=1MB
 settle
 run 30s
 
@@ -19,7 +19,7 @@ goal "The log has at least 3 MB" "orders-0 size=3MB.."
 goal never "No disk is ever full" "b1 disk=full or b2 disk=full"
 hint "A disk needs room above retention.bytes, for what arrives between two checks."
 hint "Retention deletes only whole segments. How many does this log have?"
-ending "run 100ms; say test 'The producer writes 1 MB a second.' 'Here retention is checked every second.'; produce orders o{n} first=2 count=12 size=1MB rate=1; run 14s"
+ending "run 100ms; say test 'The producer writes 1 MB a second.' 'Here retention is checked every second.'; produce orders value=order-{n} first=2 count=12 size=1MB rate=1; run 14s"
 solution "config topic orders retention.bytes=3000000; config topic orders segment.bytes=1048576"
 trap "config topic orders retention.bytes=3000000"
 trap "config topic orders retention.bytes=10000000; config topic orders segment.bytes=1048576"

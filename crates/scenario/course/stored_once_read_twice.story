@@ -5,21 +5,22 @@ producer producer
 produce orders value=old
 settle
 run 6s
-consumer app group.id=billing auto.offset.reset=earliest session.timeout.ms=10000
-subscribe orders by=app
+consumer consumer group.id=billing auto.offset.reset=earliest session.timeout.ms=10000
+subscribe orders by=consumer
 settle
 run until billing.orders-0 saved=1
 
 begin
-challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer, app, commits its position to its group every 5 seconds. After a restart it needs up to 15 seconds to read again." shortest=true
+challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer commits its position to its group every 5 seconds. After a restart it needs up to 15 seconds to read again." shortest=true
 move "produce orders value=new" "Send a record" limit=1
-move "stop app" "Shut down the consumer" limit=1
-move "crash app" "Crash the consumer" limit=1
+move "stop consumer" "Shut down the consumer" limit=1
+move "crash consumer" "Crash the consumer" limit=1
 move "crash b1" "Crash broker 1" limit=1
-move "start app" "Start the consumer" limit=1
-goal "The application gets a record twice" "app duplicated=1.."
+move "start consumer" "Start the consumer" limit=1
+goal "The application gets a record twice" "consumer duplicated=1.."
+goal "No broker has crashed" "not b1 state=down"
 hint "After a restart, a consumer goes on from its group's committed offset."
 hint "Crash it after it has read the record, and before its next commit. Then start it, and wait for the group to take it in."
-solution "produce orders value=new; run 1s; crash app; start app; run 20s"
-trap "produce orders value=new; run 10s; crash app; start app"
+solution "produce orders value=new; run 1s; crash consumer; start consumer; run 20s"
+trap "produce orders value=new; run 10s; crash consumer; start consumer"
 closing "A committed record and a committed offset are two different things. What a consumer has read since its last commit comes again after a crash, whatever the producer does."

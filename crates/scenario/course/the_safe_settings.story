@@ -14,11 +14,12 @@ begin
 draw all disks
 challenge "Lose record B in spite of the safe settings." "It has three copies, and was written with acks=all and min.insync.replicas=2. Record A is older, and has been flushed to disk." shortest=true
 move "crash b1 b2 b3" "Crash all three processes" limit=1
+move "stop b1" "Shut down broker 1" limit=1
 move "lose-disk b1" "Destroy the disk of broker 1" limit=1
 move "power-loss b1" "Cut the power of broker 1" limit=1
 move "power-loss b2" "Cut the power of broker 2" limit=1
 move "power-loss b3" "Cut the power of broker 3" limit=1
-goal "An acknowledged record is lost" "producer lost=1.."
+goal "An acknowledged record is lost" "producer lost=1.." for=100ms
 goal never "Every broker keeps record A" "not b1.orders-0 contains=first"
 hint "Kafka acknowledges a record when it is in the memory of the in-sync replicas. It does not wait for their disks."
 hint "That memory belongs to the operating system. It survives the crash of a process, but not a power cut."

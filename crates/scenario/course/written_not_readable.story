@@ -16,7 +16,7 @@ move "pause b1" "Freeze broker 1" limit=1
 move "pause b2" "Freeze broker 2" limit=1
 move "pause b3" "Freeze broker 3" limit=1
 move "stop b3" "Shut down broker 3" limit=1
-goal "Brokers 1 and 2 have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new"
+goal "Brokers 1 and 2 run, and have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new and b1 state=running and b2 state=running"
 goal "The consumer does not get it for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
 goal never "The consumer has not read it yet" "consumer received=2.."
 hint "Consumers get a record when every in-sync replica has it."

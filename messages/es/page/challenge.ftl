@@ -73,6 +73,10 @@ notMet = No se cumple: «{ $goal }».
 earlier = A los { $seconds } s:
 # en: 85bed4cb
 nothingSent = No se ha enviado ningún registro nuevo.
+# en: faf36ff9
+leads = El broker { $broker } lidera { $partition }.
+# en: 7f06788c
+nobodyLeads = Nadie lidera { $partition }.
 # en: 22374e36
 aboutMove =
     .made = Tu jugada «{ $move }» lo ha impedido.

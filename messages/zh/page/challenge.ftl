@@ -73,6 +73,10 @@ notMet = 未达成：“{ $goal }”。
 earlier = 在 { $seconds } s 时：
 # en: 85bed4cb
 nothingSent = 还没有发送新记录。
+# en: faf36ff9
+leads = Broker { $broker } 是 { $partition } 的 Leader。
+# en: 7f06788c
+nobodyLeads = { $partition } 没有 Leader。
 # en: 22374e36
 aboutMove =
     .made = 你的操作“{ $move }”使它无法达成。

@@ -17,6 +17,8 @@ export interface GoalQuestion {
   n?: number;
   /** The answer about a record begins with the leader that wrote it, which matters where timing does. */
   withWriter?: boolean;
+  /** Says who leads without the terms that later chapters teach, such as the epoch. */
+  isPlain?: boolean;
   /** Keeps to what the answer says about this broker. */
   about?: number;
   /** Asks it so many seconds after a caption of the challenge's ending, and not where the try ends. */
@@ -38,6 +40,8 @@ export interface Level {
   asks: boolean;
   /** For each part of a challenge's goal: the questions whose answers say why it is not met. */
   why?: GoalQuestion[][];
+  /** By a name that a stored solution may have: what the challenge calls that topic or client now. */
+  formerNames?: Record<string, string>;
 }
 
 export interface Chapter {

@@ -5,7 +5,7 @@
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
-import { progressOf } from '../model/saved/progress';
+import { progressOf, withCurrentNames } from '../model/saved/progress';
 import type { Intent } from '../model/store/intent';
 import type { Store } from '../model/store/store';
 import { movesOn } from '../model/subjects/moves';
@@ -25,6 +25,7 @@ import { CoursePage, PROGRESS_LINK } from './course_page';
 import style from './learn.css?inline';
 import type { LessonContext, Notes } from './lesson_context';
 import { Questions } from './questions';
+import { uncoverBrokers } from './uncover';
 
 /** The storage key of a lesson's notes: the hints shown and the answers given. */
 const notesKey = (storyText: string) => `lesson ${fnv1aHash(storyText)}`;
@@ -206,7 +207,10 @@ export class Learn {
         this.#draw();
       },
       redraw: this.#draw,
-      progress: () => (this.#level ? progressOf(progress.all, this.#level.name) : null),
+      progress: () => {
+        const level = this.#level;
+        return level ? withCurrentNames(progressOf(progress.all, level.name), level.formerNames) : null;
+      },
       recordProgress: (change) => this.#level && progress.record(this.#level.name, change),
       goalQuestions: () => this.#level?.why ?? null,
       dispatch: (name, detail) =>
@@ -277,7 +281,10 @@ export class Learn {
     // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its
     // page.
     const news = container.querySelector<HTMLElement>('[data-news]');
-    if (news?.dataset.news !== this.#lastNewsKey && this.#isFullPage) news?.scrollIntoView({ block: 'nearest' });
+    if (news && news.dataset.news !== this.#lastNewsKey && this.#isFullPage) {
+      news.scrollIntoView({ block: 'nearest' });
+      if (news.matches('.outcome')) uncoverBrokers(this.#root);
+    }
     this.#lastNewsKey = news?.dataset.news;
   };
 

@@ -36,7 +36,7 @@ export function reasonFor(run: Run, at: Place, { parts }: Verdict, questions: Go
   const wanted = questions?.[goal] ?? [];
   const place = placeOf(run, at, wanted[0]?.during);
   const reason: Reason = { goal, sentences: [], question: null, place };
-  for (const { during, about, withWriter, steps = MAX_STEPS, lines, ...fields } of wanted) {
+  for (const { during, about, withWriter, isPlain, steps = MAX_STEPS, lines, ...fields } of wanted) {
     if (fields.kind === 'made' || fields.kind === 'unmade') {
       reason.sentences.push(...aboutMoves(run, place, fields.kind, lines));
       continue;
@@ -44,7 +44,9 @@ export function reasonFor(run: Run, at: Place, { parts }: Verdict, questions: Go
     const question = completed(run, place, fields);
     if (question === null) return { ...reason, sentences: [words.nothingSent] };
     const answer = run.session.answerAt(place.position, question);
-    const said = summaryOf(answer?.chain ?? [], about, withWriter).slice(0, steps);
+    const said = summaryOf(answer?.chain ?? [], about, withWriter)
+      .slice(0, steps)
+      .map(isPlain ? sayPlainly : say);
     if (answer === null || said.length === 0) continue;
     // The answer about a record calls it "it", so the question is needed too.
     reason.sentences.push(...(question.kind === 'loss' ? [say(answer.title)] : []), ...said);
@@ -70,10 +72,16 @@ function completed(run: Run, { position }: Place, question: GoalQuestion): Quest
 }
 
 /** The steps of an answer without its details. With `about`, the first step and then those about that broker. */
-function summaryOf(chain: readonly Step[], about: number | undefined, withWriter = false): string[] {
+function summaryOf(chain: readonly Step[], about: number | undefined, withWriter = false): Message[] {
   const messages = messagesOf(chain).filter(({ id }) => !PREAMBLES.has(id) && (withWriter || id !== 'why-stored-by'));
   const isAbout = ({ args }: Message) => about === undefined || args?.broker === about || args?.node === `b${about}`;
-  return messages.filter((message, index) => index === 0 || (!DETAILS.has(message.id) && isAbout(message))).map(say);
+  return messages.filter((message, index) => index === 0 || (!DETAILS.has(message.id) && isAbout(message)));
+}
+
+function sayPlainly(message: Message): string {
+  const partition = String(message.args?.partition);
+  if (message.id === 'why-leads') return words.leads({ broker: Number(message.args?.broker), partition });
+  return ['why-no-leader', 'why-no-candidates'].includes(message.id) ? words.nobodyLeads({ partition }) : say(message);
 }
 
 /** The messages of a chain and its branches, in order. A step of several sentences gives each by itself. */

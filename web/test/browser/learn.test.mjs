@@ -165,6 +165,17 @@ test('a move is made on the stage, and a miss is explained, watched slowly and f
     await playUntil(page, verdict(page));
   }));
 
+test('on a phone a long reason covers no broker', () =>
+  visit(phone, '?learn=restart_them_all', async (page) => {
+    await levelShown(page, 'restart_them_all');
+    await pressAll(page, ['Lift the throttle of broker 3', 'Let it run']);
+    await playUntil(page, page.locator('.reason'));
+    const first = await page.locator('.st-row').first().boundingBox();
+    const last = await page.locator('.st-row').last().boundingBox();
+    const controls = await page.locator('.lesson .play').boundingBox();
+    assert.ok(first && last && controls && first.y >= 0 && last.y + last.height <= controls.y);
+  }));
+
 test('an open question hides the countdown that would answer it', () =>
   visit(desktop, '?learn=when_the_leader_dies', async (page) => {
     await levelShown(page, 'when_the_leader_dies');

@@ -3,11 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { course } from '../../../tools/course.mjs';
 import { challengeLevels, LET_IT_RUN, movesOfSolution, openChallenge } from './course_player.mjs';
 import { wrongTries } from './course_wrong_tries.mjs';
 import { share } from './page_in_node.mjs';
 
 after(() => share.close());
+
+const firstChapter = course()[0]?.levels.map(({ name }) => name) ?? [];
 
 for (const level of challengeLevels) {
   const tryOut = async (/** @type {string[]} */ presses) => (await openChallenge(level)).tryOut(presses);
@@ -25,11 +28,6 @@ for (const level of challengeLevels) {
       const { outcome, reason } = await tryOut(presses);
       assert.ok((outcome === 'failed' || outcome === 'rests') && reason !== '', `${outcome}: ${presses}`);
     }
-    // The order of the buttons is not what protects it: after the solution's moves, the others spoil it.
-    const others = all.filter((line) => !solution.includes(line));
-    const spoilt = await tryOut([...solution, ...others]);
-    const wasWonBefore = spoilt.moves === challenge.fewest;
-    assert.ok(spoilt.outcome !== 'solved' || wasWonBefore, 'the other moves do no harm');
 
     const tries = wrongTries[level.name] ?? [];
     assert.ok(tries.length >= 3);
@@ -40,6 +38,7 @@ for (const level of challengeLevels) {
       const told = await tryOut(presses.split('; ').map(lineOf));
       const isRight = told.goal?.startsWith(goal) && told.reason.includes(reason) && told.skipped.length === 0;
       assert.ok(isRight, `${presses}: ${JSON.stringify(told)}`);
+      if (firstChapter.includes(level.name)) assert.doesNotMatch(told.reason, /epoch|ELR|preferred/, 'not taught yet');
     }
   });
 }

@@ -9,10 +9,10 @@ import { startEngine } from './shipped.mjs';
 const SEND = 'produce orders value=new';
 const BOTH_STOP = 'stop b2; stop b3; run 5s';
 const ISOLATED_WRITE = `isolate b1; ${SEND}`;
-const HELD_BACK = `transaction begin payments; produce orders value=held from=payments; run 1s; ${SEND}; run 22s
+const HELD_BACK = `transaction begin producer-2; produce orders value=held from=producer-2; run 1s; ${SEND}; run 22s
   expect consumer received=1; expect orders-0 last-stable-offset=1 hw=3`;
 const FOUR_COPIES = 'reassign orders-0 replicas=1,2,3,4; config topic orders min.insync.replicas=3; run 3s';
-const FASTER = 'reassign clicks-0 replicas=2 throttle=2MB/s';
+const FASTER = 'reassign orders-0 replicas=2 throttle=2MB/s';
 
 /**
  * Words of the closing text, the story lines that prove them, and perhaps a change to the set-up.
@@ -106,11 +106,12 @@ const claims = {
   stored_once_read_twice: [
     [
       'comes again after a crash',
-      `${SEND}; run 1s; crash app; start app; run 20s; expect app duplicated=1; expect orders-0 log=old,new`,
+      `${SEND}; run 1s; crash consumer; start consumer; run 20s
+      expect consumer duplicated=1; expect orders-0 log=old,new`,
     ],
   ],
   held_by_a_stranger: [
-    ['until that transaction ends', `${HELD_BACK}; transaction commit payments; run 2s; expect consumer received=3`],
+    ['until that transaction ends', `${HELD_BACK}; transaction commit producer-2; run 2s; expect consumer received=3`],
     ['or times out', `${HELD_BACK}; run 60s; expect consumer received=2`],
   ],
   restart_them_all: [
@@ -148,10 +149,10 @@ const claims = {
     ],
   ],
   finish_the_move: [
-    ['what its throttle leaves', 'reassign clicks-0 replicas=2 throttle=800KB/s; run 60s; expect clicks-0 adding=2'],
+    ['what its throttle leaves', 'reassign orders-0 replicas=2 throttle=800KB/s; run 60s; expect orders-0 adding=2'],
     [
       'removes the throttle',
-      `${FASTER}; run 60s; expect clicks-0 replicas=2; expect b2 follower-throttle=2MB; reassign verify clicks-0=2
+      `${FASTER}; run 60s; expect orders-0 replicas=2; expect b2 follower-throttle=2MB; reassign verify orders-0=2
       run 1s; expect b2 follower-throttle=none`,
     ],
   ],
@@ -159,7 +160,7 @@ const claims = {
     [
       'the least that a partition keeps',
       `config topic orders retention.bytes=3000000 segment.bytes=1048576; run 100ms
-      produce orders o{n} first=2 count=12 size=1MB rate=1; run until b1 disk-used=4.5MB..; run 20s
+      produce orders value=order-{n} first=2 count=12 size=1MB rate=1; run until b1 disk-used=4.5MB..; run 20s
       expect orders-0 size=3MB..5MB`,
     ],
   ],

@@ -18,7 +18,7 @@ export const LET_IT_RUN = 'let it run';
  * @param {Level} level
  * @param {{ text: string, moves: number }[]} solutions those that the learner has stored
  */
-export async function openChallenge({ name, title, text, why }, solutions = []) {
+export async function openChallenge({ name, title, text, why, formerNames }, solutions = []) {
   const page = new Page();
   const { store } = page;
   store.set({ reducedMotion: true });
@@ -26,7 +26,7 @@ export async function openChallenge({ name, title, text, why }, solutions = []) 
   const context = {
     store,
     notes: { hints: 0, answers: {} },
-    progress: () => ({ done: solutions.length > 0, solutions, answers: {} }),
+    progress: () => share.withCurrentNames({ done: solutions.length > 0, solutions, answers: {} }, formerNames),
     goalQuestions: () => why ?? null,
     saveNotes() {},
     redraw() {},

@@ -64,6 +64,7 @@ export const wrongTries = {
   ],
   lose_with_acks_1: [
     ['Send a record; wait 100ms; Crash broker 1', 'Another leader', 'logs of brokers 1, 2, 3'],
+    ['Isolate broker 1; Send a record; wait 1s; Crash broker 1', 'No broker has', '“Crash broker 1”'],
     ['Isolate broker 2; Send a record', 'Another leader', 'logs of brokers 1, 3'],
     ['Crash broker 1; Send a record', 'Another leader', 'Broker 2 wrote it as leader'],
   ],
@@ -104,6 +105,11 @@ export const wrongTries = {
   the_safe_settings: [
     ['Crash all three processes', 'An acknowledged', 'logs of brokers 1, 2, 3'],
     ['Cut the power of broker 1; Cut the power of broker 2', 'An acknowledged', 'log of broker 3'],
+    [
+      'Shut down broker 1; run; Cut the power of broker 1; Cut the power of broker 2; Cut the power of broker 3',
+      'An acknowledged',
+      'log of broker 1',
+    ],
     ['Destroy the disk of broker 1', 'Every broker keeps', '“Destroy the disk of broker 1”'],
   ],
   twice_in_the_log: [
@@ -133,6 +139,7 @@ export const wrongTries = {
     ['Send a record; wait 1s; Crash the consumer', 'The application', 'The group has no members'],
   ],
   held_by_a_stranger: [
+    ['Commit the transaction', 'producer-2 gets', '“Commit the transaction”'],
     [
       'Send a plain record; wait 1s; Begin a transaction; Send a record in the transaction',
       'The consumer has not',
@@ -150,8 +157,13 @@ export const wrongTries = {
     ],
   ],
   restart_them_all: [
-    ['Shut down broker 1', 'Never fewer', '(2) has 1 member'],
-    ['Lift the throttle of broker 3; run; Shut down broker 1; Shut down broker 2', 'Never fewer', '(3) has 1 member'],
+    ['Shut down broker 1', 'Writes never stop', '(2) has 1 member'],
+    ['Lift the throttle of broker 3; run; Crash broker 1, to save time', 'Writes never stop', '“Crash broker 1, to'],
+    [
+      'Lift the throttle of broker 3; run; Shut down broker 1; Shut down broker 2',
+      'Writes never stop',
+      '(3) has 1 member',
+    ],
     [
       'Lift the throttle of broker 3; run; Shut down broker 1; run; Start broker 1',
       'Broker 2 has',

@@ -67,7 +67,7 @@ for (const file of readdirSync(WORK_FOLDER)) {
         const { play } = await openChallenge(level, [solution]);
         if (play.ownSolution === undefined) outdated.push(name);
         else {
-          const session = engine.open(level.text ?? '', solution.text);
+          const session = engine.open(level.text ?? '', play.ownSolution);
           const verdict = session.judge(session.timeline(0).end.position);
           assert.deepEqual([name, verdict?.solvedAt !== null, verdict?.moves], [name, true, solution.moves]);
           session.free();

@@ -43,6 +43,8 @@ export const challengeWords = labelFile('challenge', {
   notMet: ($: { goal: Value }) => (text`Not met: “${$.goal}”.`),
   earlier: ($: { seconds: Value }) => (text`At ${$.seconds} s:`),
   nothingSent: "No new record has been sent.",
+  leads: ($: { broker: Value; partition: Value }) => (text`Broker ${$.broker} leads ${$.partition}.`),
+  nobodyLeads: ($: { partition: Value }) => (text`Nobody leads ${$.partition}.`),
   aboutMove: ($: { move: Value }) => ({
     made: text`Your move “${$.move}” has ruled that out.`,
     unmade: text`You have not made the move “${$.move}”.`,

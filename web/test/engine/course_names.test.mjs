@@ -1,0 +1,93 @@
+// @ts-check
+// Every level of the course has the same cast, and one that plays a shipped story still tells that story.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { castsOfShippedStories, course } from '../../../tools/course.mjs';
+import { entriesWithCast } from '../../../tools/translations/cast.mjs';
+import { course as courseTexts, stories as storyTexts } from '../../../tools/translations/english.mjs';
+import { entriesOf, languages, readJson } from '../../../tools/translations/languages.mjs';
+import { emptyViewport, startEngine } from './shipped.mjs';
+
+/** @import { Board } from '../../src/engine/view' */
+
+const engine = startEngine();
+const casts = castsOfShippedStories();
+const levels = course().flatMap(({ levels }) => levels);
+const viewport = { ...emptyViewport, paginationThreshold: 100, records: 50 };
+
+/** `admin` sends raw requests, and `producer-acks-all` is the engine's name for the producer with another acks. */
+const CAST = {
+  topic: /^(orders|payments|__\w+)$/,
+  producer: /^(producer(-\d|-acks-all)?|admin)$/,
+  consumer: /^consumer(-\d)?$/,
+  group: /^billing$/,
+  record: /^[A-Z]{1,2}$/,
+};
+
+/** @param {Board} board */
+const recordNames = ({ partitions }) =>
+  partitions.flatMap(({ replicas }) => replicas.flatMap(({ records }) => records.flatMap(({ name }) => name ?? [])));
+
+/** The board at each caption and at the end, which in a challenge is that of its solution. @param {string} text */
+function boardsOf(text) {
+  const session = engine.open(text);
+  const solution = session.challenge()?.solution;
+  if (solution) session.act(session.timeline(0).end.position, solution);
+  const { captions, end } = session.timeline(0);
+  const open = session.board(end.position, viewport).partitions.map(({ name }) => name);
+  const boards = [...captions.map((caption) => caption.stop ?? caption), end].map(({ position }) =>
+    session.board(position, { ...viewport, open }),
+  );
+  session.free();
+  return boards;
+}
+
+for (const { name, text } of levels) {
+  if (text === null) continue;
+  test(`${name} has only the names of the cast`, () => {
+    const boards = boardsOf(text);
+    assert.ok(boards.flatMap(recordNames).length > 0);
+    for (const board of boards) {
+      const names = {
+        topic: board.topics.map(({ name }) => name),
+        producer: [...board.producers, ...(board.rawClients ?? [])].map(({ node }) => node),
+        consumer: board.consumers.map(({ node }) => node),
+        group: (board.groups ?? []).map(({ name }) => name),
+        record: recordNames(board),
+      };
+      for (const [role, pattern] of Object.entries(CAST))
+        for (const found of Reflect.get(names, role)) assert.match(found, pattern, `a ${role} is called ${found}`);
+    }
+
+    const cast = casts.get(name);
+    if (cast === undefined) return;
+    assert.doesNotThrow(() => engine.checkStory(text));
+    const shipped = boardsOf(engine.storyText(name));
+    assert.equal(boards.length, shipped.length);
+    for (const [index, board] of boards.entries()) {
+      const original = shipped[index] ?? assert.fail();
+      assert.equal(board.position, original.position, 'the run takes other steps');
+      // A caption that names a record means the one that the stage shows with this letter.
+      const letters = recordNames(board);
+      for (const [place, key] of recordNames(original).entries())
+        if (cast.isInCaption(key)) assert.equal(letters[place], cast.letters.get(key), key);
+    }
+  });
+}
+
+for (const { code } of languages()) {
+  test(`${code}: what the cast changes in a sentence, it changes in the translation`, () => {
+    const written = Object.entries({ stories: storyTexts(), course: courseTexts() })
+      .flatMap(([file, texts]) => entriesOf(file, texts, readJson(`messages/${code}/${file}.json`)))
+      .filter(({ state }) => state === 'current');
+    const originals = new Set(written.map(({ context, translation }) => `${context} ${translation}`));
+    const shippedEnglish = new Set(written.map((entry) => entry.english));
+    const derived = entriesWithCast(written).filter((entry) => !shippedEnglish.has(entry.english));
+    assert.ok(derived.length > 0);
+    for (const { context, english, translation } of derived) {
+      assert.ok(levels.find(({ name }) => name === context)?.text?.includes(english), `${context} lacks ${english}`);
+      assert.ok(!originals.has(`${context} ${translation}`), `${translation} keeps the story's names`);
+    }
+  });
+}
