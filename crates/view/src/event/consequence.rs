@@ -141,9 +141,10 @@ pub struct Reader {
 /// broker leads, no log loses records and no topic is deleted.
 #[derive(Clone, Debug, Default)]
 struct CommittedBatches {
-    /// Where they were found committed, and there the number of losses and deleted partitions, and the acting leaders.
+    /// Where they were found committed, and the two facts below as they were there.
     position: Position,
-    losses: usize,
+    /// How often a log had lost records, plus the number of deleted partitions.
+    losses_and_deletions: usize,
     leaders: Vec<(TopicPartition, Option<(BrokerId, LeaderEpoch)>)>,
     /// For each producer, the index of its first batch that has to be checked.
     first_to_check: Map<ClientId, usize>,
@@ -157,11 +158,12 @@ impl CommittedBatches {
         let leader_of = |id| ledger.acting_leader(id).map(|(broker, replica)| (broker, replica.leader_epoch));
         let leaders = Vec::from_iter(world.truth.partitions.keys().map(|id| (*id, leader_of(*id))));
         let deletions = world.truth.partitions.values().filter(|it| it.deleted_at.is_some()).count();
-        let losses = world.truth.losses.len() + deletions;
-        if cluster.steps < self.position || losses != self.losses || leaders != self.leaders {
+        let losses_and_deletions = world.truth.losses.len() + deletions;
+        if cluster.steps < self.position || losses_and_deletions != self.losses_and_deletions || leaders != self.leaders
+        {
             self.first_to_check = Map::new();
         }
-        (self.position, self.losses, self.leaders) = (cluster.steps, losses, leaders);
+        (self.position, self.losses_and_deletions, self.leaders) = (cluster.steps, losses_and_deletions, leaders);
     }
 }
 
