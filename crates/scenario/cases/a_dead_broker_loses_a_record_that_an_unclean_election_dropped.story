@@ -1,15 +1,22 @@
-# An unclean election loses a record. The broker that still has it loses its disk after the exemption has ended.
+# An unclean election loses an acknowledged record. The broker that still has it loses its disk after the exemption has ended.
 # Source: PartitionChangeBuilder.electLeader.
 cluster brokers=2
-topic t assignment=1,2 unclean.leader.election.enable=true
-hold-replica b2 t-0
-run until t-0 isr=1
-produce t old
-run 6s
+topic t assignment=1,2
+request produce b1 t-0 value=kept
+settle
+stop b2
+settle
+request produce b1 t-0 value=old as=dropped
+settle
+expect dropped error=NONE
 crash b1
-run until t-0 leader=2 max=10min
-produce t new
+run until t-0 leader=none
+start b2
+run until b2 state=running
+elect unclean t-0
+run until b2.t-0 role=leader
+request produce b2 t-0 value=new
 run 20s
 lose-disk b1
 run 1s
-expect b2.t-0@0 value=new
+expect b2.t-0 log=kept,new

@@ -1,29 +1,42 @@
 # A leader drops the epochs of deleted records, so a returning replica keeps a divergent tail below the leader's log start.
-# If it leads before it has learnt that log start, the others truncate committed records, which were deleted anyway.
+# If it leads before it has learnt that log start, a follower that has not learnt it either replaces committed records.
 # Source: LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
-cluster brokers=3 replica.fetch.wait.max.ms=10000
+# Lab: replica.lag.time.max.ms=120000
+cluster brokers=3
 topic t assignment=1,2,3
 hold b2>b1:fetch
 hold b3>b1:fetch
-run 11s
+run 1s
 request produce b1 t-0 value=old acks=1
 run 1s
-request produce b1 t-0 value=older acks=1
-run 1s
 crash b1
-release all
 run until t-0 leader=2
-settle
-request produce b2 t-0 value=new
-run 1s
-hold b2>b3:fetch
-request delete-records b2 t-0 before=1
-run 100ms
-start b1
-run until t-0 isr=1,2,3
-crash b2
 release all
+settle
+request produce b2 t-0 value=new as=committed
+settle
+expect committed error=NONE
+hold b1>b2:fetch
+start b1
+run until b1 state=running
+hold b3>b2:fetch
+run 1s
+request delete-records b2 t-0 before=1 timeout=1s
+run 2s
+# Broker 1 joins the ISR by a fetch at the leader's log start, and gets no response.
+hold b2>b1:fetch
+release b1>b2:fetch
+run until t-0 isr=1,2,3
+hold b3>b1:fetch
+crash b2
 run until t-0 leader=1
-run 5s
+run 1s
+expect b3.t-0@0 value=new
+step b3>b1:fetch
+run 1s
+expect t-0 isr=1,3
+expect b3.t-0 leo=0
+release b3>b1:fetch
+run 2s
 expect b1.t-0@0 value=old
 expect b3.t-0@0 value=old

@@ -39,8 +39,8 @@ pub fn was_ever_exempt(world: &World, partition: TopicPartition) -> bool {
 }
 
 /// Whether a missing record was lost during an exemption that has ended. One that outlived the exemption was on every
-/// member of the ISR then, so it can only be missing after a later loss. What a broker that was down with a diverged log
-/// loses afterwards says nothing about that.
+/// member of the ISR then, so it can only be missing after a later loss. A broker that was down then may still have had
+/// a lost record in its divergent tail, so the loss of that tail does not count.
 pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: Offset, epoch: LeaderEpoch) -> bool {
     let Some(tracked) = world.truth.partitions.get(&partition) else { return false };
     tracked.recovery.is_some_and(|recovery| {
@@ -50,7 +50,7 @@ pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: O
         let is_later_loss = |loss: &Arc<Loss>| {
             loss.partition == partition
                 && loss.step > recovery.step
-                && !tracked.diverged.contains(&loss.broker)
+                && tracked.diverged.get(&loss.broker).is_none_or(|tail| offset < *tail)
                 && loss.batches.iter().any(holds_it)
         };
         epoch <= recovery.leader_epoch && !world.truth.losses.iter().any(is_later_loss)

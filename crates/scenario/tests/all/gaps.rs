@@ -5,12 +5,21 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::offset::Offset;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use simulation::exemption::{is_exempt, was_ever_exempt};
+use simulation::ground_truth::PartitionTruth;
 use simulation::ground_truth::gaps::Gaps;
 use simulation::group::members_of;
+use simulation::invariant::check_all;
+use simulation::world::World;
+
+const DIVERGENT_TAIL: &str = "scenario/cases/a_leader_is_elected_with_a_divergent_tail_among_deleted_records";
+const REUSED_OFFSETS: &str = "scenario/cases/a_follower_that_truncated_deleted_records_leads_and_reuses_their_offsets";
 
 /// Runs a story with `more_lines` appended. `name` is its path below `crates/`, without the extension.
 fn run_story_file(name: &str, more_lines: &str) -> Runner {
@@ -19,11 +28,20 @@ fn run_story_file(name: &str, more_lines: &str) -> Runner {
     run(&Story::parse(&text).unwrap()).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
+/// The invariants that a world violates once the ground truth of t-0 has been changed.
+fn violated_with(world: &World, change: impl FnOnce(&mut PartitionTruth)) -> Vec<&'static str> {
+    let (mut world, partition) = (world.clone(), world.cluster.partition_named("t", 0).unwrap());
+    change(Arc::make_mut(Arc::make_mut(&mut world.truth.partitions).get_mut(&partition).unwrap()));
+    Vec::from_iter(check_all(&world).iter().map(|violation| violation.invariant))
+}
+
 #[test]
 fn each_gap_is_reached_by_its_story_and_is_not_reported() {
     // Whether a partition has hit the gap that the story stands for.
     type IsOpen = fn(Gaps) -> bool;
-    let stories: [(&str, IsOpen); 13] = [
+    let stories: [(&str, IsOpen); 15] = [
+        (DIVERGENT_TAIL, |gaps| gaps.divergent_deleted_tail),
+        (REUSED_OFFSETS, |gaps| gaps.divergent_deleted_tail),
         ("scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| gaps.stale_log_start),
         ("scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log", |gaps| gaps.reused_offsets),
         ("scenario/cases/reused_offsets_leave_two_members_with_one_partition", |gaps| gaps.reused_offsets),
@@ -80,6 +98,56 @@ fn a_dead_replica_with_another_log_is_an_exemption_only_while_it_returns() {
     states.dedup();
     assert_eq!(states, [false, true, false, true, false]);
     assert_eq!(history.check(), []);
+}
+
+#[test]
+fn a_divergent_tail_among_deleted_records_is_an_exemption_from_the_election_until_the_followers_agree() {
+    let mut history = run_story_file(DIVERGENT_TAIL, "").history;
+    let partition = history.world().cluster.partition_named("t", 0).unwrap();
+    let (mut states, mut excused) = (Vec::new(), Vec::new());
+    history.each_step(0, history.end(), &mut |_, world| {
+        states.push(is_exempt(world, partition));
+        if is_exempt(world, partition) {
+            assert_eq!(world.cluster.registration(partition).unwrap().leader_epoch.0, 2);
+            excused.extend(violated_with(world, |tracked| tracked.gaps = Gaps::default()));
+        }
+    });
+    states.dedup();
+    excused.dedup();
+    assert_eq!((states, excused), (vec![false, true, false], vec!["I-13"]));
+}
+
+#[test]
+fn records_are_out_of_order_only_if_their_leader_had_deleted_the_later_one_and_knew_no_sequence() {
+    let history = run_story_file("scenario/cases/a_retry_is_written_after_a_later_record_that_was_deleted", "").history;
+    let with_log_start = |offset| {
+        violated_with(history.world(), |tracked| tracked.unchecked_sequences[0].log_start_offset = Offset(offset))
+    };
+    // The later record is at offset 0.
+    assert_eq!((with_log_start(1), with_log_start(0)), (vec![], vec!["I-24"]));
+    assert_eq!(violated_with(history.world(), |tracked| tracked.unchecked_sequences.clear()), ["I-24"]);
+}
+
+#[test]
+fn a_leader_that_knows_a_deleted_producer_is_not_excused_for_its_order() {
+    let story = "cluster brokers=1\ntopic t assignment=1\nproduce t a\nsettle\n\
+                 request delete-records b1 t-0 before=1\nsettle\nproduce t b\nsettle\nexpect b1.t-0 log-start=1 leo=2";
+    let history = run(&Story::parse(story).unwrap()).unwrap().history;
+    assert!(history.world().truth.partitions.values().all(|tracked| tracked.unchecked_sequences.is_empty()));
+}
+
+#[test]
+fn a_dead_brokers_loss_is_disregarded_only_for_its_divergent_tail() {
+    let name = "scenario/cases/a_dead_broker_loses_a_record_that_an_unclean_election_dropped";
+    let mut world = run_story_file(name, "").history.world().clone();
+    assert_eq!(check_all(&world), []);
+    // The leader loses offset 0, which outlived the exemption, and no loss of its own is recorded.
+    let partition = world.cluster.partition_named("t", 0).unwrap();
+    let slot = Arc::make_mut(world.cluster.slots.get_mut(&NodeId::Broker(BrokerId(2))).unwrap());
+    let disk = Arc::make_mut(&mut slot.disk);
+    disk.log_mut(partition).unwrap().truncate_to(Offset::ZERO, i64::MIN);
+    let is_about_it = |facts: &[(&str, i64)]| facts.contains(&("offset", 0));
+    assert!(check_all(&world).iter().any(|found| found.invariant == "I-20" && is_about_it(&found.facts)));
 }
 
 #[test]

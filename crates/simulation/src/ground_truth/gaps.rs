@@ -2,6 +2,9 @@
 //! Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder` and
 //! `updates.rs` detect them.
 
+use replication::base::epoch::LeaderEpoch;
+use replication::base::offset::Offset;
+
 /// Which of these situations have arisen for one partition since it was last healthy: in sync, with no log that differs
 /// from the leader's.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -38,6 +41,21 @@ pub struct Gaps {
     /// checkpoint. It restarts with the old log start, and with an equal high watermark, above all that is committed.
     /// Source: observed on 4.3.1; LogLoader.load, LogManager.truncateTo.
     pub stale_log_start: bool,
+    /// Every committed record was deleted, and a replica that has another record in place of the last became leader.
+    /// Its predecessor had dropped the epochs that would have revealed the divergence. The followers now truncate below
+    /// the highest high watermark. Source: observed on 4.3.1; LeaderEpochFileCache.endOffsetFor.
+    pub divergent_deleted_tail: bool,
+}
+
+/// A leader accepted a batch without any state of its producer, after records had been deleted. It takes any sequence
+/// then, so the batch may be older than a deleted one. This begins no exemption, and excuses only that order (I-24).
+/// Source: observed on 4.3.1; ProducerStateManager.truncateAndReload, ProducerAppendInfo.checkSequence.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct UncheckedSequence {
+    pub base_offset: Offset,
+    pub leader_epoch: LeaderEpoch,
+    /// The leader's log start offset at the append.
+    pub log_start_offset: Offset,
 }
 
 impl Gaps {

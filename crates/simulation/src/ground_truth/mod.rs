@@ -35,7 +35,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
-use self::gaps::Gaps;
+use self::gaps::{Gaps, UncheckedSequence};
 use self::group::GroupTruth;
 pub use self::risk::Recovery;
 use self::throttle::ThrottledResponse;
@@ -191,6 +191,8 @@ pub struct PartitionTruth {
     /// The highest high watermark that any leader has reached. An unclean election lowers it to the new leader's log
     /// end.
     pub true_high_watermark: Offset,
+    /// The offset and leader epoch of the record that was committed last.
+    pub last_committed: Option<(Offset, LeaderEpoch)>,
     /// Each leader epoch that the controller wrote, oldest first.
     pub leaderships: Vec<Leadership>,
     /// Failures since the ISR was last full and caught up.
@@ -216,12 +218,14 @@ pub struct PartitionTruth {
     /// The situations in which Kafka itself can lose committed records that have arisen since the partition was last
     /// healthy.
     pub gaps: Gaps,
+    pub unchecked_sequences: Vec<UncheckedSequence>,
     /// The leader's state when the latest exemption ended.
     pub recovery: Option<Recovery>,
     /// Brokers whose checkpoint was above the high watermark at that recovery, and has not been written since.
     pub stale_checkpoints: Set<BrokerId>,
     /// Brokers that were down at a recovery with a log that differs from the leader's, and have not loaded it since.
-    pub diverged: Set<BrokerId>,
+    /// Each has the first offset that differed.
+    pub diverged: Map<BrokerId, Offset>,
     /// Whether one of them has loaded that log since the partition was last healthy.
     pub diverged_replica_returned: bool,
     /// Below this offset, batches may have been written over lost ones (`Gaps::reused_offsets`).

@@ -4,6 +4,7 @@
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::BrokerId;
 use replication::base::offset::Offset;
+use replication::log::log::Log;
 
 use super::gaps::Gaps;
 use super::{Election, PartitionTruth};
@@ -41,6 +42,15 @@ impl PartitionTruth {
         self.recovery.is_some()
             && checkpoint == Some(&replica.log_start_offset)
             && replica.log_start_offset > self.true_high_watermark
+    }
+
+    /// Whether a new leader has a record of an older epoch in place of the last committed one, which has been deleted.
+    pub(crate) fn has_divergent_deleted_tail(&self, log: &Log, leader: &Replica) -> bool {
+        self.last_committed.is_some_and(|(offset, epoch)| {
+            offset < self.deleted_below
+                && epoch < leader.leader_epoch
+                && log.batch_at(offset).is_some_and(|batch| batch.leader_epoch < epoch)
+        })
     }
 
     /// Whether the guarantee of acks=all is suspended now.

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
@@ -16,7 +17,7 @@ use replication::message::Envelope;
 use replication::message::alter_partition::AlterPartitionRequest;
 
 use crate::cluster::StepTime;
-use crate::ground_truth::gaps::Gaps;
+use crate::ground_truth::gaps::{Gaps, UncheckedSequence};
 use crate::ground_truth::{
     Append, BatchTruth, Election, FailureCount, FinalResult, GroundTruth, Leadership, Outcome, PartitionTruth,
     RecordTruth, Sender,
@@ -76,6 +77,12 @@ impl Sender {
     }
 }
 
+/// Whether the log's state of this batch's producer has no earlier batch.
+fn is_first_known_of_its_producer(log: &Log, batch: &RecordBatch) -> bool {
+    let entry = batch.producer.and_then(|producer| log.producers.producers().get(&producer.id));
+    entry.is_some_and(|entry| matches!(entry.batches(), [only] if only.next_offset() == batch.next_offset()))
+}
+
 impl GroundTruth {
     pub(crate) fn partition_mut(&mut self, partition: TopicPartition) -> Option<&mut PartitionTruth> {
         Arc::make_mut(&mut self.partitions).get_mut(&partition).map(Arc::make_mut)
@@ -116,8 +123,23 @@ impl GroundTruth {
     }
 
     /// Records that a leader has appended the batches from offset `from` on.
-    pub(crate) fn on_appended(&mut self, when: &StepTime, broker: BrokerId, log: &Log, from: Offset) {
+    pub(crate) fn on_appended(
+        &mut self,
+        when: &StepTime,
+        broker: BrokerId,
+        partition: TopicPartition,
+        log: &Log,
+        from: Offset,
+    ) {
+        let log_start_offset = log.log_start_offset();
         for batch in log.batches_from(from) {
+            if log_start_offset > Offset::ZERO
+                && is_first_known_of_its_producer(log, batch)
+                && let Some(tracked) = self.partition_mut(partition)
+            {
+                let RecordBatch { base_offset, leader_epoch, .. } = **batch;
+                tracked.unchecked_sequences.push(UncheckedSequence { base_offset, leader_epoch, log_start_offset });
+            }
             let Some(tracked) = self.batch_mut(batch.records[0].id) else {
                 continue;
             };
@@ -146,6 +168,7 @@ impl GroundTruth {
         }
         let tracked = Arc::make_mut(tracked);
         tracked.true_high_watermark = to;
+        tracked.last_committed = log.batch_at(to + -1).map(|batch| (to + -1, batch.leader_epoch));
         let record = &tracked.registration;
         let has_dropped_proposal = tracked.dropped_proposal == Some((leader.leader_epoch, leader.partition_epoch));
         tracked.committed_after_drop |= has_dropped_proposal;
@@ -182,10 +205,17 @@ impl GroundTruth {
 
     /// Records that a broker has become leader. After an unclean election, only what this leader has counts as
     /// committed.
-    pub(crate) fn on_became_leader(&mut self, partition: TopicPartition, broker: BrokerId, replica: &Replica) {
+    pub(crate) fn on_became_leader(
+        &mut self,
+        partition: TopicPartition,
+        broker: BrokerId,
+        log: &Log,
+        replica: &Replica,
+    ) {
         let Some(tracked) = self.partition_mut(partition) else {
             return;
         };
+        tracked.gaps.divergent_deleted_tail |= tracked.has_divergent_deleted_tail(log, replica);
         let is_this_leadership = |leadership: &&mut Leadership| {
             leadership.epoch == replica.leader_epoch && leadership.leader == Some(broker)
         };
@@ -244,6 +274,7 @@ impl GroundTruth {
             None => {
                 let tracked = PartitionTruth {
                     true_high_watermark: Offset::ZERO,
+                    last_committed: None,
                     leaderships: vec![leadership],
                     failures: FailureCount::default(),
                     worst_failures: FailureCount::default(),
@@ -257,9 +288,10 @@ impl GroundTruth {
                     committed_after_drop: false,
                     proposed_without_epoch: Set::new(),
                     gaps: Gaps::default(),
+                    unchecked_sequences: Vec::new(),
                     recovery: None,
                     stale_checkpoints: Set::new(),
-                    diverged: Set::new(),
+                    diverged: Map::new(),
                     diverged_replica_returned: false,
                     reused_below: Offset::ZERO,
                     deleted_below: Offset::ZERO,

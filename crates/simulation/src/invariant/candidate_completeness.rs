@@ -6,7 +6,7 @@
 
 use replication::base::id::{NodeId, TopicPartition};
 
-use super::{Check, Invariant, Report, candidates, is_exempt, is_loss_unknown_to, is_wholly_deleted};
+use super::{Check, Invariant, Report, candidates, is_exempt, is_loss_unknown_to};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -29,9 +29,6 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     else {
         return;
     };
-    if is_wholly_deleted(world, partition, tracked.true_high_watermark) {
-        return;
-    }
     // A member whose disk has lost records is excused until the controller can know of that.
     for member in candidates(registration) {
         if world.cluster.node(NodeId::Broker(*member)).is_some()

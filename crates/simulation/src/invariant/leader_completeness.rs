@@ -7,7 +7,7 @@
 use replication::base::id::TopicPartition;
 
 use super::acknowledged_is_kept::acknowledged;
-use super::{Check, Invariant, PartitionSnapshot, Report, is_exempt, is_wholly_deleted, last_recovery};
+use super::{Check, Invariant, PartitionSnapshot, Report, is_exempt, last_recovery};
 use crate::queries::Role;
 use crate::world::World;
 
@@ -41,7 +41,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         return;
     };
     report.expect(
-        replica.log_end_offset >= committed || is_wholly_deleted(after, partition, committed),
+        replica.log_end_offset >= committed,
         &[leader],
         &[("log_end_offset", replica.log_end_offset.0), ("committed", committed.0)],
     );

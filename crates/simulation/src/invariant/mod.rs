@@ -310,12 +310,6 @@ fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
     world.cluster.logs(partition).iter().fold(remembered, |highest, (_, log)| highest.max(log.highest_start_offset()))
 }
 
-/// Whether every record below `committed` has been deleted. A follower may then truncate below that offset, to agree with
-/// a new leader that has kept a divergent tail there (`deleted_below`).
-fn is_wholly_deleted(world: &World, partition: TopicPartition, committed: Offset) -> bool {
-    committed <= deleted_below(world, partition)
-}
-
 /// Below this offset, batches were written over lost ones (`Gaps::reused_offsets`), so they need not line up with each
 /// other or with the leader epoch cache.
 fn reused_below(world: &World, partition: TopicPartition) -> Offset {

@@ -2,16 +2,18 @@
 //! sent.
 //!
 //! Checked within one producer epoch, because after a bump the producer may resend batches whose result it did not
-//! learn. Duplicates accepted after the producer's state expired are allowed. Without idempotence, order holds only with
-//! one request in flight.
+//! learn. A leader that has no state of the producer accepts any sequence, so a batch is excused if that state had
+//! expired, or had gone with the deleted batch before it. Without idempotence, order holds only with one request in
+//! flight.
 
-use replication::base::id::{NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
+use replication::base::id::{NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
-use replication::log::record_batch::NO_SEQUENCE;
+use replication::log::record_batch::{NO_SEQUENCE, RecordBatch};
 use replication::node::Node;
 
 use super::producer_sequence::{may_be_forgotten, shortest_expiration};
-use super::{Check, Invariant, Report, deleted_below};
+use super::{Check, Invariant, Report};
+use crate::ground_truth::gaps::UncheckedSequence;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -30,24 +32,22 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let expiration = shortest_expiration(world);
-    // A leader forgets a producer with its last record, which a replica may still hold or get back in a crash.
-    let deleted = deleted_below(world, partition);
     for (broker, log) in world.cluster.logs(partition) {
-        // The newest record of each producer epoch, and its timestamp.
-        let mut newest_by_epoch: Map<ProducerIdAndEpoch, (RecordId, i64)> = Map::new();
-        for batch in log.batches_from(deleted) {
+        let mut newest_by_epoch: Map<ProducerIdAndEpoch, &RecordBatch> = Map::new();
+        for batch in log.batches() {
             let Some(producer) = batch.producer.filter(|_| batch.base_sequence != NO_SEQUENCE) else {
                 continue;
             };
-            let (first, newest) = (batch.records[0].id, batch.records[batch.records.len() - 1].id);
-            let before = newest_by_epoch.insert(producer, (newest, batch.max_timestamp()));
+            let Some(previous) = newest_by_epoch.insert(producer, batch) else {
+                continue;
+            };
+            let (first, before) = (batch.records[0].id, previous.records[previous.records.len() - 1].id);
             // `RecordId::n` counts a client's records in the order of send().
-            let out_of_order = before.filter(|(before, sent)| {
-                before.producer == first.producer
-                    && before.n > first.n
-                    && !may_be_forgotten(world, batch, *sent, expiration)
-            });
-            if let Some((before, _)) = out_of_order {
+            if before.producer == first.producer
+                && before.n > first.n
+                && !may_be_forgotten(world, batch, previous.max_timestamp(), expiration)
+                && !was_forgotten_with(previous, batch, &world.truth.partitions[&partition].unchecked_sequences)
+            {
                 let facts = [
                     ("offset", batch.base_offset.0),
                     ("record", i64::from(first.n)),
@@ -58,6 +58,14 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             }
         }
     }
+}
+
+/// Whether the leader that appended `batch` had deleted `previous`, and had no state of their producer.
+fn was_forgotten_with(previous: &RecordBatch, batch: &RecordBatch, unchecked: &[UncheckedSequence]) -> bool {
+    unchecked.iter().any(|append| {
+        (append.base_offset, append.leader_epoch) == (batch.base_offset, batch.leader_epoch)
+            && previous.next_offset() <= append.log_start_offset
+    })
 }
 
 fn has_two_in_flight(node: &Node, partition: TopicPartition) -> bool {

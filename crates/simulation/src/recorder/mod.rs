@@ -295,7 +295,7 @@ impl Recorder<'_> {
         let new_end = after.log_end_offset;
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
         if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
-            self.truth.on_became_leader(partition, broker, &after);
+            self.truth.on_became_leader(partition, broker, log, &after);
             // It was still leading in an earlier epoch.
             let led = before.filter(|before| before.role == Role::Leader);
             if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {
@@ -315,7 +315,7 @@ impl Recorder<'_> {
         if before.is_none()
             && let Some(tracked) = self.truth.partition_mut(partition)
         {
-            tracked.diverged_replica_returned |= tracked.diverged.remove(&broker);
+            tracked.diverged_replica_returned |= tracked.diverged.remove(&broker).is_some();
             tracked.gaps.stale_checkpoint |= tracked.has_stale_high_watermark(broker, &after);
             let checkpoint = disk.log_start_offset_checkpoint.get(&partition);
             tracked.gaps.stale_log_start |= tracked.has_stale_log_start(checkpoint, &after);
@@ -335,7 +335,7 @@ impl Recorder<'_> {
             self.record_loss(when, broker, partition, &old, new_end, LossCause::Truncation, old_high_watermark);
         }
         if is_leader && new_end > old_end.max(log.log_start_offset()) {
-            self.truth.on_appended(when, broker, log, old_end);
+            self.truth.on_appended(when, broker, partition, log, old_end);
             // A starting leader whose disk has lost records writes others at their offsets.
             if !accepts_requests(node)
                 && self.truth.disk_lost_records(broker, partition)

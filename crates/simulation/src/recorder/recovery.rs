@@ -1,6 +1,7 @@
 //! Records a *recovery*: a partition is healthy again, so Kafka's guarantees hold for it once more (`exemption.rs`).
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
@@ -71,12 +72,13 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     is_healthy.then_some(leader)
 }
 
-/// The brokers whose log differs from the leader's, if none of them delays a recovery. One that does not run its replica
-/// is outside the ISR and truncates before it joins, unless leader epochs cannot reveal the difference (`gaps`).
-fn absent_diverged_replicas(cluster: &Cluster, partition: TopicPartition, gaps: Gaps) -> Option<Set<BrokerId>> {
+/// The brokers whose log differs from the leader's, each with the first offset that differs, if none of them delays a
+/// recovery. One that does not run its replica is outside the ISR and truncates before it joins, unless leader epochs
+/// cannot reveal the difference (`gaps`).
+fn absent_diverged_replicas(cluster: &Cluster, partition: TopicPartition, gaps: Gaps) -> Option<Map<BrokerId, Offset>> {
     let registration = cluster.registration(partition)?;
     let leaders_log = cluster.log(registration.leader?, partition)?;
-    let mut diverged = Set::new();
+    let mut diverged = Map::new();
     for (broker, log) in cluster.logs(partition) {
         if is_prefix_of_leader(log, leaders_log) {
             continue;
@@ -85,7 +87,7 @@ fn absent_diverged_replicas(cluster: &Cluster, partition: TopicPartition, gaps: 
         if may_join_as_it_is || cluster.replica(broker, partition).is_some() {
             return None;
         }
-        diverged.insert(broker);
+        diverged.insert(broker, first_difference(log, leaders_log).unwrap_or(log.log_end_offset()));
     }
     Some(diverged)
 }
@@ -93,8 +95,13 @@ fn absent_diverged_replicas(cluster: &Cluster, partition: TopicPartition, gaps: 
 /// Whether a log is a prefix of the leader's and knows the epoch of its last record. A log that was truncated within a
 /// batch ends above its last record, and never copies the leader's records in that gap.
 fn is_prefix_of_leader(log: &Log, leaders_log: &Log) -> bool {
-    let start = log.log_start_offset().max(leaders_log.log_start_offset());
     (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())
         && log.log_end_offset() <= leaders_log.log_end_offset()
-        && first_difference_from(start, log, leaders_log, log.log_end_offset()).is_none()
+        && first_difference(log, leaders_log).is_none()
+}
+
+/// The first record of a log that the leader lacks, apart from those that it has deleted.
+fn first_difference(log: &Log, leaders_log: &Log) -> Option<Offset> {
+    let start = log.log_start_offset().max(leaders_log.log_start_offset());
+    first_difference_from(start, log, leaders_log, log.log_end_offset())
 }
