@@ -338,7 +338,11 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
         }
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
             let (settings, nodes) = (altered_settings(request), rack::targets(situation, /* starts_sentence */ false));
-            caption_of(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
+            let text = match request.configs.iter().any(|(name, _)| name.ends_with(".throttled.rate")) {
+                true => message!("narration-config-broker-text"),
+                false => message!("narration-config-text"),
+            };
+            caption_of(message!("narration-config-broker", nodes, settings), text)
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };

@@ -597,7 +597,7 @@ pub fn has_cluster_default(topic_setting: &str) -> bool {
     ![LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].contains(&topic_setting)
 }
 
-/// Every setting that can be changed on a single running broker.
+/// Every setting that can be changed on a single running broker, apart from its defaults for topics.
 pub fn dynamic_broker_settings() -> impl Iterator<Item = &'static Setting> {
     DynamicBrokerConfig::SETTINGS.iter().chain(BrokerConfig::RECONFIGURABLE)
 }
@@ -619,7 +619,17 @@ pub fn check_dynamic_setting(name: &str, text: &str) -> Result<(), ConfigError> 
 }
 
 impl TopicConfig {
-    /// Sets a value from its cluster-wide default. Unlike a topic's own retention time, that one may be any negative
+    /// The settings for which a single broker can have a default of its own: those of a replica's log.
+    pub const PER_BROKER: &[Setting] = &[
+        setting_named(Self::SETTINGS, "max.message.bytes"),
+        setting_named(Self::SETTINGS, "flush.messages"),
+        setting_named(Self::SETTINGS, "retention.bytes"),
+        setting_named(Self::SETTINGS, "retention.ms"),
+        setting_named(Self::SETTINGS, "segment.bytes"),
+        setting_named(Self::SETTINGS, "segment.ms"),
+    ];
+
+    /// Sets a value from a default of the brokers. Unlike a topic's own retention time, that one may be any negative
     /// number. Source: KafkaConfig.logRetentionTimeMillis.
     pub fn set_default(&mut self, name: &str, text: &str) -> Result<(), ConfigError> {
         let is_unlimited = name == "retention.ms" && matches!(text.trim_ascii().parse::<i64>(), Ok(..0));
@@ -638,23 +648,23 @@ impl TopicConfig {
     }
 }
 
-/// The definition of a broker setting, looked up at compile time.
-const fn broker_setting(name: &str) -> Setting {
+/// The definition of a setting, looked up at compile time.
+const fn setting_named(settings: &[Setting], name: &str) -> Setting {
     let mut index = 0;
-    while !BrokerConfig::SETTINGS[index].name.eq_ignore_ascii_case(name) {
+    while !settings[index].name.eq_ignore_ascii_case(name) {
         index += 1;
     }
-    BrokerConfig::SETTINGS[index]
+    settings[index]
 }
 
 impl BrokerConfig {
     /// The settings that the metadata log can override, for one broker or for all.
     /// Source: DynamicBrokerConfig.ALL_DYNAMIC_CONFIGS.
     pub const RECONFIGURABLE: &[Setting] = &[
-        broker_setting("log.segment.delete.delay.ms"),
-        broker_setting("producer.id.expiration.ms"),
-        broker_setting("transaction.partition.verification.enable"),
-        broker_setting("group.consumer.assignment.interval.ms"),
+        setting_named(Self::SETTINGS, "log.segment.delete.delay.ms"),
+        setting_named(Self::SETTINGS, "producer.id.expiration.ms"),
+        setting_named(Self::SETTINGS, "transaction.partition.verification.enable"),
+        setting_named(Self::SETTINGS, "group.consumer.assignment.interval.ms"),
     ];
 
     /// The first setting that is below `replica.fetch.wait.max.ms` although it must not be. Such a broker does not

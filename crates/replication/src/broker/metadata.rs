@@ -11,7 +11,7 @@
 use std::sync::Arc;
 
 use super::{Broker, Context, partition_context};
-use crate::base::config::{ConfigResource, TopicConfig};
+use crate::base::config::{ConfigResource, TopicConfig, is_dynamic_broker_setting};
 use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
@@ -149,10 +149,14 @@ impl Broker {
                 });
                 delta.partitions.extend(cleared.map(|(id, _)| *id));
             }
-            MetadataRecord::Config { resource, .. } => match resource {
+            MetadataRecord::Config { resource, name, .. } => match resource {
                 ConfigResource::Topic(name) => delta.topics.extend(image.topic_ids.get(name).copied()),
                 ConfigResource::Cluster => (delta.all_topics, delta.broker_config) = (true, true),
-                ConfigResource::Broker(broker) => delta.broker_config |= *broker == self.id,
+                ConfigResource::Broker(broker) if *broker != self.id => {}
+                ConfigResource::Broker(_) => {
+                    delta.broker_config = true;
+                    delta.all_topics |= !is_dynamic_broker_setting(name);
+                }
             },
             _ => {}
         }
@@ -332,7 +336,7 @@ impl Broker {
 
     /// A topic's current settings. Starts retention and throttling if the settings need them.
     fn load_topic_config(&mut self, context: &mut Context<'_>, topic: TopicId) -> Arc<TopicConfig> {
-        let config = self.metadata.image.topic_config(topic);
+        let config = self.metadata.image.topic_config_on(self.id, topic);
         self.maybe_start_retention(context, topic, &config);
         if !config.leader_throttled_replicas.is_empty() || !config.follower_throttled_replicas.is_empty() {
             self.start_quotas(context);

@@ -4,8 +4,8 @@
 //! every change of `min.insync.replicas` empties the ELR it concerns, because the members entered it under the old
 //! value.
 //!
-//! Differs: cluster-wide defaults are stored under the names of the topic settings (`max.message.bytes` for Kafka's
-//! `message.max.bytes`, and so on). A single broker cannot have defaults for topics of its own.
+//! Differs: defaults for topics are stored under the names of the topic settings (`max.message.bytes` for Kafka's
+//! `message.max.bytes`, and so on). A single broker can have only those of `TopicConfig::PER_BROKER`.
 //!
 //! Source: ConfigurationControlManager.incrementalAlterConfigs, createClearElrRecordsAsNeeded,
 //! ControllerConfigurationValidator.

@@ -173,12 +173,22 @@ impl MetadataImage {
     /// The settings of a topic: its own, else the cluster-wide default, else Kafka's.
     /// Source: ConfigurationControlManager.getTopicConfig.
     pub fn topic_config(&self, topic: TopicId) -> TopicConfig {
+        self.topic_config_over(&mut self.settings_of(ConfigResource::Cluster), topic)
+    }
+
+    /// The settings of a topic's replicas on one broker, whose own defaults win over the cluster-wide ones.
+    /// Source: DynamicLogConfig.updateLogsConfig.
+    pub fn topic_config_on(&self, broker: BrokerId, topic: TopicId) -> TopicConfig {
+        self.topic_config_over(&mut self.settings_for_broker(broker), topic)
+    }
+
+    fn topic_config_over(&self, defaults: &mut dyn Iterator<Item = (&str, &str)>, topic: TopicId) -> TopicConfig {
         let mut config = TopicConfig::default();
         let Some(name) = self.topic_name(topic) else {
             return config;
         };
         // The controller has validated the values, so setting one fails only if it is not a topic setting.
-        for (setting, value) in self.settings_of(ConfigResource::Cluster) {
+        for (setting, value) in defaults {
             if has_cluster_default(setting) {
                 let _ = config.set_default(setting, value);
             }

@@ -36,9 +36,15 @@ pub fn converted_by(spec: &Spec) -> impl Iterator<Item = &'static str> {
     topic_defaults().filter(move |_| is_cluster).map(|default| default.name)
 }
 
+/// The command's own name for a setting. Those that change defaults for topics use the names of the topic settings:
+/// `retention.ms` for `log.retention.ms`.
+pub fn name_on<'a>(spec: &Spec, name: &'a str) -> &'a str {
+    if scopes(spec).contains(&Scope::Dynamic) { topic_setting_name(name) } else { name }
+}
+
 /// Whether the setting has an effect on a line of this command.
 pub fn works_on(spec: &Spec, name: &str) -> bool {
-    let name = if spec.name == "config cluster" { topic_setting_name(name) } else { name };
+    let name = name_on(spec, name);
     let is_argument = spec.named.iter().any(|arg| arg.name == name);
     is_argument || spec.extra.has_setting(name) || converted_by(spec).any(|converted| converted == name)
 }

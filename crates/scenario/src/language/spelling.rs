@@ -86,8 +86,7 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
     let keys = keys(spec);
     let known_key = |typed: &str| {
         let typed = keyword(typed);
-        // Kafka names some defaults of topic settings differently: `log.retention.ms` is that of `retention.ms`.
-        let typed = if spec.name == "config cluster" { config::topic_setting_name(&typed) } else { &typed };
+        let typed = kafka_settings::name_on(spec, &typed);
         let of_kafka = || kafka_settings::names_for(spec).find(|name| *name == typed);
         let of_command = keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied();
         of_command.or_else(|| match of_kafka()? {

@@ -62,7 +62,7 @@ fn an_error_names_the_word_and_what_was_expected() {
         ("produce t k size=2GB", Code::OutOfBounds, 18, "from 1B to 1GB"),
         ("reassign t-0 replicas=4 throttle=off", Code::BadValue, 34, "expected a rate"),
         ("config cluster leader.replication.throttled.replicas=*", Code::UnknownKey, 16, "a `config topic` line"),
-        ("config broker b1 retention.ms=5", Code::UnknownKey, 18, "belongs on a `config cluster` line"),
+        ("config broker b1 min.insync.replicas=2", Code::UnknownKey, 18, "belongs on a `config cluster` line"),
         ("config process b1 leader.replication.throttled.rate=5", Code::UnknownKey, 19, "a `config broker` line"),
         ("config topic t retention.bytes=5MB", Code::BadValue, 32, "without a unit: 5000000"),
         ("expect rack=c state=down", Code::UnknownSubject, 8, "name one of its brokers"),

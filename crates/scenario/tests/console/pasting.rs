@@ -122,7 +122,7 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
             "kafka-configs --alter --topic orders --add-config cleanup.policy=[compact,delete]",
             "effect here: cleanup.policy.",
         ),
-        ("kafka-configs --alter --broker 1 --add-config message.max.bytes=9", "single broker"),
+        ("kafka-configs --alter --broker 1 --add-config unclean.leader.election.enable=true", "single broker"),
         ("kafka-server-stop.sh", "Say which broker: stop b1, stop b2"),
         ("crash b9", "this cluster has b1"),
         ("seq 99999999", "at most 100000"),

@@ -1,5 +1,9 @@
 //! What the console says about settings of Kafka that the model lacks.
 
+use scenario::recording::recording;
+use scenario::runner::run;
+use scenario::story::Story;
+
 use crate::terminal::{STORY, Terminal, assert_contains};
 
 #[test]
@@ -33,4 +37,12 @@ fn only_a_static_setting_cannot_be_updated_dynamically() {
     let refusal = "Cannot update these configs dynamically: [log.retention.hours]";
     assert_contains(&alter("log.retention.hours=1").output, refusal);
     assert_contains(&alter("num.io.threads=4").notes, "without effect here: num.io.threads.");
+}
+
+#[test]
+fn a_setting_of_one_broker_is_not_reported_as_a_throttle() {
+    let story = "cluster brokers=1\nbegin\nkafka-configs --alter --broker 1 --add-config log.retention.ms=5000\nrun 1s";
+    let trace = recording(&mut run(&Story::parse(story).unwrap()).unwrap(), false);
+    assert_contains(&trace, "sets retention.ms=5000");
+    assert!(!trace.contains("throttle"), "{trace}");
 }

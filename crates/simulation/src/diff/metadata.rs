@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use replication::base::config::{ConfigResource, LEADER_THROTTLED_RATE};
+use replication::base::config::{ConfigResource, FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
 use replication::base::id::{BrokerId, TopicId, TopicPartition};
 use replication::base::map::Map;
 use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -44,8 +44,9 @@ pub(super) fn metadata_changes(
                 });
             }
             MetadataRecord::RemoveTopic { topic } => changes.push(Change::TopicDeleted { topic: *topic }),
-            // The only dynamic settings of an individual broker are its leader and follower throttle rates.
-            MetadataRecord::Config { resource: ConfigResource::Broker(broker), name, value } => {
+            MetadataRecord::Config { resource: ConfigResource::Broker(broker), name, value }
+                if [LEADER_THROTTLED_RATE, FOLLOWER_THROTTLED_RATE].contains(&&**name) =>
+            {
                 changes.push(Change::ThrottleChanged {
                     broker: *broker,
                     is_leader: **name == *LEADER_THROTTLED_RATE,

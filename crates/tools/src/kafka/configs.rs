@@ -188,7 +188,7 @@ fn topic_settings(given: &Properties, options: &Options<'_>, context: &mut Conte
     Ok(given.modelled(&is_passed_on, context))
 }
 
-/// Fails if one of the settings is a default for topics, which a single broker cannot have here.
+/// Fails if one of the settings is a default for topics that a single broker cannot have here.
 fn check_single_broker(settings: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     // Source: ConfigurationControlManager.isDisallowedBrokerMinIsrTransition.
     let has_elr = context.cluster().metadata().is_none_or(|image| image.elr_enabled());
@@ -196,10 +196,14 @@ fn check_single_broker(settings: &Properties, options: &Options<'_>, context: &m
         let message = "Broker-level min.insync.replicas cannot be altered while ELR is enabled.";
         return refused(ErrorCode::InvalidConfig, message, options, context);
     }
-    match settings.0.iter().all(|(name, _)| is_dynamic_broker_setting(name)) {
-        true => Ok(()),
-        false => {
-            Err(Failure::not_modelled("a single broker's defaults for topics (--entity-default sets them for all)"))
+    match settings
+        .0
+        .iter()
+        .find(|(name, _)| !is_dynamic_broker_setting(name) && !is_among(TopicConfig::PER_BROKER, name))
+    {
+        None => Ok(()),
+        Some((name, _)) => {
+            Err(Failure::not_modelled(&format!("{name} for a single broker (--entity-default sets it for all)")))
         }
     }
 }

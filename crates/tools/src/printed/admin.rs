@@ -379,7 +379,7 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
     }
     let (mut set, mut deleted) = (Vec::new(), Vec::new());
     for (name, value) in &request.configs {
-        let name = if matches!(request.resource, ConfigResource::Cluster) { broker_setting_name(name) } else { name };
+        let name = if matches!(request.resource, ConfigResource::Topic(_)) { name } else { broker_setting_name(name) };
         match value {
             Some(value) if value.contains(',') => set.push(format!("{name}=[{value}]")),
             Some(value) => set.push(format!("{name}={value}")),

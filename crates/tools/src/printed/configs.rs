@@ -1,6 +1,7 @@
 //! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
 //!
-//! Differs: `--all` lists only the settings that the model has, and a single broker has no defaults for topics of its own.
+//! Differs: `--all` lists only the settings that the model has. A topic is described as by a broker without defaults of
+//! its own, where Kafka's tool asks any broker.
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
@@ -95,7 +96,7 @@ fn describe_topic(image: &MetadataImage, name: &str, all: bool) -> String {
     for setting in TopicConfig::SETTINGS {
         let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
         if all || own.is_some() {
-            let [cluster_default, built_in] = broker_levels(image, setting);
+            let [_, cluster_default, built_in] = broker_levels(image, setting, None);
             // Among the synonyms only a topic's own value is printed as it was parsed, and the others as they were written.
             let own = own.map(|value| described(setting.name, value));
             let (_, _, inherited) = cluster_default;
@@ -123,8 +124,11 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
     }
     let process = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.config.process);
     let Some(ProcessConfig::Broker(config)) = process else { return String::new() };
-    for setting in TopicConfig::SETTINGS.iter().filter(|setting| all && has_cluster_default(setting.name)) {
-        section.add_parsed(setting, &broker_levels(image, setting));
+    for setting in TopicConfig::SETTINGS.iter().filter(|setting| has_cluster_default(setting.name)) {
+        let own = stored(image, ConfigResource::Broker(id), setting.name);
+        if all || own.is_some() {
+            section.add_parsed(setting, &broker_levels(image, setting, own));
+        }
     }
     for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !HIDDEN_BROKER_SETTINGS.contains(&setting.name)) {
         let (name, own) = (setting.name, stored(image, ConfigResource::Broker(id), setting.name));
@@ -148,19 +152,19 @@ fn describe_defaults(image: &MetadataImage) -> String {
     section.with_heading("Default configs for brokers in the cluster are:\n".into())
 }
 
-/// The cluster-wide and the built-in default of a topic setting.
-fn broker_levels<'a>(image: &'a MetadataImage, setting: &'a Setting) -> [Synonym<'a>; 2] {
+/// The defaults of a topic setting: a broker's `own`, the cluster-wide and the built-in one.
+fn broker_levels<'a>(image: &'a MetadataImage, setting: &'a Setting, own: Option<&'a str>) -> [Synonym<'a>; 3] {
     let cluster_default = cluster_wide(image, setting.name);
     // retention.ms and segment.ms have their built-in default, 168 hours, under another name. Kafka lists it only if
-    // there is a cluster-wide value.
+    // there is a dynamic value.
     let (_, _, cluster_value) = cluster_default;
-    let in_hours = |name| (DEFAULT, name, cluster_value.map(|_| "168"));
+    let in_hours = |name| (DEFAULT, name, own.or(cluster_value).map(|_| "168"));
     let built_in = match setting.name {
         "retention.ms" => in_hours("log.retention.hours"),
         "segment.ms" => in_hours("log.roll.hours"),
         name => (DEFAULT, broker_setting_name(name), has_cluster_default(name).then_some(setting.default)),
     };
-    [cluster_default, built_in]
+    [(BROKER, broker_setting_name(setting.name), own), cluster_default, built_in]
 }
 
 fn cluster_wide<'a>(image: &'a MetadataImage, name: &'a str) -> Synonym<'a> {

@@ -69,9 +69,9 @@ const CONFIG_BROKER: Spec = Spec {
     group: Group::Administration,
     positional: &[required("broker", Kind::Broker, "")],
     named: &[ANSWER_NAME],
-    extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS, BrokerConfig::RECONFIGURABLE]),
+    extra: Extra::Settings(&[DynamicBrokerConfig::SETTINGS, BrokerConfig::RECONFIGURABLE, TopicConfig::PER_BROKER]),
     help: "Changes dynamic settings of one running broker. Its throttles apply only to the replicas that a topic's settings \
-           list. An empty value removes a setting.",
+           list. Its defaults for topics apply to its own replicas. An empty value removes a setting.",
     example: "config broker b1 leader.replication.throttled.rate=1000000",
     menu: Menu::of(&[(MenuTarget::Broker, "Replication throttle")])
         .form(&[

@@ -43,8 +43,8 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
     let Some(image) = cluster.metadata() else { return };
     for partition in &mut board.partitions {
         let Some(id) = cluster.partition_named(&partition.topic, partition.partition) else { continue };
-        let config = image.topic_config(id.topic);
-        if !has_limits && !config.has_retention_limit() && !config.has_segment_limit() {
+        let mut configs = partition.replicas.iter().map(|it| image.topic_config_on(BrokerId(it.broker), id.topic));
+        if !has_limits && !configs.any(|config| config.has_retention_limit() || config.has_segment_limit()) {
             continue;
         }
         for replica in &mut partition.replicas {

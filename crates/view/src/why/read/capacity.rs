@@ -284,7 +284,7 @@ impl WhyContext<'_> {
     /// The topic's retention limits, and the leader's log.
     pub(super) fn retention(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
-        let ((process, slot), config) = (self.broker(leader)?, self.image.topic_config(id.topic));
+        let ((process, slot), config) = (self.broker(leader)?, self.image.topic_config_on(leader, id.topic));
         let log = slot.disk.log(id)?;
         Some(fact(CapacityFact::Retention {
             partition: self.partition_name(id),

@@ -21,7 +21,7 @@ impl WhyContext<'_> {
         let largest = logs.iter().take(NAMED_LOGS).filter(|(_, log)| log.size_in_bytes() > 0);
         let mut branches = Vec::from_iter(largest.map(|(id, log)| fact(self.log_kept(broker, **id, log, every))));
         if let Some((largest, _)) = logs.first()
-            && let Ok(limit) = u64::try_from(self.image.topic_config(largest.topic).retention_bytes)
+            && let Ok(limit) = u64::try_from(self.image.topic_config_on(broker, largest.topic).retention_bytes)
             && let partitions @ 2.. = logs.iter().filter(|(id, _)| id.topic == largest.topic).count() as u32
             && let Some(topic) = self.image.topic_name(largest.topic)
         {
@@ -33,7 +33,7 @@ impl WhyContext<'_> {
 
     /// Source: UnifiedLog.deleteRetentionSizeBreachedSegments.
     fn log_kept(&self, broker: BrokerId, id: TopicPartition, log: &Log, every: i64) -> CapacityFact {
-        let (config, bytes) = (self.image.topic_config(id.topic), log.size_in_bytes());
+        let (config, bytes) = (self.image.topic_config_on(broker, id.topic), log.size_in_bytes());
         let oldest = log.segments().next().map_or(0, |segment| segment.bytes);
         let limit = u64::try_from(config.retention_bytes).ok();
         let kept = match limit {
