@@ -15,6 +15,11 @@ import { split } from 'shlex';
 
 /** Another session's file may be given as the argument. */
 const SESSION = process.argv[2] ?? 'crates/scenario/tests/console/kafka_session.txt';
+const LINES = readFileSync(SESSION, 'utf8').split('\n');
+/** A comment such as `# Brokers: a=1 b=2` replaces the default settings. */
+const SETTINGS =
+  LINES.find((line) => line.startsWith('# Brokers: '))?.replace('# Brokers: ', '') ??
+  'offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0';
 const CONTROLLER = 100;
 const NODES = [CONTROLLER, 1, 2, 3];
 /** @type {Record<string, string>} */
@@ -46,7 +51,7 @@ const ended = once(kafka, 'exit');
 const results = createInterface({ input: kafka.stdout })[Symbol.asyncIterator]();
 try {
   let session = '';
-  for (const line of readFileSync(SESSION, 'utf8').split('\n')) {
+  for (const line of LINES) {
     if (line.startsWith('# ')) session += `${line}\n`;
     if (line.startsWith('$ ')) session += `${line}\n${await run(line.slice(2))}`;
   }
@@ -75,8 +80,7 @@ controller.listener.names=CONTROLLER
 controller.quorum.voters=${CONTROLLER}@${addresses[0]}
 log.dirs=${cwd}/logs-${id}
 log.cleaner.dedupe.buffer.size=2097152
-offsets.topic.num.partitions=1
-group.initial.rebalance.delay.ms=0`;
+${SETTINGS.replaceAll(' ', '\n')}`;
   writeFileSync(join(cwd, `${id}.properties`), properties);
   return `${id}.properties`;
 }

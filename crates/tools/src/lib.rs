@@ -27,6 +27,8 @@ mod text;
 pub use context::{Chunk, Effect, Output, Stream};
 // What the caller provides. `SECOND` is one second in µs, the unit of simulated time.
 pub use host::{Action, ConsoleHost, FirstArgument, Host, SECOND, StoryCommand};
+// The settings in which kafka-console-producer differs from a plain producer.
+pub use kafka::producer_settings::DEFAULTS as CONSOLE_PRODUCER_DEFAULTS;
 // The values that a setting allows, if they are a fixed set.
 pub use properties::choices;
 // One Kafka command, checked and run without the shell.

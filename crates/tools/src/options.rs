@@ -48,6 +48,11 @@ pub const fn unmodelled(name: &'static str, value: &'static str) -> Flag {
     flag(name, value, "").repeatable()
 }
 
+/// Like `unmodelled`, for a flag that the tool refuses to take twice.
+pub const fn unmodelled_once(name: &'static str, value: &'static str) -> Flag {
+    flag(name, value, "")
+}
+
 pub const fn deprecated(name: &'static str, value: &'static str, replaced_by: &'static str) -> Flag {
     Flag { replaced_by, ..unmodelled(name, value) }
 }
@@ -159,8 +164,12 @@ impl KafkaTool {
         if failure.0.class.is_empty() {
             return failure;
         }
-        let note = std::mem::take(&mut failure.0.note);
-        Failure::from((self.report)(failure, while_parsing)).with_note(note)
+        let (note, message) = (std::mem::take(&mut failure.0.note), failure.0.message.clone());
+        match (self.report)(failure, while_parsing) {
+            // The tool only logs the exception, and the console leaves that log out.
+            output if output.is_empty() => Failure::refusal(message),
+            output => Failure::from(output).with_note(note),
+        }
     }
 
     fn unmodelled_flags(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
@@ -285,8 +294,17 @@ impl<'a> Options<'a> {
     }
 
     pub fn integer(&self, name: &str) -> Outcome<Option<i32>> {
-        let Some(text) = self.get(name) else { return Ok(None) };
-        text.parse().map(Some).map_err(|_| cannot_parse(name, text, &Failure::number_format(text)))
+        self.get(name).map(|text| text.parse().map_err(|_| not_a_number(name, text))).transpose()
+    }
+
+    pub fn long(&self, name: &str) -> Outcome<Option<i64>> {
+        self.get(name).map(|text| text.parse().map_err(|_| not_a_number(name, text))).transpose()
+    }
+
+    /// The class that a flag names, if it is in the package `kafka`. Kafka 4 has moved all that these flags take to
+    /// `org.apache.kafka`. Any other class may be on the user's class path.
+    pub fn removed_class(&self, name: &str) -> Option<&'a str> {
+        self.get(name).filter(|class| class.starts_with("kafka."))
     }
 
     pub fn required(&self, name: &str) -> Outcome<&'a str> {
@@ -327,12 +345,13 @@ impl<'a> Options<'a> {
         Failure::line(message).with_note(self.tool.see_help())
     }
 
-    /// Renames deprecated flags to their replacements, and returns the warnings to print. The console producer and consumer
-    /// begin the warning differently, and name the two flags in opposite order when both are given.
-    pub fn replace_deprecated(&mut self, warning_start: &str, names_old_first: bool) -> Outcome<String> {
+    /// Renames the deprecated flags whose replacements begin with `prefix`, and returns the warnings to print. The
+    /// console producer and consumer begin the warning differently, and name the two flags in opposite order when both
+    /// are given.
+    pub fn replace_deprecated(&mut self, prefix: &str, warning_start: &str, names_old_first: bool) -> Outcome<String> {
         let mut warnings = String::new();
         for &Flag { name: old, replaced_by: new, .. } in self.tool.flags {
-            if new.is_empty() || !self.has(old) {
+            if new.is_empty() || !new.starts_with(prefix) || !self.has(old) {
                 continue;
             }
             let (first, second) = if names_old_first { (old, new) } else { (new, old) };
@@ -405,6 +424,10 @@ impl<'a> Options<'a> {
             self.tool.flag(name).and_then(|flag| flag.short).map_or(String::new(), |short| format!("/-{short}"));
         Failure::illegal_argument(&format!("argument --{name}{short}{problem}"))
     }
+}
+
+pub fn not_a_number(name: &str, text: &str) -> Failure {
+    cannot_parse(name, text, &Failure::number_format(text).wrapped_in("joptsimple.internal.ReflectionException"))
 }
 
 pub fn cannot_parse(name: &str, text: &str, cause: &Failure) -> Failure {

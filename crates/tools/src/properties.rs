@@ -8,6 +8,8 @@ use crate::options::{MAX_ITEMS, Options};
 use crate::settings::{self, Scope};
 use crate::text::quoted;
 
+pub const CONFIG_EXCEPTION: &str = "org.apache.kafka.common.config.ConfigException";
+
 /// The value to write on a `config` line of a story, so that exactly `value` is stored. There, no value at all deletes the
 /// setting, and a word is put into lower case. A blank after it prevents both, and is dropped.
 pub fn verbatim(value: &str) -> String {
@@ -98,6 +100,11 @@ impl Properties {
         }
     }
 
+    /// Returns whether the setting was there.
+    pub fn remove(&mut self, name: &str) -> bool {
+        self.0.iter().position(|(known, _)| known == name).map(|index| self.0.remove(index)).is_some()
+    }
+
     pub fn is_true(&self, name: &str, default: bool) -> bool {
         self.get(name).map_or(default, |value| value.trim().eq_ignore_ascii_case("true"))
     }
@@ -105,7 +112,7 @@ impl Properties {
     /// Fails with Kafka's ConfigException if it refuses one of the values.
     pub fn check(&self, scope: Scope) -> Outcome {
         let checked = self.0.iter().try_for_each(|(name, value)| settings::check(scope, name, value));
-        checked.map_err(|message| Failure::exception("org.apache.kafka.common.config.ConfigException", &message))
+        checked.map_err(|message| Failure::exception(CONFIG_EXCEPTION, &message))
     }
 
     /// Keeps the settings that are modelled, and names the others in a note.

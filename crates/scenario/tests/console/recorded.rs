@@ -41,8 +41,9 @@ fn comparable(output: &str) -> String {
 /// Types each recorded command and compares the output. The recording must have more than `least` commands.
 fn replay(recorded: &str, least: usize) {
     // As the recorded cluster is set up.
-    let mut terminal =
-        Terminal::open("cluster brokers=3 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0\nbegin");
+    let settings = recorded.lines().find_map(|line| line.strip_prefix("# Brokers: "));
+    let settings = settings.unwrap_or("offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0");
+    let mut terminal = Terminal::open(&format!("cluster brokers=3 {settings}\nbegin"));
     terminal.enter("B=\"--bootstrap-server localhost:9092\"");
     assert!(exchanges(recorded).len() > least);
     let mut differences = String::new();
@@ -87,6 +88,16 @@ fn the_tools_accept_and_refuse_what_the_real_ones_did() {
 #[test]
 fn an_operators_commands_print_what_the_real_tools_printed() {
     replay(include_str!("kafka_operations_session.txt"), 110);
+}
+
+#[test]
+fn the_console_clients_accept_and_refuse_what_the_real_ones_did() {
+    replay(include_str!("kafka_clients_session.txt"), 100);
+}
+
+#[test]
+fn a_single_brokers_defaults_for_topics_are_checked_and_described_as_by_the_real_tool() {
+    replay(include_str!("kafka_broker_defaults_session.txt"), 20);
 }
 
 #[test]

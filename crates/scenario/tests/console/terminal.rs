@@ -14,7 +14,7 @@ pub const STORY: &str =
 /// Moves orders-0 from brokers 1, 2, 3 to 2, 3, 4.
 pub const PLAN: &str = r#"{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3,4]}]}"#;
 /// Prints every record of `orders` and exits.
-pub const READ: &str = "kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null";
+pub const READ: &str = "kafka-console-consumer --topic orders --from-beginning --timeout-ms 4000 2>/dev/null";
 
 #[derive(Clone)]
 pub struct Terminal {

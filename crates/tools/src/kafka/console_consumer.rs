@@ -1,26 +1,30 @@
 //! kafka-console-consumer. It adds a consumer to the simulated cluster, through lines of the story (the text from which
-//! the run is replayed). Without a group id it joins no group, and assigns the partitions to itself.
+//! the run is replayed).
+//!
+//! Simplified: without a group id, Kafka's tool joins a new group with a random name. This one waits as long as that
+//! takes, and then assigns the partitions to itself.
 //!
 //! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
 use replication::base::config::ConsumerConfig;
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
+use simulation::cluster::Cluster;
 use simulation::history::Position;
 use simulation::names::partition_name;
 
 use super::Job;
-use super::console_producer::report;
-use super::metadata::{self, TopicFilter};
+use super::consumer_options::ConsumerOptions;
+use super::metadata;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
-use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled};
+use crate::options::{
+    BOOTSTRAP_SERVER, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled, unmodelled_once,
+};
 use crate::printed::console_consumer::{Formatter, for_each_record, total};
+use crate::printed::topics::is_internal;
 use crate::printed::{PartitionName, Tool};
-use crate::properties::{Properties, is_among, is_listed};
-use crate::settings::Scope;
-use crate::text::is_digits;
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-console-consumer",
@@ -37,7 +41,8 @@ pub static TOOL: KafkaTool = KafkaTool {
         flag("formatter-property", "NAME=VALUE", "What is printed: print.key=true, print.offset=true")
             .choices(
                 "print.key=true print.offset=true print.partition=true print.timestamp=true print.headers=true \
-                 print.epoch=true print.value=true key.separator=",
+                 print.epoch=true print.value=true key.separator= line.separator= headers.separator= \
+                 null.literal=",
             )
             .repeatable(),
         flag("formatter-config", "FILE", "Formatter properties from a file"),
@@ -52,9 +57,9 @@ pub static TOOL: KafkaTool = KafkaTool {
         deprecated("consumer.config", "FILE", "command-config"),
         deprecated("property", "NAME=VALUE", "formatter-property"),
         flag("group", "GROUP", "Join this group, and continue from its committed offsets"),
-        unmodelled("formatter", "CLASS"),
-        unmodelled("key-deserializer", "CLASS"),
-        unmodelled("value-deserializer", "CLASS"),
+        unmodelled_once("formatter", "CLASS"),
+        unmodelled_once("key-deserializer", "CLASS"),
+        unmodelled_once("value-deserializer", "CLASS"),
         unmodelled("skip-message-on-error", ""),
         unmodelled("enable-systest-events", ""),
     ],
@@ -64,26 +69,39 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-const FORMATTER_PROPERTIES: &str =
-    "print.key print.offset print.partition print.timestamp print.headers print.epoch print.value key.separator";
 /// The most times that `read_until_quiet` waits for a period without records.
 const MAX_WAITS: usize = 5;
 /// How long to wait for joining or leaving a group: longer than a first rebalance, and than two heartbeats of the
 /// consumer protocol.
 const JOIN_TIMEOUT: u64 = 12 * SECOND;
 
+/// The tool prints its parser's message, and does not catch what is thrown while it checks the flags. It reads the
+/// topics only later, when exceptions go to its log. Source: ConsoleConsumer.main.
+fn report(exception: Failure, while_parsing: bool) -> String {
+    if ["for option topic,", "for option include,"].iter().any(|part| exception.0.message.contains(part)) {
+        return String::new();
+    }
+    if while_parsing { exception.message_line() } else { format!("Exception in thread \"main\" {}", exception.trace()) }
+}
+
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
-    check_flags(options)?;
-    let names_old_first = true;
-    context.stdout(&options.replace_deprecated("Option", names_old_first)?);
-    let timeout_ms = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
-    let consumer = Consumer::start(options, context)?;
-    // The time to join a group counts towards `--timeout-ms`. Source: ConsumerWrapper.receive.
-    if consumer.has_group && timeout_ms.is_none() {
+    let given = ConsumerOptions::parse(options, context)?;
+    if let Some(problem) = given.first_poll_error() {
+        // The tool logs the exception of `poll()`, and ends as if it had succeeded.
+        context.announce(Effect::Query(None))?;
+        context.note(&problem);
+        context.stderr(&total(0));
+        return Ok(());
+    }
+    let started = context.cluster().now.0;
+    let consumer = Consumer::start(&given, context)?;
+    if consumer.has_group && given.timeout.is_none() {
         consumer.await_assignment(context)?;
     }
-    let is_quiet = consumer.read_until_quiet(timeout_ms.map_or(SECOND, |ms| ms * 1_000), context)?;
-    let has_ended = consumer.is_done(context.host) || (is_quiet && timeout_ms.is_some());
+    // The time to join a group counts towards `--timeout-ms`. Source: ConsumerWrapper.receive.
+    let first_wait = given.timeout.map(|timeout| timeout.saturating_sub(context.cluster().now.0 - started));
+    let is_quiet = consumer.read_until_quiet(first_wait.unwrap_or(SECOND), given.timeout.unwrap_or(SECOND), context)?;
+    let has_ended = consumer.is_done(context.host) || (is_quiet && given.timeout.is_some());
     if has_ended || context.must_end {
         consumer.stop(context)?;
     } else {
@@ -95,100 +113,39 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     Ok(())
 }
 
-fn check_flags(options: &Options<'_>) -> Outcome {
-    let has = |name| options.has(name);
-    options.check(
-        has("topic") == has("include"),
-        "Exactly one of the following arguments is required: [topic], [include]",
-    )?;
-    options.check(has("partition") && !has("topic"), "The topic is required when partition is specified.")?;
-    options.check(has("offset") && !has("partition"), "The partition is required when offset is specified.")?;
-    options.check(
-        has("offset") && has("from-beginning"),
-        "Options from-beginning and offset cannot be specified together.",
-    )?;
-    let start = options.get("offset").unwrap_or("latest");
-    let is_valid =
-        is_listed("earliest latest", &start.to_ascii_lowercase()) || (is_digits(start) && start.parse::<i64>().is_ok());
-    options.check(
-        !is_valid,
-        &format!(
-            "The provided offset value '{start}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
-        ),
-    )
-}
-
-fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
-    let mut settings = Properties::of("command", options, context)?;
-    if let Some(group) = options.get("group") {
-        if let Some(other) = settings.get("group.id").filter(|other| *other != group) {
-            return Err(options.usage_error(&format!(
-                "The group ids provided in different places (directly using '--group', via '--consumer-property', or via \
-                 '--consumer.config') do not match. Detected group ids: '{group}', '{other}'"
-            )));
-        }
-        settings.set("group.id", group);
-    }
-    let has_both = settings.get("group.id").is_some() && options.has("partition");
-    options.check(has_both, "Options group and partition cannot be specified together.")?;
-    if let Some(level) = options.get("isolation-level") {
-        settings.set("isolation.level", level);
-    }
-    if options.has("from-beginning") {
-        if let Some(reset) = settings.get("auto.offset.reset").filter(|reset| *reset != "earliest") {
-            return Err(Failure::line(&format!(
-                "Can't simultaneously specify --from-beginning and 'auto.offset.reset={reset}', please remove one option"
-            )));
-        }
-        settings.set("auto.offset.reset", "earliest");
-    }
-    // Kafka's tool only logs this exception, and the console leaves its log out.
-    settings.check(Scope::Consumer).map_err(|exception| Failure::refusal(exception.0.message))?;
-    Ok(settings.known_to(Scope::Consumer, context).modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
-}
-
-fn parse_formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
-    let given = Properties::of("formatter", options, context)?;
-    let given = given.modelled(&|name| is_listed(FORMATTER_PROPERTIES, name), context);
-    // By default only the value is printed.
-    let prints = |field: &str| given.is_true(&format!("print.{field}"), field == "value");
-    Ok(Formatter {
-        timestamp: prints("timestamp"),
-        partition: prints("partition"),
-        offset: prints("offset"),
-        epoch: prints("epoch"),
-        headers: prints("headers"),
-        key: prints("key"),
-        value: prints("value"),
-        separator: given.get("key.separator").unwrap_or("\t").into(),
-        max_messages: options.integer("max-messages")?.and_then(|count| u64::try_from(count).ok()),
-    })
-}
-
-fn partitions_to_read(
-    filter: &TopicFilter,
-    options: &Options<'_>,
-    context: &mut Context<'_>,
-) -> Outcome<Vec<PartitionName>> {
-    let (topic, number) = (options.get("topic"), options.integer("partition")?);
-    let topics = match topic {
+/// The partitions that the consumer reads. It can do without any only if it has a time-out.
+fn partitions_to_read(given: &ConsumerOptions<'_>, context: &mut Context<'_>) -> Outcome<Vec<PartitionName>> {
+    let topics = match given.topic {
         Some(topic) => metadata::auto_create(topic, context).map(|()| vec![topic])?,
-        None => filter.select(metadata::topic_names(context.cluster()))?,
+        None => {
+            // A pattern leaves out the internal topics. Source: ConsumerMetadata.retainTopic.
+            let mut names = metadata::topic_names(context.cluster());
+            names.retain(|name| !is_internal(name));
+            given.filter.select(names)?
+        }
     };
-    let is_wanted =
-        |name: &PartitionName| topics.contains(&&*name.topic) && number.is_none_or(|number| number == name.partition);
+    let is_wanted = |name: &PartitionName| {
+        topics.contains(&&*name.topic) && given.partition.is_none_or(|number| number == name.partition)
+    };
     let partitions: Vec<_> =
         metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name).filter(is_wanted).collect();
-    match (partitions.is_empty(), topic) {
-        (false, _) => Ok(partitions),
-        (true, Some(topic)) => {
-            Err(metadata::no_partition(&PartitionName { topic: topic.into(), partition: number.unwrap_or(0) }))
-        }
-        (true, None) => {
-            let pattern = options.required("include")?;
-            Err(Failure::refusal(format!("No topic matches {pattern}. Waiting for one to appear is not modelled.")))
+    if partitions.is_empty() {
+        let missing = match given.topic {
+            Some(topic) => format!("There is no partition {topic}-{}.", given.partition.unwrap_or(0)),
+            None => "No topic matches --include.".into(),
+        };
+        match given.timeout {
+            Some(_) => context.note(&missing),
+            None => return Err(Failure::refusal(format!("{missing} Waiting for one to appear is not modelled."))),
         }
     }
+    Ok(partitions)
+}
+
+/// How long the first member of a new classic group waits for its assignment, in µs.
+fn initial_rebalance_delay(cluster: &Cluster) -> u64 {
+    let config = cluster.brokers().next().map(|(_, slot)| slot.config.broker());
+    config.map_or(0, |config| config.group_initial_rebalance_delay.micros().0)
 }
 
 /// A running console consumer. `name` is its client's name in the story.
@@ -204,32 +161,40 @@ pub struct Consumer {
 }
 
 impl Consumer {
-    fn start(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
-        let (settings, formatter) = (parse_settings(options, context)?, parse_formatter(options, context)?);
-        let filter = TopicFilter::new(options.get("include"))?;
-        // Reject a malformed number now: a command line that is only being checked gets no further than `announce`.
-        options.integer("partition")?;
+    fn start(given: &ConsumerOptions<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
         let name = context.free_name("console-consumer");
-        let line = format!("consumer {name}{}", settings.story_words());
-        context.announce(Effect::Client { start: line.clone(), topic: options.get("topic").map(String::from) })?;
-        let partitions = partitions_to_read(&filter, options, context)?;
-        let has_group = settings.get("group.id").is_some();
-        let commits = has_group && settings.is_true("enable.auto.commit", true);
-        let consumer = Consumer { name, formatter, has_group, commits, started_at: context.cluster().steps };
+        let line = format!("consumer {name}{}", given.settings.story_words());
+        context.announce(Effect::Client { start: line.clone(), topic: given.topic.map(String::from) })?;
+        let partitions = partitions_to_read(given, context)?;
+        let has_group = given.settings.get("group.id").is_some();
+        let commits = has_group && given.settings.is_true("enable.auto.commit", true);
+        let (formatter, started_at) = (given.formatter.clone(), context.cluster().steps);
+        let consumer = Consumer { name, formatter, has_group, commits, started_at };
         context.act(&line)?;
-        if has_group {
-            return consumer.subscribe(&partitions, context).map(|()| consumer);
+        match (partitions.is_empty(), has_group) {
+            (true, _) => {}
+            (false, true) => consumer.subscribe(&partitions, context)?,
+            (false, false) => consumer.assign(&partitions, given, context)?,
         }
-        // With --partition the tool seeks by itself, whatever auto.offset.reset says.
-        let from_start = match options.has("partition") {
-            true => options.has("from-beginning"),
-            false => settings.get("auto.offset.reset") == Some("earliest"),
-        };
-        let from = options.get("offset").unwrap_or(if from_start { "earliest" } else { "latest" }).to_ascii_lowercase();
-        let lines =
-            partitions.iter().map(|partition| format!("consume {partition} from={from} by={}\n", consumer.name));
-        context.act(&lines.collect::<String>())?;
         Ok(consumer)
+    }
+
+    /// Assigns the partitions, once Kafka's tool would have got them from the group that it makes up.
+    fn assign(&self, partitions: &[PartitionName], given: &ConsumerOptions<'_>, context: &mut Context<'_>) -> Outcome {
+        let delay = if given.joins_classic_group() { initial_rebalance_delay(context.cluster()) } else { 0 };
+        if given.timeout.is_some_and(|timeout| timeout < delay) {
+            context.note(&format!(
+                "The time-out ended before the consumer had joined its new group, which takes {} ms \
+                 (group.initial.rebalance.delay.ms). Raise --timeout-ms, or name a --partition.",
+                delay / 1_000
+            ));
+            return Ok(());
+        }
+        if delay > 0 {
+            context.sleep(delay)?;
+        }
+        let line = |partition| format!("consume {partition} from={} by={}\n", given.start, self.name);
+        context.act(&partitions.iter().map(line).collect::<String>()).map(drop)
     }
 
     fn subscribe(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
@@ -247,10 +212,11 @@ impl Consumer {
         context.wait_until(JOIN_TIMEOUT, &mut has_partitions).map(drop)
     }
 
-    /// Lets model time pass until no record has come for `quiet_micros`, or `--max-messages` is reached.
-    /// Returns false if records keep coming.
-    fn read_until_quiet(&self, quiet_micros: u64, context: &mut Context<'_>) -> Outcome<bool> {
-        for _ in 0..MAX_WAITS {
+    /// Lets model time pass until `--max-messages` is reached, or no record has come for `quiet_micros`; the first
+    /// record has only `first_micros`. Returns false if records keep coming.
+    fn read_until_quiet(&self, first_micros: u64, quiet_micros: u64, context: &mut Context<'_>) -> Outcome<bool> {
+        for round in 0..MAX_WAITS {
+            let quiet_micros = if round == 0 { first_micros } else { quiet_micros };
             let before = self.output(context.host).len();
             if context.wait_until(quiet_micros, &mut |host| self.is_done(host))?
                 || self.output(context.host).len() == before

@@ -2,22 +2,19 @@
 //! through `produce` lines of the story (the text from which the run is replayed). Source: ConsoleProducer.
 
 use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::config_errors::validate_topic_name;
+use replication::base::error_code::ErrorCode;
 use replication::base::id::NodeId;
 
 use super::line_reader::{LineReader, READER_PROPERTIES};
-use super::{Job, metadata};
+use super::{Job, metadata, producer_settings};
 use crate::context::{Context, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
-use crate::options::{BOOTSTRAP_SERVER, Flag, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled};
+use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled_once};
 use crate::printed::Tool;
-use crate::properties::{Properties, is_among, is_listed};
-use crate::settings::Scope;
+use crate::properties::{Properties, is_listed};
 use crate::text::{lines, quoted};
-
-/// A flag whose help is "Sets NAME" sets the producer setting NAME: `Producer::start` reads the name from the help.
-/// Such a flag wins over `--command-property` and `--command-config`.
-const SETS: &str = "Sets ";
 
 pub static TOOL: KafkaTool = KafkaTool {
     name: "kafka-console-producer",
@@ -48,10 +45,10 @@ pub static TOOL: KafkaTool = KafkaTool {
         deprecated("producer-property", "NAME=VALUE", "command-property"),
         deprecated("producer.config", "FILE", "command-config"),
         deprecated("property", "NAME=VALUE", "reader-property"),
-        unmodelled("compression-codec", "[CODEC]"),
-        unmodelled("line-reader", "CLASS"),
-        unmodelled("max-memory-bytes", "BYTES"),
-        unmodelled("socket-buffer-size", "BYTES"),
+        unmodelled_once("compression-codec", "[CODEC]"),
+        unmodelled_once("line-reader", "CLASS"),
+        unmodelled_once("max-memory-bytes", "BYTES"),
+        unmodelled_once("socket-buffer-size", "BYTES"),
     ],
     removed: &[("broker-list", "bootstrap-server")],
     report,
@@ -64,15 +61,20 @@ const MAX_LINES: usize = 500;
 /// The defaults of max.block.ms and delivery.timeout.ms together: by then every record has its answer.
 const FLUSH_TIMEOUT: u64 = 180 * SECOND;
 
-/// How both console clients print an exception.
-pub fn report(exception: Failure, _while_parsing: bool) -> String {
+fn report(exception: Failure, _while_parsing: bool) -> String {
     if exception.0.class.starts_with("joptsimple.") { exception.message_line() } else { exception.trace() }
 }
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let topic = options.required("topic")?;
     let names_old_first = false;
-    context.stdout(&options.replace_deprecated("Warning:", names_old_first)?);
+    context.stdout(&options.replace_deprecated("", "Warning:", names_old_first)?);
+    if options.has("max-partition-memory-bytes") {
+        context.stdout(
+            "Warning: --max-partition-memory-bytes is deprecated and will be removed in Apache Kafka 5.0. Use \
+             --batch-size instead.\n",
+        );
+    }
     if context.mode != Mode::Console {
         return Err(Failure::refusal("This tool reads standard input, which a story does not have. Use produce."));
     }
@@ -96,19 +98,14 @@ pub struct Producer {
 
 impl Producer {
     fn start(topic: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Producer> {
-        let mut settings = Properties::of("command", options, context)?;
-        for Flag { name, help, .. } in TOOL.flags {
-            if let Some((setting, value)) = help.strip_prefix(SETS).zip(options.get(name)) {
-                settings.set(setting, value);
-            }
+        if let Some(class) = options.removed_class("line-reader") {
+            let note = "Kafka 4 has this reader as org.apache.kafka.tools.LineMessageReader, which is the default.";
+            return Err(Failure::exception("java.lang.ClassNotFoundException", class).with_note(note.into()));
         }
-        settings.check(Scope::Producer)?;
         let reader = Properties::of("reader", options, context)?;
         let reader =
-            LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context));
-        let settings = settings
-            .known_to(Scope::Producer, context)
-            .modelled(&|name| is_among(ProducerConfig::SETTINGS, name), context);
+            LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context))?;
+        let settings = producer_settings::parse(options, context)?;
         let name = context.free_name("console-producer");
         context.act(&format!("console-producer {name}{}", settings.story_words()))?;
         Ok(Producer { name, topic: topic.into(), reader, is_sync: options.has("sync") })
@@ -123,6 +120,10 @@ impl Producer {
         }
         if all_series.is_empty() {
             return Ok(());
+        }
+        if self.is_sync && validate_topic_name(&self.topic).is_err() {
+            let message = format!("Invalid topics: [{}]", self.topic);
+            return Err(Failure::execution(ErrorCode::InvalidTopicException, &message).trace().into());
         }
         metadata::auto_create(&self.topic, context)?;
         let acks = self.setting("acks", context.host);

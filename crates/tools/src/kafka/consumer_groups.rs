@@ -9,7 +9,7 @@ use replication::base::set::Set;
 use crate::context::{Context, Effect, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
-    BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, cannot_parse, flag, switch, unmodelled,
+    BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, not_a_number, switch, unmodelled,
 };
 use crate::printed::groups::{self, GroupsTool, Reset, ResetError, ResetTo, Show};
 use crate::printed::{Tool, hash_order};
@@ -282,8 +282,7 @@ fn parse_target(options: &Options<'_>) -> Outcome<ResetTo> {
     };
     options.forbid(target, RESET_TARGET_FLAGS)?;
     let value = options.required(target)?;
-    let cause = Failure::number_format(value).wrapped_in("joptsimple.internal.ReflectionException");
-    let number = || value.parse().map_err(|_| cannot_parse(target, value, &cause));
+    let number = || value.parse().map_err(|_| not_a_number(target, value));
     Ok(match target {
         "to-earliest" => ResetTo::Earliest,
         "to-latest" => ResetTo::Latest,

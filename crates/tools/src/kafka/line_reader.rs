@@ -11,6 +11,17 @@ use crate::text::{quoted, split_while};
 pub const READER_PROPERTIES: &str = "parse.key= key.separator= parse.headers= headers.delimiter= headers.separator= \
     headers.key.separator= ignore.error= null.marker=";
 
+/// The pairs of properties that must have different values, in the order in which the reader checks them.
+const DISTINCT: [(&str, &str); 7] = [
+    ("headers.delimiter", "headers.separator"),
+    ("headers.delimiter", "headers.key.separator"),
+    ("headers.separator", "headers.key.separator"),
+    ("null.marker", "key.separator"),
+    ("null.marker", "headers.separator"),
+    ("null.marker", "headers.delimiter"),
+    ("null.marker", "headers.key.separator"),
+];
+
 /// The most records that one `produce` line sends.
 const MAX_COUNT: u32 = 10_000;
 
@@ -46,8 +57,22 @@ pub struct LineReader {
 }
 
 impl LineReader {
-    pub fn new(properties: Properties) -> Self {
-        LineReader { properties, line_number: 1 }
+    pub fn new(properties: Properties) -> Outcome<Self> {
+        let reader = LineReader { properties, line_number: 1 };
+        match DISTINCT.iter().find(|(one, other)| reader.marker(one) == reader.marker(other)) {
+            Some((one, other)) => Err(read_error(&format!("{one} and {other} may not be equal"))),
+            None => Ok(reader),
+        }
+    }
+
+    /// The value of a separator, a delimiter or the null marker. Only the last has no default.
+    fn marker(&self, name: &str) -> Option<&str> {
+        self.properties.get(name).or(match name {
+            "key.separator" | "headers.delimiter" => Some("\t"),
+            "headers.separator" => Some(","),
+            "headers.key.separator" => Some(":"),
+            _ => None,
+        })
     }
 
     /// Groups input lines into series. Without `may_join`, each line is a series of its own.
@@ -104,7 +129,7 @@ impl LineReader {
         if !self.properties.is_true(enabled_by, false) {
             return Ok(None);
         }
-        match rest.split_once(self.properties.get(separator).unwrap_or("\t")) {
+        match rest.split_once(self.marker(separator).unwrap_or_default()) {
             Some((taken, after)) => {
                 *rest = after;
                 Ok(Some(taken).filter(|taken| Some(*taken) != self.properties.get("null.marker")))
@@ -119,9 +144,9 @@ impl LineReader {
 
     /// Rewrites headers from the reader's separators to those of a `produce` line: `a:1,b:2`.
     fn headers(&self, text: &str) -> Outcome<String> {
-        let colon = self.properties.get("headers.key.separator").unwrap_or(":");
+        let colon = self.marker("headers.key.separator").unwrap_or_default();
         let mut pairs = Vec::new();
-        for pair in text.split(self.properties.get("headers.separator").unwrap_or(",")) {
+        for pair in text.split(self.marker("headers.separator").unwrap_or_default()) {
             let (key, value) = pair.split_once(colon).ok_or_else(|| {
                 read_error(&format!(
                     "No header key separator found in pair '{pair}' on line number {}",

@@ -68,7 +68,11 @@ pub struct TopicFilter(Pattern);
 impl TopicFilter {
     pub fn new(written: Option<&str>) -> Outcome<TopicFilter> {
         let source = written.unwrap_or(".*").replace(',', "|").replace(' ', "");
-        let source = source.trim_matches(['"', '\'']);
+        TopicFilter::of_regex(source.trim_matches(['"', '\'']))
+    }
+
+    /// A filter in which commas, blanks and quotes stand for themselves.
+    pub fn of_regex(source: &str) -> Outcome<TopicFilter> {
         let ignores_case = false;
         Pattern::new(source, Syntax::Java, ignores_case).map(TopicFilter).map_err(|error| match error {
             PatternError::NotModelled(what) => Failure::not_modelled(what),

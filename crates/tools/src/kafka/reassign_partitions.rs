@@ -13,7 +13,7 @@ use crate::failure::{Failure, Outcome, parse_int};
 use crate::host::SECOND;
 use crate::json::Json;
 use crate::options::{
-    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, cannot_parse, flag,
+    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, not_a_number,
     switch, unmodelled,
 };
 use crate::printed::reassignment::{self, Plan};
@@ -209,8 +209,7 @@ fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
     let Some(text) = options.get("throttle") else { return Ok(None) };
     let rate = text.parse::<i64>().map_err(|_| {
         let note = "--throttle takes a whole number of bytes per second, such as 10000000 for 10 MB/s.";
-        let cause = Failure::number_format(text).wrapped_in("joptsimple.internal.ReflectionException");
-        cannot_parse("throttle", text, &cause).with_note(note.into())
+        not_a_number("throttle", text).with_note(note.into())
     })?;
     Ok(u64::try_from(rate).ok())
 }

@@ -24,12 +24,16 @@ pub struct Formatter {
     pub timestamp: bool,
     pub partition: bool,
     pub offset: bool,
+    pub delivery: bool,
     pub epoch: bool,
     pub headers: bool,
     pub key: bool,
     pub value: bool,
     /// `key.separator`, which Kafka puts between all fields.
     pub separator: String,
+    pub line_separator: String,
+    pub headers_separator: String,
+    pub null_literal: String,
     pub max_messages: Option<u64>,
 }
 
@@ -40,11 +44,15 @@ impl Default for Formatter {
             timestamp: false,
             partition: false,
             offset: false,
+            delivery: false,
             epoch: false,
             headers: false,
             key: false,
             value: true,
             separator: "\t".into(),
+            line_separator: "\n".into(),
+            headers_separator: ",".into(),
+            null_literal: "null".into(),
             max_messages: None,
         }
     }
@@ -152,6 +160,10 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
     if formatter.offset {
         fields.push(format!("Offset:{}", offset.0));
     }
+    if formatter.delivery {
+        // Only the records of a share group have a delivery count.
+        fields.push("Delivery:NOT_PRESENT".into());
+    }
     if formatter.epoch {
         // The tool copies each record for its formatter without the epoch. Source: ConsoleConsumer.process; observed on 4.3.1.
         fields.push("Epoch:NOT_PRESENT".into());
@@ -160,10 +172,10 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
         let mut headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
         fields.push(match record.headers().is_empty() {
             true => "NO_HEADERS".into(),
-            false => headers.join(","),
+            false => headers.join(&formatter.headers_separator),
         });
     }
-    let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or("null").to_string();
+    let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or(&formatter.null_literal).to_string();
     if formatter.key {
         fields.push(text(&record.key()));
     }
@@ -172,6 +184,6 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
     }
     if !fields.is_empty() {
         out.push_str(&fields.join(&formatter.separator));
-        out.push('\n');
+        out.push_str(&formatter.line_separator);
     }
 }

@@ -66,7 +66,7 @@ const CONSOLE_PRODUCER: Spec = Spec {
 
 /// Adds the tool's own defaults for the settings that the line leaves out. Source: ConsoleProducerOptions.
 fn console_producer(args: &mut Args<'_>) -> BuildResult {
-    for (name, value) in [("retries", "3"), ("request.timeout.ms", "1500"), ("linger.ms", "1000")] {
+    for (name, value) in tools::CONSOLE_PRODUCER_DEFAULTS {
         if args.extra_at(name).is_none() {
             args.extra.push((name.into(), value.into(), args.at, args.at));
         }
