@@ -86,7 +86,7 @@ behind = { $records ->
    *[other] { $records } records behind
 }
 behindBriefly = { $records } behind
-fetch = fetches from { $offset }
+fetch = fetches offset { $offset }
     .short = fetch { $offset }
 fetchesWait = { $count ->
     [1] 1 fetch waits

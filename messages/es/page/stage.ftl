@@ -117,8 +117,8 @@ behind = { $records ->
 }
 # en: e1652c53
 behindBriefly = { $records } atrás
-# en: aed92564
-fetch = pide desde { $offset }
+# en: 71a82d56
+fetch = pide offset { $offset }
     .short = fetch { $offset }
 # en: 5e61e6f0
 fetchesWait = { $count ->

@@ -113,8 +113,8 @@ reused = 丢失：偏移量 { $offset } 已重用
 behind = 落后 { $records } 条记录
 # en: e1652c53
 behindBriefly = 落后 { $records } 条
-# en: aed92564
-fetch = 从 { $offset } 拉取
+# en: 71a82d56
+fetch = 拉取偏移量 { $offset }
     .short = 拉取 { $offset }
 # en: 5e61e6f0
 fetchesWait = { $count ->

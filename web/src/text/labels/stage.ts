@@ -74,7 +74,7 @@ export const stageWords = labelFile('stage', {
   reused: ($: { offset: Value }) => (text`lost: offset ${$.offset} is reused`),
   behind: ($: { records: Value }) => (($.records === 1 ? text`${$.records} record behind` : text`${$.records} records behind`)),
   behindBriefly: ($: { records: Value }) => (text`${$.records} behind`),
-  fetch: ($: { offset: Value }) => ([text`fetches from ${$.offset}`, text`fetch ${$.offset}`] as [string, string]),
+  fetch: ($: { offset: Value }) => ([text`fetches offset ${$.offset}`, text`fetch ${$.offset}`] as [string, string]),
   fetchesWait: ($: { count: Value }) => (($.count === 1 ? "1 fetch waits" : text`${$.count} fetches wait`)),
   fetchHeld: "fetch held",
   answerHeld: "answer held",
