@@ -1,6 +1,6 @@
 # One record goes from the producer to the leader, to the followers, and to the consumer.
 cluster brokers=3 seed=10
-topic orders assignment=1,2,3 min.insync.replicas=2
+topic orders assignment=1,2,3
 produce orders value=order count=2
 consume orders-0
 settle
@@ -44,7 +44,7 @@ draw offsets followers roles producer consumer
 say consumer "An application that reads is called a consumer." "This one has read A and B, and is waiting for more."
 focus consumer
 ask readable "When does the consumer get C?"
-answer wrong "Now: the leader has it" "not b2.orders-0 leo=3 and not b3.orders-0 leo=3" "That would be so if the partition had no other copy. C could then be read, and vanish with its broker." replace="assignment=1,2,3 min.insync.replicas=2" with="assignment=1"
+answer wrong "Now: the leader has it" "not b2.orders-0 leo=3 and not b3.orders-0 leo=3" "That would be so if the partition had no other copy. C could then be read, and vanish with its broker." replace="assignment=1,2,3" with="assignment=1"
 answer wrong "When two of the three brokers have it" "b2.orders-0 leo=3 and b3.orders-0 leo=2" "Two would be enough if broker 3 were known to be down. Kafka does not count a majority." replace="begin" with="stop b3; run 10s; begin"
 answer right "When all three brokers have it" "b2.orders-0 leo=3 and b3.orders-0 leo=3" "Kafka waits for every replica that is keeping up. These are the in-sync replicas, or ISR."
 run until b2.orders-0 leo=3

@@ -18,7 +18,7 @@ move "transaction begin producer-2" "Begin a transaction" limit=1
 move "produce orders value=held from=producer-2" "Send a record in the transaction" limit=1
 move "transaction commit producer-2" "Commit the transaction" limit=1
 goal "The plain record is acknowledged" "producer acknowledged=2.."
-goal "The consumer does not get it for 20 seconds" "producer acknowledged=2.. and consumer received=1" for=20s
+goal "It has been acknowledged for 20 seconds" "producer acknowledged=2.. and consumer received=1" for=20s
 goal never "The consumer has not read it yet" "consumer received=2.."
 goal never "producer-2 gets no error" "not producer-2 exception=none"
 hint "A read_committed consumer stops at the first record of a transaction that is still open."

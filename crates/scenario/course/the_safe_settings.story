@@ -19,7 +19,7 @@ move "lose-disk b1" "Destroy the disk of broker 1" limit=1
 move "power-loss b1" "Cut the power of broker 1" limit=1
 move "power-loss b2" "Cut the power of broker 2" limit=1
 move "power-loss b3" "Cut the power of broker 3" limit=1
-goal "An acknowledged record is lost" "producer lost=1.." for=100ms
+goal "An acknowledged record is lost, and stays lost" "producer lost=1.." for=100ms
 goal never "Every broker keeps record A" "not b1.orders-0 contains=first"
 hint "Kafka acknowledges a record when it is in the memory of the in-sync replicas. It does not wait for their disks."
 hint "That memory belongs to the operating system. It survives the crash of a process, but not a power cut."

@@ -1,6 +1,6 @@
 # The next leader is the first in-sync replica in the order of the assignment.
 cluster brokers=3
-topic orders assignment=1,2,3 min.insync.replicas=2
+topic orders assignment=1,2,3
 producer producer
 produce orders value=old
 settle
@@ -15,7 +15,7 @@ move "start b1" "Start broker 1"
 move "start b2" "Start broker 2"
 move "start b3" "Start broker 3"
 goal "Broker 3 leads" "orders-0 leader=3"
-goal "At least two brokers are in sync" "orders-0 isr-size=2.."
+goal "In the end, at least two are in sync" "orders-0 isr-size=2.."
 goal never "There is always a leader" "orders-0 leader=none"
 hint "When the leader goes, the first in-sync broker of the list takes over."
 hint "Broker 3 gets its turn only when brokers 1 and 2 are both away."

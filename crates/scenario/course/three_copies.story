@@ -1,6 +1,6 @@
 # Only the leader takes a write, and followers fetch it, also those that were away.
 cluster brokers=3
-topic orders assignment=2,3,1 min.insync.replicas=2
+topic orders assignment=2,3,1
 producer producer
 produce orders value=old
 settle

@@ -1,6 +1,6 @@
 # The leader crashes, another broker takes over, and the old leader comes back.
 cluster brokers=3
-topic orders assignment=1,2,3 min.insync.replicas=2
+topic orders assignment=1,2,3
 produce orders value=order count=2
 consume orders-0
 settle
@@ -18,10 +18,10 @@ focus b1 controller
 ask gap "How long is it until another broker leads?"
 answer wrong "Less than a second" "orders-0 leader=2 and time at=0s..1s" "It would be that quick if broker 1 had been shut down in an orderly way. It then hands over first." replace="crash b1" with="stop b1"
 answer right "Between 7 and 11 seconds" "orders-0 leader=2 and time at=7s..11s" "The controller cannot tell a crash from a delay. It gives up on a broker 9 seconds after its last heartbeat."
-answer wrong "Until somebody repairs broker 1" "not orders-0 leader=2" "That would be so if broker 1 had the only copy." replace="assignment=1,2,3 min.insync.replicas=2" with="assignment=1"
+answer wrong "Until somebody repairs broker 1" "not orders-0 leader=2" "That would be so if broker 1 had the only copy." replace="assignment=1,2,3" with="assignment=1"
 run until orders-0 leader=2
 reveal
-say elected "The controller makes broker 2 the leader." "It has heard nothing from broker 1 for 9 seconds. It chose the next in-sync replica in the partition's list: 1, 2, 3."
+say elected "The controller makes broker 2 the leader." "It has heard nothing from broker 1 for 9 seconds. The partition's brokers are listed as 1, 2, 3, and it takes the first one that is still in sync."
 focus b2 controller
 show until b2.orders-0 role=leader
 run until consumer received=3

@@ -1,6 +1,6 @@
 # The high watermark waits for every in-sync replica, not for a majority.
 cluster brokers=3
-topic orders assignment=1,2,3 min.insync.replicas=2
+topic orders assignment=1,2,3
 producer producer
 produce orders value=old
 settle
@@ -10,14 +10,14 @@ run until consumer received=1
 
 begin
 draw offsets followers roles producer consumer fetches high-watermark isr
-challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the cluster first. A frozen one only stops answering." shortest=true
+challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the cluster first. A frozen one, shown as paused, only stops answering." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "pause b1" "Freeze broker 1" limit=1
 move "pause b2" "Freeze broker 2" limit=1
 move "pause b3" "Freeze broker 3" limit=1
 move "stop b3" "Shut down broker 3" limit=1
 goal "Brokers 1 and 2 run, and have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new and b1 state=running and b2 state=running"
-goal "The consumer does not get it for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
+goal "It has been in the log for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
 goal never "The consumer has not read it yet" "consumer received=2.."
 hint "Consumers get a record when every in-sync replica has it."
 hint "A broker that is shut down leaves the in-sync replicas at once. A frozen one stays among them for about 9 seconds."

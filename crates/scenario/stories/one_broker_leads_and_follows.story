@@ -18,7 +18,7 @@ produce orders.placed key=a{n} count=3 partition=0 from=order-service
 produce orders.placed key=b{n} count=5 partition=1 from=order-service
 produce orders.placed key=c0 partition=2 from=order-service
 run until order-service acknowledged=9
-say produced "Each partition has its own records and its own offsets." "Each leader took its records, and the others copied them. The logs end at different offsets, so the followers now fetch 3, 5 and 1."
+say produced "Each partition has its own records and its own offsets." "Each leader took its records, and the others copied them. The logs end at different offsets, so the followers now fetch offsets 3, 5 and 1."
 expect orders.placed-0 leader=1 leo=3 hw=3
 expect orders.placed-1 leader=2 leo=5 hw=5
 expect orders.placed-2 leader=3 leo=1 hw=1

@@ -22,14 +22,16 @@ solvedIn = { $moves ->
 fewest = Se puede en { $moves }.
 # en: 925367c9
 bestKnown = La mejor marca conocida es { $moves }.
-# en: 99f639fe
-isFewest = Una búsqueda no halló un camino más corto.
+# en: f1718c27
+isFewest = No se conoce un camino más corto.
 # en: 91f95a59
 solutionWasShown = Meta alcanzada. Una solución mostrada no cuenta: empieza de nuevo para resolverlo tú.
 # en: cfb26f31
 time = Tiempo
 # en: 14790aee
 timeIsPaused = El tiempo está parado hasta que lo dejes correr.
+# en: 5c5e4257
+beforeTest = Haz tus jugadas y luego ponlas a prueba.
 # en: 1c1e89fa
 nothingHappens = En el próximo minuto solo hay latidos y fetches vacíos. Haz una jugada, o espera.
 # en: 3649c03c
@@ -62,10 +64,10 @@ solution = Una solución
 tryAgain = Intentarlo de nuevo
 # en: 862e29a5
 solutionIsOutdated = Este reto ha cambiado, y tu solución guardada ya no lo resuelve. Sigue marcado como hecho.
-# en: 96ff53cd
+# en: 09316063
 outcomes =
     .failed = Este intento ya no puede alcanzar el objetivo.
-    .rests = Aún no. Esperar no lo cambiará.
+    .rests = Aún no. Haz o deshaz una jugada: esperar no sirve.
     .unknown = Aún no. Esta ejecución tiene demasiada actividad para mirar lejos, así que con más tiempo podría cambiar.
 # en: 5ac7110e
 notMet = No se cumple: «{ $goal }».
@@ -77,6 +79,8 @@ nothingSent = No se ha enviado ningún registro nuevo.
 leads = El broker { $broker } lidera { $partition }.
 # en: 7f06788c
 nobodyLeads = Nadie lidera { $partition }.
+# en: 7c6a3579
+notItsTurn = No le tocaba al broker { $broker }: una elección toma el primero sincronizado de la lista.
 # en: 22374e36
 aboutMove =
     .made = Tu jugada «{ $move }» lo ha impedido.

@@ -22,14 +22,16 @@ solvedIn = { $moves ->
 fewest = { $moves } 步就能做到。
 # en: 925367c9
 bestKnown = 已知最好成绩是 { $moves } 步。
-# en: 99f639fe
-isFewest = 搜索没有找到更短的办法。
+# en: f1718c27
+isFewest = 没有已知的更短办法。
 # en: 91f95a59
 solutionWasShown = 目标已达成。演示的解法不计入成绩：重新开始，自己来解。
 # en: cfb26f31
 time = 时间
 # en: 14790aee
 timeIsPaused = 在你让它流逝之前，时间是静止的。
+# en: 5c5e4257
+beforeTest = 先做操作，再接受测试。
 # en: 1c1e89fa
 nothingHappens = 接下来一分钟只有心跳和空闲拉取。走一步，或者等待。
 # en: 3649c03c
@@ -62,10 +64,10 @@ solution = 一种解法
 tryAgain = 再试一次
 # en: 862e29a5
 solutionIsOutdated = 这个挑战已有改动，你保存的解法不再能通过。完成标记仍然保留。
-# en: 96ff53cd
+# en: 09316063
 outcomes =
     .failed = 这次尝试已无法达成目标。
-    .rests = 还没达成。继续等待也不会改变。
+    .rests = 还没达成。请再操作或撤销一步：等待没有用。
     .unknown = 还没达成。这次运行太繁忙，无法推算很远，所以再等一等仍可能改变。
 # en: 5ac7110e
 notMet = 未达成：“{ $goal }”。
@@ -77,6 +79,8 @@ nothingSent = 还没有发送新记录。
 leads = Broker { $broker } 是 { $partition } 的 Leader。
 # en: 7f06788c
 nobodyLeads = { $partition } 没有 Leader。
+# en: 7c6a3579
+notItsTurn = 还没轮到 Broker { $broker }：选举会选列表中第一个同步的 Broker。
 # en: 22374e36
 aboutMove =
     .made = 你的操作“{ $move }”使它无法达成。

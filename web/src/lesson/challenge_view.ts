@@ -30,10 +30,11 @@ const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text))
 export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
+  const invitation = challenge.ending === null ? words.timeIsPaused : words.beforeTest;
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${withGlossaryTerms(challenge.text)}</p>
-      <p class="now">${notice || statusLine(shownRun) || words.timeIsPaused}</p>
+      <p class="now">${notice || statusLine(shownRun) || invitation}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}
       data-outcome=${play.outcome ?? nothing}>

@@ -3,11 +3,13 @@
 // `reveal`. A stop is a place at which *Next* pauses. The store holds the page's state, and `notes` has the answers
 // given so far.
 
+import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
 import type { Ask } from '../engine/view';
 import { previousStop } from '../model/playback/playback_plan';
 import type { ShownRun } from '../model/store/state';
+import { withTerms } from '../panel/terms';
 import { questionWords as words } from '../text/labels/question';
 import type { LessonContext } from './lesson_context';
 
@@ -103,12 +105,13 @@ export class Questions {
       isRevealed && shownRun.position > ask.reveal.position && previousStop(shownRun).position >= ask.reveal.position;
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
     const all = this.#questions.length;
+    const text = ask?.question ?? words.beforeQuestion;
     const heading = all === 1 ? words.predict : words.numbered({ number, all });
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast}
       aria-label=${words.predict}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${heading}</h3>
-        <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.beforeQuestion}</p>
+        <p class=${ask ? 'question-text' : 'quiet'} role="status">${guard([text], () => withTerms(text))}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>
       ${navigation}

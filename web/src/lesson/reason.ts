@@ -80,7 +80,9 @@ function summaryOf(chain: readonly Step[], about: number | undefined, withWriter
 
 function sayPlainly(message: Message): string {
   const partition = String(message.args?.partition);
-  if (message.id === 'why-leads') return words.leads({ broker: Number(message.args?.broker), partition });
+  const broker = Number(message.args?.broker);
+  if (message.id === 'why-leads') return words.leads({ broker, partition });
+  if (message.id === 'why-not-elected-eligible') return words.notItsTurn({ broker });
   return ['why-no-leader', 'why-no-candidates'].includes(message.id) ? words.nobodyLeads({ partition }) : say(message);
 }
 

@@ -391,7 +391,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await pressAll(page, ['Start over', 'Let it run']);
   await playUntil(page, verdict(page).getByText('Not yet'));
   await pressAll(page, ['Crash broker 1', 'Let it run']);
-  await playUntil(page, verdict(page).getByText('Solved in 1 move. A search found no shorter way.'));
+  await playUntil(page, verdict(page).getByText('Solved in 1 move. No shorter way is known.'));
   const [{ solution, ...solved }, ...more] = await heard();
   assert.deepEqual([solved, more], [{ level: null, moves: 1, fewest: 1 }, []]);
   assert.match(solution, /^crash b1$/m);

@@ -38,7 +38,8 @@ for (const level of challengeLevels) {
       const told = await tryOut(presses.split('; ').map(lineOf));
       const isRight = told.goal?.startsWith(goal) && told.reason.includes(reason) && told.skipped.length === 0;
       assert.ok(isRight, `${presses}: ${JSON.stringify(told)}`);
-      if (firstChapter.includes(level.name)) assert.doesNotMatch(told.reason, /epoch|ELR|preferred/, 'not taught yet');
+      if (firstChapter.includes(level.name))
+        assert.doesNotMatch(told.reason, /epoch|ELR|preferred|NOT_ENOUGH/, 'not taught yet');
     }
   });
 }

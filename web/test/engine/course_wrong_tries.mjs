@@ -39,9 +39,9 @@ export const wrongTries = {
     ],
   ],
   third_in_line: [
-    ['Shut down broker 1', 'Broker 3 leads', 'Broker 3 could lead as well, but it comes later'],
+    ['Shut down broker 1', 'Broker 3 leads', 'It was not the turn of broker 3'],
     ['Shut down broker 1; run; Start broker 1', 'Broker 3 leads', 'Broker 2 leads'],
-    ['Shut down broker 1; run; Shut down broker 2', 'At least two', '(3) has 1 member'],
+    ['Shut down broker 1; run; Shut down broker 2', 'In the end', 'Broker 1 is down'],
     ['Shut down broker 3; run; Start broker 3', 'Broker 3 leads', 'Broker 1 leads'],
     ['Shut down broker 1; run; Shut down broker 2; run; Shut down broker 3', 'There is always', 'Nobody leads'],
   ],
