@@ -68,6 +68,9 @@ struct Options {
     /// Add large records, bandwidth limits, full disks, retention, throttles and racks
     #[arg(long)]
     capacity: bool,
+    /// Draw librdkafka producers too, and older versions of Kafka unless another option needs the newest
+    #[arg(long)]
+    versions: bool,
     /// Switch off these rules of Kafka, separated by commas
     #[arg(long, value_name = "RULE", value_delimiter = ',', action = clap::ArgAction::Set, value_parser = rule_parser())]
     without: Vec<&'static str>,
@@ -85,6 +88,7 @@ impl Options {
             groups: self.groups,
             transactions: self.transactions,
             capacity: self.capacity,
+            versions: self.versions,
         }
     }
 }

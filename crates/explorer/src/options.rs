@@ -14,6 +14,8 @@ pub struct FuzzOptions {
     pub groups: bool,
     /// Whether there are large records, rates, capacities, retention, throttles and racks.
     pub capacity: bool,
+    /// Whether the version of Kafka and the producers' client are drawn too.
+    pub versions: bool,
 }
 
 impl Default for FuzzOptions {
@@ -25,6 +27,7 @@ impl Default for FuzzOptions {
             transactions: false,
             groups: false,
             capacity: false,
+            versions: false,
         }
     }
 }

@@ -3,6 +3,8 @@
 //! `run.execute` runs one story line. `chance` takes a percentage, and a value that is repeated in a list for `pick` is
 //! drawn more often.
 
+use replication::base::version::KafkaVersion;
+
 use crate::options::FuzzOptions;
 use crate::random::Random;
 use crate::run::{FuzzRun, TxnKind};
@@ -35,7 +37,15 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
         run.capacity = true;
         settings += &capacity::settings(&mut run);
     }
-    add_cluster(&mut run, lag_ms, session_ms, &settings);
+    // The other options use features of the newest version.
+    let may_be_older = options.versions
+        && options.without.is_empty()
+        && options.controllers.is_none()
+        && !options.groups
+        && !options.transactions
+        && !options.capacity;
+    let version = if may_be_older { run.random.pick(&KafkaVersion::ALL) } else { KafkaVersion::default() };
+    add_cluster(&mut run, version, lag_ms, session_ms, &settings);
     for rule in &options.without {
         run.execute(format!("rule {rule} off"));
     }
@@ -44,7 +54,8 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     run.execute(format!(
         "topic t assignment={assignment} min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}"
     ));
-    add_clients(&mut run);
+    let uses_librdkafka = options.versions && run.random.chance(65);
+    add_clients(&mut run, uses_librdkafka);
     if options.groups {
         group::set_up(&mut run);
     }
@@ -66,9 +77,13 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
 }
 
 /// Runs the `cluster` line. `settings` is appended to it, and is empty or begins with a space.
-fn add_cluster(run: &mut FuzzRun, lag_ms: u64, session_ms: u64, settings: &str) {
+fn add_cluster(run: &mut FuzzRun, version: KafkaVersion, lag_ms: u64, session_ms: u64, settings: &str) {
     let (brokers, seed) = (run.brokers, run.random.seed());
     let elr = run.random.pick(&[1, 1, 0]);
+    let features = match version {
+        KafkaVersion::V4_3 => format!("eligible.leader.replicas.version={elr}"),
+        older => format!("kafka={}", older.name()),
+    };
     let heartbeat = session_ms / 4;
     let mut expiration = String::new();
     // As in Kafka, a replica whose producers have all expired does not reopen a transaction whose marker it truncates.
@@ -81,13 +96,13 @@ fn add_cluster(run: &mut FuzzRun, lag_ms: u64, session_ms: u64, settings: &str) 
     }
     run.execute(format!(
         "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag_ms} broker.session.timeout.ms={session_ms} \
-         broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{expiration}{settings}"
+         broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 {features}{expiration}{settings}"
     ));
 }
 
 /// Adds a producer `careful` with acks=all that is usually idempotent, a producer `hasty` with acks=1, and a
 /// consumer.
-fn add_clients(run: &mut FuzzRun) {
+fn add_clients(run: &mut FuzzRun, uses_librdkafka: bool) {
     let (delivery_timeout_ms, request_timeout_ms) =
         run.random.pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
     run.request_timeout = request_timeout_ms * 1_000;
@@ -106,9 +121,12 @@ fn add_clients(run: &mut FuzzRun) {
     }
     if run.random.chance(25) {
         settings += " enable.idempotence=false";
+    } else if uses_librdkafka && run.random.chance(50) {
+        settings += " enable.idempotence=true";
     }
-    run.execute(format!("producer careful {settings}"));
-    run.execute("producer hasty acks=1 delivery.timeout.ms=30000 request.timeout.ms=10000".into());
+    let client = if uses_librdkafka { " client=librdkafka" } else { "" };
+    run.execute(format!("producer careful{client} {settings}"));
+    run.execute(format!("producer hasty{client} acks=1 delivery.timeout.ms=30000 request.timeout.ms=10000"));
     run.execute("consumer reader".into());
     for partition in 0..run.partitions {
         run.execute(format!("consume t-{partition} by=reader"));

@@ -120,6 +120,14 @@ fn a_quorum_groups_and_transactions_keep_their_invariants_together() {
 }
 
 #[test]
+fn the_invariants_hold_with_librdkafka_and_older_versions() {
+    let options = FuzzOptions { versions: true, length: 120_000_000, ..FuzzOptions::default() };
+    for seed in 1..=12 {
+        assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
+    }
+}
+
+#[test]
 fn the_invariants_hold_with_rates_full_disks_retention_and_throttles() {
     let options = FuzzOptions { capacity: true, length: 120_000_000, ..FuzzOptions::default() };
     for seed in 1..=12 {

@@ -140,17 +140,10 @@ fn find_server_edit(lines: &[Option<Line>], cluster: usize, owner: &str) -> Edit
 
 /// A producer's settings that differ from the defaults, as `key=value` arguments.
 fn settings_of(config: &ProducerConfig) -> String {
-    let default = ProducerConfig::default();
-    let settings = ProducerConfig::SETTINGS.iter().filter_map(|setting| {
-        let value = config.get(setting.name)?;
-        let is_written = match setting.name {
-            // acks=0 and acks=1 turn idempotence off without the line saying so.
-            "enable.idempotence" => config.acks == Acks::All && !config.enable_idempotence,
-            name => default.get(name)? != value,
-        };
-        is_written.then(|| format!(" {}={value}", setting.name))
-    });
-    settings.collect()
+    // With Java's producer, acks=0 and acks=1 turn idempotence off without the line saying so.
+    let is_implied = |name: &str| name == "enable.idempotence" && config.acks != Acks::All;
+    let written = config.explicit_settings().into_iter().filter(|(name, _)| !is_implied(name));
+    written.map(|(name, value)| format!(" {name}={value}")).collect()
 }
 
 fn unknown_owner(owner: &str) -> StoryError {

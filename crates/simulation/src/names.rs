@@ -78,11 +78,12 @@ pub fn role(role: Role) -> &'static str {
     }
 }
 
-/// The name of the error or exception that a Java application would see.
+/// The name of the error or exception that an application would see.
 pub fn send_error(error: SendError) -> &'static str {
     match error {
         SendError::Broker(code) => code.name(),
         SendError::Timeout { .. } => "TimeoutException",
+        SendError::Librdkafka { error, .. } => error.name(),
         SendError::NotInTransaction => "IllegalStateException",
         SendError::TransactionAborted => "TransactionAbortedException",
     }

@@ -38,6 +38,7 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
         Kind::Acks => &["0", "1", "all"],
         Kind::Isolation => &["read_uncommitted", "read_committed"],
         Kind::GroupProtocol => &["classic", "consumer"],
+        Kind::Word(words) => words,
         Kind::MigrationPolicy => &MigrationPolicy::NAMES,
         Kind::OffsetReset => &["earliest", "latest", "none"],
         Kind::Millis { .. } | Kind::Int { .. } | Kind::Text | Kind::Replicas => &[],

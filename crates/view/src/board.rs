@@ -54,6 +54,10 @@ pub struct Board {
     pub links: Vec<LinkView>,
     /// The names of Kafka's safety rules that are switched off in this run.
     pub rules_off: Vec<String>,
+    /// The version of Kafka, such as `3.9`. Absent if it is the newest.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub older_kafka: Option<String>,
     /// Absent if the cluster has a single controller.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -12,9 +12,11 @@ use std::sync::Arc;
 
 use super::id::BrokerId;
 use super::iso_duration;
+use super::librdkafka::{ClientLibrary, Partitioner};
 use super::rule::Rules;
 use super::throttled_replicas::ThrottledReplicas;
 use super::time::Millis;
+use super::version::KafkaVersion;
 
 /// The owner of a dynamic setting.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -43,6 +45,8 @@ pub enum Kind {
     OffsetReset,
     GroupProtocol,
     MigrationPolicy,
+    /// One of these words, in any letter case.
+    Word(&'static [&'static str]),
     /// `*`, or pairs of partition and broker id: `0:1,0:2`.
     Replicas,
     /// Free text, e.g. a rack name.
@@ -275,6 +279,23 @@ impl Value for GroupProtocol {
     }
 }
 
+/// For enums with the constants `ALL` and `NAMES`, both in the order of the variants.
+macro_rules! word_values {
+    ($($type:ty),*) => {$(
+        impl Value for $type {
+            fn parse(text: &str, _: Kind) -> Option<Self> {
+                Self::NAMES.iter().position(|name| name.eq_ignore_ascii_case(text)).map(|index| Self::ALL[index])
+            }
+
+            fn print(&self) -> String {
+                Self::NAMES[*self as usize].into()
+            }
+        }
+    )*};
+}
+
+word_values!(ClientLibrary, Partitioner, KafkaVersion);
+
 /// A field of any settings struct. Access by name goes through this trait, so that its code exists once, not once per
 /// setting.
 trait Field {
@@ -449,6 +470,8 @@ settings! {
 settings! {
     /// Static configuration of a controller process.
     ControllerConfig {
+        version: KafkaVersion = "4.3" "kafka" Kind::Word(&KafkaVersion::NAMES),
+            "The version of Kafka that all brokers and controllers run, in KRaft mode.";
         session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker without a heartbeat for this long is fenced.";
         auto_leader_rebalance: bool = "true" "auto.leader.rebalance.enable" Kind::Bool, "Whether the controller moves leadership back to preferred replicas by itself.";
         leader_imbalance_check_interval: i64 = "300" "leader.imbalance.check.interval.seconds" COUNT, "Time between checks for partitions not led by their preferred replica, in seconds.";
@@ -506,8 +529,14 @@ settings! {
 }
 
 settings! {
-    /// Configuration of a Java producer.
+    /// Configuration of a producer, with the names and defaults of Java's. `librdkafka.rs` has those of librdkafka.
     ProducerConfig {
+        client: ClientLibrary = "java" "client" Kind::Word(&ClientLibrary::NAMES),
+            "The client library. librdkafka, which Python, .NET and Go often use, has other defaults and is not idempotent unless asked.";
+        partitioner: Partitioner = "consistent_random" "partitioner" Kind::Word(&Partitioner::NAMES),
+            "With client=librdkafka: how a key is hashed to a partition; murmur2_random agrees with Java.";
+        socket_timeout: Millis = "60000" "socket.timeout.ms" INT_MS,
+            "With client=librdkafka: how long the client waits for a response.";
         acks: Acks = "all" "acks" Kind::Acks, "What the producer waits for: 0 nothing, 1 the leader's append, all the high watermark.";
         enable_idempotence: bool = "true" "enable.idempotence" Kind::Bool, "Whether the broker recognises a batch sent twice.";
         transactional_id: Option<String> = "" "transactional.id" Kind::Text,

@@ -5,6 +5,7 @@
 //! the descriptions given here.
 
 use crate::base::set::Set;
+use crate::base::version::KafkaVersion;
 
 macro_rules! rules {
     ($($rule:ident $name:literal $since:literal $source:literal $description:literal $without:literal),* $(,)?) => {
@@ -92,7 +93,7 @@ rules! {
     JoiningMemberHoldsHighWatermark "joining-member-holds-high-watermark" "2.7" "Partition.maybeIncrementLeaderHW; KIP-497"
         "A follower that is about to join the ISR holds back the high watermark at once."
         "Without it a record is committed without a member that may be elected the moment the controller agrees.",
-    FetchFromCurrentIncarnation "fetch-from-current-incarnation" "3.5" "Replica.updateFetchStateOrThrow; KIP-903"
+    FetchFromCurrentIncarnation "fetch-from-current-incarnation" "3.7" "Replica.updateFetchStateOrThrow; KIP-903"
         "A fetch with an outdated broker epoch is refused."
         "Without it the position of a dead process counts for the restarted one.",
     ProposesCurrentIncarnation "proposes-current-incarnation" "3.5" "Partition.isReplicaIsrEligible; KIP-903"
@@ -173,11 +174,13 @@ rules! {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Rules {
     off: Set<Rule>,
+    /// An older version lacks some rules, although nobody has switched them off.
+    pub version: KafkaVersion,
 }
 
 impl Rules {
     pub fn on(&self, rule: Rule) -> bool {
-        !self.off.contains(&rule)
+        !self.off.contains(&rule) && self.version.has_rule(rule)
     }
 
     /// The rules that are switched off.

@@ -224,7 +224,7 @@ impl Broker {
         // A completed request leaves the list, so `n` advances only past those that still wait.
         let mut n = 0;
         while let Some(key) = self.produces.watcher(partition, n) {
-            if self.try_complete_produce(key) {
+            if self.try_complete_produce(context, key) {
                 self.complete_produce(context, key);
             } else {
                 n += 1;
@@ -248,7 +248,7 @@ impl Broker {
     pub(super) fn park_produce(&mut self, context: &mut Context<'_>, produce: ParkedProduce) {
         let until = produce.until;
         let key = self.produces.park(produce);
-        if self.try_complete_produce(key) {
+        if self.try_complete_produce(context, key) {
             return self.complete_produce(context, key);
         }
         let delay = Delay::Exactly(until.since(context.at));
@@ -257,7 +257,7 @@ impl Broker {
 
     /// Resolves the partitions that are done, and returns whether all are.
     /// Source: DelayedProduce.tryComplete.
-    fn try_complete_produce(&mut self, key: u64) -> bool {
+    fn try_complete_produce(&mut self, context: &Context<'_>, key: u64) -> bool {
         let Some(mut produce) = self.produces.parked.remove(&key) else {
             return false;
         };
@@ -267,7 +267,8 @@ impl Broker {
                 Some(error) => {
                     waiting.pending = false;
                     waiting.answer.error = error;
-                    waiting.answer.current_leader = self.current_leader(waiting.answer.partition, error);
+                    waiting.answer.current_leader =
+                        self.current_leader(context.config, waiting.answer.partition, error);
                 }
                 None => done = false,
             }

@@ -55,7 +55,7 @@ impl Broker {
                 }
                 Err(_) => respond_now = true,
             }
-            partitions.push(self.fetched(requested, read));
+            partitions.push(self.fetched(context, requested, read));
         }
         if respond_now || bytes >= i64::from(request.effective_min_bytes()) {
             let response = Response::Fetch(self.answer_fetch(context, request, partitions, &unknown));
@@ -92,7 +92,7 @@ impl Broker {
     ) -> FetchResponse {
         for (requested, error) in unknown {
             request.partitions.push(*requested);
-            partitions.push(self.fetched(requested, Err(*error)));
+            partitions.push(self.fetched(context, requested, Err(*error)));
         }
         let response = self.fetch_response(context, &request, partitions);
         if self.quotas.is_some() && matches!(request.reader, Reader::Replica { .. }) {
@@ -193,14 +193,19 @@ impl Broker {
             if let Ok(info) = &read {
                 limit.deduct(info);
             }
-            self.fetched(requested, read)
+            self.fetched(context, requested, read)
         };
         let partitions = request.partitions.iter().map(read).collect();
         self.answer_fetch(context, request, partitions, unknown)
     }
 
     /// Turns the result of a read into that partition's entry in the response.
-    fn fetched(&self, requested: &FetchPartition, read: Result<LogReadInfo, ErrorCode>) -> FetchedPartition {
+    fn fetched(
+        &self,
+        context: &Context<'_>,
+        requested: &FetchPartition,
+        read: Result<LogReadInfo, ErrorCode>,
+    ) -> FetchedPartition {
         let partition = requested.partition;
         match read {
             Ok(info) => FetchedPartition {
@@ -224,7 +229,7 @@ impl Broker {
                 log_start_offset: Offset::UNKNOWN,
                 diverging_epoch: None,
                 preferred_read_replica: None,
-                current_leader: self.current_leader(partition, error),
+                current_leader: self.current_leader(context.config, partition, error),
                 aborted_transactions: Vec::new(),
                 records: Vec::new(),
                 partial_bytes: 0,

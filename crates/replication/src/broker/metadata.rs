@@ -312,7 +312,7 @@ impl Broker {
         let checkpointed = context.disk.high_watermark_checkpoint.get(&id).copied().unwrap_or(Offset::ZERO);
         let topic_config = self.load_topic_config(context, id.topic);
         let log = context.disk.log_or_new(id);
-        let partition = Partition::new(id, self.id, checkpointed, log, topic_config);
+        let partition = Partition::new(id, self.id, checkpointed, log, topic_config, context.config.rules.version);
         self.partitions.insert(id, Arc::new(partition));
         self.note_high_watermark(context, id);
         self.start_retention_after_roll(context, id);

@@ -466,8 +466,14 @@ impl Broker {
 
     /// The leader hint for a client that sent its request to the wrong broker.
     /// Source: KafkaApis.getCurrentLeader; KIP-951.
-    fn current_leader(&self, partition: TopicPartition, error: ErrorCode) -> Option<CurrentLeader> {
-        if !matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) {
+    fn current_leader(
+        &self,
+        config: &NodeConfig,
+        partition: TopicPartition,
+        error: ErrorCode,
+    ) -> Option<CurrentLeader> {
+        let is_wrong_broker = matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
+        if !is_wrong_broker || !config.rules.version.gives_leader_hints() {
             return None;
         }
         if let Some(hosted) = self.partitions.get(&partition) {

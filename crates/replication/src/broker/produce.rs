@@ -139,7 +139,7 @@ impl Broker {
                     error,
                     base_offset: Offset::UNKNOWN,
                     log_start_offset: self.log_start_after_failure(context, partition, error),
-                    current_leader: self.current_leader(partition, error),
+                    current_leader: self.current_leader(context.config, partition, error),
                 };
                 (Offset::UNKNOWN, false, answer)
             }

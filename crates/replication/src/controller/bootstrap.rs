@@ -27,8 +27,10 @@ impl Controller {
     pub(super) fn activate(&mut self, context: &mut ControllerContext<'_>) {
         // No metadata version yet: the log is empty, so this is a fresh cluster.
         if self.image.metadata_version() == 0 {
-            let mut records = bootstrap_records(context.config.metadata_version, context.config.elr_version);
-            if let level @ 0..2 = context.config.transaction_version as i16 {
+            let mut config = context.config.clone();
+            config.limit_to_version();
+            let mut records = bootstrap_records(config.metadata_version, config.elr_version);
+            if let level @ 0..2 = config.transaction_version as i16 {
                 records.push(MetadataRecord::FeatureLevel { name: TRANSACTION_VERSION_FEATURE.into(), level });
             }
             self.write(Batch::of(records), context);

@@ -23,6 +23,7 @@ use crate::base::time::Millis;
 use crate::base::timer::Timer;
 use crate::base::why::{NotElected, Why};
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
+use crate::outbox::Delay;
 use crate::quorum::image::MetadataImage;
 
 /// How soon a periodic task runs again when it may have work left.
@@ -44,8 +45,13 @@ impl Controller {
     /// one by one, and each election sees the one before.
     pub(super) fn maybe_fence_stale_broker(&mut self, context: &mut ControllerContext<'_>) {
         let expired = self.sessions.maybe_remove_expired(context.at, context.config.session_timeout);
+        let next_check = match (context.config.version.ties_session_to_fencing(), expired) {
+            (true, _) => Delay::Exactly(self.sessions.time_to_next_expiry(context.at, context.config.session_timeout)),
+            (false, Some(_)) => NEXT_PASS_DELAY.into(),
+            (false, None) => context.session_check_interval(),
+        };
         let Some((broker, epoch, last_contact)) = expired else {
-            context.out.set_timer(Timer::FenceStaleBroker, context.session_check_interval());
+            context.out.set_timer(Timer::FenceStaleBroker, next_check);
             return;
         };
         let registered = self.image.brokers.get(&broker).is_some_and(|r| r.broker_epoch == epoch);
@@ -57,7 +63,7 @@ impl Controller {
                 state.controlled_shutdown_offset = None;
             }
         }
-        context.out.set_timer(Timer::FenceStaleBroker, NEXT_PASS_DELAY);
+        context.out.set_timer(Timer::FenceStaleBroker, next_check);
     }
 }
 
@@ -154,7 +160,8 @@ fn leader_and_isr_updates(
 /// The election type that the controller uses by itself for this topic.
 /// Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic.
 pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: TopicId) -> Election {
-    let allows_unclean = image.topic_config(topic).unclean_leader_election;
+    let allows_unclean =
+        image.topic_config(topic).unclean_leader_election && rules.version.obeys_unclean_election_setting();
     if allows_unclean || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }
 }
 

@@ -53,8 +53,8 @@ impl Controller {
         BrokerRegistrationResponse { error: ErrorCode::None, broker_epoch }
     }
 
-    /// The end of another incarnation's session, if it still blocks this registration. That holds even if the old one
-    /// is fenced or shutting down. A broker that has sent this controller no heartbeat has no session.
+    /// The end of another incarnation's session, if it still blocks this registration. In 4.3 that holds even if the
+    /// old one is fenced or shutting down. A broker that has sent this controller no heartbeat has no session.
     fn blocking_session_end(
         &self,
         request: &BrokerRegistrationRequest,
@@ -62,7 +62,8 @@ impl Controller {
     ) -> Option<SimTime> {
         let known = self.image.brokers.get(&request.broker)?;
         let session = context.config.session_timeout;
-        let is_alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session);
+        let is_alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session)
+            && !(known.fenced && context.config.version.ties_session_to_fencing());
         // A story can switch this safety rule off, to show what it prevents.
         let is_refused =
             is_alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);

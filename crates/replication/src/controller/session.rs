@@ -11,7 +11,7 @@
 use crate::base::epoch::BrokerEpoch;
 use crate::base::id::BrokerId;
 use crate::base::map::Map;
-use crate::base::time::{Millis, SimTime};
+use crate::base::time::{Micros, Millis, SimTime};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BrokerHeartbeatTracker {
@@ -32,6 +32,12 @@ impl BrokerHeartbeatTracker {
     /// Source: BrokerHeartbeatTracker.hasValidSession.
     pub fn has_valid_session(&self, broker: BrokerId, epoch: BrokerEpoch, at: SimTime, session: Millis) -> bool {
         self.last_contact(broker, epoch).is_some_and(|last| !is_expired(last, at, session))
+    }
+
+    /// How long it takes until a session expires, if no heartbeat comes. One that begins later does not expire sooner.
+    pub fn time_to_next_expiry(&self, at: SimTime, session: Millis) -> Micros {
+        let oldest = self.last_contacts.values().min().copied().unwrap_or(at);
+        (oldest + session + Micros(1)).max(at).since(at)
     }
 
     /// Removes one entry whose session is over, and returns it with its last contact.

@@ -7,6 +7,7 @@ use super::{Request, Response};
 use crate::base::error_code::ErrorCode;
 use crate::base::group::Topics;
 use crate::base::id::{NamedPartition, NodeId, RecordId, TopicPartition};
+use crate::base::librdkafka::ClientLibrary;
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::log::record::Payload;
@@ -130,7 +131,7 @@ pub enum ReadError {
     Broker(ErrorCode),
 }
 
-/// What a Java producer's callback is given.
+/// What a producer's callback is given.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SendError {
     /// The exception for this error code, which is not retriable or outlasted the retries. The client itself can raise
@@ -143,12 +144,55 @@ pub enum SendError {
     NotInTransaction,
     /// `TransactionAbortedException`: the application aborted before the record was sent.
     TransactionAborted,
+    /// An error that librdkafka raises itself, or names differently.
+    Librdkafka { error: LibrdkafkaError, ever_sent: bool },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum LibrdkafkaError {
+    /// `message.timeout.ms` is over, or the last attempt got no answer in time.
+    TimedOut,
+    /// The connection was lost during the last attempt.
+    Transport,
+    /// The record names a partition that the producer's metadata does not have.
+    UnknownPartition,
+    /// Above the producer's `message.max.bytes`, or in a batch above the topic's `max.message.bytes`.
+    TooLarge,
+}
+
+impl LibrdkafkaError {
+    /// Source: rd_kafka_err2name.
+    pub fn name(self) -> &'static str {
+        match self {
+            LibrdkafkaError::TimedOut => "_MSG_TIMED_OUT",
+            LibrdkafkaError::Transport => "_TRANSPORT",
+            LibrdkafkaError::UnknownPartition => "_UNKNOWN_PARTITION",
+            LibrdkafkaError::TooLarge => "MSG_SIZE_TOO_LARGE",
+        }
+    }
 }
 
 impl SendError {
     /// False if the error proves that the record never left the producer.
     pub fn may_have_been_sent(self) -> bool {
-        matches!(self, SendError::Broker(_) | SendError::Timeout { ever_sent: true })
+        matches!(
+            self,
+            SendError::Broker(_)
+                | SendError::Timeout { ever_sent: true }
+                | SendError::Librdkafka { ever_sent: true, .. }
+        )
+    }
+
+    /// The error of a record whose time is over.
+    pub fn timeout(client: ClientLibrary, ever_sent: bool) -> SendError {
+        match client {
+            ClientLibrary::Java => SendError::Timeout { ever_sent },
+            ClientLibrary::Librdkafka => SendError::Librdkafka { error: LibrdkafkaError::TimedOut, ever_sent },
+        }
+    }
+
+    pub fn is_timeout(self) -> bool {
+        matches!(self, SendError::Timeout { .. } | SendError::Librdkafka { error: LibrdkafkaError::TimedOut, .. })
     }
 }
 

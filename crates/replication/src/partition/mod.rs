@@ -27,6 +27,7 @@ use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
+use crate::base::version::KafkaVersion;
 use crate::base::why::Why;
 use crate::message::broker_lifecycle::BrokerRegistration;
 use crate::message::metadata::CurrentLeader;
@@ -49,6 +50,8 @@ pub struct Partition {
     pub high_watermark: Offset,
     /// The topic's settings. Within one metadata update, they are applied after the role changes.
     pub topic_config: Arc<TopicConfig>,
+    /// The version that the broker runs.
+    pub version: KafkaVersion,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -116,6 +119,7 @@ impl Partition {
         checkpointed: Offset,
         log: &crate::log::log::Log,
         topic_config: Arc<TopicConfig>,
+        version: KafkaVersion,
     ) -> Self {
         Partition {
             id,
@@ -125,6 +129,7 @@ impl Partition {
             partition_epoch: PartitionEpoch(-1),
             high_watermark: checkpointed.clamp(log.log_start_offset(), log.log_end_offset()),
             topic_config,
+            version,
         }
     }
 
@@ -147,9 +152,9 @@ impl Partition {
         CurrentLeader { leader: self.leader(), leader_epoch: self.leader_epoch }
     }
 
-    /// `min(min.insync.replicas, assigned replicas)`. Source: Partition.effectiveMinIsr.
+    /// `min(min.insync.replicas, assigned replicas)`, except in 3.6. Source: Partition.effectiveMinIsr.
     pub fn effective_min_insync_replicas(&self, leader: &Leader) -> i32 {
-        self.topic_config.min_insync_replicas.min(leader.assigned_replicas())
+        self.version.effective_min_isr(self.topic_config.min_insync_replicas, leader.assigned_replicas())
     }
 
     /// Judged by the ISR that the controller last confirmed, not by a proposed one. Source: Partition.isUnderMinIsr.

@@ -249,7 +249,16 @@ static PRODUCER: &[FactSpec] = &[
     fact("duplicated", FactKind::Number, "records that are in the leader's log more than once"),
     word_fact(
         "error",
-        &["none", "TimeoutException", "IllegalStateException", "TransactionAbortedException"],
+        &[
+            "none",
+            "TimeoutException",
+            "IllegalStateException",
+            "TransactionAbortedException",
+            "_MSG_TIMED_OUT",
+            "_TRANSPORT",
+            "_UNKNOWN_PARTITION",
+            "MSG_SIZE_TOO_LARGE",
+        ],
         "name of the last failure, or none",
     ),
     fact("producer-id", FactKind::Number, "its producer id; none without idempotence, or before it has received one"),

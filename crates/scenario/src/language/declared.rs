@@ -5,6 +5,7 @@ use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ControllerId};
 use replication::base::map::Map;
 use replication::base::set::Set;
+use replication::base::version::KafkaVersion;
 use simulation::raft::ROLES;
 use simulation::restore::GivenTopic;
 
@@ -45,6 +46,7 @@ pub struct DeclaredCluster {
 pub struct Declarations {
     pub cluster: Option<DeclaredCluster>,
     pub quorum: Option<Box<DeclaredQuorum>>,
+    pub version: KafkaVersion,
     /// The rack of each broker that has one.
     pub racks: Map<i32, String>,
     /// How many brokers and connections the racks in the lines so far stand for.

@@ -27,7 +27,7 @@ fn scopes(spec: &Spec) -> &'static [Scope] {
 
 /// The names of Kafka's settings that suit the command, whether the engine has them or not.
 pub fn names_for(spec: &Spec) -> impl Iterator<Item = &'static str> {
-    scopes(spec).iter().flat_map(|scope| scope.names())
+    scopes(spec).iter().flat_map(|scope| scope.names()).chain(super::librdkafka::names_for(spec))
 }
 
 /// The names that the command converts to settings of the engine.

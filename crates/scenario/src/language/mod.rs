@@ -16,6 +16,7 @@ pub(crate) mod kafka_settings;
 mod kafka_tool;
 pub mod layer;
 pub mod lesson;
+mod librdkafka;
 pub mod limits;
 pub mod menu;
 mod parse;
@@ -31,6 +32,7 @@ pub mod sweep;
 pub mod token;
 pub mod txn;
 pub mod value;
+mod version;
 
 pub use parse::line;
 pub(crate) use parse::split;

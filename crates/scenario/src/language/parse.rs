@@ -15,7 +15,7 @@ use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::quoted;
-use super::{kafka_settings, kafka_tool, limits, racks};
+use super::{kafka_settings, kafka_tool, librdkafka, limits, racks};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
@@ -182,6 +182,7 @@ fn unknown_command(words: &[Token], at: SourceLocation) -> StoryError {
 fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
     let spec = args.command;
     let mut positional = spec.positional.iter().peekable();
+    let is_librdkafka = librdkafka::is_used_by(args, words);
     let last_positional = words.iter().rposition(|word| word.key.is_none());
     for (index, word) in words.iter().enumerate() {
         // In `bandwidth b1 b2 10MB/s`, the last word belongs to the argument that follows the repeated one.
@@ -194,7 +195,14 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
             Some(key) => match spec.named.iter().find(|arg| arg.name == key) {
                 Some(arg) => (arg, text_at),
                 None => {
-                    read_extra(args, key, word, at, text_at)?;
+                    let name = match is_librdkafka {
+                        true => librdkafka::setting(key, &word.text, at, text_at)?,
+                        false => librdkafka::check_java_setting(spec, key, at).map(|()| Some(key.as_str()))?,
+                    };
+                    match name {
+                        Some(name) => read_extra(args, name, word, at, text_at)?,
+                        None => args.ignored.push((key.clone(), at)),
+                    }
                     continue;
                 }
             },

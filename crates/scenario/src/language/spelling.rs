@@ -4,6 +4,7 @@
 //! captions) is never changed.
 
 use replication::base::config;
+use replication::base::librdkafka::Property;
 
 use super::amount::bytes_per_second;
 use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
@@ -90,7 +91,9 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
         let of_kafka = || kafka_settings::names_for(spec).find(|name| *name == typed);
         let of_command = keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)).copied();
         of_command.or_else(|| match of_kafka()? {
-            name if kafka_settings::works_on(spec, name) => Some((name, Expected::Setting)),
+            name if kafka_settings::works_on(spec, name) || Property::named(name).is_some() => {
+                Some((name, Expected::Setting))
+            }
             name => Some((name, Expected::Fact)),
         })
     };

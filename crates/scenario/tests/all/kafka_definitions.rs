@@ -7,8 +7,16 @@ use replication::base::config::{
 use tools::choices;
 use tools::settings::Scope;
 
-/// These are given when a cluster is formatted, and have no ConfigDef.
-const FEATURES: [&str; 3] = ["metadata.version", "eligible.leader.replicas.version", "transaction.version"];
+/// Feature levels, the choices of version and client, and the settings that only librdkafka has.
+const WITHOUT_CONFIG_DEF: [&str; 7] = [
+    "metadata.version",
+    "eligible.leader.replicas.version",
+    "transaction.version",
+    "kafka",
+    "client",
+    "partitioner",
+    "socket.timeout.ms",
+];
 
 /// Settings whose range is narrower here than their definition's, with that range. A story is told so in its own words.
 const NARROWER: [(&str, i64, i64); 7] = [
@@ -88,7 +96,7 @@ fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
         settings_of!(Scope::Producer, ProducerConfig),
         settings_of!(Scope::Consumer, ConsumerConfig),
     ] {
-        for setting in settings.iter().filter(|setting| !FEATURES.contains(&setting.name)) {
+        for setting in settings.iter().filter(|setting| !WITHOUT_CONFIG_DEF.contains(&setting.name)) {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
             assert_eq!(setting.default, kafka.default, "the default of {name}");
             assert_eq!(print(name, &format!(" {} ", kafka.default)).as_deref(), Some(kafka.default), "{name}");

@@ -35,14 +35,14 @@ fn the_lists_are_as_long_as_the_config_defs_of_4_3_1() {
 
 #[test]
 fn every_setting_of_the_engine_is_one_of_kafka() {
-    // These are given when a cluster is formatted.
-    let features = ["metadata.version", "eligible.leader.replicas.version", "transaction.version"];
+    // These are chosen when a cluster is installed and formatted.
+    let features = ["kafka", "metadata.version", "eligible.leader.replicas.version", "transaction.version"];
     for (scope, list) in [
         (Scope::Broker, BrokerConfig::SETTINGS),
         (Scope::Broker, ControllerConfig::SETTINGS),
         (Scope::Dynamic, DynamicBrokerConfig::SETTINGS),
         (Scope::Topic, TopicConfig::SETTINGS),
-        (Scope::Producer, ProducerConfig::SETTINGS),
+        (Scope::Producer, ProducerConfig::JAVA_SETTINGS),
         (Scope::Consumer, ConsumerConfig::SETTINGS),
     ] {
         for setting in list {

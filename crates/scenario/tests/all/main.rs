@@ -5,6 +5,7 @@ mod as_typed;
 mod captions;
 mod cases;
 mod challenges;
+mod clients_and_versions;
 mod course;
 mod describe;
 mod errors;

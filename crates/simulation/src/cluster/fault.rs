@@ -214,6 +214,10 @@ impl Cluster {
         if self.slots.contains_key(&id) {
             return Err(Rejected::AlreadyThere(id));
         }
+        // The first controller is added before any broker.
+        if let ProcessConfig::Controller(config) = &process {
+            self.rules.version = config.version;
+        }
         let config = NodeConfig { process, rules: self.rules.clone() };
         let slot = Slot {
             process: None,

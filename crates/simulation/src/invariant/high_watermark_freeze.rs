@@ -1,11 +1,12 @@
 //! Invariant I-15 (docs/invariants.md): a leader's high watermark does not change while its ISR, as the controller has
-//! confirmed it, is below min ISR.
+//! confirmed it, is below min ISR. Kafka 3.6 does not promise this.
 //!
 //! A broker applies the partition changes of one metadata update before its config changes. If the same update refills the
 //! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.
 //! Source: BrokerMetadataPublisher.onMetadataUpdate.
 
 use replication::base::id::TopicPartition;
+use replication::base::rule::Rule;
 
 use super::{Check, Invariant, PartitionSnapshot, Report};
 use crate::queries::Role;
@@ -26,6 +27,9 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
+    if !after.cluster.rules.version.has_rule(Rule::MinIsrHoldsHighWatermark) {
+        return;
+    }
     for (broker, new) in after.cluster.replicas(partition) {
         let Some(old) = before.replica(broker) else {
             continue;

@@ -7,7 +7,7 @@
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{ClientId, NodeId};
-use replication::message::application::{Answer, Completion, SendError, SendOutcome};
+use replication::message::application::{Answer, Completion, SendOutcome};
 
 use crate::cluster::Cluster;
 
@@ -101,9 +101,7 @@ pub(super) fn of_completion(cluster: &Cluster, client: ClientId, completion: &Co
                 _ => &AFTER_COMMIT,
             }
         }
-        Completion::Sent { outcome: SendOutcome::Failed { error: SendError::Timeout { .. }, .. }, .. } => {
-            &DELIVERY_TIMEOUT
-        }
+        Completion::Sent { outcome: SendOutcome::Failed { error, .. }, .. } if error.is_timeout() => &DELIVERY_TIMEOUT,
         Completion::Sent { .. } => &NOT_RETRIED,
         Completion::Received { .. } | Completion::ReadFailed { .. } => &READS_COMMITTED,
         Completion::Answered { answer: Answer::Response(response), .. } => match response.first_error() {

@@ -26,7 +26,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         HELP,
         VERSION,
         flag("command-property", "NAME=VALUE", "A producer setting, such as acks=1")
-            .settings(ProducerConfig::SETTINGS)
+            .settings(ProducerConfig::JAVA_SETTINGS)
             .repeatable(),
         flag("reader-property", "NAME=VALUE", "How lines are read: parse.key=true, key.separator=:")
             .choices(READER_PROPERTIES)

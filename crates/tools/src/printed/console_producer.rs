@@ -114,12 +114,13 @@ fn log_failure(
             record.serialized, config.max_request_size
         ),
         (SendError::Broker(code), _) => code.message().into(),
-        (SendError::NotInTransaction, _) => String::new(),
+        (SendError::NotInTransaction | SendError::Librdkafka { .. }, _) => String::new(),
         (SendError::TransactionAborted, _) => "Failing batch since transaction was aborted".into(),
     };
     let class = match error {
         SendError::Timeout { .. } => ErrorCode::RequestTimedOut.exception(),
         SendError::Broker(code) => code.exception(),
+        SendError::Librdkafka { error, .. } => error.name().into(),
         SendError::NotInTransaction => "java.lang.IllegalStateException".into(),
         SendError::TransactionAborted => "org.apache.kafka.common.errors.TransactionAbortedException".into(),
     };

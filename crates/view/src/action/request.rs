@@ -1,5 +1,7 @@
 //! The requests of the page's controls that are neither menu entries nor buttons on the board, and their story lines.
 
+use replication::base::librdkafka::CLIENT_SETTING;
+use replication::base::version::VERSION_SETTING;
 use scenario::session::Session;
 use serde::Deserialize;
 
@@ -29,8 +31,8 @@ pub enum Action {
     PrintClient { client: String, option: String },
 }
 
-/// The story lines that carry out an action at the session's current position. `None` if no line can: a rack and the
-/// settings of all brokers together change only when the story runs again.
+/// The story lines that carry out an action at the session's current position. `None` if no line can: a rack, the
+/// version, the client and the settings of all brokers together change only when the story runs again.
 pub fn action_lines(session: &Session, clock: Clock, action: &Action) -> Option<String> {
     let words = |words: &[&str]| join(words.iter().filter(|word| !word.is_empty()), " ");
     Some(match action {
@@ -66,7 +68,7 @@ pub fn action_lines(session: &Session, clock: Clock, action: &Action) -> Option<
 fn config_command(scope: ConfigScope, owner: &str, setting: &str) -> Option<&'static str> {
     match scope {
         ConfigScope::Topic if owner.is_empty() => Some("config cluster"),
-        _ if owner.is_empty() || setting == "broker.rack" => None,
+        _ if owner.is_empty() || ["broker.rack", VERSION_SETTING, CLIENT_SETTING].contains(&setting) => None,
         ConfigScope::Topic => Some("config topic"),
         ConfigScope::Broker | ConfigScope::Controller => Some("config process"),
         ConfigScope::Producer => Some("config producer"),

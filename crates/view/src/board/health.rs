@@ -6,6 +6,7 @@
 //! Source: Partition.isUnderReplicated, isUnderMinIsr, effectiveMinIsr; OngoingReassignmentState.replicationFactor.
 
 use replication::base::config::TopicConfig;
+use replication::base::version::KafkaVersion;
 use replication::log::metadata_record::PartitionRegistration;
 
 /// Ordered from best to worst.
@@ -18,10 +19,10 @@ pub enum Health {
 }
 
 impl Health {
-    pub fn of(record: &PartitionRegistration, config: &TopicConfig) -> Health {
+    pub fn of(record: &PartitionRegistration, config: &TopicConfig, version: KafkaVersion) -> Health {
         if record.leader.is_none() {
             Health::NoLeader
-        } else if is_under_min_isr(record, config) {
+        } else if is_under_min_isr(record, config, version) {
             Health::UnderMinIsr
         } else if is_under_replicated(record) {
             Health::UnderReplicated
@@ -45,12 +46,16 @@ pub fn is_under_replicated(record: &PartitionRegistration) -> bool {
     record.isr.len() + record.adding_replicas.len() < record.replicas.len()
 }
 
-pub fn effective_min_insync_replicas(record: &PartitionRegistration, config: &TopicConfig) -> i32 {
-    config.min_insync_replicas.min(record.replicas.len() as i32)
+pub fn effective_min_insync_replicas(
+    record: &PartitionRegistration,
+    config: &TopicConfig,
+    version: KafkaVersion,
+) -> i32 {
+    version.effective_min_isr(config.min_insync_replicas, record.replicas.len() as i32)
 }
 
-pub fn is_under_min_isr(record: &PartitionRegistration, config: &TopicConfig) -> bool {
-    (record.isr.len() as i32) < effective_min_insync_replicas(record, config)
+pub fn is_under_min_isr(record: &PartitionRegistration, config: &TopicConfig, version: KafkaVersion) -> bool {
+    (record.isr.len() as i32) < effective_min_insync_replicas(record, config, version)
 }
 
 #[cfg(test)]
@@ -94,7 +99,7 @@ mod tests {
         ] {
             let record = record(replicas, adding, isr);
             let config = TopicConfig { min_insync_replicas: min, ..TopicConfig::default() };
-            let found = (is_under_replicated(&record), is_under_min_isr(&record, &config));
+            let found = (is_under_replicated(&record), is_under_min_isr(&record, &config, KafkaVersion::default()));
             assert_eq!(found, expected, "{replicas:?} adding {adding:?}, ISR {isr:?}, min {min}");
         }
     }

@@ -51,8 +51,9 @@ use crate::time::Clock;
 /// was sent and acknowledged. Some optional fields are left `None`, for `add_capacity` and the like to fill in.
 pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Viewport) -> Board {
     let image = cluster.metadata();
-    let mut visible =
-        image.map(|image| VisiblePartitions::choose(image, viewport, &internal::unused(cluster))).unwrap_or_default();
+    let mut visible = image
+        .map(|image| VisiblePartitions::choose(image, cluster.rules.version, viewport, &internal::unused(cluster)))
+        .unwrap_or_default();
     let topics = std::mem::take(&mut visible.topics);
     let reader = BoardReader { cluster, image, clock, viewport, visible };
     let mut board = Board {
@@ -68,6 +69,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         messages: messages(cluster, clock, viewport, &reader.visible),
         parked: reader.parked(),
         links: reader.links(),
+        older_kafka: (cluster.rules.version != Default::default()).then(|| cluster.rules.version.name().to_string()),
         rules_off: cluster.rules.off().map(|rule| rule.name().to_string()).collect(),
         quorum: cluster.quorum.as_ref().map(|quorum| raft::quorum(cluster, quorum)),
         groups: None,
@@ -210,8 +212,12 @@ impl BoardReader<'_> {
                 elr: numbers(&record.elr),
                 last_known_elr: numbers(&record.last_known_elr),
                 min_insync_replicas: config.min_insync_replicas,
-                effective_min_insync_replicas: health::effective_min_insync_replicas(record, &config),
-                under_min_isr: health::is_under_min_isr(record, &config),
+                effective_min_insync_replicas: health::effective_min_insync_replicas(
+                    record,
+                    &config,
+                    self.cluster.rules.version,
+                ),
+                under_min_isr: health::is_under_min_isr(record, &config, self.cluster.rules.version),
                 under_replicated: health::is_under_replicated(record),
                 replicas: record
                     .replicas

@@ -11,6 +11,7 @@ use std::sync::Arc;
 use replication::base::config::TopicConfig;
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
+use replication::base::version::KafkaVersion;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::quorum::image::MetadataImage;
 use serde::Deserialize;
@@ -118,6 +119,7 @@ impl<'a> VisiblePartitions<'a> {
     /// paginated one lists them under their topic.
     pub fn choose(
         image: &'a MetadataImage,
+        version: KafkaVersion,
         viewport: &Viewport,
         unused: &Set<TopicPartition>,
     ) -> VisiblePartitions<'a> {
@@ -151,7 +153,7 @@ impl<'a> VisiblePartitions<'a> {
                 visible.topics.push(TopicView::named(image.topic_name(id.topic)));
             }
             let topic = visible.topics.last_mut().expect("the topic of this partition was added");
-            let health = Health::of(record, &config);
+            let health = Health::of(record, &config, version);
             topic.count(health);
             let matches_filters = (!viewport.unhealthy_only || health != Health::Healthy)
                 && (viewport.name_filter.is_empty()

@@ -220,9 +220,11 @@ impl EventReader<'_> {
                     partition: self.partition(*partition),
                     from: numbers(from),
                     to: numbers(to),
-                    min_insync_replicas: record
-                        .map_or(0, |record| health::effective_min_insync_replicas(record, &config)),
-                    under_min_isr: record.is_some_and(|record| health::is_under_min_isr(record, &config)),
+                    min_insync_replicas: record.map_or(0, |record| {
+                        health::effective_min_insync_replicas(record, &config, self.after.rules.version)
+                    }),
+                    under_min_isr: record
+                        .is_some_and(|record| health::is_under_min_isr(record, &config, self.after.rules.version)),
                 }
             }
             Change::LeaderChanged { partition, from, to, epoch, unclean, .. } => Event::LeaderElected {

@@ -508,11 +508,14 @@ facts! {
         /// The broker exits at start-up, because `replica.fetch.wait.max.ms` is above this setting.
         CannotStart { broker: i32, setting: String } => { say "why-cannot-start"; }
         /// Whether the topic lets a replica lead that may lack records, and when the controller tries again.
-        UncleanElection { allowed: bool, ends_in: Option<i64> } => {
-            say "why-unclean-election-allowed" if *allowed, "why-unclean-election-disabled";
+        UncleanElection { allowed: bool, is_ignored: bool, ends_in: Option<i64> } => {
+            say "why-unclean-election-ignored" if *is_ignored, "why-unclean-election-allowed" if *allowed, "why-unclean-election-disabled";
         }
-        /// Its session expires in `ends_in` without a heartbeat. The controller checks for that at intervals of `every`.
-        SessionEnds { broker: i32, ends_in: i64, every: i64 } => { say "why-session-ends"; }
+        /// Its session expires in `ends_in` without a heartbeat. The controller checks for that at intervals of `every`,
+        /// which is 0 before Kafka 4.
+        SessionEnds { broker: i32, ends_in: i64, every: i64 } => {
+            say "why-session-ends-at-once" if *every == 0, "why-session-ends";
+        }
         NextHeartbeat { broker: i32, ends_in: i64 } => { say "why-next-heartbeat"; }
         /// It is not registered, so it sends no heartbeats.
         NextRegistration { broker: i32, ends_in: i64 } => { say "why-next-registration"; }

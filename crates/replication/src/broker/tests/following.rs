@@ -213,7 +213,8 @@ fn a_high_watermark_is_brought_within_the_log() {
 #[test]
 fn a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
     let mut log = log(&[(0, 0)], 6);
-    let mut partition = Partition::new(id(0), BrokerId(1), Offset(6), &log, TopicConfig::default().into());
+    let mut partition =
+        Partition::new(id(0), BrokerId(1), Offset(6), &log, TopicConfig::default().into(), Default::default());
     partition.truncate_to(&mut log, Offset(3), NOTHING_EXPIRES, &Rules::default());
     assert_eq!((partition.high_watermark, log.log_end_offset()), (Offset(3), Offset(3)));
     for offset in 3..6 {

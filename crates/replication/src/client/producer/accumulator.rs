@@ -12,6 +12,7 @@
 use std::collections::VecDeque;
 
 use super::batch::{ProducerBatch, ProducerState};
+use super::librdkafka;
 use super::transaction_manager::TransactionManager;
 use crate::base::config::ProducerConfig;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
@@ -42,6 +43,8 @@ pub struct RecordAccumulator {
     /// Partitions that were ever appended to. The sticky partitioner compares queue lengths only once all are.
     appended_to: Set<TopicPartition>,
     sticky: Map<TopicId, StickyPartition>,
+    /// With librdkafka: when each topic's sticky partition was chosen.
+    sticky_since: Map<TopicId, SimTime>,
     /// Partitions that may not send because their batch is in flight. Used only if `max_in_flight` is 1.
     muted: Set<TopicPartition>,
     /// Per node, the partition visited last; the next request begins there.
@@ -99,7 +102,8 @@ impl RecordAccumulator {
             None => record,
         };
         self.appended_to.insert(partition);
-        let capacity = i64::from(config.batch_size).max(BATCH_OVERHEAD + size);
+        let limit = if config.is_librdkafka() { config.max_request_size } else { i32::MAX };
+        let capacity = i64::from(config.batch_size.min(limit)).max(BATCH_OVERHEAD + size);
         let mut batch = ProducerBatch::new(self.next_batch, partition, capacity, at);
         self.next_batch += 1;
         // An empty batch takes any record.
@@ -121,6 +125,27 @@ impl RecordAccumulator {
                 partition
             }
         }
+    }
+
+    /// librdkafka's partition for a record without a key. It changes after a time, or when it loses its leader.
+    /// Source: rd_kafka_msg_sticky_partition.
+    pub fn timed_sticky_partition(
+        &mut self,
+        topic: TopicId,
+        snapshot: &Snapshot,
+        at: SimTime,
+        config: &ProducerConfig,
+    ) -> i32 {
+        // The lengths of the queues play no part.
+        let candidates = Candidates { all_known: false, ..self.candidates(topic, snapshot) };
+        let since = self.sticky_since.entry(topic).or_insert_with(|| at);
+        let sticky = self.sticky.entry(topic).or_insert_with(|| StickyPartition::first(&candidates));
+        let has_leader = snapshot.leader(TopicPartition::new(topic, sticky.partition)).is_some();
+        if !has_leader || *since + librdkafka::sticky_time(config) < at {
+            sticky.switch(&candidates);
+            *since = at;
+        }
+        sticky.partition
     }
 
     /// A record without a key went to the sticky partition. Source: BuiltInPartitioner.updatePartitionInfo.
@@ -203,7 +228,7 @@ impl RecordAccumulator {
     pub fn ready(&mut self, snapshot: &Snapshot, at: SimTime, config: &ProducerConfig, closing: bool) -> ReadyCheck {
         let mut check = ReadyCheck::default();
         for (partition, queue) in &mut self.queues {
-            if let Some(first) = queue.batches.front_mut() {
+            if let Some(first) = queue.batches.front_mut().filter(|_| !config.is_librdkafka()) {
                 first.maybe_update_leader_epoch(snapshot.leader_epoch(*partition));
             }
         }
@@ -231,6 +256,7 @@ impl RecordAccumulator {
         snapshot: &Snapshot,
         at: SimTime,
         config: &ProducerConfig,
+        closing: bool,
         mut transactions: Option<&mut TransactionManager>,
     ) -> Vec<ProducerBatch> {
         let Some(led_partitions) = snapshot.led_by.get(&node) else {
@@ -251,11 +277,21 @@ impl RecordAccumulator {
             let Some(batch) = self.drainable(*partition) else {
                 continue;
             };
-            if size + batch.size_in_bytes() > i64::from(config.max_request_size) && !drained.is_empty() {
+            // librdkafka sends each partition in a request of its own, when that partition is ready.
+            if config.is_librdkafka()
+                && !matches!(self.readiness(*partition, snapshot, at, config, closing), Some(Ok(_)))
+            {
+                continue;
+            }
+            let is_full = config.is_librdkafka() || size + batch.size_in_bytes() > i64::from(config.max_request_size);
+            if is_full && !drained.is_empty() {
                 stopped_at = Some(partition);
                 break;
             }
             if transactions.as_ref().is_some_and(|transactions| transactions.stops(batch).is_some()) {
+                if config.is_librdkafka() {
+                    continue;
+                }
                 stopped_at = Some(partition);
                 break;
             }
@@ -301,10 +337,15 @@ impl RecordAccumulator {
     }
 
     /// Puts a batch back to the front of its queue, to wait `retry.backoff.ms`. Without idempotence several batches
-    /// that come back together end up in reverse order. Source: RecordAccumulator.reenqueue.
-    pub fn reenqueue(&mut self, mut batch: ProducerBatch, at: SimTime) {
+    /// that come back together end up in reverse order, but not in librdkafka.
+    /// Source: RecordAccumulator.reenqueue; rd_kafka_retry_msgq.
+    pub fn reenqueue(&mut self, mut batch: ProducerBatch, at: SimTime, config: &ProducerConfig) {
         batch.reenqueued(at);
-        self.put_back(batch);
+        if !config.is_librdkafka() {
+            return self.put_back(batch);
+        }
+        let batches = &mut self.queues.entry(batch.partition).or_default().batches;
+        batches.insert(batches.partition_point(|other| other.number < batch.number), batch);
     }
 
     /// Inserts a batch in sequence order, before those that were never sent. Source:
@@ -441,7 +482,8 @@ impl Queue {
             out.cancel_timer(Timer::RetryBackoff(partition));
             return false;
         };
-        let range = exponential_backoff(config.retry_backoff, config.retry_backoff_max, batch.attempts - 1);
+        let doublings = (batch.attempts - batch.free_attempts).saturating_sub(1);
+        let range = exponential_backoff(config.retry_backoff, config.retry_backoff_max, doublings);
         match range.after(at.since(batch.last_attempt)) {
             Some(delay) => {
                 out.set_timer(Timer::RetryBackoff(partition), delay);

@@ -38,6 +38,8 @@ pub struct ProducerBatch {
     pub created: SimTime,
     /// How often it was re-enqueued, that is, put back into its queue to be retried.
     pub attempts: u32,
+    /// How many of those do not count towards `retries`. Only librdkafka has such attempts.
+    pub free_attempts: u32,
     /// When it was last re-enqueued; initially its creation time.
     pub last_attempt: SimTime,
     /// When it was last taken from its queue to be sent.
@@ -68,6 +70,7 @@ impl ProducerBatch {
             capacity,
             created,
             attempts: 0,
+            free_attempts: 0,
             last_attempt: created,
             drained: None,
             backing_off: false,

@@ -26,11 +26,17 @@ pub enum ConfigException {
     DeliveryTimeoutTooShort,
     TransactionsNeedIdempotence,
     EmptyTransactionalId,
+    /// librdkafka's refusal of a setting.
+    Librdkafka {
+        setting: &'static str,
+        message: &'static str,
+    },
 }
 
 impl fmt::Display for ConfigException {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            ConfigException::Librdkafka { message, .. } => f.write_str(message),
             ConfigException::IdempotenceNeedsAcksAll => f.write_str(
                 "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.",
             ),
@@ -52,11 +58,14 @@ ConfigException::DeliveryTimeoutTooShort => {
 }
 
 /// Most requests in flight with which idempotence keeps order. Source: ProducerConfig.
-const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
+pub(super) const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
 /// Resolves the settings that depend on each other. `is_written` tells whether a setting was given explicitly.
 /// Afterwards `config.enable_idempotence` tells whether the producer is idempotent.
 pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) -> Result<(), ConfigException> {
+    if config.is_librdkafka() {
+        return super::librdkafka::settle(config, &is_written);
+    }
     if is_written("reconnect.backoff.ms") && !is_written("reconnect.backoff.max.ms") {
         config.reconnect_backoff_max = config.reconnect_backoff;
     }

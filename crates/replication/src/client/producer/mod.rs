@@ -7,7 +7,8 @@
 //! gets a producer id, and then gives its batches sequence numbers (`transaction_manager.rs`).
 //!
 //! Simplified: one application thread, so a `send()` that waits holds back the calls after it; all records of one call
-//! are in the accumulator before the sender runs. Transactions are in `txn`.
+//! are in the accumulator before the sender runs. Transactions are in `txn`, and what librdkafka does differently is in
+//! `librdkafka.rs`.
 //!
 //! Source: KafkaProducer, Sender.
 
@@ -17,6 +18,7 @@ pub mod config_rules;
 #[cfg(test)]
 mod idempotence_tests;
 mod identity;
+pub mod librdkafka;
 mod recreated_topic;
 mod sender;
 #[cfg(test)]
@@ -44,7 +46,9 @@ use crate::base::timer::Timer;
 use crate::base::why::{BatchWaits, Why};
 use crate::input::Input;
 use crate::log::record::Record;
-use crate::message::application::{Command, Completion, FailedRecord, RecordToSend, SendError, SendOutcome};
+use crate::message::application::{
+    Command, Completion, FailedRecord, LibrdkafkaError, RecordToSend, SendError, SendOutcome,
+};
 use crate::outbox::{Delay, Outbox};
 
 /// A `send()` that the application's thread has not completed yet.
@@ -52,6 +56,15 @@ use crate::outbox::{Delay, Outbox};
 pub struct Call {
     pub topic: Arc<str>,
     pub record: RecordToSend,
+    /// When the application passed the record.
+    pub made: SimTime,
+}
+
+impl Call {
+    /// When its time-outs began, if it has its turn `now`. librdkafka's `produce()` does not wait for earlier calls.
+    fn began(&self, now: SimTime, config: &ProducerConfig) -> SimTime {
+        if config.is_librdkafka() { self.made } else { now }
+    }
 }
 
 /// The wait of the first pending `send()` for metadata of its topic.
@@ -179,7 +192,7 @@ impl Producer {
             }
             Input::Timer(timer) => self.timer_fired(timer, at, config, &settings, out),
             Input::Command(Command::Send { topic, records }) if !self.closing => {
-                let call = |record: &RecordToSend| Call { topic: topic.clone(), record: record.clone() };
+                let call = |record: &RecordToSend| Call { topic: topic.clone(), record: record.clone(), made: at };
                 self.calls.extend(records.iter().map(call));
             }
             Input::Command(_) | Input::Retention(..) | Input::HeldBack(_) | Input::WriteMetadata(_) => {}
@@ -213,7 +226,7 @@ impl Producer {
             }
             Timer::MaxBlock if self.metadata_wait.take().is_some() => {
                 self.fail_transaction(ErrorCode::RequestTimedOut);
-                self.fail_call(SendError::Timeout { ever_sent: false }, at, out);
+                self.fail_call(SendError::timeout(config.client, false), at, out);
             }
             _ => {
                 for lost in self.client.timer_fired(timer, at, settings, out) {
@@ -266,6 +279,12 @@ impl Producer {
                 self.append_first(topic, partition_count, at, config, out);
                 true
             }
+            Some(_) if config.is_librdkafka() && partition_count > 0 => {
+                self.end_metadata_wait(out);
+                let error = LibrdkafkaError::UnknownPartition;
+                self.fail_call(SendError::Librdkafka { error, ever_sent: false }, at, out);
+                true
+            }
             _ => {
                 self.wait_for_metadata(at, config, out);
                 false
@@ -279,9 +298,12 @@ impl Producer {
         let version = self.client.metadata.update_version();
         match &mut self.metadata_wait {
             None => {
-                out.set_timer(Timer::MaxBlock, config.max_block);
-                out.explain(Why::SendWaitsForMetadata { topic: call.topic.clone(), until: at + config.max_block });
-                self.metadata_wait = Some(MetadataWait { since: at, update_version: version });
+                let since = call.began(at, config);
+                let until = (since + config.max_block).max(at);
+                let delay = if since == at { config.max_block.micros() } else { until.since(at) };
+                out.set_timer(Timer::MaxBlock, Delay::Exactly(delay));
+                out.explain(Why::SendWaitsForMetadata { topic: call.topic.clone(), until });
+                self.metadata_wait = Some(MetadataWait { since, update_version: version });
             }
             Some(wait) if wait.update_version < version => wait.update_version = version,
             Some(_) => return,
@@ -304,18 +326,24 @@ impl Producer {
         config: &ProducerConfig,
         out: &mut Outbox,
     ) {
-        let Some(Call { record, topic: name }) = self.calls.pop_front() else {
+        let Some(call) = self.calls.pop_front() else {
             return;
         };
+        let began = call.began(at, config);
+        let Call { record, topic: name, .. } = call;
         let snapshot = self.client.metadata.snapshot();
         let key = record.payload.key_of(record.id);
-        let is_sticky = record.partition.is_none() && key.is_none();
+        let is_sticky = record.partition.is_none() && key.is_none() && !config.is_librdkafka();
         let index = match (record.partition, key) {
             (Some(partition), _) => partition,
+            (None, key) if config.is_librdkafka() => {
+                librdkafka::partition_for_key(config.partitioner, key.as_ref().map(|key| key.as_bytes()), partitions)
+                    .unwrap_or_else(|| self.accumulator.timed_sticky_partition(topic, snapshot, at, config))
+            }
             (None, Some(key)) => partition_for_key(key.as_bytes(), partitions),
             (None, None) => self.accumulator.sticky_partition(topic, snapshot, config),
         };
-        let record = Record::new(record.id, at.as_millis(), record.payload);
+        let record = Record::new(record.id, began.as_millis(), record.payload);
         if index < 0 {
             // A ProducerRecord with a negative partition cannot be made.
             fail_record(name, &record, SendError::Broker(ErrorCode::InvalidRequest), at, out);
@@ -323,7 +351,11 @@ impl Producer {
         }
         if record.batch_size_upper_bound() > i64::from(config.max_request_size) {
             self.fail_transaction(ErrorCode::MessageTooLarge);
-            fail_record(name, &record, SendError::Broker(ErrorCode::MessageTooLarge), at, out);
+            let error = match config.is_librdkafka() {
+                true => SendError::Librdkafka { error: LibrdkafkaError::TooLarge, ever_sent: false },
+                false => SendError::Broker(ErrorCode::MessageTooLarge),
+            };
+            fail_record(name, &record, error, at, out);
             return;
         }
         let partition = TopicPartition::new(topic, index);
@@ -332,7 +364,7 @@ impl Producer {
         {
             return fail_record(name, &record, error, at, out);
         }
-        let bytes = self.accumulator.append(partition, record, at, config);
+        let bytes = self.accumulator.append(partition, record, began, config);
         if is_sticky {
             self.accumulator.sticky_appended(topic, bytes, snapshot, config);
         }

@@ -9,13 +9,13 @@
 
 use super::batch::ProducerBatch;
 use super::transaction_manager::{Retry, TransactionManager};
-use super::{Producer, SentRequest, failed_record};
+use super::{Producer, SentRequest, failed_record, librdkafka};
 use crate::base::config::{Acks, ProducerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, CorrelationId};
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
-use crate::base::why::Why;
+use crate::base::why::{NodeNotReady, Why};
 use crate::client::network::LostRequests;
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::RecordBatch;
@@ -97,7 +97,7 @@ pub fn batch_action(
 }
 
 fn retries_used_up(batch: &ProducerBatch, config: &ProducerConfig) -> bool {
-    i64::from(batch.attempts) >= i64::from(config.retries)
+    i64::from(batch.attempts - batch.free_attempts) >= i64::from(config.retries)
 }
 
 impl Producer {
@@ -135,12 +135,17 @@ impl Producer {
             }
             self.client.metadata.request_update(false);
         }
+        // librdkafka keeps asking for a leader that it cannot reach. Source: rd_kafka_toppar_needs_query.
+        let is_down = |node: &BrokerId| self.client.readiness(*node, settings) == Err(NodeNotReady::ReconnectBackoff);
+        if config.is_librdkafka() && ready.nodes.iter().any(is_down) {
+            self.client.metadata.request_update(false);
+        }
         self.client.maybe_update_metadata(at, settings, out);
         let mut drained: Vec<(BrokerId, Vec<ProducerBatch>)> = Vec::new();
         for node in ready.nodes {
             if self.client.ready(node, at, settings, out).is_ok() {
-                let snapshot = self.client.metadata.snapshot();
-                let batches = self.accumulator.drain(node, snapshot, at, config, self.transactions.as_mut());
+                let (snapshot, closing) = (self.client.metadata.snapshot(), self.is_flushing());
+                let batches = self.accumulator.drain(node, snapshot, at, config, closing, self.transactions.as_mut());
                 if !batches.is_empty() {
                     drained.push((node, batches));
                 }
@@ -166,7 +171,7 @@ impl Producer {
     ) {
         let transactions = &mut self.transactions;
         let mut give_up = |batch: &ProducerBatch, ever_sent: bool| {
-            report(batch, failed(SendError::Timeout { ever_sent }, at), out);
+            report(batch, failed(SendError::timeout(config.client, ever_sent), at), out);
             if let Some(transactions) = transactions {
                 let was_refused = false;
                 transactions.failed(batch, None, was_refused);
@@ -209,6 +214,11 @@ impl Producer {
                 .collect(),
         });
         if config.acks != Acks::None {
+            let request_timeout = match batches.first().filter(|_| config.is_librdkafka()) {
+                Some(batch) => librdkafka::request_timeout(batch, at, config),
+                None => settings.request_timeout,
+            };
+            let settings = &ClientSettings { request_timeout, ..*settings };
             self.client.send(node, request, SentRequest::Produce(batches), at, settings, out);
             return;
         }
@@ -286,7 +296,7 @@ impl Producer {
     /// Source: Sender.completeBatch, failBatch.
     fn complete_batch(
         &mut self,
-        batch: ProducerBatch,
+        mut batch: ProducerBatch,
         answer: Answer,
         request_info: RequestInfo,
         at: SimTime,
@@ -294,7 +304,10 @@ impl Producer {
         out: &mut Outbox,
     ) {
         let (partition, error) = (batch.partition, answer.error);
-        let action = batch_action(&batch, answer, at, config, self.transactions.as_ref());
+        let mut action = batch_action(&batch, answer, at, config, self.transactions.as_ref());
+        if config.is_librdkafka() {
+            action = librdkafka::batch_action(action, error, request_info.disconnected_from.is_some());
+        }
         self.update_sequences(&batch, action, answer, config);
         match action {
             BatchAction::AlreadyDone => {}
@@ -318,7 +331,8 @@ impl Producer {
                     correlation: request_info.correlation,
                     disconnected_from: request_info.disconnected_from,
                 });
-                self.accumulator.reenqueue(batch, at);
+                batch.free_attempts += u32::from(config.is_librdkafka() && librdkafka::is_free_retry(error));
+                self.accumulator.reenqueue(batch, at, config);
             }
             BatchAction::Fail(error) => report(&batch, failed(error, at), out),
         }

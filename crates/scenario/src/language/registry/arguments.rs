@@ -88,7 +88,7 @@ fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError>
     Ok(name)
 }
 
-/// Derives a producer's implied settings, or reports their conflict at `at`, as the Java client would.
+/// Derives a producer's implied settings, or reports their conflict at `at`, as its client would.
 /// `is_given` tells whether a setting was written explicitly.
 pub fn resolve_producer(
     mut config: ProducerConfig,
@@ -103,6 +103,7 @@ pub fn resolve_producer(
             ConfigException::IdempotenceNeedsFewInFlight { max_in_flight } => {
                 format!("max.in.flight.requests.per.connection={max_in_flight}")
             }
+            ConfigException::Librdkafka { setting, .. } => setting.to_string(),
             ConfigException::DeliveryTimeoutTooShort => "delivery.timeout.ms".to_string(),
             ConfigException::TransactionsNeedIdempotence | ConfigException::EmptyTransactionalId => {
                 "transactional.id".to_string()
@@ -199,6 +200,7 @@ fn describe_setting_kind(kind: SettingKind) -> String {
         SettingKind::GroupProtocol => "expected classic or consumer".into(),
         SettingKind::MigrationPolicy => "expected bidirectional, upgrade, downgrade or disabled".into(),
         SettingKind::Replicas => "expected pairs of partition and broker such as 0:1,0:2, or *".into(),
+        SettingKind::Word(words) => format!("expected one of {}", choices(words)),
         SettingKind::Text => "expected a text".into(),
     }
 }

@@ -1,4 +1,4 @@
-//! The story commands that start Java producers and consumers, and call them as their applications would.
+//! The story commands that start producers and consumers, and call them as their applications would.
 //!
 //! `declared.members` holds the consumers that have a group.id. A `ClientRef` is `new` if its line has to start the
 //! client.
@@ -16,10 +16,10 @@ use crate::language::command::{ClientRef, Command, Group, Lab, Produce};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::group::GroupCommand;
-use crate::language::limits;
 use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
 use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional, required};
 use crate::language::value::{Kind, NodeName, Value};
+use crate::language::{limits, version};
 
 pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT, CLOSE];
 
@@ -29,7 +29,7 @@ const PRODUCER: Spec = Spec {
     positional: &[required("name", Kind::NewClient, "")],
     named: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
-    help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false. With a transactional.id it calls initTransactions().",
+    help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false. With a transactional.id it calls initTransactions(). With client=librdkafka it has that library's defaults and names for settings, and is idempotent only if asked.",
     example: "producer billing acks=1",
     menu: Menu::of(&[(MenuTarget::Cluster, "Add a producer")])
         .form(&[prefilled("name", Prefill::UnusedClientName), field("acks", "", &[])]),
@@ -39,7 +39,10 @@ const PRODUCER: Spec = Spec {
 
 fn producer(args: &mut Args<'_>) -> BuildResult {
     let name = args.required_text("name");
+    // The first pass only finds the client, whose defaults the second one starts from.
     let mut config = ProducerConfig::default();
+    apply_settings(args, &mut |name, text| config.set(name, text))?;
+    config = ProducerConfig::of_client(config.client);
     apply_settings(args, &mut |name, text| config.set(name, text))?;
     let config = resolve_producer(config, &|name| args.extra_at(name).is_some(), args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
@@ -54,7 +57,7 @@ const CONSOLE_PRODUCER: Spec = Spec {
     group: Group::Clients,
     positional: &[required("name", Kind::NewClient, "")],
     named: &[],
-    extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
+    extra: Extra::Settings(&[ProducerConfig::JAVA_SETTINGS]),
     help: "Starts kafka-console-producer. Its defaults are retries=3, request.timeout.ms=1500 and linger.ms=1000.",
     example: "console-producer shell",
     menu: Menu::of(&[(MenuTarget::Cluster, "Add a console producer")])
@@ -102,6 +105,7 @@ fn consumer(args: &mut Args<'_>) -> BuildResult {
 pub(super) fn configure_consumer(args: &mut Args<'_>, name: &str) -> Result<ConsumerConfig, StoryError> {
     let mut config = args.declared.members.get(name).cloned().unwrap_or_default();
     apply_settings(args, &mut |name, text| config.set(name, text))?;
+    version::check_settings(args, args.declared.version)?;
     check_consumer(&config, &|name| args.extra_at(name).is_some()).map_err(|found| conflict(args, found))?;
     if let Some(group) = &config.group_id {
         args.declared.declare_group(group);
@@ -343,7 +347,8 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         return Ok((ClientRef { name, new: false }, Box::new(config.clone())));
     }
     args.declared.client_name_is_free(&name, args.at)?;
-    let is_idempotence_off_by_acks = |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence;
+    let is_idempotence_off_by_acks =
+        |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence && !config.is_librdkafka();
     let mut config = declared.unwrap_or_default();
     // Idempotence that was off only because of acks=0 or 1 is on again in a copy with acks=all.
     config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || is_idempotence_off_by_acks(&config));

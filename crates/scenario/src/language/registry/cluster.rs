@@ -10,11 +10,11 @@ use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
 use crate::language::kafka_settings::take_topic_defaults;
-use crate::language::limits;
 use crate::language::menu::{Menu, MenuTarget};
 use crate::language::raft::DeclaredQuorum;
 use crate::language::spec::{Args, BuildResult, Extra, Spec, count, optional};
 use crate::language::value::{Kind, Value};
+use crate::language::{limits, version};
 
 pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
 
@@ -88,6 +88,8 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     })?;
     let has_quorum = raft::KEYS.iter().any(|key| args.has(key));
     let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
+    version::settle_cluster(args, &mut controller, quorum.as_ref().is_some_and(|setup| setup.dynamic))?;
+    args.declared.version = controller.version;
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     check_broker(&broker).map_err(|found| conflict(args, found))?;
     args.declared.racks.clear();

@@ -18,6 +18,7 @@ use crate::language::error::{Code, StoryError, choices};
 use crate::language::menu::{Menu, MenuTarget, field};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, required, unwrap_required};
 use crate::language::value::{Kind, NodeName};
+use crate::language::version;
 
 pub static COMMANDS: &[Spec] =
     &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_BROKER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
@@ -102,6 +103,7 @@ const CONFIG_PROCESS: Spec = Spec {
 
 fn config_process(args: &mut Args<'_>) -> BuildResult {
     let process = unwrap_required(args.node("process"));
+    version::check_settings(args, args.declared.version)?;
     // This only checks the settings, on a configuration that is thrown away.
     apply_settings(args, &mut |name, text| match process {
         NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
@@ -130,6 +132,11 @@ fn config_producer(args: &mut Args<'_>) -> BuildResult {
     let before = args.declared.producer(&name, args.at)?.clone();
     let mut config = before.clone();
     apply_settings(args, &mut |name, text| config.set(name, text))?;
+    if config.client != before.client {
+        let found = format!("client={}", config.client.name());
+        let expected = "a producer cannot change its client after it has started; add another producer";
+        return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
+    }
     let after = resolve_producer(config, &|name| args.extra_at(name).is_some(), args.at)?;
     if (&after.transactional_id, after.transaction_timeout) != (&before.transactional_id, before.transaction_timeout) {
         let expected = "a producer tells its coordinator these when it starts; add another producer";
@@ -146,6 +153,10 @@ fn config_producer(args: &mut Args<'_>) -> BuildResult {
         return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
     }
     let mut settings = given_settings(args)?;
+    // librdkafka gives some values another meaning, such as a time-out of 0.
+    for (name, value) in settings.iter_mut().filter(|_| after.is_librdkafka()) {
+        *value = after.get(name).unwrap_or_default();
+    }
     // Settings that change as a consequence of the written ones are applied with them.
     for setting in ProducerConfig::SETTINGS.iter().filter(|setting| args.extra_at(setting.name).is_none()) {
         let implied = after.get(setting.name).filter(|value| Some(value) != before.get(setting.name).as_ref());
@@ -203,6 +214,9 @@ fn rule(args: &mut Args<'_>) -> BuildResult {
     let (name, at) = args.required_text_at("rule");
     let on = args.required_text("state") == "on";
     match Rule::ALL.iter().copied().find(|rule| rule.name() == name) {
+        Some(rule) if !args.declared.version.has_rule(rule) => {
+            Err(version::lacks(args.declared.version, name, at, "such rule"))
+        }
         Some(rule) => Ok(Command::Rule { rule, on }),
         None => {
             let expected =
@@ -230,6 +244,9 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
 /// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting, and a blank
 /// sets it to the empty text.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
+    if !args.may_be_refused {
+        version::check_settings(args, args.declared.version)?;
+    }
     // This only checks each value.
     apply_settings(args, &mut |name, text| match resource {
         _ if text.is_empty() => Ok(()),

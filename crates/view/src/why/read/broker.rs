@@ -164,10 +164,11 @@ impl WhyContext<'_> {
         if !unfenced || !self.is_cut_off(id) || self.process_obstacle(NodeId::Controller(controller.id())).is_some() {
             return None;
         }
+        let config = slot.config.controller();
         Some(Fact::SessionEnds {
             broker: id.0,
             ends_in: self.time_until(self.session_expiry_time(id)?),
-            every: slot.config.controller().session_check_interval().0 as i64,
+            every: if config.version.ties_session_to_fencing() { 0 } else { config.session_check_interval().0 as i64 },
         })
     }
 

@@ -242,9 +242,10 @@ impl WhyContext<'_> {
 
     /// Whether the topic allows an unclean election, and when the controller next checks for one.
     fn unclean(&self, id: TopicPartition) -> Chain {
-        let allowed = self.image.topic_config(id.topic).unclean_leader_election;
+        let is_set = self.image.topic_config(id.topic).unclean_leader_election;
+        let allowed = is_set && self.cluster.rules.version.obeys_unclean_election_setting();
         let controller = self.controller_node();
         let ends_in = controller.and_then(|controller| self.time_until_timer(controller, Timer::UncleanElectionCheck));
-        one(Fact::UncleanElection { allowed, ends_in: ends_in.filter(|_| allowed) })
+        one(Fact::UncleanElection { allowed, is_ignored: is_set && !allowed, ends_in: ends_in.filter(|_| allowed) })
     }
 }

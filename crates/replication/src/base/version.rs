@@ -1,0 +1,106 @@
+//! The versions of Kafka whose brokers and controllers a run can follow, and how the older ones differ from 4.3.
+//!
+//! Source: the sources of 3.6.2, 3.9.1 and 4.3.1, in KRaft mode.
+
+use super::config::ControllerConfig;
+use super::rule::Rule;
+
+/// The name of the setting that chooses the version. Kafka itself has no such setting.
+pub const VERSION_SETTING: &str = "kafka";
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub enum KafkaVersion {
+    V3_6,
+    V3_9,
+    #[default]
+    V4_3,
+}
+
+use KafkaVersion::{V3_6, V3_9, V4_3};
+
+impl KafkaVersion {
+    pub const ALL: [KafkaVersion; 3] = [V3_6, V3_9, V4_3];
+    pub const NAMES: [&str; 3] = ["3.6", "3.9", "4.3"];
+
+    pub fn name(self) -> &'static str {
+        Self::NAMES[self as usize]
+    }
+
+    pub fn named(name: &str) -> Option<KafkaVersion> {
+        Self::ALL.into_iter().find(|version| version.name() == name)
+    }
+
+    /// Whether this version has a safety rule. Rules about the ELR count as present, because they never apply.
+    pub fn has_rule(self, rule: Rule) -> bool {
+        match rule {
+            Rule::NewIncarnationLeavesIsr => self == V4_3,
+            // 3.9.1 got the fix for KAFKA-18723 as a backport.
+            Rule::AnswerIsForPresentEpoch
+            | Rule::RecordsOfKnownEpochs
+            | Rule::MinIsrHoldsHighWatermark
+            | Rule::FetchFromCurrentIncarnation => self >= V3_9,
+            _ => true,
+        }
+    }
+
+    /// Whether this version has a setting of 4.3's brokers, controllers or clusters.
+    pub fn has_setting(self, name: &str) -> bool {
+        match name {
+            "unclean.leader.election.interval.ms" | "log.initial.task.delay.ms" => self >= V3_9,
+            _ if name.starts_with("add.partitions.to.txn.") || name.starts_with("group.consumer.") => self == V4_3,
+            _ => true,
+        }
+    }
+
+    /// Whether a setting of a cluster carries over when the cluster is run with this version instead. Feature levels
+    /// do not.
+    pub fn keeps_setting(self, name: &str) -> bool {
+        match name {
+            "metadata.version" | "eligible.leader.replicas.version" | "transaction.version" => false,
+            "kraft.version" => self >= V3_9,
+            _ => self.has_setting(name),
+        }
+    }
+
+    /// The highest level of `metadata.version`. Source: MetadataVersion.
+    pub fn metadata_version(self) -> i32 {
+        match self {
+            V3_6 => 14,
+            V3_9 => 21,
+            V4_3 => 30,
+        }
+    }
+
+    /// The size that an ISR needs. 3.6 does not lower it to the number of replicas. Source: Partition.effectiveMinIsr.
+    pub fn effective_min_isr(self, configured: i32, replicas: i32) -> i32 {
+        if self == V3_6 { configured } else { configured.min(replicas) }
+    }
+
+    /// Whether the controller obeys `unclean.leader.election.enable`. That of 3.6 accepts the setting and ignores it.
+    /// Source: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic.
+    pub fn obeys_unclean_election_setting(self) -> bool {
+        self >= V3_9
+    }
+
+    /// Whether a broker that refuses a Produce or Fetch names the current leader. Source: KIP-951.
+    pub fn gives_leader_hints(self) -> bool {
+        self >= V3_9
+    }
+
+    /// Whether a broker is fenced the moment its session expires, and has no session while it is fenced. 4.3 checks
+    /// sessions periodically, and lets them outlast a shutdown.
+    /// Source: BrokerHeartbeatManager.nextCheckTimeNs, hasValidSession.
+    pub fn ties_session_to_fencing(self) -> bool {
+        self < V4_3
+    }
+}
+
+impl ControllerConfig {
+    /// Lowers the feature levels to those that the version has.
+    pub fn limit_to_version(&mut self) {
+        self.metadata_version = self.metadata_version.min(self.version.metadata_version());
+        if self.version < V4_3 {
+            (self.elr_version, self.transaction_version) = (0, 0);
+        }
+    }
+}

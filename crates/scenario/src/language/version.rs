@@ -1,0 +1,48 @@
+//! Refuses what the cluster's version of Kafka does not have.
+
+use replication::base::config::ControllerConfig;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
+
+use super::error::{Code, SourceLocation, StoryError};
+use super::spec::Args;
+
+/// The error for something that an older version lacks.
+pub fn lacks(version: KafkaVersion, found: impl Into<String>, at: SourceLocation, what: &str) -> StoryError {
+    StoryError::new(Code::ConfigConflict, at, found.into(), format!("Kafka {} has no {what}", version.name()))
+}
+
+/// Checks the settings of a line that configures brokers, controllers or a consumer.
+pub fn check_settings(args: &Args<'_>, version: KafkaVersion) -> Result<(), StoryError> {
+    let is_old = version < KafkaVersion::default();
+    for (name, value, at, _) in &args.extra {
+        let level = value.trim().parse::<i32>().unwrap_or(0);
+        let what = match name.as_str() {
+            VERSION_SETTING if args.command.name != "cluster" => {
+                let expected = "all processes run one version, which the `cluster` line chooses";
+                return Err(StoryError::new(Code::ConfigConflict, *at, name, expected));
+            }
+            "eligible.leader.replicas.version" if is_old && level > 0 => "eligible leader replicas".into(),
+            "transaction.version" if is_old && level > 0 => "transaction.version above 0".into(),
+            "metadata.version" if level > version.metadata_version() => {
+                format!("metadata.version above {}", version.metadata_version())
+            }
+            "group.protocol" if is_old && value.trim().eq_ignore_ascii_case("consumer") => {
+                "consumer protocol that is ready for use".into()
+            }
+            _ if version.has_setting(name) => continue,
+            _ => "such setting in use".to_string(),
+        };
+        return Err(lacks(version, format!("{name}={value}"), *at, &what));
+    }
+    Ok(())
+}
+
+/// Checks a `cluster` line, and lowers the feature levels that it leaves out to those of its version.
+pub fn settle_cluster(args: &Args<'_>, controller: &mut ControllerConfig, dynamic: bool) -> Result<(), StoryError> {
+    check_settings(args, controller.version)?;
+    if dynamic && controller.version == KafkaVersion::V3_6 {
+        return Err(lacks(controller.version, "kraft.version=1", args.at, "dynamic voters"));
+    }
+    controller.limit_to_version();
+    Ok(())
+}

@@ -1,0 +1,93 @@
+//! `client=librdkafka` and `kafka=`: the names, defaults and refusals of a story's lines. What these producers and
+//! brokers do is compared with recordings, in the crate `lab`.
+
+use replication::base::config::ProducerConfig;
+use scenario::runner::run;
+use scenario::story::Story;
+
+fn producer(settings: &str) -> ProducerConfig {
+    let story = Story::parse(&format!("cluster brokers=1\nproducer p {settings}")).unwrap();
+    story.declared.producer("p", story.lines[0].at).unwrap().clone()
+}
+
+fn refusal(text: &str) -> String {
+    Story::parse(text).expect_err(text).expected.clone()
+}
+
+/// Source: CONFIGURATION.md of librdkafka.
+#[test]
+fn librdkafka_has_its_own_defaults_and_names() {
+    let config = producer("client=librdkafka");
+    assert!(!config.enable_idempotence);
+    assert_eq!((config.delivery_timeout.0, config.max_in_flight, config.batch_size), (300_000, 1_000_000, 1_000_000));
+    assert_eq!(
+        producer("Request.Required.Acks = 1 message.send.max.retries=3 message.timeout.ms=900 client=LibRdKafka"),
+        producer("client=librdkafka acks=1 retries=3 delivery.timeout.ms=900")
+    );
+    assert_eq!(producer("client=librdkafka enable.idempotence=true").max_in_flight, 5);
+}
+
+#[test]
+fn the_explicit_settings_of_a_producer_give_that_producer_again() {
+    for settings in [
+        "acks=1",
+        "client=librdkafka enable.idempotence=true message.timeout.ms=120000 batch.size=16384",
+        "client=librdkafka message.max.bytes=2000 topic.metadata.refresh.interval.ms=5 message.timeout.ms=0",
+    ] {
+        let config = producer(settings);
+        let written = config.explicit_settings().into_iter().map(|(name, value)| format!(" {name}={value}"));
+        assert_eq!(producer(&String::from_iter(written)), config, "{settings}");
+    }
+}
+
+/// The messages in backticks are those of librdkafka 2.16.
+#[test]
+fn librdkafka_refuses_what_the_real_one_refuses() {
+    for (settings, expected) in [
+        ("enable.idempotence=true acks=1", "`acks` must be set to `all` when `enable.idempotence` is true"),
+        ("enable.idempotence=true retries=0", "`retries` must be set >= 1 when `enable.idempotence` is true"),
+        (
+            "enable.idempotence=true max.in.flight=6",
+            "`max.in.flight` must be set <= 5 when `enable.idempotence` is true",
+        ),
+        ("reconnect.backoff.ms=20000", "`reconnect.backoff.max.ms` must be >= `reconnect.backoff.ms`"),
+        ("linger.ms=50 message.timeout.ms=50", "`message.timeout.ms` must be greater than `linger.ms`"),
+        ("message.max.bytes=999", "expected a whole number from 1000 to 1000000000"),
+        ("max.block.ms=1", "only Java's producer has this setting"),
+        ("max.request.size=5000", "librdkafka calls it message.max.bytes"),
+        ("transactional.id=a", "librdkafka's transactions are not modelled"),
+    ] {
+        assert_eq!(refusal(&format!("cluster brokers=1\nproducer p client=librdkafka {settings}")), expected);
+    }
+    assert!(refusal("cluster brokers=1\nproducer p message.timeout.ms=5").contains("client=librdkafka"));
+    assert!(refusal("cluster brokers=1\nproducer p\nconfig producer p client=librdkafka").contains("cannot change"));
+}
+
+#[test]
+fn what_a_version_lacks_is_refused_by_name() {
+    for (rest, expected) in [
+        ("3.9 eligible.leader.replicas.version=1", "Kafka 3.9 has no eligible leader replicas"),
+        ("3.9 transaction.version=2", "Kafka 3.9 has no transaction.version above 0"),
+        ("3.6 metadata.version=21", "Kafka 3.6 has no metadata.version above 14"),
+        ("3.6 controllers=3 kraft.version=1", "Kafka 3.6 has no dynamic voters"),
+        ("3.6 unclean.leader.election.interval.ms=5", "Kafka 3.6 has no such setting in use"),
+        ("3.6\nrule min-isr-holds-high-watermark on", "Kafka 3.6 has no such rule"),
+        (
+            "3.9\nconsumer c group.id=g group.protocol=consumer",
+            "Kafka 3.9 has no consumer protocol that is ready for use",
+        ),
+        ("3.9\nconfig process c1 kafka=4.3", "all processes run one version, which the `cluster` line chooses"),
+        ("3.7", "expected one of 3.6, 3.9, 4.3"),
+    ] {
+        assert_eq!(refusal(&format!("cluster brokers=3 kafka={rest}")), expected);
+    }
+}
+
+#[test]
+fn naming_the_defaults_changes_nothing() {
+    let digest = |cluster: &str, producer: &str| {
+        let text = format!("cluster brokers=2 {cluster}\ntopic t\nproducer p {producer}\nproduce t a from=p\nsettle");
+        run(&Story::parse(&text).unwrap()).unwrap().history.world().state_digest()
+    };
+    assert_eq!(digest("kafka=4.3", "client=java"), digest("", ""));
+}
