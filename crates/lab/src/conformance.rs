@@ -222,7 +222,11 @@ fn left_out(results: &[StoryResult]) -> String {
 /// The versions of Kafka on which the stories were recorded.
 fn versions(results: &[StoryResult]) -> String {
     let versions: BTreeSet<&str> = results.iter().map(|result| result.recording.header.kafka.as_str()).collect();
-    versions.into_iter().collect::<Vec<_>>().join(" and ")
+    match Vec::from_iter(versions.into_iter().rev()).split_first() {
+        Some((newest, [])) => newest.to_string(),
+        Some((newest, older)) => format!("{newest} (or {} where a story says so)", older.join(" or ")),
+        None => String::new(),
+    }
 }
 
 fn count_of(count: usize, one: &str, many: &str) -> String {

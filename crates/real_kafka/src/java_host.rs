@@ -13,6 +13,7 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 
 use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{JVM, Kafka, acquire_lock};
+use crate::librdkafka;
 
 const SOURCES: [(&str, &str); 6] = [
     ("Application.java", include_str!("../java/Application.java")),
@@ -23,7 +24,7 @@ const SOURCES: [(&str, &str); 6] = [
     ("Tools.java", include_str!("../java/Tools.java")),
 ];
 
-/// A Java producer or consumer of the story.
+/// A producer or consumer of the story that runs on a real client: Java's, or librdkafka.
 #[derive(Debug, Default)]
 pub struct JavaClient {
     /// `producer` or `consumer`.
@@ -33,6 +34,8 @@ pub struct JavaClient {
     pub config: BTreeMap<String, String>,
     /// The story crashes it at some point, so it runs in `own_host`, a JVM of its own.
     pub will_crash: bool,
+    /// It is a librdkafka producer, so `own_host` is a Python process.
+    pub is_librdkafka: bool,
     /// The calls that its application makes each time it starts.
     pub start_calls: Vec<Value>,
     pub is_running: bool,
@@ -52,6 +55,7 @@ pub struct JavaHost {
 
 impl JavaHost {
     pub async fn start(kafka: &Kafka) -> LabResult<JavaHost> {
+        let kafka = &kafka.newest();
         let classes = compile_host(kafka).await?;
         let mut java = Command::new(&kafka.java);
         // The brokers' class archive (AppCDS) fits any class path that begins with theirs. JVM logging is off, because
@@ -59,15 +63,24 @@ impl JavaHost {
         java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
         java.args(["-Xlog:disable", &kafka.tool_logging(), "-cp"]);
         java.arg(format!("{}:{}", kafka.class_path(), classes.display())).arg("Host");
+        JavaHost::spawn(java, "java")
+    }
+
+    /// Starts a process that runs one librdkafka producer, and takes the same requests as the JVM.
+    pub async fn start_librdkafka(kafka: &Kafka) -> LabResult<JavaHost> {
+        JavaHost::spawn(librdkafka::host_command(kafka).await?, "python3")
+    }
+
+    fn spawn(mut command: Command, program: &str) -> LabResult<JavaHost> {
         let mut process =
-            java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().context("java")?;
+            command.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().context(program)?;
         let requests = process.stdin.take().expect("it is piped");
         let replies = BufReader::new(process.stdout.take().expect("it is piped"));
         Ok(JavaHost { _process: process, requests, replies })
     }
 
     pub async fn ask(&mut self, request: &Value) -> LabResult<Value> {
-        const ENDED: &str = "the JVM of clients and tools has ended";
+        const ENDED: &str = "the process of clients and tools has ended";
         self.requests.write_all(format!("{request}\n").as_bytes()).await.context(ENDED)?;
         let mut line = String::new();
         self.replies.read_line(&mut line).await.context(ENDED)?;

@@ -9,13 +9,15 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
 
+use replication::base::version::KafkaVersion;
 use tokio::process::Command;
 use tokio::time::sleep;
 
 use crate::error::{Context, LabError, LabResult};
 
-/// The version that stories are compared with.
-pub const VERSION: &str = "4.3.1";
+/// The release that stories are compared with, unless they choose another version. Tools and Java clients are always
+/// of this release.
+pub const VERSION: &str = release(KafkaVersion::V4_3);
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The cluster id of every cluster that the lab starts.
 pub const CLUSTER_ID: &str = "SGlnaHdhdGVyLWxhYi0wMQ";
@@ -25,6 +27,12 @@ pub const JVM: [&str; 5] = ["-Xmx256m", "-Xms64m", "-XX:+UseSerialGC", "-XX:Tier
 const LOG4J: &str = r#"<Configuration status="WARN"><Appenders><Console name="out"><PatternLayout pattern="%d{HH:mm:ss,SSS} %p %m (%c{1})%n"/></Console></Appenders>
 <Loggers><Root level="INFO"><AppenderRef ref="out"/></Root></Loggers></Configuration>
 "#;
+/// The same for the log4j 1 of Kafka 3.
+const LOG4J_1: &str = "log4j.rootLogger=INFO, out
+log4j.appender.out=org.apache.log4j.ConsoleAppender
+log4j.appender.out.layout=org.apache.log4j.PatternLayout
+log4j.appender.out.layout.ConversionPattern=%d{HH:mm:ss,SSS} %p %m (%c{1})%n
+";
 /// The level and layout that Kafka's scripts give its tools, with only the first line of each message. The loggers of
 /// `org.apache.kafka.clients` stay off: they repeat a warning for each attempt to connect, and the story's clients share the JVM.
 const TOOLS_LOG4J: &str = r#"<Configuration status="OFF"><Appenders><Console name="err" target="SYSTEM_ERR" follow="true">
@@ -33,33 +41,55 @@ const TOOLS_LOG4J: &str = r#"<Configuration status="OFF"><Appenders><Console nam
 <Root level="OFF"><AppenderRef ref="err"/></Root></Loggers></Configuration>
 "#;
 
+/// The release that the lab runs for a version.
+pub const fn release(version: KafkaVersion) -> &'static str {
+    match version {
+        KafkaVersion::V3_6 => "3.6.2",
+        KafkaVersion::V3_9 => "3.9.1",
+        KafkaVersion::V4_3 => "4.3.1",
+    }
+}
+
 /// Kafka on this machine, ready to be started.
 #[derive(Clone, Debug)]
 pub struct Kafka {
     pub cache: PathBuf,
     /// The command that starts a JVM.
     pub java: PathBuf,
+    pub version: KafkaVersion,
 }
 
 impl Kafka {
     /// Finds Kafka in the cache, or downloads it.
-    pub async fn find() -> LabResult<Kafka> {
+    pub async fn find(version: KafkaVersion) -> LabResult<Kafka> {
         let java = find_java().await?;
-        let cache = cache_folder()?.join(format!("kafka-{VERSION}"));
+        let cache = cache_folder()?.join(format!("kafka-{}", release(version)));
         let cache_error = |what: &dyn fmt::Display| {
             format!("Kafka cannot be kept in {} ({what}); XDG_CACHE_HOME may name another folder", cache.display())
         };
         fs::create_dir_all(&cache).map_err(|error| LabError(cache_error(&error)))?;
         let lock = File::create(cache.join("lock")).map_err(|error| LabError(cache_error(&error)))?;
         acquire_lock(&lock).await?;
-        let kafka = Kafka { cache, java };
+        let kafka = Kafka { cache, java, version };
         kafka.fetch_jars().await?;
         kafka.write("log4j2.xml", LOG4J)?;
         kafka.write("tools-log4j2.xml", TOOLS_LOG4J)?;
-        for elr in [true, false] {
-            kafka.cache_bootstrap_checkpoint(elr).await?;
+        kafka.cache_bootstrap_checkpoint(kafka.is_newest()).await?;
+        match kafka.is_newest() {
+            true => kafka.cache_bootstrap_checkpoint(false).await?,
+            false => kafka.write("log4j.properties", LOG4J_1)?,
         }
         Ok(kafka)
+    }
+
+    pub fn is_newest(&self) -> bool {
+        self.version == KafkaVersion::default()
+    }
+
+    /// The installation whose tools and Java clients are used. It has to be in the cache already.
+    pub fn newest(&self) -> Kafka {
+        let cache = self.cache.with_file_name(format!("kafka-{VERSION}"));
+        Kafka { cache, java: self.java.clone(), version: KafkaVersion::default() }
     }
 
     fn write(&self, name: &str, text: &str) -> LabResult<()> {
@@ -90,10 +120,12 @@ impl Kafka {
 
     /// The command line of a JVM for Kafka, up to the main class.
     pub fn command(&self) -> Vec<String> {
-        let log4j = self.cache.join("log4j2.xml");
         let mut words = vec![self.java.display().to_string()];
         words.extend(JVM.map(String::from));
-        words.push(format!("-Dlog4j2.configurationFile={}", log4j.display()));
+        words.push(match self.is_newest() {
+            true => format!("-Dlog4j2.configurationFile={}", self.cache.join("log4j2.xml").display()),
+            false => format!("-Dlog4j.configuration=file:{}", self.cache.join("log4j.properties").display()),
+        });
         words.extend(["-cp".into(), self.class_path()]);
         words
     }
@@ -101,12 +133,13 @@ impl Kafka {
     /// Downloads to a temporary folder and renames it when complete.
     async fn fetch_jars(&self) -> LabResult<()> {
         let (libs, complete_marker) = (self.cache.join("libs"), self.cache.join("libs.complete"));
-        let broker = format!("kafka_2.13-{VERSION}.jar");
+        let release = release(self.version);
+        let broker = format!("kafka_2.13-{release}.jar");
         if complete_marker.exists() && libs.join(&broker).exists() {
             return Ok(());
         }
-        eprintln!("fetching Kafka {VERSION} into {} (55 MB, once) …", self.cache.display());
-        self.write("pom.xml", &pom())?;
+        eprintln!("fetching Kafka {release} into {} (55 MB, once) …", self.cache.display());
+        self.write("pom.xml", &pom(self.version))?;
         self.remove_partial_downloads();
         let temporary = self.cache.join(format!("libs.{}.new", std::process::id()));
         let mut maven = Command::new("mvn");
@@ -116,14 +149,14 @@ impl Kafka {
         let output = maven.stdin(Stdio::null()).kill_on_drop(true).output().await;
         let output = output.map_err(|error| {
             LabError(format!(
-                "Maven is missing ({error}). The lab gets Kafka {VERSION} through it; install it (Debian: apt install \
+                "Maven is missing ({error}). The lab gets Kafka {release} through it; install it (Debian: apt install \
                  maven, macOS: brew install maven) so that `mvn --version` works."
             ))
         })?;
         if !output.status.success() || !temporary.join(&broker).exists() {
             let _ = fs::remove_dir_all(&temporary);
             let printed = String::from_utf8_lossy(&output.stdout);
-            return Err(LabError(format!("Maven could not get Kafka {VERSION} ({}):\n{printed}", output.status)));
+            return Err(LabError(format!("Maven could not get Kafka {release} ({}):\n{printed}", output.status)));
         }
         // Class archives are only valid for the jars they were built from.
         let _ = fs::remove_dir_all(&libs);
@@ -163,7 +196,7 @@ impl Kafka {
         let mut tool = Command::new(&java[0]);
         tool.args(&java[1..]).arg("kafka.tools.StorageTool");
         tool.args(["format", "-t", CLUSTER_ID]);
-        if !elr {
+        if !elr && self.is_newest() {
             tool.args(["--feature", "eligible.leader.replicas.version=0"]);
         }
         tool.arg("-c").arg(&properties);
@@ -180,17 +213,19 @@ impl Kafka {
     }
 }
 
-fn pom() -> String {
+fn pom(version: KafkaVersion) -> String {
     let dependency = |group: &str, artifact: &str, version: &str| {
         format!(
             "<dependency><groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{version}</version></dependency>"
         )
     };
-    let dependencies = [
-        dependency("org.apache.kafka", "kafka_2.13", VERSION),
-        dependency("org.apache.kafka", "kafka-tools", VERSION),
-        dependency("org.apache.logging.log4j", "log4j-slf4j-impl", "2.25.3"),
-    ];
+    let mut dependencies = vec![dependency("org.apache.kafka", "kafka_2.13", release(version))];
+    if version == KafkaVersion::default() {
+        dependencies.push(dependency("org.apache.kafka", "kafka-tools", VERSION));
+        dependencies.push(dependency("org.apache.logging.log4j", "log4j-slf4j-impl", "2.25.3"));
+    } else {
+        dependencies.push(dependency("org.slf4j", "slf4j-reload4j", "1.7.36"));
+    }
     format!(
         "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\n\
          <groupId>highwater</groupId><artifactId>lab</artifactId><version>1</version>\n\

@@ -1,4 +1,4 @@
-//! Runs stories on a real Apache Kafka 4.3 cluster on loopback, and records what it does. The crate `lab` compares the
+//! Runs stories on a real Apache Kafka cluster on loopback, and records what it does. The crate `lab` compares the
 //! recordings with the engine.
 //!
 //! From the bottom up: `kafka` downloads Kafka, `processes` runs its nodes, and `proxy` sits between them. `wire`,
@@ -25,6 +25,7 @@ mod internal_records;
 pub mod interrupted;
 mod java_host;
 pub mod kafka;
+pub mod librdkafka;
 pub mod load;
 pub mod metadata_log;
 pub mod processes;

@@ -21,6 +21,7 @@ use std::time::{Duration, Instant};
 use lab::act::FIRST_CONTROLLER;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use tokio::time::sleep;
 
 use crate::error::{Context, LabError, LabResult};
@@ -163,7 +164,7 @@ impl Processes {
         fs::create_dir_all(&data).context(data.display())?;
         let meta = format!("version=1\ncluster.id={CLUSTER_ID}\nnode.id={node}\n");
         fs::write(data.join("meta.properties"), meta).context("meta.properties")?;
-        let elr = self.spec.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
+        let elr = self.kafka.is_newest() && self.spec.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
         fs::copy(self.kafka.bootstrap_checkpoint(elr), data.join("bootstrap.checkpoint"))
             .context("bootstrap.checkpoint")?;
         let text: String = self.properties(node).iter().map(|(name, value)| format!("{name}={value}\n")).collect();
@@ -173,7 +174,7 @@ impl Processes {
     /// The `server.properties` of the JVM whose `node.id` is `node`.
     fn properties(&self, node: i32) -> BTreeMap<String, String> {
         let mut properties = self.spec.properties.clone();
-        properties.retain(|name, _| !FEATURES.contains(&name.as_str()));
+        properties.retain(|name, _| !FEATURES.contains(&name.as_str()) && name != VERSION_SETTING);
         let mut set = |name: &str, value: String| properties.insert(name.into(), value);
         let controller_list = |address: &dyn Fn(i32, u16) -> String| {
             let addresses =
@@ -213,7 +214,10 @@ impl Processes {
             .unzip();
         set("process.roles", roles.join(","));
         set("listeners", real.join(","));
-        set("advertised.listeners", advertised.join(","));
+        // A controller of 3.6 must not advertise a listener. The others know it only by its address among the voters.
+        if self.kafka.version > KafkaVersion::V3_6 || node < FIRST_CONTROLLER {
+            set("advertised.listeners", advertised.join(","));
+        }
         properties
     }
 

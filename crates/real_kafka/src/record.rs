@@ -12,6 +12,7 @@ use lab::compare::Comparison;
 use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
 use lab::recording::{End, FORMAT, Header, Line, RETENTION_CHECK_INTERVAL, Recording, SecondRun};
 use replication::base::config::{BrokerConfig, ControllerConfig};
+use replication::base::version::KafkaVersion;
 use scenario::language::command::{ClusterLine, Command};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::story::Story;
@@ -21,13 +22,19 @@ use crate::archives;
 use crate::cluster::{Cluster, ONE_HOUR_LAG_LIMIT_MS, properties};
 use crate::driver::Driver;
 use crate::error::{Context, LabError, LabResult};
-use crate::kafka::{Kafka, VERSION};
+use crate::kafka::{Kafka, release};
 use crate::recorder::Recorder;
-use crate::spec::{ClusterSpec, changed_settings};
+use crate::spec::{ClusterSpec, TRANSACTION_VERSION, changed_settings};
 use crate::support::{commands, has_retention, left_out, mistakes_in_comments, needs_java_host, refusals};
 
-/// The metadata version of a new 4.3.1 cluster.
-const METADATA_VERSION: &str = "4.3-IV0";
+/// The metadata version of a new cluster.
+fn metadata_version(version: KafkaVersion) -> &'static str {
+    match version {
+        KafkaVersion::V3_6 => "3.6-IV2",
+        KafkaVersion::V3_9 => "3.9-IV0",
+        KafkaVersion::V4_3 => "4.3-IV0",
+    }
+}
 
 /// The settings in a story's `# Lab: name=value …` comments.
 fn lab_settings(text: &str) -> BTreeMap<String, String> {
@@ -61,6 +68,10 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
     properties.extend(changed_settings(BrokerConfig::SETTINGS, |name| line.broker.get(name)));
     properties.extend(changed_settings(ControllerConfig::SETTINGS, |name| line.controller.get(name)));
     properties.extend(overrides);
+    if line.controller.version != KafkaVersion::default() {
+        // Its disks are formatted with the levels that the version has.
+        properties.remove(TRANSACTION_VERSION);
+    }
     let on_tmpfs = commands(story).flat_map(|command| match command {
         Command::Capacity { brokers, .. } => &brokers[..],
         _ => &[],
@@ -93,7 +104,11 @@ fn cuts_replication(command: &Command) -> bool {
 
 /// Downloads Kafka and builds its class archives, unless they are cached.
 pub async fn kafka() -> LabResult<Kafka> {
-    let kafka = Kafka::find().await?;
+    kafka_of(KafkaVersion::default()).await
+}
+
+async fn kafka_of(version: KafkaVersion) -> LabResult<Kafka> {
+    let kafka = Kafka::find(version).await?;
     archives::build(&kafka).await?;
     Ok(kafka)
 }
@@ -132,6 +147,8 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     });
     let cluster_line = cluster_line.ok_or_else(|| LabError(format!("{name} has no cluster")))?;
     let spec = cluster_spec(cluster_line, &story, text)?;
+    let version = story.declared.version;
+    let kafka = &if version == kafka.version { kafka.clone() } else { kafka_of(version).await? };
     let mut recorder = Recorder::new(watch);
     if watch.is_some() {
         eprintln!("starting {} …", describe_nodes(&spec));
@@ -148,8 +165,8 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         format: FORMAT,
         story: name.into(),
         summary: story.summary.clone(),
-        kafka: VERSION.into(),
-        metadata_version: METADATA_VERSION.into(),
+        kafka: release(version).into(),
+        metadata_version: metadata_version(version).into(),
         date: OffsetDateTime::now_utc().date().to_string(),
         brokers: spec.brokers,
         controllers: spec.controllers,

@@ -14,6 +14,7 @@ use kafka_protocol::messages::{
     MetadataResponse, OffsetForLeaderEpochRequest, ProduceRequest,
 };
 use lab::act::{Act, Numbered};
+use replication::base::version::KafkaVersion;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
@@ -35,7 +36,7 @@ fn or_disconnected(result: LabResult<Value>) -> Value {
 
 /// `records` are keys and values. `numbered` makes the batch idempotent, and `size` pads each value to that many bytes.
 pub async fn produce(
-    port: u16,
+    (port, kafka): (u16, KafkaVersion),
     partition: &str,
     acks: i16,
     records: &[(Option<String>, Option<String>)],
@@ -48,7 +49,11 @@ pub async fn produce(
     // From version 12 on, a transactional Produce adds its partition to the transaction, and a story's `request` line
     // has no real transaction.
     let transactional = numbered.is_some_and(|numbered| numbered.transactional);
-    let version = if transactional { 11 } else { 12 };
+    let version = match kafka {
+        KafkaVersion::V3_6 => 9,
+        KafkaVersion::V4_3 if !transactional => 12,
+        _ => 11,
+    };
     let request = ProduceRequest::default()
         .with_transactional_id(transactional.then(|| text("raw").into()))
         .with_acks(acks)

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use lab::act::Act;
 use lab::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use lab::recording::WaitCondition;
+use replication::base::version::KafkaVersion;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
 use replication::message::admin::{CreatableTopic, Placement};
@@ -39,7 +40,14 @@ pub(crate) fn is_typed(line: &Line) -> bool {
 
 /// Whether the story's tools run in one JVM that the lab keeps, and not each in a new one.
 pub(crate) fn needs_java_host(story: &Story) -> bool {
-    has_java_clients(story) || has_throttles(story) || story.lines.iter().any(|line| is_typed(line))
+    let is_for_jvm = |command: &Command| match command {
+        Command::Producer { config, .. } | Command::Produce(Produce { config, .. }) => !config.is_librdkafka(),
+        Command::Consumer { .. } | Command::Consume { .. } => true,
+        command => tool_command(command).is_some(),
+    };
+    has_java_clients(story) && commands(story).any(is_for_jvm)
+        || has_throttles(story)
+        || story.lines.iter().any(|line| is_typed(line))
 }
 
 const MAX_BYTES_PER_LINE: u64 = 200_000_000;
@@ -159,11 +167,12 @@ fn internal_topic(command: &Command) -> Option<&'static str> {
     }
 }
 
-/// A story with groups, transactions or a steady writer runs on Kafka's Java clients.
+/// A story with groups, transactions, a steady writer or a librdkafka producer runs on real clients.
 pub(crate) fn has_java_clients(story: &Story) -> bool {
     commands(story).any(|command| {
         let is_steady_writer = matches!(command, Command::Produce(produce) if produce.every.is_some());
-        is_steady_writer || internal_topic(command).is_some() || tool_command(command).is_some()
+        let is_librdkafka = matches!(command, Command::Producer { config, .. } if config.is_librdkafka());
+        is_steady_writer || is_librdkafka || internal_topic(command).is_some() || tool_command(command).is_some()
     })
 }
 
@@ -212,6 +221,17 @@ fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'st
     })
 }
 
+/// Why the lab cannot run this line on brokers older than 4.3.
+fn refused_for_version(line: &Line, version: KafkaVersion) -> Option<&'static str> {
+    Some(match &line.command {
+        _ if version == KafkaVersion::default() => return None,
+        Command::Cluster(cluster) if cluster.quorum.is_some() => "a quorum of controllers: it needs Kafka 4.3",
+        command if internal_topic(command).is_some() => "a group or a transaction: it needs Kafka 4.3",
+        _ if line.text.starts_with("reassign plan") => "reassign plan: it needs Kafka 4.3",
+        _ => return None,
+    })
+}
+
 /// Whether the lab skips a line: it switches one of Kafka's safety rules off, or only prints something that the lab
 /// does not compare.
 pub(crate) fn is_left_out(line: &Line) -> bool {
@@ -250,6 +270,7 @@ pub fn refusals(story: &Story) -> Vec<String> {
             Lab::Refuses(why) => Some(why),
             Lab::Runs | Lab::Skips => refused_form(&line.command)
                 .or(random_placement)
+                .or(refused_for_version(line, story.declared.version))
                 .or(refused_for_clients(&line.command, are_java_clients)),
         };
         if let Some(why) = refusal {

@@ -40,7 +40,7 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
         outln!("the engine stops in this story: {error}; running it on Kafka anyway");
     }
     let kafka = real_kafka::record::kafka().await?;
-    outln!("running on Apache Kafka {}:", real_kafka::kafka::VERSION);
+    outln!("running on Apache Kafka {}:", real_kafka::kafka::release(parsed.declared.version));
     for line in real_kafka::support::left_out(&parsed) {
         outln!("skipped on Kafka: {line}");
     }

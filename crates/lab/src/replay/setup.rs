@@ -30,6 +30,7 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     // Story lines in the recording are parsed later, and the parser needs a declared cluster. This call declares one
     // without a valid `cluster` line.
     replay.declared.declare_despite_error("cluster");
+    replay.declared.version = replay.controller_config.version;
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
     }

@@ -37,7 +37,9 @@ impl Cluster {
         let servers = Vec::from_iter(ports.map(|port| format!("127.0.0.1:{port}"))).join(",");
         let kafka = self.processes.kafka.clone();
         let client = self.java_client(name)?;
-        if client.will_crash {
+        if client.is_librdkafka {
+            client.own_host = Some(JavaHost::start_librdkafka(&kafka).await?);
+        } else if client.will_crash {
             client.own_host = Some(JavaHost::start(&kafka).await?);
         }
         // A consumer calls `poll()` from its start, until the story tells it to stop.

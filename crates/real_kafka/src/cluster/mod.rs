@@ -229,9 +229,10 @@ impl Cluster {
         match act {
             Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let (port, partition, records) = (port(self, to), partition.clone(), records.clone());
+                let version = self.processes.kafka.version;
                 let (acks, limit, numbered, size) = (*acks, *timeout_ms, *numbered, *size);
                 let mut pending = tokio::spawn(async move {
-                    requests::produce(port, &partition, acks, &records, limit, numbered, size).await
+                    requests::produce((port, version), &partition, acks, &records, limit, numbered, size).await
                 });
                 let patience = Duration::from_millis((*patience_ms).into());
                 match timeout(patience, &mut pending).await {
@@ -317,7 +318,7 @@ impl Cluster {
     /// The pause between two looks at the cluster. It is longer with a Java host, because reading a quorum or Java
     /// clients takes much more processor time than reading partitions.
     pub(crate) fn poll_interval(&self) -> Duration {
-        Duration::from_millis(if self.java_host.is_some() { 300 } else { 30 })
+        Duration::from_millis(if self.java_host.is_some() || !self.java_clients.is_empty() { 300 } else { 30 })
     }
 
     pub(crate) fn any_port(&mut self) -> LabResult<u16> {

@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 
 use lab::act::Act;
 use replication::base::config::{ConsumerConfig, ProducerConfig};
+use replication::base::librdkafka::CLIENT_SETTING;
 use replication::message::application::StartPosition;
 use replication::message::txn::TxnCall;
 use scenario::language::command::{Command, Line};
@@ -127,19 +128,27 @@ impl Driver<'_> {
     }
 
     async fn add_producer(&mut self, name: &str, config: &ProducerConfig) -> LabResult<()> {
-        self.add_client(name, "producer", changed_settings(ProducerConfig::SETTINGS, |name| config.get(name))).await
+        let settings = config.explicit_settings().into_iter().map(|(name, value)| (name.into(), value));
+        self.add_client(name, "producer", settings.collect()).await
     }
 
     async fn add_consumer(&mut self, name: &str, config: &ConsumerConfig) -> LabResult<()> {
         self.add_client(name, "consumer", changed_settings(ConsumerConfig::SETTINGS, |name| config.get(name))).await
     }
 
-    async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> LabResult<()> {
+    async fn add_client(
+        &mut self,
+        name: &str,
+        kind: &'static str,
+        mut config: BTreeMap<String, String>,
+    ) -> LabResult<()> {
+        let is_librdkafka = config.remove(CLIENT_SETTING).is_some();
         let start_calls = Vec::from_iter(config.contains_key("transactional.id").then(|| json!({"do": "init"})));
         let (will_crash, rank) = (self.crashed_by_story.contains(name), self.cluster.java_clients.len());
-        self.cluster
-            .java_clients
-            .insert(name.into(), JavaClient { kind, rank, config, will_crash, start_calls, ..Default::default() });
+        self.cluster.java_clients.insert(
+            name.into(),
+            JavaClient { kind, rank, config, will_crash, is_librdkafka, start_calls, ..Default::default() },
+        );
         self.cluster.start_client(name).await
     }
 

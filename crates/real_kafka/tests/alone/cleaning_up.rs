@@ -11,7 +11,7 @@ use crate::spec;
 #[test]
 fn a_lab_that_is_dropped_leaves_nothing() {
     let sandbox = Sandbox::new();
-    let kafka = Kafka { cache: sandbox.cache(), java: sandbox.folder.join("bin/sleep") };
+    let kafka = Kafka { cache: sandbox.cache(), java: sandbox.folder.join("bin/sleep"), version: Default::default() };
     std::fs::write(kafka.bootstrap_checkpoint(true), "").expect("a file in the cache");
     let mut processes = Processes::prepare(&kafka, spec()).expect("a lab");
     let folder = processes.folder.clone();
@@ -66,7 +66,7 @@ fn a_node_that_dies_at_its_start_has_its_log_in_the_error() {
 #[test]
 fn two_labs_at_once_have_ports_and_folders_of_their_own() {
     let sandbox = Sandbox::new();
-    let kafka = Kafka { cache: sandbox.cache(), java: "java".into() };
+    let kafka = Kafka { cache: sandbox.cache(), java: "java".into(), version: Default::default() };
     std::fs::write(kafka.bootstrap_checkpoint(true), "").expect("a file in the cache");
     let labs = [0, 1].map(|_| Processes::prepare(&kafka, spec()).expect("a lab"));
     assert_ne!(labs[0].folder, labs[1].folder);

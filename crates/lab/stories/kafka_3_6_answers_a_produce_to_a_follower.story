@@ -1,0 +1,14 @@
+# Kafka 3.6: a follower refuses a Produce without naming the leader.
+# Source: KafkaApis.handleProduceRequest, of 3.6.
+cluster brokers=2 kafka=3.6
+topic t assignment=1,2
+request produce b1 t-0 value=a acks=all as=first
+settle
+request produce b2 t-0 value=b acks=1 as=astray
+settle
+expect astray error=NOT_LEADER_OR_FOLLOWER
+reassign t-0 replicas=2,1
+elect preferred t-0
+run until t-0 leader=2
+request produce b1 t-0 value=b acks=1 as=late
+settle

@@ -1,0 +1,15 @@
+# Kafka 3.9: unclean.leader.election.enable=true elects a replica outside the ISR.
+# Source: ConfigurationControlManager.uncleanLeaderElectionEnabledForTopic, of 3.9.
+cluster brokers=2 kafka=3.9
+topic t assignment=1,2 unclean.leader.election.enable=true
+request produce b1 t-0 value=a acks=all as=first
+settle
+stop b2
+request produce b1 t-0 value=b acks=all as=second
+settle
+stop b1
+start b2
+settle
+run until t-0 leader=2
+settle
+expect t-0 leo=1

@@ -1,0 +1,78 @@
+"""Runs one librdkafka producer for the lab. It speaks the protocol of java/Host.java: one JSON request per line, and
+one JSON reply per line. It ends when its input closes, so it cannot outlive the lab."""
+
+import json
+import os
+import sys
+import threading
+import time
+
+from confluent_kafka import KafkaError, KafkaException, Producer
+
+
+class Application:
+    """Makes the story's calls on a producer, and counts what becomes of its records."""
+
+    def __init__(self, config: dict[str, str]) -> None:
+        self.producer = Producer({**config, "log_level": 0})
+        self.counts = {"sent": 0, "acknowledged": 0, "failed": 0}
+        self.error = "none"
+        self.is_closing = False
+        self.lock = threading.Lock()
+        threading.Thread(target=self.poll, daemon=True).start()
+
+    def poll(self) -> None:
+        while True:
+            self.producer.poll(0.1)
+
+    def report(self, error: KafkaError | None, _message: object = None) -> None:
+        with self.lock:
+            self.counts["acknowledged" if error is None else "failed"] += 1
+            if error is not None:
+                self.error = error.name()
+
+    def send_all(self, call: dict) -> None:
+        """Sends the records of one call, "every" so many microseconds if that is given."""
+        due = time.monotonic()
+        for topic, partition, key, value in call["records"]:
+            if call["every"]:
+                time.sleep(max(0, due - time.monotonic()))
+                due += call["every"] / 1e6
+            if call["size"]:
+                value = (value or "").ljust(call["size"], "\0")
+            with self.lock:
+                self.counts["sent"] += 1
+            try:
+                self.producer.produce(topic, value, key, -1 if partition is None else partition, self.report)
+            except KafkaException as refusal:
+                self.report(refusal.args[0])
+
+    def handle(self, request: dict) -> dict:
+        if request["do"] == "status":
+            calls = int(self.is_closing and len(self.producer) > 0)
+            return {"calls": calls, "facts": {**self.counts, "error": self.error}}
+        if request["do"] == "close":
+            self.is_closing = True
+        elif request["every"]:
+            threading.Thread(target=self.send_all, args=[request], daemon=True).start()
+        else:
+            self.send_all(request)
+        return {}
+
+
+def main() -> None:
+    application = None
+    for line in sys.stdin:
+        request = json.loads(line)
+        try:
+            if application is None:
+                application, reply = Application(request["config"]), {}
+            else:
+                reply = application.handle(request)
+        except KafkaException as error:
+            reply = {"failure": str(error)}
+        print(json.dumps(reply), flush=True)
+    os._exit(0)
+
+
+main()
