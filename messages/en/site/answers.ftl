@@ -283,3 +283,13 @@ without_recognising_copies_a_lost_answer_makes_two_records =
 without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it =
     A gap means that an earlier batch has failed and may come again. If the leader took the later one, the retry would
     stand behind it, and the order would change without any error.
+librdkafka_writes_twice_what_java_writes_once =
+    Python's confluent-kafka uses librdkafka, whose producer is not idempotent by default, so a retry after a failover
+    can be stored again. Set enable.idempotence=true, which is the default in Java.
+two_clients_put_one_key_into_two_partitions =
+    Java's producer hashes a key with murmur2, and librdkafka, which Python's confluent-kafka uses, with CRC-32. Give
+    librdkafka partitioner=murmur2_random, and both choose the same partition.
+kafka_3_9_trusts_the_last_replica_after_a_power_loss =
+    In 3.9 the last in-sync replica leads again even after a power loss took records from it, and the others then drop
+    them too. With the eligible leader replicas of 4.x switched on, and min.insync.replicas of at least 2, a complete
+    replica leads instead.

@@ -378,3 +378,17 @@ without_recognising_copies_a_lost_answer_makes_two_records =
 without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it =
     Un hueco significa que un lote anterior falló y puede volver. Si el líder aceptara el posterior, el reintento
     quedaría detrás, y el orden cambiaría sin ningún error.
+# en: c99da611
+librdkafka_writes_twice_what_java_writes_once =
+    confluent-kafka, de Python, usa librdkafka, cuyo productor no es idempotente por defecto, así que un reintento
+    tras un cambio de líder puede guardarse otra vez. Pon enable.idempotence=true, que es el valor por defecto en
+    Java.
+# en: 784f9110
+two_clients_put_one_key_into_two_partitions =
+    El productor de Java aplica murmur2 a la clave, y librdkafka, que usa confluent-kafka de Python, CRC-32. Con
+    partitioner=murmur2_random en librdkafka, ambos eligen la misma partición.
+# en: 51cc2e06
+kafka_3_9_trusts_the_last_replica_after_a_power_loss =
+    En 3.9 la última réplica sincronizada vuelve a liderar aunque un corte de luz le haya quitado registros, y las
+    demás también los descartan. Con las réplicas elegibles de 4.x activadas, y min.insync.replicas de al menos 2,
+    lidera en su lugar una réplica completa.

@@ -274,3 +274,12 @@ without_recognising_copies_a_lost_answer_makes_two_records =
 # en: f0e742e3
 without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it =
     缺口意味着较早的批次失败了，可能还会再来。如果 Leader 接收了后面的批次，重试就会排在它之后，顺序在没有任何错误的情况下被改变。
+# en: c99da611
+librdkafka_writes_twice_what_java_writes_once =
+    Python 的 confluent-kafka 使用 librdkafka，它的生产者默认不是幂等的，所以故障切换后的重试可能被再次保存。请设置 enable.idempotence=true，这在 Java 中是默认值。
+# en: 784f9110
+two_clients_put_one_key_into_two_partitions =
+    Java 生产者用 murmur2 计算键的哈希，而 Python 的 confluent-kafka 所用的 librdkafka 用 CRC-32。给 librdkafka 设置 partitioner=murmur2_random，两者就会选择同一个分区。
+# en: 51cc2e06
+kafka_3_9_trusts_the_last_replica_after_a_power_loss =
+    在 3.9 中，最后一个同步副本即使因断电丢失了记录也会再次成为 Leader，其他副本随后也会丢弃这些记录。启用 4.x 的 ELR 且 min.insync.replicas 至少为 2 时，当选的会是一个完整的副本。

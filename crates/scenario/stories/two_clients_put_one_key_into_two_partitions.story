@@ -1,0 +1,62 @@
+# Java's producer hashes a key with murmur2, and librdkafka with CRC-32. Records of one key can then be in two partitions.
+# Source: BuiltInPartitioner.partitionForKey; rd_kafka_msg_partitioner_consistent_random of librdkafka.
+cluster brokers=2
+topic orders assignment=1,2/2,1
+producer java-app
+producer python-app client=librdkafka
+producer python-fixed client=librdkafka partitioner=murmur2_random
+settle
+begin
+say start "The producer chooses the partition, from a hash of the key." "The topic has two partitions. Each producer will send one record with the key ann."
+focus orders-0
+run 20ms
+produce orders key=ann value=ordered from=java-app
+run until java-app acknowledged=1
+say java "Java's producer puts ann into partition 0." "It hashes the key with murmur2."
+focus orders-0@0 java-app
+expect orders-0@0 key=ann producer=java-app
+run 20ms
+produce orders key=ann value=paid from=python-app
+run until python-app acknowledged=1
+say apart "librdkafka puts ann into partition 1." "Its default hash is CRC-32. Kafka keeps order only within a partition, so a consumer may read this record before the first."
+focus orders-1@0 python-app
+expect orders-1@0 key=ann producer=python-app
+run 20ms
+produce orders key=ann value=shipped from=python-fixed
+run until python-fixed acknowledged=1
+say end "With partitioner=murmur2_random, librdkafka agrees with Java." "python-fixed has that setting, and chose partition 0. Records that are already written stay where they are."
+focus orders-0@1 python-fixed
+expect orders-0@1 key=ann producer=python-fixed
+run 20ms
+---
+   0.000000    -- The producer chooses the partition, from a hash of the key.
+   0.000357  b2 hears that b1 is at 0 of orders-1 (knew -1)
+   0.000418  b1 hears that b2 is at 0 of orders-0 (knew -1)
+   0.020000  > produce orders key=ann value=ordered from=java-app
+   0.102094  java-app sends 1 record of orders-0 to b1
+   0.102468  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
+   0.102802  b2 copies 0 of orders-0: leo 1, hw 0, epoch 0
+   0.103220  b1 hears that b2 is at 1 of orders-0 (knew 0)
+   0.103220  b1 (leader) orders-0: hw 0 → 1
+   0.103220  b1 answers the produce of java-app to orders-0: NONE
+   0.103519  java-app is told: 1 record acknowledged, from 0 of orders-0
+   0.103519    -- Java's producer puts ann into partition 0.
+   0.123519  > produce orders key=ann value=paid from=python-app
+   0.129149  python-app sends 1 record of orders-1 to b2
+   0.129499  b2 appends 0 of orders-1: leo 1, hw 0, epoch 0
+   0.129833  b1 copies 0 of orders-1: leo 1, hw 0, epoch 0
+   0.130222  b2 hears that b1 is at 1 of orders-1 (knew 0)
+   0.130222  b2 (leader) orders-1: hw 0 → 1
+   0.130222  b2 answers the produce of python-app to orders-1: NONE
+   0.130502  python-app is told: 1 record acknowledged, from 0 of orders-1
+   0.130502    -- librdkafka puts ann into partition 1.
+   0.150502  > produce orders key=ann value=shipped from=python-fixed
+   0.155502  python-fixed sends 1 record of orders-0 to b1
+   0.155843  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   0.156177  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.156177  b2 (follower) orders-0: hw 0 → 1
+   0.156595  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   0.156595  b1 (leader) orders-0: hw 1 → 2
+   0.156595  b1 answers the produce of python-fixed to orders-0: NONE
+   0.156868  python-fixed is told: 1 record acknowledged, from 1 of orders-0
+   0.156868    -- With partitioner=murmur2_random, librdkafka agrees with Java.
