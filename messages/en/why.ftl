@@ -249,6 +249,8 @@ why-unclean-election-allowed = { $ends_in ->
 }
 why-unclean-election-disabled = unclean.leader.election.enable=false: a replica that may lack committed records is not elected,
     unless an operator asks for it.
+why-unclean-election-ignored = unclean.leader.election.enable=true, but the KRaft controller of Kafka 3.6 ignores it: a replica
+    that may lack committed records is elected only if an operator asks for it.
 why-leads-until = Broker { $broker } stays leader as long as the controller hears from it. Its session ends in
     { DURATION($session_ends_in) }, and each heartbeat renews it.
 why-preferred-check = { $ends_in ->
@@ -281,6 +283,8 @@ why-shutdown-waits = { COUNT($brokers) ->
 }
 why-session-ends = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The controller
     checks every { DURATION($every) }, then fences it and takes it out of its ISRs.
+why-session-ends-at-once = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The
+    controller then fences it and takes it out of its ISRs.
 why-next-heartbeat = Broker { $broker } sends its next heartbeat in { DURATION($ends_in) }.
 why-next-registration = This process of broker { $broker } is not registered, so it sends no heartbeats. It sends
     BrokerRegistration in { DURATION($ends_in) }.

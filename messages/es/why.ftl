@@ -760,3 +760,9 @@ why-no-spare-replica = Con min.insync.replicas={ $configured } y un factor de re
     { $partition } necesita todas las réplicas sincronizadas.
 # en: c274e46c
 why-as-above = La causa se indica más arriba.
+# en: 016a8d26
+why-unclean-election-ignored = unclean.leader.election.enable=true, pero el controlador KRaft de Kafka 3.6 lo ignora: una
+    réplica a la que pueden faltarle registros confirmados solo se elige si un operador lo pide.
+# en: b37b1d89
+why-session-ends-at-once = Si no llega ningún latido del broker { $broker }, su sesión termina en { DURATION($ends_in) }.
+    Entonces el controlador lo excluye y lo saca de sus ISR.

@@ -688,3 +688,7 @@ why-min-isr-capped = min.insync.replicas={ $configured } 在这里按 { $replica
 why-no-spare-replica = min.insync.replicas={ $configured } 且副本因子为 { $replicas }，因此 { $partition } 需要每个副本都保持同步。
 # en: c274e46c
 why-as-above = 原因见上文。
+# en: 016a8d26
+why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3.6 的 KRaft 控制器会忽略它：可能缺少已提交记录的副本，只有在运维人员要求时才会当选。
+# en: b37b1d89
+why-session-ends-at-once = 如果收不到 Broker { $broker } 的心跳，它的会话将在 { DURATION($ends_in) } 后结束。控制器随即隔离它，并把它移出所在的 ISR。

@@ -58,7 +58,15 @@ fn search(args: &Args) -> Result<LossReport, String> {
     // Parsed only to report all of the story's errors at once.
     play::parse(name, &text)?;
     let (faults, allow) = (args.faults.into(), args.allow.clone());
-    let request = LossRequest { source: LossSource::SetUp, faults, allow, disk_faults: None, acks: None };
+    let request = LossRequest {
+        source: LossSource::SetUp,
+        faults,
+        allow,
+        disk_faults: None,
+        acks: None,
+        client: None,
+        kafka: None,
+    };
     let with_story_name = |error| format!("{name}: {error}");
     let mut search = LossSearch::new(&text, request).map_err(with_story_name)?;
     // The search adds one fault at a time, and the bar counts the ways to add the next. Its length starts at 0 and is

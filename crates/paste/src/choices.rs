@@ -25,6 +25,12 @@ pub struct Choices {
     /// Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
     pub ignored_topics: Vec<String>,
     pub controllers: Option<Controllers>,
+    /// The version of Kafka, such as `3.9`.
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub kafka: Option<String>,
+    /// The producer's client: `java` or `librdkafka`.
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub client: Option<String>,
     // Rates as typed, such as `100MB/s`, or empty: each broker's network bandwidth, the writes to all topics together
     // (or a list such as `orders=20MB/s,payments=1MB/s`), and the replication throttle.
     pub bandwidth: String,

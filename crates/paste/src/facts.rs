@@ -5,6 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::group::{Group, PartitionName};
 
+/// The producer's setting that names its client, unless that is Java's.
+pub const CLIENT: &str = "client";
+pub const LIBRDKAFKA: &str = "librdkafka";
 pub const MIN_ISR: &str = "min.insync.replicas";
 pub const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
 
@@ -28,9 +31,11 @@ pub struct Facts {
     pub sources: BTreeMap<String, Source>,
     /// Every default of `min.insync.replicas` in the text. Brokers may disagree.
     pub default_min_isr: BTreeMap<Source, BTreeSet<usize>>,
-    /// The producer's settings `acks` and `enable.idempotence`.
+    /// The producer's settings `acks` and `enable.idempotence`, and its `client` if that is not Java's.
     pub producer: Settings,
     pub version: Version,
+    /// The version that a pasted story chooses.
+    pub kafka: Option<String>,
     pub uses_zookeeper: bool,
     /// Every status of the metadata quorum, in the order of the text.
     pub quorums: Vec<Quorum>,

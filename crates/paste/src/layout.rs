@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-use crate::facts::{Quorum, Settings, Symptom, Tools, Version};
+use crate::facts::{CLIENT, Quorum, Settings, Symptom, Tools, Version};
 use crate::group::{Group, PartitionName};
 use crate::words::count;
 
@@ -31,8 +31,10 @@ pub struct Layout {
     /// Some reassignment is running, perhaps of an ignored topic.
     pub has_running_moves: bool,
     pub version: Version,
+    /// The version whose rules the answers follow, such as `3.9`, if it is not the newest.
+    pub older_kafka: Option<&'static str>,
     pub uses_zookeeper: bool,
-    /// The producer's settings `acks` and `enable.idempotence`.
+    /// The producer's settings `acks` and `enable.idempotence`, and its `client` if that is not Java's.
     pub producer: Settings,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
@@ -244,6 +246,10 @@ impl std::fmt::Display for Note {
 }
 
 impl Layout {
+    pub fn uses_librdkafka(&self) -> bool {
+        self.producer.contains_key(CLIENT)
+    }
+
     /// Every partition with its name, such as `orders-0`.
     pub fn partitions(&self) -> impl Iterator<Item = (String, &Partition)> {
         self.topics.iter().flat_map(|topic| {

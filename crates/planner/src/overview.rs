@@ -2,6 +2,8 @@
 
 use paste::group::{Group, Progress};
 use paste::layout::{Broker, Gap, Note, Scope, Topic};
+use replication::base::librdkafka::ClientLibrary;
+use replication::base::version::KafkaVersion;
 use serde::Serialize;
 
 use crate::Planner;
@@ -21,6 +23,9 @@ pub struct Overview {
     pub topics: Vec<TopicRow>,
     pub partition_count: usize,
     pub min_isr_unknown: bool,
+    /// The version of Kafka and the producer's client that the answers assume.
+    pub kafka: &'static str,
+    pub client: &'static str,
     pub has_reassignment: bool,
     pub controllers: Vec<ControllerRow>,
     /// The one with the largest lag first.
@@ -121,6 +126,8 @@ impl Planner {
             topics: layout.topics.iter().map(topic_row).collect(),
             partition_count: layout.partition_count(),
             min_isr_unknown: layout.min_isr_unknown,
+            kafka: layout.older_kafka.unwrap_or(KafkaVersion::default().name()),
+            client: if layout.uses_librdkafka() { ClientLibrary::Librdkafka } else { ClientLibrary::Java }.name(),
             has_reassignment: self.has_reassignment(),
             suggested: self.suggested_question(),
         })

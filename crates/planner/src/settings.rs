@@ -6,6 +6,7 @@ use paste::facts::{MIN_ISR, Settings};
 use paste::layout::{Gap, Layout, NoteKind};
 use paste::words::count;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
+use replication::base::version::VERSION_SETTING;
 use replication::quorum::image::ELR_FEATURE;
 
 /// The settings of brokers and controllers that affect the planner's answers.
@@ -53,6 +54,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
         if is_valid { &mut layout.settings } else { &mut invalid }.insert(name.into(), value);
     }
     layout.settings.insert(ELR_FEATURE.into(), u8::from(layout.elr_enabled).to_string());
+    layout.settings.extend(layout.older_kafka.map(|version| (VERSION_SETTING.into(), version.into())));
     unused.extend(defaults);
     if !unused.is_empty() {
         // Only count them. Notes go into stories that may be shared, and what looks like a setting may be a host name.

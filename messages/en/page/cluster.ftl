@@ -124,3 +124,5 @@ warnings = Problems in the paste
 togetherWith = Together with…
 controller = Controller { $id }
 controllerButtonLabel = { $action } (controller { $id })
+kafkaVersion = Version of Kafka
+producerClient = The producer’s client

@@ -65,3 +65,5 @@ faults =
 
 # In place of `notFound`, below the lines of the paste that were not understood or contradict each other.
 inconclusive = Unknown: no loss was found, but the lines above may change that.
+kafkaVersion = Version of Kafka
+producerClient = The producer’s client

@@ -59,3 +59,4 @@ allPartitions = All partitions
 cluster = Cluster
 findLoss = Can my settings lose a record?
 settings = Settings
+olderKafka = This cluster runs Kafka { $version }.

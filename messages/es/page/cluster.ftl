@@ -171,3 +171,7 @@ togetherWith = Junto con…
 controller = Controlador { $id }
 # en: d5e43bbf
 controllerButtonLabel = { $action } (controlador { $id })
+# en: 8326938f
+kafkaVersion = Versión de Kafka
+# en: 0287bd15
+producerClient = Cliente del productor

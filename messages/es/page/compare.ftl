@@ -4,13 +4,15 @@ heading = ¿Y si una cosa hubiera sido distinta?
 introduction = Las mismas acciones se repiten en los mismos instantes, junto a la ejecución que acabas de ver.
 # en: 645271a1
 currentSetting = Esta ejecución: { $setting }
-# en: ea7086c1
+# en: 0f393e62
 settings =
     .acks = A qué espera el productor
     .min-insync-replicas = Copias que deben estar sincronizadas
     .copies = Copias de cada partición
     .enable-idempotence = Se reconocen los reintentos (idempotencia)
     .unclean-leader-election-enable = Una copia atrasada puede liderar (elección no limpia)
+    .client = La biblioteca cliente del productor
+    .kafka = La versión de Kafka
 # en: 7257efb1
 switchOffRule = Desactivar una regla de Kafka
 # en: 451d24c9

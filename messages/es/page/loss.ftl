@@ -90,3 +90,7 @@ faults =
     .lose-disk = El broker { $broker } pierde su disco
 # en: c3ebc242
 inconclusive = No se sabe: no se encontró ninguna pérdida, pero las líneas de arriba pueden cambiarlo.
+# en: 8326938f
+kafkaVersion = Versión de Kafka
+# en: 0287bd15
+producerClient = Cliente del productor

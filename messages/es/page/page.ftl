@@ -95,3 +95,5 @@ cluster = Clúster
 findLoss = ¿Pueden mis ajustes perder un registro?
 # en: 1da93c95
 settings = Ajustes
+# en: b0a2a958
+olderKafka = Este clúster ejecuta Kafka { $version }.

@@ -168,3 +168,7 @@ togetherWith = 同时加上…
 controller = 控制器 { $id }
 # en: d5e43bbf
 controllerButtonLabel = { $action }（控制器 { $id }）
+# en: 8326938f
+kafkaVersion = Kafka 版本
+# en: 0287bd15
+producerClient = 生产者的客户端

@@ -4,13 +4,15 @@ heading = 如果有一处不同，会怎样？
 introduction = 同样的操作在同样的时间重演一遍，与你刚看过的运行并排显示。
 # en: 645271a1
 currentSetting = 本次运行：{ $setting }
-# en: ea7086c1
+# en: 0f393e62
 settings =
     .acks = 生产者等待什么
     .min-insync-replicas = 必须同步的副本数
     .copies = 每个分区的副本数
     .enable-idempotence = 识别重试（幂等性）
     .unclean-leader-election-enable = 不同步的副本也可当 Leader（Unclean 选举）
+    .client = 生产者的客户端库
+    .kafka = Kafka 的版本
 # en: 7257efb1
 switchOffRule = 关闭 Kafka 的一条规则
 # en: 451d24c9

@@ -66,3 +66,7 @@ faults =
     .lose-disk = Broker { $broker } 丢失磁盘
 # en: c3ebc242
 inconclusive = 未知：没有找到丢失，但上面这些行可能改变结果。
+# en: 8326938f
+kafkaVersion = Kafka 版本
+# en: 0287bd15
+producerClient = 生产者的客户端

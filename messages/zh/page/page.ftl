@@ -92,3 +92,5 @@ cluster = 集群
 findLoss = 我的设置会丢记录吗？
 # en: 1da93c95
 settings = 设置
+# en: b0a2a958
+olderKafka = 这个集群运行的是 Kafka { $version }。

@@ -5,6 +5,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Note, Question } from '../engine/plan';
+import { KAFKA_VERSIONS, PRODUCER_CLIENTS } from '../model/subjects/software';
+import { dropDown } from '../panel/controls';
 import { clusterWords as words } from '../text/labels/cluster';
 import { pageWords } from '../text/labels/page';
 import { button, errorNote, linkButton } from './controls';
@@ -64,6 +66,7 @@ function warningList(warnings: Note[]): TemplateResult | typeof nothing {
 function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }: PageActions): TemplateResult {
   const { overview, input, setup, play, question } = analysis;
   const { undoStack, hasReplaced } = model.state;
+  const chooseClient = (client: string) => model.changeChoices(() => ({ client }));
   const minIsrButton = (value: number) =>
     button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {
       pressed: input.choices.minIsr === value,
@@ -71,6 +74,8 @@ function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }
     });
   return html`<div class="row source">
       <p class="muted"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
+      ${dropDown(words.kafkaVersion, KAFKA_VERSIONS, overview.kafka, (kafka) => model.changeChoices(() => ({ kafka })))}
+      ${dropDown(words.producerClient, PRODUCER_CLIENTS, overview.client, chooseClient)}
       ${linkButton(words.changePaste, () => model.editPaste())}
       ${linkButton(words.editCluster, () => model.set({ builderOpen: true }))}
       ${play === '' ? nothing : linkButton(words.openOnStage, () => openOnStage(setup))}

@@ -94,7 +94,8 @@ export class ClusterPage {
     const shownAnalysis = pasteFieldText === null ? analysis : null;
     // A cluster that was built by clicking has no pasted text, so the search for a loss gets the story that builds it.
     const paste = shownAnalysis?.input.text || shownAnalysis?.setup || '';
-    const findLoss = () => this.#store.send({ kind: 'find-loss', request: { paste } });
+    const { client, kafka } = shownAnalysis?.input.choices ?? {};
+    const findLoss = () => this.#store.send({ kind: 'find-loss', request: { paste, client, kafka } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>

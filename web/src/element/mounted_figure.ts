@@ -16,7 +16,7 @@ import {
 } from '../figure/controls';
 import style from '../figure/figure.css?inline';
 import type { Intent } from '../model/store/intent';
-import { embedFallback, loadingNote, notKafkaBanner } from '../panel/notices';
+import { embedFallback, loadingNote, notKafkaBanner, versionNote } from '../panel/notices';
 import panelStyle from '../panel/panel.css?inline';
 import { fitRemTo, sharedStyleSheet } from '../render/sheet';
 import { FigureStage } from '../render/stage/figure_stage';
@@ -145,6 +145,7 @@ export class MountedFigure implements MountedElement {
     const hasStill = this.#host.querySelector('img, svg') !== null;
     const rulesOff = [...new Set(figure.frames.flatMap(({ board }) => board.rulesOff))];
     const template = html`<div class="figure" lang=${this.#language?.tag ?? 'en'} ?data-has-still=${hasStill}>
+        ${versionNote(figure.frames[0]?.board.olderKafka)}
         ${notKafkaBanner(rulesOff, true, () => {})}
         <div class="figure-stage"></div><div class="figure-controls"></div>
       </div><slot class="figure-still"></slot>`;

@@ -16,7 +16,15 @@ racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Ar
 /**
  * Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
  */
-ignoredTopics: Array<string>, controllers: Controllers | null, bandwidth: string, writeRate: string, throttle: string, };
+ignoredTopics: Array<string>, controllers: Controllers | null, 
+/**
+ * The version of Kafka, such as `3.9`.
+ */
+kafka?: string, 
+/**
+ * The producer's client: `java` or `librdkafka`.
+ */
+client?: string, bandwidth: string, writeRate: string, throttle: string, };
 
 export type CaughtUp = { broker: number, 
 /**
@@ -36,7 +44,11 @@ export type Overview = { summary: string, notes: Array<Note>,
 /**
  * Those of the notes that are shown above the verdict.
  */
-warnings: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, topics: Array<TopicRow>, partitionCount: number, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
+warnings: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, topics: Array<TopicRow>, partitionCount: number, minIsrUnknown: boolean, 
+/**
+ * The version of Kafka and the producer's client that the answers assume.
+ */
+kafka: string, client: string, hasReassignment: boolean, controllers: Array<ControllerRow>, 
 /**
  * The one with the largest lag first.
  */
@@ -180,7 +192,15 @@ diskFaults: number | null,
 /**
  * Replaces the acks of the text's producers. It does not apply to a set-up.
  */
-acks: string | null, };
+acks: string | null, 
+/**
+ * Replaces their client, `java` or `librdkafka`, in the same way.
+ */
+client?: string, 
+/**
+ * Replaces the version of Kafka, such as `3.9`, in the same way.
+ */
+kafka?: string, };
 
 export type LossSource = { "kind": "set-up" } | { "kind": "run", position: number, } | { "kind": "paste" };
 

@@ -18,6 +18,10 @@ topics: Array<TopicView>, producers: Array<ProducerView>, consumers: Array<Consu
  */
 rulesOff: Array<string>, 
 /**
+ * The version of Kafka, such as `3.9`. Absent if it is the newest.
+ */
+olderKafka?: string, 
+/**
  * Absent if the cluster has a single controller.
  */
 quorum?: QuorumView, groups?: Array<GroupView>, 

@@ -4,7 +4,8 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { FaultKind, LossSource } from '../engine/plan';
 import type { Store } from '../model/store/store';
-import { asOptions, choiceField, inputValue } from '../panel/controls';
+import { KAFKA_VERSIONS, type LossSearchStart, PRODUCER_CLIENTS } from '../model/subjects/software';
+import { asOptions, choiceField, dropDown, inputValue } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { readTextFiles } from '../text/file_text';
 import { lossWords as words } from '../text/labels/loss';
@@ -22,6 +23,9 @@ interface Form {
   paste: string;
   /** The producer's acks to search with, for each tab (`stage` or `paste`). '' keeps the configured value. */
   acks: Record<Form['tab'], string>;
+  /** The producer's client and the version of Kafka. '' keeps those of the stage or the paste. */
+  client: string;
+  kafka: string;
   allowedFaults: FaultKind[];
   maxFaults: string;
 }
@@ -29,7 +33,15 @@ interface Form {
 export class FindLossDialog extends TabbedDialog<Form['tab']> {
   readonly #store: Store;
   readonly #search: LossSearch;
-  #form: Form = { tab: 'stage', paste: '', acks: { stage: '', paste: '' }, allowedFaults: FAULT_KINDS, maxFaults: '3' };
+  #form: Form = {
+    tab: 'stage',
+    paste: '',
+    acks: { stage: '', paste: '' },
+    client: '',
+    kafka: '',
+    allowedFaults: FAULT_KINDS,
+    maxFaults: '3',
+  };
 
   constructor(root: ShadowRoot, store: Store) {
     const onClose = () => store.send({ kind: 'find-loss', request: null });
@@ -42,12 +54,12 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
     });
   }
 
-  open({ paste }: { paste?: string }): void {
+  open({ paste, client = '', kafka = '' }: LossSearchStart): void {
     const { shownRun, draft: produceForm } = this.#store.state;
     // Free play (the story without a script) has a producer for each value of acks. The search uses the one in the
     // produce form.
     const acks = { ...this.#form.acks, stage: shownRun?.isFreePlay ? produceForm.acks : '' };
-    this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
+    this.#change(paste === undefined ? { acks } : { acks, paste, client, kafka, tab: 'paste' });
     this.draw(this.#form.tab);
   }
 
@@ -63,16 +75,19 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
   }
 
   #startSearch(): void {
-    const { tab, paste, acks, allowedFaults, maxFaults } = this.#form;
+    const { tab, paste, acks, client, kafka, allowedFaults, maxFaults } = this.#form;
     const position = this.#store.state.shownRun?.position ?? 0;
     const text = tab === 'paste' ? paste : (this.#store.storyText ?? '');
     const source: LossSource = tab === 'paste' ? { kind: 'paste' } : { kind: 'run', position };
     const limits = { allow: allowedFaults, faults: Number(maxFaults), diskFaults: null };
-    void this.#search.run(text, { source, ...limits, acks: acks[tab] || null });
+    const software = { ...(client && { client }), ...(kafka && { kafka }) };
+    void this.#search.run(text, { source, ...limits, ...software, acks: acks[tab] || null });
   }
 
   #panel(): TemplateResult {
-    const { tab, acks, allowedFaults, maxFaults } = this.#form;
+    const { tab, acks, client, kafka, allowedFaults, maxFaults } = this.#form;
+    const chooseClient = (client: string) => this.#change({ client });
+    const unchanged = ['', words.asConfigured] as const;
     const checkbox = (kind: FaultKind) => {
       const isAllowed = allowedFaults.includes(kind);
       const afterToggle = FAULT_KINDS.filter((other) => (other === kind ? !isAllowed : allowedFaults.includes(other)));
@@ -87,9 +102,15 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
         ${choiceField(words.maxFaults, asOptions(['1', '2', '3', '4', '5', '6']), [maxFaults], (maxFaults) =>
           this.#change({ maxFaults }),
         )}
-        ${choiceField(words.acks, [['', words.asConfigured], ...asOptions(['0', '1', 'all'])], [acks[tab]], (value) =>
+        ${choiceField(words.acks, [unchanged, ...asOptions(['0', '1', 'all'])], [acks[tab]], (value) =>
           this.#change({ acks: { ...acks, [tab]: value } }),
         )}
+        <label class="field"><span>${words.producerClient}</span>
+          ${dropDown(words.producerClient, [unchanged, ...PRODUCER_CLIENTS], client, chooseClient)}
+        </label>
+        <label class="field"><span>${words.kafkaVersion}</span>
+          ${dropDown(words.kafkaVersion, [unchanged, ...KAFKA_VERSIONS], kafka, (kafka) => this.#change({ kafka }))}
+        </label>
       </div>
       ${this.#search.view(words.search, () => this.#startSearch())}`;
   }

@@ -84,6 +84,11 @@ export function progressBar(percent: number | null, send: Send): OptionalTemplat
   </div>`;
 }
 
+/** Says which version the cluster runs, unless it is the newest. */
+export function versionNote(version: string | undefined): OptionalTemplate {
+  return version === undefined ? nothing : html`<p class="older-kafka quiet">${pageWords.olderKafka({ version })}</p>`;
+}
+
 /** Warns that some of Kafka's rules are switched off. `isMinimal` omits the button that opens the list of rules. */
 export function notKafkaBanner(rulesOff: readonly string[], isMinimal: boolean, send: Send): OptionalTemplate {
   if (rulesOff.length === 0) return nothing;

@@ -14,7 +14,7 @@ import { caption } from './caption';
 import { button, type StateWithRun } from './controls';
 import { header } from './header';
 import { handleShortcut } from './keys';
-import { loadingNote, notKafkaBanner, problemBanner, progressBar } from './notices';
+import { loadingNote, notKafkaBanner, problemBanner, progressBar, versionNote } from './notices';
 import { onDemand } from './on_demand';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
@@ -75,6 +75,7 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
   return html`${problemNotice}
     ${loadingPart !== null || state.isWaitingForDownload ? loadingNote(loadingText) : nothing}
     ${state.editing === null ? progressBar(state.progressPercent, send) : nothing}
+    ${versionNote(shownRun?.board.olderKafka)}
     ${notKafkaBanner(shownRun?.board.rulesOff ?? [], isMinimal, send)}`;
 }
 

@@ -91,7 +91,8 @@ impl<'a> Replay<'a> {
                 self.try_line("begin", NO_DEADLINE)
             }
             Command::Cluster(_) => {
-                self.try_line(&executed_line.line.text, NO_DEADLINE)?;
+                let changed = self.rewriter.rewrite_cluster(&executed_line.line);
+                self.try_line(changed.as_ref().unwrap_or(&executed_line.line.text), NO_DEADLINE)?;
                 match setting {
                     Setting::Rule(rule) if value == "off" => {
                         self.try_line(&format!("rule {} off", rule.name()), NO_DEADLINE)

@@ -1,7 +1,9 @@
 //! Rewrites one story line so that it has the changed setting.
 
-use replication::base::config::{Acks, ConfigResource, ProducerConfig};
+use replication::base::config::{Acks, ConfigResource};
 use replication::base::id::BrokerId;
+use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property, is_own_name};
+use replication::base::version::KafkaVersion;
 use replication::message::Request;
 use replication::message::admin::Placement;
 use scenario::language::command::{Command, Line, RawRequest};
@@ -34,7 +36,15 @@ impl Rewriter<'_> {
             (Setting::Acks | Setting::Idempotence, Command::Configure { process: NodeName::Client(producer), .. })
                 if self.producers.contains(&producer.as_str()) =>
             {
+                words.rename("request.required.acks", "acks");
                 words.replace(name, value)
+            }
+            (Setting::Client, Command::Producer { name: producer, config })
+                if self.producers.contains(&producer.as_str())
+                    && config.transactional_id.is_none()
+                    && words.begin_with(&["producer"]) =>
+            {
+                change_client(&mut words, config.client, value)
             }
             (Setting::Acks, Command::Request { request: RawRequest::Produce { .. }, .. }) => words.set(name, value),
             // A line about an internal topic stays as it is.
@@ -53,8 +63,20 @@ impl Rewriter<'_> {
         Some(words.text()).filter(|text| *text != original.text())
     }
 
+    /// The `cluster` line with another version, and without the settings that this version lacks. `None` for any other
+    /// change.
+    pub fn rewrite_cluster(&self, line: &Line) -> Option<String> {
+        let Change { setting, value } = self.change;
+        let version = KafkaVersion::named(value).filter(|_| *setting == Setting::Version)?;
+        let mut words = Words::new(&line.text);
+        words.0.retain(|word| word.key.as_deref().is_none_or(|key| version.keeps_setting(key)));
+        words.set(setting.name(), value);
+        Some(words.text())
+    }
+
     fn configure_producer(&self, words: &mut Words) {
         let Change { setting, value } = self.change;
+        words.rename("request.required.acks", "acks");
         words.set(setting.name(), value);
         // With acks=0 or 1 Kafka switches idempotence off by itself, unless it is asked for.
         if *setting == Setting::Acks && value != "all" && words.get("enable.idempotence") == Some("true") {
@@ -63,18 +85,37 @@ impl Rewriter<'_> {
     }
 }
 
+/// Gives a `producer` line another client. Its settings get that client's names, or are dropped if it lacks them.
+fn change_client(words: &mut Words, from: ClientLibrary, to: &str) {
+    if from.name() == to {
+        return;
+    }
+    let translated = |key: &str| match from {
+        ClientLibrary::Java => Property::of_setting(key).map(|property| property.names[0]),
+        ClientLibrary::Librdkafka => {
+            Property::named(key).map(|property| property.setting).filter(|name| !is_own_name(name))
+        }
+    };
+    words.0.retain_mut(|word| {
+        let Some(key) = &word.key else { return true };
+        word.key = translated(key).map(Into::into);
+        word.key.is_some()
+    });
+    words.set(CLIENT_SETTING, to);
+}
+
 /// `produce … acks=1` may start a second producer such as `shop-acks-1`, which later lines can name. So that every
 /// producer keeps its name whatever acks it gets, such a line is split: a `producer` line if the producer is new, and a
 /// `produce` that names it. `None` if the line is no `produce`.
 pub fn with_explicit_producer(line: &Line) -> Option<Vec<String>> {
     let Command::Produce(produce) = &line.command else { return None };
-    let (name, config, default) = (&produce.from.name, &produce.config, ProducerConfig::default());
+    let (name, config) = (&produce.from.name, &produce.config);
     let mut start = Words::new(&format!("producer {name}"));
-    // Write only the settings that differ from the default and do not follow from acks. An empty value omits a key.
-    for setting in ProducerConfig::SETTINGS {
-        let is_implied = setting.name == "enable.idempotence" && config.acks != Acks::All;
-        let value = config.get(setting.name).filter(|value| Some(value) != default.get(setting.name).as_ref());
-        start.set(setting.name, value.as_deref().filter(|_| !is_implied).unwrap_or_default());
+    // Write only the settings that differ from the default and do not follow from acks.
+    for (setting, value) in config.explicit_settings() {
+        if setting != "enable.idempotence" || config.acks == Acks::All {
+            start.set(setting, &value);
+        }
     }
     let mut send = Words::new(&line.text);
     for (key, value) in [("acks", ""), ("enable.idempotence", ""), ("from", name)] {
@@ -198,6 +239,12 @@ impl Words {
             (Some(index), _) => self.0[index] = word,
             (None, "") => {}
             (None, _) => self.0.push(word),
+        }
+    }
+
+    fn rename(&mut self, key: &str, new_key: &str) {
+        if let Some(index) = self.position(key) {
+            self.0[index].key = Some(new_key.into());
         }
     }
 

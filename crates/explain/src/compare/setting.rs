@@ -1,8 +1,10 @@
 //! The settings that a comparison can change, and the values that a run has for them.
 
 use replication::base::config::Acks;
+use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
 use replication::base::rule::Rule;
 use replication::base::set::Set;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::message::Request;
 use replication::message::admin::ElectionType;
 use scenario::language::command::{Command, Line, RawRequest};
@@ -23,6 +25,9 @@ pub enum Setting {
     Copies,
     Idempotence,
     UncleanElection,
+    /// The library of the producers that have no transactions.
+    Client,
+    Version,
     /// One of Kafka's safety rules, which the model can switch off.
     Rule(Rule),
 }
@@ -52,7 +57,7 @@ impl Change {
 impl Setting {
     pub fn all() -> Vec<Setting> {
         use Setting::*;
-        let mut all = vec![Acks, MinIsr, Copies, Idempotence, UncleanElection];
+        let mut all = vec![Acks, MinIsr, Copies, Idempotence, UncleanElection, Client, Version];
         all.extend(self::Rule::ALL.iter().copied().map(Rule));
         all
     }
@@ -64,6 +69,8 @@ impl Setting {
             Setting::Copies => "copies",
             Setting::Idempotence => "enable.idempotence",
             Setting::UncleanElection => "unclean.leader.election.enable",
+            Setting::Client => CLIENT_SETTING,
+            Setting::Version => VERSION_SETTING,
             Setting::Rule(rule) => rule.name(),
         }
     }
@@ -74,6 +81,8 @@ impl Setting {
             Setting::MinIsr | Setting::Copies => &COUNTS[..brokers.min(MAX_COPIES)],
             Setting::Acks => &["0", "1", "all"],
             Setting::Idempotence | Setting::UncleanElection => &["false", "true"],
+            Setting::Client => &ClientLibrary::NAMES,
+            Setting::Version => &KafkaVersion::NAMES,
             Setting::Rule(_) => &["off", "on"],
         }
     }
@@ -105,6 +114,12 @@ impl Setting {
     /// Every value that the setting has in a run: in the producers that send, in the topics, or as a rule's switch. An
     /// unclean election on request counts as `true` for `UncleanElection`.
     pub fn in_use(self, run: &Runner) -> Vec<String> {
+        let version = run.history.world().cluster.rules.version;
+        match self {
+            Setting::Version => return vec![version.name().into()],
+            Setting::Rule(rule) if !version.has_rule(rule) => return Vec::new(),
+            _ => {}
+        }
         let mut values = Set::new();
         let mut add = |value: &str| _ = values.insert(value.to_string());
         let flag = |on: bool| if on { "true" } else { "false" };
@@ -115,6 +130,9 @@ impl Setting {
                     add(acks_word(*acks))
                 }
                 (Setting::Idempotence, Command::Produce(produce)) => add(flag(produce.config.enable_idempotence)),
+                (Setting::Client, Command::Produce(produce)) if produce.config.transactional_id.is_none() => {
+                    add(produce.config.client.name())
+                }
                 _ => {}
             }
         }
@@ -123,7 +141,7 @@ impl Setting {
         {
             add("true");
         }
-        if !matches!(self, Setting::Acks | Setting::Idempotence) {
+        if !matches!(self, Setting::Acks | Setting::Idempotence | Setting::Client) {
             let mut history = run.history.clone();
             // Only a request to the controller or a `rule` line changes a topic's setting or a rule, so it is enough to
             // look before each of those, and at the end.

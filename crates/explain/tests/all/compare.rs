@@ -336,3 +336,19 @@ fn limits_racks_splits_and_throttles_are_played_in_the_second_run() {
     let acks = self::report(story, "acks=1");
     assert!(acks.sides[1].story.contains(" size=400KB ") && notes(&acks).is_empty(), "{:?}", notes(&acks));
 }
+
+/// These are the claims of the stories' last captions.
+#[test]
+fn another_client_or_version_ends_the_harm_of_its_story() {
+    for (story, change) in [
+        ("librdkafka_writes_twice_what_java_writes_once", "client=java"),
+        ("librdkafka_writes_twice_what_java_writes_once", "enable.idempotence=true"),
+        ("kafka_3_9_trusts_the_last_replica_after_a_power_loss", "kafka=4.3"),
+    ] {
+        let report = report(shipped(story), change);
+        assert_eq!([0, 1].map(|side| report.sides[side].harmed), [true, false], "{change}");
+    }
+    let twin = report(shipped("a_retry_after_a_lost_answer_is_recognised"), "client=librdkafka");
+    // Only k1 is written twice. Its copy ends the wait for offset 2 early, so the leader crashes before k2 is sent.
+    assert_eq!(run_alone(&twin.sides[1].story).1.duplicated, 1);
+}

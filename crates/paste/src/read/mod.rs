@@ -16,6 +16,7 @@ macro_rules! regex {
 
 mod brokers;
 mod clean;
+mod client;
 mod command;
 mod fields;
 mod group;
@@ -78,6 +79,8 @@ struct Reader {
     scope_has_details: bool,
     /// What the `server.properties` that is being read has said about its broker.
     properties: settings::BrokerFile,
+    /// The lines being read are the entries of a Python dict.
+    is_in_python_dict: bool,
     /// The next JSON document is the current assignment, not a plan.
     current_assignment_follows: bool,
     /// The partitions that the JSON document being read has planned so far.
@@ -131,6 +134,7 @@ impl Reader {
             return true;
         }
         if !text.contains(char::is_alphanumeric) {
+            self.is_in_python_dict &= !text.contains('}');
             // This separates two YAML documents.
             if text == "---" {
                 self.end_resource();
@@ -145,7 +149,8 @@ impl Reader {
         // These two see every line. Of the readers after them, the first that understands the line has it.
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
-        (!line.commented && (self.story_line(text) || self.resource_line(text) || self.rpk_line(text)))
+        (!line.commented
+            && (self.story_line(text) || self.resource_line(text) || self.rpk_line(text) || self.python_line(text)))
             || self.metric_line(text)
             || self.feature_line(text)
             || self.table_line(text)

@@ -82,7 +82,8 @@ impl Reader {
     }
 
     /// Stores a setting with its owner: the producer, the current broker's file, the quorum, or the current scope.
-    fn set(&mut self, name: String, value: String) {
+    pub(super) fn set(&mut self, name: String, value: String) {
+        self.note_client_of(&name);
         if let Some(meant) = spelling::meant_setting(&name) {
             return self.misspelt(&format!("{name}={value}"), meant);
         }

@@ -22,6 +22,7 @@ impl Reader {
             for (name, value) in settings::pairs(text).into_iter().filter(|(name, _)| name != "process.roles") {
                 self.facts.set_default(Source::Static, name, value);
             }
+            self.facts.kafka = Some(value("kafka=").to_string()).filter(|version| !version.is_empty());
             let [leader, epoch] = ["active=", "quorum-epoch="].map(|key| values::number(value(key)));
             let voters = ids("controller-ids=");
             self.facts.quorums.push(Quorum { voters, leader, epoch, lists_fetches: true, ..Quorum::default() });

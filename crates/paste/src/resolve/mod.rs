@@ -12,6 +12,7 @@ mod quorum;
 mod rates;
 mod scope;
 mod second_cluster;
+mod software;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,7 +81,8 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     resolver.describe_forms();
     resolver.describe_groups();
     resolver.add_topics_and_brokers()?;
-    resolver.decide_elr();
+    resolver.decide_software()?;
+    resolver.decide_elr()?;
     resolver.decide_quorum();
     resolver.decide_scope();
     resolver.size_internal_topics();
@@ -292,7 +294,7 @@ impl Resolver<'_> {
 
     /// Decides whether eligible leader replicas (ELR) are on. With them, a partition without a leader has an empty ISR;
     /// without them, the ISR keeps its last member (KIP-966).
-    fn decide_elr(&mut self) {
+    fn decide_elr(&mut self) -> Result<(), String> {
         let rows = || self.facts.topics.values().flat_map(|topic| topic.rows.values());
         let has_elr_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
         let partitions = || self.layout.topics.iter().flat_map(|topic| &topic.partitions);
@@ -300,6 +302,14 @@ impl Resolver<'_> {
         let has_empty_isr = partitions().any(|p| p.isr.is_empty());
         let is_printed = rows().any(|row| row.elr.is_some());
         let stated = self.layout.settings.remove("eligible.leader.replicas.version").map(|level| level != "0");
+        if let Some(version) = self.layout.older_kafka {
+            return match has_elr_members || has_empty_isr {
+                true => Err(format!(
+                    "The text shows an ELR or an empty ISR, which Kafka {version} in KRaft mode does not have."
+                )),
+                false => Ok(()),
+            };
+        }
         let has_no_rows = rows().next().is_none();
         self.layout.elr_enabled =
             has_elr_members || has_empty_isr || stated.unwrap_or(has_no_rows || is_printed && !keeps_last_isr_member);
@@ -310,6 +320,7 @@ impl Resolver<'_> {
             };
             self.layout.note(Assumed, text);
         }
+        Ok(())
     }
 
     /// Adds the notes that say what kinds of input were read, and what they show of the whole cluster.
@@ -376,7 +387,9 @@ impl Resolver<'_> {
                 Assumed,
                 "Every partition holds a few records; replicas outside the ISR and ELR lack the last ones.",
             );
-            layout.note(Assumed, "The cluster follows the rules of Kafka 4.3, whichever version it runs.");
+            let version = layout.older_kafka.unwrap_or(software::NEWEST);
+            layout
+                .note(Assumed, format!("The cluster follows the rules of Kafka {version}, whichever version it runs."));
         }
         layout
     }

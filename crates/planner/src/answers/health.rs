@@ -5,6 +5,7 @@
 
 use paste::facts::{Symptom, Version};
 use paste::words::{agree, count, list};
+use replication::base::version::KafkaVersion;
 
 use super::controllers::WITHOUT_MAJORITY;
 use crate::Planner;
@@ -185,7 +186,7 @@ impl Planner {
     }
 
     /// Corrects the answer if `min.insync.replicas` exceeds a partition's replicas and the cluster may be older than
-    /// 3.7. The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr).
+    /// 3.7. Since then Kafka caps the setting at the number of replicas (Partition.effectiveMinIsr).
     /// Before 3.7, such a partition refused every acks=all write.
     fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
         let mut above_replica_count =
@@ -200,8 +201,13 @@ impl Planner {
             "min.insync.replicas is above the number of copies of {}. Before Kafka 3.7 that refuses every acks=all write",
             self.list(&above_replica_count)
         );
-        if self.layout.version == Version::Before3_7 || was_refused {
-            let evidence = if was_refused { "a producer was refused" } else { "the text is from such a version" };
+        let is_3_6 = self.layout.older_kafka == Some(KafkaVersion::V3_6.name());
+        if self.layout.version == Version::Before3_7 || was_refused || is_3_6 {
+            let evidence = match () {
+                () if was_refused => "a producer was refused",
+                () if is_3_6 => "this cluster runs 3.6",
+                () => "the text is from such a version",
+            };
             let reason = format!("{reason}, and {evidence}. Add copies, or lower the setting.");
             let verb = agree(above_replica_count.len(), "refuses", "refuse");
             match answer.tone {

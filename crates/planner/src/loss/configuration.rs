@@ -7,6 +7,9 @@ use paste::layout::Layout;
 use paste::words::{commas, count, list};
 use replication::base::config::{BrokerConfig, ControllerConfig, ProducerConfig, Setting, TopicConfig};
 use replication::base::id::NodeId;
+use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
+use replication::base::rule::Rule;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use simulation::world::World;
 
 use super::Reading;
@@ -14,6 +17,7 @@ use super::start::{producers, user_partitions};
 use crate::settings::{FLUSH_MESSAGES, keep_modelled_settings};
 
 const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
+const IDEMPOTENCE: &str = "enable.idempotence";
 const DEFAULT_PRODUCER: &str = "producer";
 
 #[derive(Clone, Debug)]
@@ -25,8 +29,8 @@ pub(super) struct Configuration {
     /// Controllers that run inside brokers, and so share their faults. Empty if the controllers are
     /// separate: the search never fails those, so the default single controller is enough.
     combined_controllers: Vec<i32>,
-    /// The names of Kafka's safety rules that the story has switched off.
-    rules_off: Vec<&'static str>,
+    /// Kafka's safety rules that the story has switched off.
+    rules_off: Vec<Rule>,
     /// Each producer's name and settings.
     producers: Vec<(String, Settings)>,
     /// The names come from a paste. The story then declares the topic with `given` lines. They mark it as imported, so
@@ -46,7 +50,8 @@ impl Configuration {
         let is_combined = cluster.quorum.as_ref().is_some_and(|quorum| quorum.setup.combined);
         let voters = Vec::from_iter(cluster.voters().into_iter().map(|id| id.0).filter(|_| is_combined));
         let mut senders = Vec::from_iter(producers(cluster).into_iter().map(|(id, config)| {
-            let mut settings = non_default_settings(ProducerConfig::SETTINGS, |name| config.get(name));
+            let mut settings =
+                Settings::from_iter(config.explicit_settings().into_iter().map(|(name, value)| (name.into(), value)));
             settings.remove("transactional.id");
             (cluster.clients[usize::from(id.0)].to_string(), settings)
         }));
@@ -70,7 +75,7 @@ impl Configuration {
                 topic_settings: non_default_settings(TopicConfig::SETTINGS, |name| config.get(name)),
                 cluster_settings,
                 combined_controllers: voters.clone(),
-                rules_off: cluster.rules.off().map(|rule| rule.name()).collect(),
+                rules_off: cluster.rules.off().collect(),
                 producers: senders.clone(),
                 is_pasted,
             })
@@ -85,7 +90,7 @@ impl Configuration {
         reading.is_inconclusive = layout.gaps.iter().any(|gap| gap.is_flaw());
         let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
         match &acks {
-            None => notes.push("The text has no acks, so the Java producer's default is taken: acks=all.".into()),
+            None => notes.push("The text has no acks, so the producer's default is taken: acks=all.".into()),
             Some(acks) if ProducerConfig::default().set("acks", acks).is_err() => {
                 return Err(format!("The text has acks={acks:.40}; expected 0, 1, all or -1."));
             }
@@ -103,6 +108,14 @@ impl Configuration {
         notes.extend(about_settings.map(ToString::to_string));
         let partitions = topics().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
         let voters = if layout.is_combined() { layout.quorum.voters.clone() } else { Vec::new() };
+        let mut producer = default_producer(acks.as_deref());
+        producer.1.extend(layout.producer.get(CLIENT_SETTING).map(|client| (CLIENT_SETTING.into(), client.clone())));
+        // Idempotence decides nothing about a loss, but the notes say whether it is on.
+        let is_idempotent = layout.producer.get(IDEMPOTENCE).is_some_and(|value| value.eq_ignore_ascii_case("true"));
+        let waits_for_all = acks.as_deref().is_none_or(|acks| matches!(acks, "all" | "-1"));
+        if layout.uses_librdkafka() && is_idempotent && waits_for_all {
+            producer.1.insert(IDEMPOTENCE.into(), "true".into());
+        }
         Ok(distinct(partitions.map(|(topic, partition)| Configuration {
             topic: topic.name.clone(),
             replicas: partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect(),
@@ -110,9 +123,47 @@ impl Configuration {
             cluster_settings: layout.settings.clone(),
             combined_controllers: voters.clone(),
             rules_off: Vec::new(),
-            producers: vec![default_producer(acks.as_deref())],
+            producers: vec![producer.clone()],
             is_pasted: true,
         })))
+    }
+
+    fn version(&self) -> KafkaVersion {
+        self.cluster_settings.get(VERSION_SETTING).and_then(|name| KafkaVersion::named(name)).unwrap_or_default()
+    }
+
+    /// Applies the user's choices. Another version has its own feature levels, and another client its own defaults for
+    /// all but `acks`.
+    pub fn choose(&mut self, version: Option<KafkaVersion>, client: Option<ClientLibrary>) {
+        if let Some(version) = version.filter(|version| *version != self.version()) {
+            self.cluster_settings.retain(|name, _| version.keeps_setting(name));
+            self.cluster_settings.insert(VERSION_SETTING.into(), version.name().into());
+            self.rules_off.retain(|rule| version.has_rule(*rule));
+        }
+        for (_, settings) in &mut self.producers {
+            if let Some(client) = client.filter(|client| *client != client_of(settings)) {
+                settings.retain(|name, _| name == "acks");
+                settings.insert(CLIENT_SETTING.into(), client.name().into());
+            }
+        }
+    }
+
+    /// Says which version and clients the search assumes.
+    pub fn notes_on_software(&self) -> Vec<String> {
+        let clients =
+            std::collections::BTreeSet::from_iter(self.producers.iter().map(|(_, settings)| client_of(settings)));
+        let clients = list(clients.iter().map(|client| match client {
+            ClientLibrary::Java => "Java's producer",
+            ClientLibrary::Librdkafka => "librdkafka's producer",
+        }));
+        let mut notes = vec![format!("The search assumes Kafka {}, with {clients}.", self.version().name())];
+        let may_duplicate = |settings: &Settings| {
+            client_of(settings) == ClientLibrary::Librdkafka && !settings.contains_key(IDEMPOTENCE)
+        };
+        if self.producers.iter().any(|(_, settings)| may_duplicate(settings)) {
+            notes.push("Without enable.idempotence=true, librdkafka's retries can duplicate and reorder records. The search looks only for a loss.".into());
+        }
+        notes
     }
 
     /// The story lines that create this cluster.
@@ -129,7 +180,7 @@ impl Configuration {
             true => format!("given topic {topic}{settings}\ngiven partition {topic}-0 replicas={replicas}\nrestore"),
             false => format!("topic {topic} assignment={replicas}{settings}"),
         });
-        lines.extend(self.rules_off.iter().map(|rule| format!("rule {rule} off")));
+        lines.extend(self.rules_off.iter().map(|rule| format!("rule {} off", rule.name())));
         lines.extend(
             self.producers.iter().map(|(name, settings)| format!("producer {name}{}", as_story_arguments(settings))),
         );
@@ -188,6 +239,10 @@ fn distinct(all: impl Iterator<Item = Configuration>) -> Vec<Configuration> {
         seen.insert((one.replicas.len(), on_controllers, settings))
     })
     .collect()
+}
+
+fn client_of(producer: &Settings) -> ClientLibrary {
+    producer.get(CLIENT_SETTING).and_then(|name| ClientLibrary::named(name)).unwrap_or(ClientLibrary::Java)
 }
 
 fn default_producer(acks: Option<&str>) -> (String, Settings) {

@@ -75,6 +75,12 @@ pub struct LossRequest {
     pub disk_faults: Option<usize>,
     /// Replaces the acks of the text's producers. It does not apply to a set-up.
     pub acks: Option<String>,
+    /// Replaces their client, `java` or `librdkafka`, in the same way.
+    #[cfg_attr(test, ts(optional))]
+    pub client: Option<String>,
+    /// Replaces the version of Kafka, such as `3.9`, in the same way.
+    #[cfg_attr(test, ts(optional))]
+    pub kafka: Option<String>,
 }
 
 /// A partition and a producer that are searched. They stand for all others with the same settings.

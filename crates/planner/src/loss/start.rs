@@ -6,7 +6,9 @@ use std::rc::Rc;
 use paste::facts::MIN_ISR;
 use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
+use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
 use replication::base::time::Micros;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::quorum::image::ELR_FEATURE;
 use scenario::editing::{is_imported, is_plain_story};
 use scenario::language::command::{Command, Group};
@@ -37,7 +39,7 @@ const HEALTHY_START_NOTE: &str = "The search uses the settings only. It begins w
 /// The trials, and notes on what was assumed.
 pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Reading), String> {
     let (acks, mut reading, mut trials) = (request.acks.as_deref(), Reading::default(), Vec::new());
-    let configurations = match request.source {
+    let mut configurations = match request.source {
         LossSource::SetUp => {
             let (mut set_up, mut world) = run_set_up(text)?;
             if !producers(&world.cluster).iter().any(|(_, config)| can_send(config)) {
@@ -65,6 +67,12 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         LossSource::Paste => Configuration::of_paste(text, acks, &mut reading)?,
     };
     check_case_count(configurations.len())?;
+    if request.source != LossSource::SetUp {
+        let version = chosen(&request.kafka, KafkaVersion::named)?;
+        let client = chosen(&request.client, ClientLibrary::named)?;
+        configurations.iter_mut().for_each(|configuration| configuration.choose(version, client));
+    }
+    reading.notes.extend(configurations.first().into_iter().flat_map(Configuration::notes_on_software));
     reading.notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
     for configuration in &configurations {
         check_copies(&configuration.topic, configuration.replicas.len())?;
@@ -82,6 +90,11 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         return Err("There is no topic to send a record to. In a story, create one before `begin`.".into());
     }
     Ok((trials, reading))
+}
+
+/// The version or client that a request names, if it names one.
+fn chosen<T>(name: &Option<String>, named: fn(&str) -> Option<T>) -> Result<Option<T>, String> {
+    name.as_deref().map(|name| named(name).ok_or_else(|| format!("{name:.20} is not modelled."))).transpose()
 }
 
 /// The lines before `begin` without their captions and questions, and the world after them.
@@ -119,15 +132,15 @@ pub(super) fn user_partitions(cluster: &Cluster) -> impl Iterator<Item = (TopicP
     named.filter(|(_, topic)| !topic.starts_with("__"))
 }
 
-/// One running producer for each value of acks, preferring one without transactions.
+/// One running producer for each value of acks and each client, preferring one without transactions.
 pub(super) fn producers(cluster: &Cluster) -> Vec<(ClientId, &ProducerConfig)> {
     let running = cluster.slots.iter().filter(|(_, slot)| slot.process.is_some() && !slot.paused);
     let mut producers = Vec::from_iter(running.filter_map(|(id, slot)| match &slot.config.process {
         ProcessConfig::Producer(config) => Some((id.client()?, config)),
         _ => None,
     }));
-    producers.sort_by_key(|(_, config)| (std::cmp::Reverse(config.acks), !can_send(config)));
-    producers.dedup_by_key(|(_, config)| config.acks);
+    producers.sort_by_key(|(_, config)| (std::cmp::Reverse(config.acks), config.client, !can_send(config)));
+    producers.dedup_by_key(|(_, config)| (config.acks, config.client));
     producers
 }
 
@@ -187,12 +200,15 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
 fn relevant_settings(cluster: &Cluster, partition: TopicPartition, producer: &ProducerConfig) -> Vec<String> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
     let topic = image.topic_config(partition.topic);
+    let is_older = cluster.rules.version < KafkaVersion::default();
     let settings = [
         producer.get("acks").map(|acks| format!("acks={acks}")),
         Some(format!("{MIN_ISR}={}", topic.min_insync_replicas)),
         topic.unclean_leader_election.then(|| format!("{UNCLEAN_ELECTION}=true")),
         (topic.flush_messages < i64::MAX).then(|| format!("{FLUSH_MESSAGES}={}", topic.flush_messages)),
-        (!image.elr_enabled()).then(|| format!("{ELR_FEATURE}=0")),
+        (!image.elr_enabled() && !is_older).then(|| format!("{ELR_FEATURE}=0")),
+        is_older.then(|| format!("{VERSION_SETTING}={}", cluster.rules.version.name())),
+        producer.is_librdkafka().then(|| format!("{CLIENT_SETTING}={}", producer.client.name())),
     ];
     settings.into_iter().flatten().chain(cluster.rules.off().map(|rule| format!("{}=off", rule.name()))).collect()
 }

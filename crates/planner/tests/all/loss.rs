@@ -15,7 +15,7 @@ use simulation::ledger::{Fate, Ledger};
 const THREE_COPIES: &str = "cluster brokers=3\ntopic orders assignment=1,2,3";
 
 fn request(source: LossSource, faults: usize, allow: &[FaultKind]) -> LossRequest {
-    LossRequest { source, faults, allow: allow.to_vec(), disk_faults: None, acks: None }
+    LossRequest { source, faults, allow: allow.to_vec(), disk_faults: None, acks: None, client: None, kafka: None }
 }
 
 fn search(text: &str, request: LossRequest) -> LossReport {
@@ -295,4 +295,41 @@ fn what_cannot_be_searched_is_refused_with_its_cause() {
         let message = refusal(text, source);
         assert!(message.contains(expected), "{text}: {message}");
     }
+}
+
+#[test]
+fn the_names_of_librdkafka_or_a_python_dict_select_that_client() {
+    let searched = |text: &str| {
+        let report = search(&format!("min.insync.replicas=2\n{text}"), request(LossSource::Paste, 0, &[]));
+        assert_eq!(report.warnings, [""; 0], "{text}");
+        report.cases[0].settings.join(" ")
+    };
+    for text in [
+        "request.required.acks=1",
+        "acks=1\r\nMessage.Timeout.Ms = 5000",
+        "p = Producer({'bootstrap.servers': 'a:9092,b:9092', 'acks': 1})",
+        "from confluent_kafka import Producer\nconf = {\n    \"bootstrap.servers\": servers,\n    \"acks\": \"1\",\n}\np = Producer(conf)",
+        "{‘bootstrap.servers’: ‘a:9092’,\n ‘acks’: ‘1’, ‘enable.idempotence’: False}",
+    ] {
+        assert_eq!(searched(text), "acks=1 min.insync.replicas=2 client=librdkafka", "{text}");
+    }
+    for text in ["acks=1\nmessage.max.bytes=2000000", "conf = {'bootstrap_servers': 'a:9092', 'acks': 1}"] {
+        assert_eq!(searched(text), "acks=1 min.insync.replicas=2", "{text}");
+    }
+}
+
+/// Without the ELR, the last member of the ISR leads whatever it has lost (KIP-966).
+#[test]
+fn kafka_3_9_loses_a_record_with_one_lost_disk_and_4_3_does_not() {
+    let settings = "default.replication.factor=3\nmin.insync.replicas=2";
+    let on = |version: &str| LossRequest {
+        kafka: Some(version.into()),
+        client: Some("librdkafka".into()),
+        disk_faults: Some(1),
+        ..request(LossSource::Paste, 3, &[Isolate, LoseDisk])
+    };
+    assert_eq!(fewest_for(settings, on("3.9")), Some(3));
+    assert_eq!(fewest_for(settings, on("4.3")), None);
+    let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).notes;
+    assert!(notes.contains(&"The search assumes Kafka 3.9, with librdkafka's producer.".into()), "{notes:?}");
 }

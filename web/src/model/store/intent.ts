@@ -7,6 +7,7 @@ import type { Direction } from '../playback/playback';
 import type { OpenConsole } from '../run/console';
 import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
+import type { LossSearchStart } from '../subjects/software';
 import type { MenuTarget } from '../subjects/target';
 
 /** The tabs of the Inspect dock; `happened` is the event log. */
@@ -121,7 +122,7 @@ export type Intent =
   | { kind: 'tab'; tab: Tab }
   | { kind: 'help' | 'find-story' | 'share'; open: boolean }
   /** Opens "Can my settings lose a record?"; null closes it. */
-  | { kind: 'find-loss'; request: { paste?: string } | null }
+  | { kind: 'find-loss'; request: LossSearchStart | null }
   | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
   /** Opens a page of the course: '' for its list of levels. Null closes it. */
   | { kind: 'learn'; page: string | null }

@@ -39,6 +39,7 @@ import type { LaneRows } from '../run/lanes';
 import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
+import type { LossSearchStart } from '../subjects/software';
 import type { MenuTarget } from '../subjects/target';
 import type { Editing, FailedStory, OpenLedger, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 
@@ -180,7 +181,7 @@ export class State {
   helpOpen = false;
   failedStory: FailedStory | null = null;
   /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
-  lossSearch: { paste?: string } | null = null;
+  lossSearch: LossSearchStart | null = null;
   finderOpen = false;
   /** The requested page of the course: '' for its list, or the name of a chapter or a level. Null if it is closed. */
   coursePage: string | null = null;

@@ -107,4 +107,6 @@ export const clusterWords = labelFile('cluster', {
   togetherWith: "Together with…",
   controller: ($: { id: Value }) => (text`Controller ${$.id}`),
   controllerButtonLabel: ($: { action: Value; id: Value }) => (text`${$.action} (controller ${$.id})`),
+  kafkaVersion: "Version of Kafka",
+  producerClient: "The producer’s client",
 });

@@ -13,6 +13,8 @@ export const compareWords = labelFile('compare', {
     copies: "Copies of each partition",
     'enable-idempotence': "Retries are recognised (idempotence)",
     'unclean-leader-election-enable': "An out-of-sync copy may lead (unclean election)",
+    client: "The producer’s client library",
+    kafka: "The version of Kafka",
   },
   switchOffRule: "Switch off one of Kafka’s rules",
   switchOn: "Switch it on",

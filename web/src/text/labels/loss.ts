@@ -46,4 +46,6 @@ export const lossWords = labelFile('loss', {
     'lose-disk': text`Broker ${$.broker} loses its disk`,
   }),
   inconclusive: "Unknown: no loss was found, but the lines above may change that.",
+  kafkaVersion: "Version of Kafka",
+  producerClient: "The producer’s client",
 });

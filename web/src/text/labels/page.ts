@@ -49,4 +49,5 @@ export const pageWords = labelFile('page', {
   cluster: "Cluster",
   findLoss: "Can my settings lose a record?",
   settings: "Settings",
+  olderKafka: ($: { version: Value }) => (text`This cluster runs Kafka ${$.version}.`),
 });

@@ -230,6 +230,7 @@ fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
         transactions: variant == 3,
         groups: variant == 4,
         capacity: variant == 5,
+        versions: false,
     };
     let story = explorer::story(seed, &options);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
