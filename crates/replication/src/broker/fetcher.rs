@@ -203,6 +203,12 @@ impl Fetcher {
         Some(request)
     }
 
+    /// Whether the last request for the partition had an epoch other than the present one.
+    pub(super) fn asked_in_other_epoch(&self, partition: TopicPartition) -> bool {
+        let asked = self.session.partitions().get(&partition).and_then(|asked| asked.current_leader_epoch);
+        asked != self.state(partition).map(|state| state.current_leader_epoch)
+    }
+
     /// Whether a response still applies: the partition is fetched here, is not backing off, and its offset and epoch
     /// are those of the request.
     /// Source: AbstractFetcherThread.processFetchRequest.

@@ -247,6 +247,11 @@ impl Broker {
             if !fetcher.response_applies(id, context.at, &context.config.rules) {
                 continue;
             }
+            // Only the old epoch is fenced, so the follower retries. Source: AbstractFetcherThread.onPartitionFenced.
+            if fetched.error == ErrorCode::FencedLeaderEpoch && fetcher.asked_in_other_epoch(id) {
+                fetcher.delay(id, context.at, until);
+                continue;
+            }
             // Source: ReplicaFetcherThread.processPartitionData.
             if let Some(quotas) = &mut self.quotas
                 && !fetched.error.is_error()

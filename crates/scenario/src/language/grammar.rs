@@ -93,7 +93,7 @@ fn write_command(out: &mut String, spec: &Spec) {
             let scopes = SCOPES.iter().filter(|(_, list)| {
                 lists
                     .iter()
-                    .any(|taken| taken.iter().map(|setting| setting.name).eq(list.iter().map(|setting| setting.name)))
+                    .any(|taken| taken.iter().all(|setting| list.iter().any(|other| other.name == setting.name)))
             });
             let scopes: Vec<_> = scopes.map(|(scope, _)| *scope).collect();
             writeln!(notes, "- any [setting](#settings) of a {}", scopes.join(" or "))
