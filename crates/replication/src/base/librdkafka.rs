@@ -4,6 +4,7 @@
 //! Source: CONFIGURATION.md and rdkafka_conf.c of librdkafka 2.15.
 
 use super::config::{ProducerConfig, Setting};
+use super::time::Millis;
 
 /// The name of the setting that chooses the client. Kafka itself has no such setting.
 pub const CLIENT_SETTING: &str = "client";
@@ -53,7 +54,7 @@ pub struct Property {
     /// Its name in librdkafka, and any alias.
     pub names: &'static [&'static str],
     /// `None` if it is that of `ProducerConfig`.
-    default: Option<&'static str>,
+    pub default: Option<&'static str>,
     /// The least and the most of a number.
     pub bounds: Option<(i64, i64)>,
 }
@@ -160,6 +161,14 @@ impl ProducerConfig {
 
     pub fn is_librdkafka(&self) -> bool {
         self.client == ClientLibrary::Librdkafka
+    }
+
+    /// How long the producer waits for a response, and the setting that says so.
+    pub fn response_timeout(&self) -> (Millis, &'static str) {
+        match self.client {
+            ClientLibrary::Java => (self.request_timeout, "request.timeout.ms"),
+            ClientLibrary::Librdkafka => (self.socket_timeout, "socket.timeout.ms"),
+        }
     }
 
     /// What has to be written to get this configuration: the client unless it is Java's, and the settings that differ

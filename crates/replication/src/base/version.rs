@@ -57,9 +57,14 @@ impl KafkaVersion {
     pub fn keeps_setting(self, name: &str) -> bool {
         match name {
             "metadata.version" | "eligible.leader.replicas.version" | "transaction.version" => false,
-            "kraft.version" => self >= V3_9,
+            "kraft.version" => self.has_dynamic_voters(),
             _ => self.has_setting(name),
         }
+    }
+
+    /// Whether voters can be added and removed, with `kraft.version=1`. Source: KIP-853.
+    pub fn has_dynamic_voters(self) -> bool {
+        self >= V3_9
     }
 
     /// The highest level of `metadata.version`. Source: MetadataVersion.

@@ -247,8 +247,12 @@ impl Broker {
             if !fetcher.response_applies(id, context.at, &context.config.rules) {
                 continue;
             }
-            // Only the old epoch is fenced, so the follower retries. Source: AbstractFetcherThread.onPartitionFenced.
-            if fetched.error == ErrorCode::FencedLeaderEpoch && fetcher.asked_in_other_epoch(id) {
+            // Kafka 3.6 does not drop the response to a Fetch of an earlier epoch. If it says that this epoch is fenced,
+            // the follower retries with its present one. Source: AbstractFetcherThread.onPartitionFenced.
+            if fetched.error == ErrorCode::FencedLeaderEpoch
+                && !context.config.rules.version.has_rule(Rule::AnswerIsForPresentEpoch)
+                && fetcher.asked_in_other_epoch(id)
+            {
                 fetcher.delay(id, context.at, until);
                 continue;
             }

@@ -24,7 +24,7 @@ pub struct ClientSettings {
 impl From<&ProducerConfig> for ClientSettings {
     fn from(config: &ProducerConfig) -> Self {
         ClientSettings {
-            request_timeout: if config.is_librdkafka() { config.socket_timeout } else { config.request_timeout },
+            request_timeout: config.response_timeout().0,
             retry_backoff: config.retry_backoff,
             retry_backoff_max: config.retry_backoff_max,
             reconnect_backoff: config.reconnect_backoff,
