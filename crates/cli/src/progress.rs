@@ -29,6 +29,8 @@ fn show(bar: ProgressBar, template: &str) -> ProgressBar {
     let style = style.progress_chars("=> ").tick_chars("-\\|/ ");
     let bar = BARS.add(bar.with_style(style).with_finish(ProgressFinish::AndClear));
     if !bar.is_hidden() {
+        // The steady tick draws on a thread of its own, which may not have run before short work is over.
+        bar.tick();
         bar.enable_steady_tick(Duration::from_millis(200));
     }
     bar
