@@ -15,6 +15,7 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
       --weak-spots, --controllers or --lag GROUP. TARGET is a node's id, a rack's name, or rack:NAME.
       Several with commas, as in --gone 4,5, mean all of them at once.
       --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
+      --kafka takes 3.6, 3.9 or 4.3, and --client java or librdkafka.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, \
 3 for unknown, 2 for unusable input.`;
 
@@ -24,7 +25,7 @@ const STANDARD_INPUT = '-';
 
 const flag = { type: 'boolean' } as const;
 const list = { type: 'string', multiple: true } as const;
-const rate = { type: 'string' } as const;
+const value = { type: 'string' } as const;
 const options = {
   health: flag,
   'weak-spots': flag,
@@ -36,9 +37,11 @@ const options = {
   gone: list,
   lag: list,
   'ignore-topic': list,
-  bandwidth: rate,
-  'write-rate': rate,
-  throttle: rate,
+  bandwidth: value,
+  'write-rate': value,
+  throttle: value,
+  kafka: value,
+  client: value,
   json: flag,
   full: flag,
 } satisfies Record<keyof PlanRequest, unknown>;

@@ -29,6 +29,12 @@ pub struct Args {
     /// The replication throttle to try, in place of the pasted or suggested one
     #[arg(long, value_name = "RATE")]
     throttle: Option<String>,
+    /// Follow the rules of this version of Kafka: 3.6, 3.9 or 4.3
+    #[arg(long, value_name = "VERSION")]
+    kafka: Option<String>,
+    /// The producer's client, java or librdkafka, in place of the one that the text suggests
+    #[arg(long, value_name = "CLIENT")]
+    client: Option<String>,
     /// Print JSON, with all lists and commands in full
     #[arg(long)]
     json: bool,
@@ -84,6 +90,8 @@ pub fn run(args: Args) -> ExitCode {
         bandwidth,
         write_rate,
         throttle,
+        kafka,
+        client,
         json,
         full,
         health,
@@ -110,6 +118,8 @@ pub fn run(args: Args) -> ExitCode {
         bandwidth: bandwidth.unwrap_or_default(),
         write_rate: write_rate.unwrap_or_default(),
         throttle: throttle.unwrap_or_default(),
+        kafka: kafka.unwrap_or_default(),
+        client: client.unwrap_or_default(),
         json,
         full,
     };

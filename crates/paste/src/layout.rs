@@ -250,6 +250,12 @@ impl Layout {
         self.producer.contains_key(CLIENT)
     }
 
+    /// Whether the producer asks for idempotence; `None` if the text does not say. librdkafka also takes `t` and `1`.
+    pub fn asks_for_idempotence(&self) -> Option<bool> {
+        let value = self.producer.get("enable.idempotence")?.to_lowercase();
+        Some(if self.uses_librdkafka() { matches!(value.as_str(), "true" | "t" | "1") } else { value != "false" })
+    }
+
     /// Every partition with its name, such as `orders-0`.
     pub fn partitions(&self) -> impl Iterator<Item = (String, &Partition)> {
         self.topics.iter().flat_map(|topic| {

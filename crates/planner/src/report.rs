@@ -34,6 +34,9 @@ pub struct Request {
     pub bandwidth: String,
     pub write_rate: String,
     pub throttle: String,
+    /// The version of Kafka and the producer's client. Empty if they are not chosen.
+    pub kafka: String,
+    pub client: String,
     pub json: bool,
     pub full: bool,
 }
@@ -127,6 +130,8 @@ impl Request {
             bandwidth: self.bandwidth.clone(),
             write_rate: self.write_rate.clone(),
             throttle: self.throttle.clone(),
+            kafka: Some(self.kafka.clone()).filter(|version| !version.is_empty()),
+            client: Some(self.client.clone()).filter(|client| !client.is_empty()),
             ..Choices::default()
         };
         let planner = Planner::new(text, &choices)?;

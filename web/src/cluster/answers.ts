@@ -65,7 +65,9 @@ function warningList(warnings: Note[]): TemplateResult | typeof nothing {
 /** A summary of the pasted cluster, with links to change, open and share it. */
 function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }: PageActions): TemplateResult {
   const { overview, input, setup, play, question } = analysis;
-  const { undoStack, hasReplaced } = model.state;
+  const { undoStack, hasReplaced, pendingInput } = model.state;
+  // The lists show a choice while it is tried, and go back if the planner refuses it.
+  const { kafka = overview.kafka, client = overview.client } = pendingInput?.choices ?? {};
   const chooseClient = (client: string) => model.changeChoices(() => ({ client }));
   const minIsrButton = (value: number) =>
     button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {
@@ -74,8 +76,8 @@ function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }
     });
   return html`<div class="row source">
       <p class="muted"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
-      ${dropDown(words.kafkaVersion, KAFKA_VERSIONS, overview.kafka, (kafka) => model.changeChoices(() => ({ kafka })))}
-      ${dropDown(words.producerClient, PRODUCER_CLIENTS, overview.client, chooseClient)}
+      ${dropDown(words.kafkaVersion, KAFKA_VERSIONS, kafka, (kafka) => model.changeChoices(() => ({ kafka })))}
+      ${dropDown(words.producerClient, PRODUCER_CLIENTS, client, chooseClient)}
       ${linkButton(words.changePaste, () => model.editPaste())}
       ${linkButton(words.editCluster, () => model.set({ builderOpen: true }))}
       ${play === '' ? nothing : linkButton(words.openOnStage, () => openOnStage(setup))}

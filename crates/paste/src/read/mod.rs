@@ -79,8 +79,7 @@ struct Reader {
     scope_has_details: bool,
     /// What the `server.properties` that is being read has said about its broker.
     properties: settings::BrokerFile,
-    /// The lines being read are the entries of a Python dict.
-    is_in_python_dict: bool,
+    source_code: client::SourceCode,
     /// The next JSON document is the current assignment, not a plan.
     current_assignment_follows: bool,
     /// The partitions that the JSON document being read has planned so far.
@@ -123,6 +122,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     reader.end_resource();
     reader.end_broker_file();
     reader.end_metrics();
+    reader.end_source_code();
     Ok(reader.facts)
 }
 
@@ -134,7 +134,6 @@ impl Reader {
             return true;
         }
         if !text.contains(char::is_alphanumeric) {
-            self.is_in_python_dict &= !text.contains('}');
             // This separates two YAML documents.
             if text == "---" {
                 self.end_resource();
@@ -150,7 +149,7 @@ impl Reader {
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
         (!line.commented
-            && (self.story_line(text) || self.resource_line(text) || self.rpk_line(text) || self.python_line(text)))
+            && (self.story_line(text) || self.resource_line(text) || self.rpk_line(text) || self.source_line(text)))
             || self.metric_line(text)
             || self.feature_line(text)
             || self.table_line(text)

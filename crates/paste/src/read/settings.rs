@@ -161,7 +161,9 @@ pub(super) fn setting(text: &str) -> Option<(String, String)> {
         None if is_setting_name(written) && !written.ends_with("Exception") && !written.ends_with("Error") => {
             written.into()
         }
-        None if written == "listeners" || written.eq_ignore_ascii_case("acks") => written.into(),
+        None if ["listeners", "acks", "partitioner"].iter().any(|name| written.eq_ignore_ascii_case(name)) => {
+            written.into()
+        }
         None => return None,
     };
     let value = match rest.trim_start().strip_prefix(['=', ':']) {

@@ -369,6 +369,7 @@ impl Resolver<'_> {
 
     /// Turns the remarks into notes, and adds the notes about the paste as a whole.
     fn finish(self) -> Layout {
+        let note_on_version = self.note_on_version();
         let Resolver { facts, mut layout, placeholder_brokers, remarks, .. } = self;
         for ((kind, text), subjects) in remarks {
             layout.note(kind, format!("{}: {text}", list(subjects)));
@@ -387,9 +388,7 @@ impl Resolver<'_> {
                 Assumed,
                 "Every partition holds a few records; replicas outside the ISR and ELR lack the last ones.",
             );
-            let version = layout.older_kafka.unwrap_or(software::NEWEST);
-            layout
-                .note(Assumed, format!("The cluster follows the rules of Kafka {version}, whichever version it runs."));
+            layout.note(Assumed, note_on_version);
         }
         layout
     }

@@ -1,6 +1,7 @@
 //! The integration tests of reading a pasted text, and the helpers that they share.
 
 mod choices;
+mod clients;
 mod forms;
 mod groups;
 mod other_tools;

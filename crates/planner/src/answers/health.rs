@@ -203,10 +203,10 @@ impl Planner {
         );
         let is_3_6 = self.layout.older_kafka == Some(KafkaVersion::V3_6.name());
         if self.layout.version == Version::Before3_7 || was_refused || is_3_6 {
-            let evidence = match () {
-                () if was_refused => "a producer was refused",
-                () if is_3_6 => "this cluster runs 3.6",
-                () => "the text is from such a version",
+            let evidence = match (was_refused, is_3_6) {
+                (true, _) => "a producer was refused",
+                (false, true) => "this cluster runs 3.6",
+                (false, false) => "the text is from such a version",
             };
             let reason = format!("{reason}, and {evidence}. Add copies, or lower the setting.");
             let verb = agree(above_replica_count.len(), "refuses", "refuse");

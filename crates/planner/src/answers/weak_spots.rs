@@ -80,12 +80,15 @@ impl Planner {
                 "The producer has acks={acks}: one failure can lose an acknowledged record. Use acks=all."
             ));
         }
-        let idempotence = self.layout.producer.get("enable.idempotence");
-        if idempotence.is_some_and(|value| value.eq_ignore_ascii_case("false")) {
-            reasons.push("The producer has enable.idempotence=false: a retry can duplicate or reorder records.".into());
-        } else if idempotence.is_none() && self.layout.uses_librdkafka() {
-            reasons.push("The producer uses librdkafka, which is not idempotent by default: a retry can duplicate or reorder records. \
-                 Set enable.idempotence=true.".into());
+        match self.layout.asks_for_idempotence() {
+            Some(false) => reasons
+                .push("The producer has enable.idempotence=false: a retry can duplicate or reorder records.".into()),
+            None if self.layout.uses_librdkafka() => reasons.push(
+                "The producer uses librdkafka, which is not idempotent by default: a retry can duplicate or reorder \
+                 records. Set enable.idempotence=true."
+                    .into(),
+            ),
+            _ => {}
         }
         match reasons.len() {
             0 => answer.conclude(

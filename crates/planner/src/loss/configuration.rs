@@ -12,8 +12,8 @@ use replication::base::rule::Rule;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use simulation::world::World;
 
-use super::Reading;
 use super::start::{producers, user_partitions};
+use super::{LossRequest, Reading};
 use crate::settings::{FLUSH_MESSAGES, keep_modelled_settings};
 
 const DEFAULT_REPLICATION_FACTOR: &str = "default.replication.factor";
@@ -40,7 +40,8 @@ pub(super) struct Configuration {
 
 impl Configuration {
     /// The configurations in a running cluster, one for each kind of partition (see `distinct`). With `acks`, only
-    /// producers that have this value are kept. If none is left, a default producer is added.
+    /// producers that have this value are kept. If none is left, a default one of the first
+    /// producer's client is added.
     pub fn of_cluster(world: &World, acks: Option<&str>, is_pasted: bool) -> Vec<Configuration> {
         let cluster = &world.cluster;
         let Some(image) = cluster.metadata() else { return Vec::new() };
@@ -55,11 +56,12 @@ impl Configuration {
             settings.remove("transactional.id");
             (cluster.clients[usize::from(id.0)].to_string(), settings)
         }));
+        let client = senders.first().and_then(|(_, settings)| settings.get(CLIENT_SETTING).cloned());
         if let Some(acks) = acks {
             senders.retain(|(_, settings)| settings.get("acks").map_or("all", String::as_str) == acks);
         }
         if senders.is_empty() {
-            senders.push(default_producer(acks));
+            senders.push(default_producer(acks, client));
         }
         distinct(user_partitions(cluster).filter_map(|(partition, topic)| {
             let registration = cluster.registration(partition)?;
@@ -83,12 +85,12 @@ impl Configuration {
     }
 
     /// The configurations in a paste, one for each kind of partition. What was assumed or skipped goes into `reading`.
-    pub fn of_paste(text: &str, acks: Option<&str>, reading: &mut Reading) -> Result<Vec<Configuration>, String> {
+    pub fn of_paste(text: &str, request: &LossRequest, reading: &mut Reading) -> Result<Vec<Configuration>, String> {
         let notes = &mut reading.notes;
-        let layout = read_layout(text, notes)?;
+        let layout = read_layout(text, &Choices { client: request.client.clone(), ..Choices::default() }, notes)?;
         reading.warnings.extend(layout.warnings().map(ToString::to_string));
         reading.is_inconclusive = layout.gaps.iter().any(|gap| gap.is_flaw());
-        let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
+        let acks = request.acks.clone().or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
         match &acks {
             None => notes.push("The text has no acks, so the producer's default is taken: acks=all.".into()),
             Some(acks) if ProducerConfig::default().set("acks", acks).is_err() => {
@@ -103,18 +105,17 @@ impl Configuration {
             notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
         }
         // Keep only the notes on settings. The search does not use the cluster's state.
-        let about_settings =
-            layout.notes.iter().filter(|note| ["(ELR)", "other setting"].iter().any(|word| note.text.contains(word)));
-        notes.extend(about_settings.map(ToString::to_string));
+        let may_have_elr = request.kafka.as_deref().is_none_or(|name| name == KafkaVersion::default().name());
+        let is_about_settings = |text: &str| text.contains("other setting") || may_have_elr && text.contains("(ELR)");
+        notes.extend(layout.notes.iter().filter(|note| is_about_settings(&note.text)).map(ToString::to_string));
         let partitions = topics().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
         let voters = if layout.is_combined() { layout.quorum.voters.clone() } else { Vec::new() };
-        let mut producer = default_producer(acks.as_deref());
-        producer.1.extend(layout.producer.get(CLIENT_SETTING).map(|client| (CLIENT_SETTING.into(), client.clone())));
+        let (name, mut settings) = default_producer(acks.as_deref(), layout.producer.get(CLIENT_SETTING).cloned());
         // Idempotence decides nothing about a loss, but the notes say whether it is on.
-        let is_idempotent = layout.producer.get(IDEMPOTENCE).is_some_and(|value| value.eq_ignore_ascii_case("true"));
+        let is_idempotent = layout.asks_for_idempotence() == Some(true);
         let waits_for_all = acks.as_deref().is_none_or(|acks| matches!(acks, "all" | "-1"));
         if layout.uses_librdkafka() && is_idempotent && waits_for_all {
-            producer.1.insert(IDEMPOTENCE.into(), "true".into());
+            settings.insert(IDEMPOTENCE.into(), "true".into());
         }
         Ok(distinct(partitions.map(|(topic, partition)| Configuration {
             topic: topic.name.clone(),
@@ -123,7 +124,7 @@ impl Configuration {
             cluster_settings: layout.settings.clone(),
             combined_controllers: voters.clone(),
             rules_off: Vec::new(),
-            producers: vec![producer.clone()],
+            producers: vec![(name.clone(), settings.clone())],
             is_pasted: true,
         })))
     }
@@ -161,7 +162,11 @@ impl Configuration {
             client_of(settings) == ClientLibrary::Librdkafka && !settings.contains_key(IDEMPOTENCE)
         };
         if self.producers.iter().any(|(_, settings)| may_duplicate(settings)) {
-            notes.push("Without enable.idempotence=true, librdkafka's retries can duplicate and reorder records. The search looks only for a loss.".into());
+            notes.push(
+                "Without enable.idempotence=true, librdkafka's retries can duplicate and reorder records. The search \
+                 looks only for a loss."
+                    .into(),
+            );
         }
         notes
     }
@@ -190,7 +195,7 @@ impl Configuration {
 }
 
 /// Reads the cluster that a paste describes. If it has settings only, a topic is made up for them.
-fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
+fn read_layout(text: &str, choices: &Choices, notes: &mut Vec<String>) -> Result<Layout, String> {
     let mut facts = paste::read(text)?;
     // Topic properties, Kafka Streams and Connect call this setting `replication.factor`.
     if let Some(copies) = facts.settings.remove("replication.factor") {
@@ -204,7 +209,7 @@ fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     // A replication factor of -1 asks for the broker's default, so it states nothing.
     let has_copies = stated_copies.is_some_and(|copies| copies != "-1")
         || facts.topics.values().any(|topic| topic.replication_factor.is_some());
-    let mut layout = paste::resolve(&facts, &Choices::default())?;
+    let mut layout = paste::resolve(&facts, choices)?;
     if layout.topics.is_empty() {
         let is_relevant = |name: &String| name.contains("unclean.leader") || name.contains("flush.");
         if facts.producer.is_empty() && !facts.settings.keys().any(is_relevant) {
@@ -215,7 +220,7 @@ fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
             ));
         }
         facts.settings.insert(DEFAULT_REPLICATION_FACTOR.into(), "3".into());
-        layout = paste::resolve(&facts, &Choices::default())?;
+        layout = paste::resolve(&facts, choices)?;
     }
     if let Some(topic) = layout.topics.iter().find(|topic| topic.made_up && !has_copies) {
         let copies = count(topic.partitions[0].replicas.len(), "copy");
@@ -245,8 +250,10 @@ fn client_of(producer: &Settings) -> ClientLibrary {
     producer.get(CLIENT_SETTING).and_then(|name| ClientLibrary::named(name)).unwrap_or(ClientLibrary::Java)
 }
 
-fn default_producer(acks: Option<&str>) -> (String, Settings) {
-    (DEFAULT_PRODUCER.into(), Settings::from([("acks".into(), acks.unwrap_or("all").into())]))
+fn default_producer(acks: Option<&str>, client: Option<String>) -> (String, Settings) {
+    let mut settings = Settings::from([("acks".into(), acks.unwrap_or("all").into())]);
+    settings.extend(client.map(|client| (CLIENT_SETTING.into(), client)));
+    (DEFAULT_PRODUCER.into(), settings)
 }
 
 /// The settings that do not have their default value.

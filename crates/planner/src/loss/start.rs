@@ -64,7 +64,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
             Configuration::of_cluster(&run_to(text, position.into())?, acks, is_imported(text))
         }
         LossSource::Paste if is_plain_story(text) => Configuration::of_cluster(&run_set_up(text)?.1, acks, false),
-        LossSource::Paste => Configuration::of_paste(text, acks, &mut reading)?,
+        LossSource::Paste => Configuration::of_paste(text, request, &mut reading)?,
     };
     check_case_count(configurations.len())?;
     if request.source != LossSource::SetUp {

@@ -5,6 +5,7 @@
 use paste::words::{agree, brokers, commas, count};
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId};
+use replication::base::version::KafkaVersion;
 use scenario::facts::all_facts;
 use scenario::language::command::Command;
 use scenario::language::declared::Declarations;
@@ -313,6 +314,7 @@ fn describe_setting(setting: &Setting) -> String {
         Setting::ReplicationFactor(copies) => format!("{copies} copies"),
         Setting::FlushEveryMessage => "flush.messages=1".into(),
         Setting::EligibleLeaderReplicas => "eligible.leader.replicas.version=1".into(),
+        Setting::NewestVersion => format!("the eligible leader replicas of Kafka {}", KafkaVersion::default().name()),
         Setting::Idempotence => "enable.idempotence=true".into(),
         Setting::Rule(rule) => format!("the rule {} switched on", rule.name()),
     }

@@ -328,8 +328,10 @@ fn kafka_3_9_loses_a_record_with_one_lost_disk_and_4_3_does_not() {
         disk_faults: Some(1),
         ..request(LossSource::Paste, 3, &[Isolate, LoseDisk])
     };
-    assert_eq!(fewest_for(settings, on("3.9")), Some(3));
     assert_eq!(fewest_for(settings, on("4.3")), None);
+    let LossOutcome::Lost { story, .. } = search(settings, on("3.9")).outcome else { panic!("a record is lost") };
+    assert!(story.starts_with("# An acknowledged record is lost with 3 faults."), "{story}");
+    assert!(story.contains("otherwise with the eligible leader replicas of Kafka 4.3."), "{story}");
     let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).notes;
     assert!(notes.contains(&"The search assumes Kafka 3.9, with librdkafka's producer.".into()), "{notes:?}");
 }
