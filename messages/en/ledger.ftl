@@ -53,6 +53,8 @@ remedy-clean-election = the partition stays offline until a replica that has it 
 remedy-replication-factor = two other brokers have it as well, and one of them leads.
 remedy-flush = each record is forced to disk as it is appended.
 remedy-elr = a replica that left the ISR with all committed records may lead in place of one that lost records.
+remedy-newest-version = with its eligible leader replicas, a replica that left the ISR with all committed records may lead in place of one
+    that lost records.
 remedy-idempotence = the leader recognises the batch by its sequence number and does not append it again.
 
 ## Totals

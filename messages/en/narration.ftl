@@ -91,7 +91,7 @@ narration-sets-out = Your record is on its way to the leader.
 narration-not-written-yet = The leader does not have your record yet.
 narration-at-former-leader = Your record is stuck in a request to broker { $broker }, which does not lead.
 narration-waits-for-former-leader = The producer waits until broker { $broker } answers or the connection closes, for up
-    to { DURATION($timeout) } (request.timeout.ms). Only then can it try the leader.
+    to { DURATION($timeout) } ({ $setting }). Only then can it try the leader.
 narration-waits-for = { $acks ->
     [0] With acks=0 the producer waits for nobody.
     [1] With acks=1 the producer waits for the leader.

@@ -315,7 +315,7 @@ why-send-waits-for-metadata = { $behind ->
     [0] send() of { $producer } waits for metadata of { $topic }.
     [one] send() of { $producer } waits for metadata of { $topic }, and { $behind } call behind it.
    *[other] send() of { $producer } waits for metadata of { $topic }, and { $behind } calls behind it.
-} It fails in { DURATION($ends_in) } (max.block.ms).
+} It fails in { DURATION($ends_in) } ({ $setting }).
 why-batch-queued = { $attempts ->
     [0] The producer's queue holds { n-records } for { $partition }.
     [1] The producer's queue holds { n-records } for { $partition }, requeued once after a failure.
@@ -549,7 +549,7 @@ why-in-place = The leader's log of { $partition } has it once, at offset { $offs
 why-attempt-refused = { DURATION($ago) } ago, { $producer } got an error for it from broker { $broker }.
     { error-explained }
 why-attempt-timed-out = { DURATION($ago) } ago, { $producer } gave up waiting for broker { $broker }
-    (request.timeout.ms). It could not know whether the record was written.
+    ({ $setting }). It could not know whether the record was written.
 why-attempt-broker-down = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker }, which had
     gone down, before an answer came. It could not know whether the record was written.
 why-attempt-disconnected = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker } before an

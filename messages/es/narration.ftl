@@ -121,9 +121,8 @@ narration-sets-out = Tu registro va camino del líder.
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: aa863dbc
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
-# en: 92863011
 narration-waits-for-former-leader = El productor espera a que el broker { $broker } responda o se cierre la conexión,
-    durante un máximo de { DURATION($timeout) } (request.timeout.ms). Solo entonces puede probar con el líder.
+    durante un máximo de { DURATION($timeout) } ({ $setting }). Solo entonces puede probar con el líder.
 # en: 310243fe
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.

@@ -383,12 +383,11 @@ why-requests-open = { $requests ->
 }
 # en: 88cc75cb
 why-consumer-assigned = { $consumer } lee { n-partitions }.
-# en: ef321032
 why-send-waits-for-metadata = { $behind ->
     [0] send() de { $producer } espera los metadatos de { $topic }.
     [one] send() de { $producer } espera los metadatos de { $topic }, con { $behind } llamada detrás.
    *[other] send() de { $producer } espera los metadatos de { $topic }, con { $behind } llamadas detrás.
-} Fallará en { DURATION($ends_in) } (max.block.ms).
+} Fallará en { DURATION($ends_in) } ({ $setting }).
 # en: 79763b0b
 why-batch-queued = { $attempts ->
     [0] La cola del productor tiene { n-records } para { $partition }.
@@ -684,9 +683,8 @@ why-in-place = El log del líder de { $partition } lo tiene una vez, en el offse
 # en: 8d6b1db1
 why-attempt-refused = Hace { DURATION($ago) }, { $producer } recibió por él un error del broker { $broker }.
     { error-explained }
-# en: 7ff1772d
 why-attempt-timed-out = Hace { DURATION($ago) }, { $producer } dejó de esperar al broker { $broker }
-    (request.timeout.ms). No podía saber si el registro se había escrito.
+    ({ $setting }). No podía saber si el registro se había escrito.
 # en: ee988041
 why-attempt-broker-down = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker }, que había
     caído, antes de recibir respuesta. No podía saber si el registro se había escrito.

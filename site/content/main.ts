@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { languageFiles } from '../../web/src/element/language_files';
 import { shippedStories } from '../../web/src/engine/story_texts';
 import { captionStop } from '../../web/src/engine/timeline';
+import type { ConfigListing } from '../../web/src/engine/view';
 import { FREE_PLAY } from '../../web/src/model/playback/free_play';
 import { openingPlace } from '../../web/src/model/run/opening_place';
 import { type Language, setLanguage, withLabels } from '../../web/src/text/language';
@@ -53,11 +54,15 @@ function firstPictureOfFreePlay(): Step {
   });
 }
 
+/** `kafka` and `client` are choices of the model, and librdkafka's settings are not Kafka's. They get no page. */
+const isKafkaSetting = ({ name, client }: ConfigListing) =>
+  name !== 'kafka' && name !== 'client' && client !== 'librdkafka';
+
 async function writeContent(folder: string): Promise<void> {
   const languages = await loadLanguages();
   const content: Content = {
     tokens: pageTokens,
-    settings: engine.configs(),
+    settings: engine.configs().filter(isKafkaSetting),
     stories: shippedStories.map(({ listing, text }) => playStory(listing.name, text, languages)),
     freePlay: firstPictureOfFreePlay(),
   };

@@ -90,6 +90,7 @@ fn reason(SettingValue { name, value }: &SettingValue) -> Option<Message> {
         "replication.factor" => message!("remedy-replication-factor"),
         "flush.messages" => message!("remedy-flush"),
         "eligible.leader.replicas.version" => message!("remedy-elr"),
+        "kafka" => message!("remedy-newest-version"),
         "enable.idempotence" => message!("remedy-idempotence"),
         _ => return None,
     })

@@ -4,6 +4,7 @@
 //! changed and the story is run again. All other text stays as written.
 
 use replication::base::config::{Acks, ProducerConfig};
+use replication::base::librdkafka::Property;
 
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declarations;
@@ -24,6 +25,11 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
                 "broker.rack" => "racks",
                 _ => name,
             };
+            // librdkafka has two names for some settings, and a line may have only one of them.
+            let aliases = Property::named(name).into_iter().flat_map(|property| property.names);
+            for alias in aliases.filter(|alias| **alias != name) {
+                written[at] = with_key(&written[at], alias, "")?;
+            }
             written[at] = with_key(&written[at], key, value)?;
         }
         Edit::Insert(at, begin) => written.insert(at, with_key(&begin, name, value)?),
@@ -38,9 +44,14 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
     let mut written = script_lines(text);
     // An empty owner selects the `cluster` line.
-    let Edit::Change(at) = find_edit(&parse_lines(&written)?, "", "")? else { unreachable!("the cluster has a line") };
+    let lines = parse_lines(&written)?;
+    let Edit::Change(at) = find_edit(&lines, "", "")? else { unreachable!("the cluster has a line") };
+    let kraft_version = match lines[at].as_ref().map(|line| &line.command) {
+        Some(Command::Cluster(cluster)) if !cluster.controller.version.has_dynamic_voters() => "",
+        _ => "1",
+    };
     let voters = count.to_string();
-    let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
+    let quorum = [("controllers", &*voters), ("kraft.version", kraft_version), ("process.roles", "broker,controller")];
     // An empty value removes the key.
     for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
         written[at] = with_key(&written[at], key, "")?;

@@ -435,6 +435,10 @@ pub struct ProducerView {
     pub node: String,
     /// `0`, `1` or `all`.
     pub acks: String,
+    /// Its client library, `librdkafka`. Absent if it is Java's.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub client: Option<String>,
     /// Records handed to send() so far.
     pub sent: u32,
     pub acknowledged: u32,

@@ -14,6 +14,13 @@ export function ownersIn(views: readonly ConfigView[], scope: ConfigScope): stri
   return scope === 'broker' && names.length > 0 ? [CLUSTER, ...names] : names;
 }
 
+/** Leaves out the settings of the client that a producer does not use. */
+export function settingsOf(views: readonly ConfigView[], settings: readonly ConfigListing[], owner?: string) {
+  const producer = views.find((view) => view.scope === 'producer' && view.of === owner);
+  const ownClient = producer?.values.find(({ name }) => name === 'client')?.value ?? 'java';
+  return settings.filter(({ client }) => client === undefined || client === ownClient);
+}
+
 /** The explicit value for each process or topic that `owner` stands for; undefined where there is none. */
 function explicitValues(views: readonly ConfigView[], { scope, name }: ConfigListing, owner: string) {
   const inScope = views.filter((view) => view.scope === scope);

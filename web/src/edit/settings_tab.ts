@@ -16,7 +16,7 @@ import { appliedNote, defaultLabel, ownerName, rangeLabel } from '../text/edit';
 import { settingWords as words } from '../text/labels/setting';
 import { setLanguage } from '../text/language';
 import { matchesQuery, searchField } from './search';
-import { effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
+import { effectiveValues, isSetExplicitly, ownersIn, settingsOf, setupLineOwner } from './setting_values';
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
@@ -87,7 +87,8 @@ export function createSettingsTab(
 
   function template(): TemplateResult {
     const configs = store.read((run, { shownRun }) => shownRun && run.session.configsAt(shownRun.position)) ?? [];
-    const inScope = store.engine.configs().filter(({ scope }) => view.scope === 'all' || view.scope === scope);
+    const listings = settingsOf(configs, store.engine.configs(), shownOwner('producer', configs));
+    const inScope = listings.filter(({ scope }) => view.scope === 'all' || view.scope === scope);
     const others = view.query.trim() === '' ? [] : store.engine.otherConfigs();
     const otherMatches = others.filter(({ name }) => matchesQuery(view.query, name));
     const matches = inScope.filter(
@@ -105,21 +106,25 @@ export function createSettingsTab(
       ${otherSettingNotes(otherMatches).map((note) => html`<p class="quiet edit-other">${note}</p>`)}`;
   }
 
-  function section(scope: ConfigScope, matches: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {
-    const settings = matches.filter((setting) => setting.scope === scope);
-    if (settings.length === 0) return nothing;
+  function shownOwner(scope: ConfigScope, configs: readonly ConfigView[]): string | undefined {
     const owners = ownersIn(configs, scope);
     // Until the user picks an owner, show the first topic (index 0 is the cluster's default), or else the first entry.
     const firstTopic = scope === 'topic' ? owners[1] : undefined;
-    const owner = owners.find((owner) => owner === view.owners[scope]) ?? firstTopic ?? owners[0];
+    return owners.find((owner) => owner === view.owners[scope]) ?? firstTopic ?? owners[0];
+  }
+
+  function section(scope: ConfigScope, matches: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {
+    const settings = matches.filter((setting) => setting.scope === scope);
+    if (settings.length === 0) return nothing;
+    const owner = shownOwner(scope, configs);
     const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
     if (owner === undefined)
       return html`<div class="edit-group-head">${title}<p class="quiet">${words.noOwner[scope]}</p></div>`;
-    const ownerOptions = owners.map((owner) => [owner, ownerName(scope, owner)] as const);
+    const ownerOptions = ownersIn(configs, scope).map((owner) => [owner, ownerName(scope, owner)] as const);
     const chooseOwner = (chosen: string) => update({ owners: { ...view.owners, [scope]: chosen } });
     const folded = view.query === '' ? settings.filter(({ name }) => !(`${scope} ${name}` in COMMON_SETTINGS)) : [];
     const formFor = (setting: ConfigListing) => {
-      const key = `${scope} ${owner} ${setting.name}`;
+      const key = `${scope} ${owner} ${setting.name} ${setting.client}`;
       rows[key] ??= { setting, owner, unappliedInput: null, failure: null };
       return settingForm(rows[key], configs);
     };

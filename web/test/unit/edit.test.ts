@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { matchesQuery } from '../../src/edit/search';
-import { effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from '../../src/edit/setting_values';
+import { effectiveValues, isSetExplicitly, ownersIn, settingsOf, setupLineOwner } from '../../src/edit/setting_values';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { rangeLabel } from '../../src/text/edit';
 
@@ -42,6 +42,16 @@ const explicitValues = (scope: ConfigScope, owner: string, values: Record<string
 const minIsr = setting('topic', 'min.insync.replicas', '1');
 const lag = setting('broker', 'replica.lag.time.max.ms', '30000');
 const rack = setting('broker', 'broker.rack', '', { kind: 'text' });
+
+describe('the settings of a producer', () => {
+  it('are those of its client', () => {
+    const views = [explicitValues('producer', 'a'), explicitValues('producer', 'b', { client: 'librdkafka' })];
+    const java = setting('producer', 'delivery.timeout.ms', '120000', { client: 'java' });
+    const librdkafka = setting('producer', 'message.timeout.ms', '300000', { client: 'librdkafka' });
+    expect(settingsOf(views, [lag, java, librdkafka], 'a')).toEqual([lag, java]);
+    expect(settingsOf(views, [lag, java, librdkafka], 'b')).toEqual([lag, librdkafka]);
+  });
+});
 
 describe('the value of a setting', () => {
   const configs = [

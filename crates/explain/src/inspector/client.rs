@@ -7,7 +7,10 @@ use crate::message::acks_arg;
 
 pub(super) fn producer(producer: &ProducerView) -> Inspection {
     let mut out = Inspection::new(&producer.node);
-    out.note(message!("inspect-producer"));
+    out.note(match producer.client {
+        None => message!("inspect-producer"),
+        Some(_) => message!("inspect-librdkafka-producer"),
+    });
     out.field(&"acks", &producer.acks, message!("means-acks", acks = acks_arg(&producer.acks)));
     let records = |records: u32| message!("n-records", records);
     out.field(&message!("label-sent"), &records(producer.sent), message!("means-sent"));

@@ -8,7 +8,7 @@ use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, RecordId};
 use replication::client::producer::RecordState;
-use replication::message::application::{Command as ClientCommand, SendError};
+use replication::message::application::Command as ClientCommand;
 use replication::node::Node;
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
@@ -280,7 +280,7 @@ fn of_fate(
             let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
             caption_of(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
         }
-        (_, Some(ProducerResult::Failed(SendError::Timeout { .. })), _) => {
+        (_, Some(ProducerResult::Failed(error)), _) if error.is_timeout() => {
             caption_of(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
         }
         (_, Some(ProducerResult::Failed(error)), _) => {
@@ -344,8 +344,9 @@ fn at_former_leader(situation: &Situation<'_>, record: &SentRecord, leader: Opti
         return None;
     };
     let RecordState::InFlight { to: BrokerId(broker), .. } = producer.record_state(record.id)? else { return None };
-    let timeout = config.request_timeout.micros().0;
-    (leader? != broker).then(|| (broker, message!("narration-waits-for-former-leader", broker, timeout)))
+    let (timeout, setting) = config.response_timeout();
+    let timeout = timeout.micros().0;
+    (leader? != broker).then(|| (broker, message!("narration-waits-for-former-leader", broker, timeout, setting)))
 }
 
 /// The caption of a record that the leader has but has not committed. It names the first reason that applies.

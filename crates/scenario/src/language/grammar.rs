@@ -90,11 +90,11 @@ fn write_command(out: &mut String, spec: &Spec) {
     let _ = match spec.extra {
         Extra::Settings(lists) => {
             // Keep the scopes whose list of settings is one of the command's. Lists are compared by their names.
-            let scopes = SCOPES.iter().filter(|(_, list)| {
-                lists
-                    .iter()
-                    .any(|taken| taken.iter().all(|setting| list.iter().any(|other| other.name == setting.name)))
-            });
+            let names = |list: &[Setting]| Vec::from_iter(list.iter().map(|setting| setting.name));
+            let is_taken = |list: &[Setting]| lists.iter().any(|taken| names(taken) == names(list));
+            let takes_java_settings = is_taken(ProducerConfig::JAVA_SETTINGS);
+            let scopes =
+                SCOPES.iter().filter(|(scope, list)| is_taken(list) || *scope == "producer" && takes_java_settings);
             let scopes: Vec<_> = scopes.map(|(scope, _)| *scope).collect();
             writeln!(notes, "- any [setting](#settings) of a {}", scopes.join(" or "))
         }

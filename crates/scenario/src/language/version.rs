@@ -30,7 +30,7 @@ pub fn check_settings(args: &Args<'_>, version: KafkaVersion) -> Result<(), Stor
                 "consumer protocol that is ready for use".into()
             }
             _ if version.has_setting(name) => continue,
-            _ => "such setting in use".to_string(),
+            _ => "such setting".to_string(),
         };
         return Err(lacks(version, format!("{name}={value}"), *at, &what));
     }
@@ -40,7 +40,7 @@ pub fn check_settings(args: &Args<'_>, version: KafkaVersion) -> Result<(), Stor
 /// Checks a `cluster` line, and lowers the feature levels that it leaves out to those of its version.
 pub fn settle_cluster(args: &Args<'_>, controller: &mut ControllerConfig, dynamic: bool) -> Result<(), StoryError> {
     check_settings(args, controller.version)?;
-    if dynamic && controller.version == KafkaVersion::V3_6 {
+    if dynamic && !controller.version.has_dynamic_voters() {
         return Err(lacks(controller.version, "kraft.version=1", args.at, "dynamic voters"));
     }
     controller.limit_to_version();

@@ -2,6 +2,7 @@
 //! brokers do is compared with recordings, in the crate `lab`.
 
 use replication::base::config::ProducerConfig;
+use scenario::rebuild::{with_controllers, with_setting};
 use scenario::runner::run;
 use scenario::story::Story;
 
@@ -70,7 +71,7 @@ fn what_a_version_lacks_is_refused_by_name() {
         ("3.9 transaction.version=2", "Kafka 3.9 has no transaction.version above 0"),
         ("3.6 metadata.version=21", "Kafka 3.6 has no metadata.version above 14"),
         ("3.6 controllers=3 kraft.version=1", "Kafka 3.6 has no dynamic voters"),
-        ("3.6 unclean.leader.election.interval.ms=5", "Kafka 3.6 has no such setting in use"),
+        ("3.6 unclean.leader.election.interval.ms=5", "Kafka 3.6 has no such setting"),
         ("3.6\nrule min-isr-holds-high-watermark on", "Kafka 3.6 has no such rule"),
         (
             "3.9\nconsumer c group.id=g group.protocol=consumer",
@@ -90,4 +91,11 @@ fn naming_the_defaults_changes_nothing() {
         run(&Story::parse(&text).unwrap()).unwrap().history.world().state_digest()
     };
     assert_eq!(digest("kafka=4.3", "client=java"), digest("", ""));
+}
+
+#[test]
+fn the_editors_of_settings_write_lines_that_the_client_and_the_version_accept() {
+    let story = "cluster brokers=3 kafka=3.6\nproducer p client=librdkafka request.required.acks=0\n";
+    assert!(with_setting(story, "p", "acks", "1").unwrap().ends_with(" client=librdkafka acks=1\n"));
+    assert!(with_controllers(story, 3, false).unwrap().starts_with("cluster brokers=3 kafka=3.6 controllers=3\n"));
 }

@@ -7,16 +7,8 @@ use replication::base::config::{
 use tools::choices;
 use tools::settings::Scope;
 
-/// Feature levels, the choices of version and client, and the settings that only librdkafka has.
-const WITHOUT_CONFIG_DEF: [&str; 7] = [
-    "metadata.version",
-    "eligible.leader.replicas.version",
-    "transaction.version",
-    "kafka",
-    "client",
-    "partitioner",
-    "socket.timeout.ms",
-];
+/// These are chosen when a cluster is installed and formatted, and have no ConfigDef.
+const FEATURES: [&str; 4] = ["kafka", "metadata.version", "eligible.leader.replicas.version", "transaction.version"];
 
 /// Settings whose range is narrower here than their definition's, with that range. A story is told so in its own words.
 const NARROWER: [(&str, i64, i64); 7] = [
@@ -76,12 +68,12 @@ impl Definition {
 type Printer = fn(&str, &str) -> Option<String>;
 
 macro_rules! settings_of {
-    ($scope:expr, $config:ty) => {{
+    ($scope:expr, $config:ty, $list:ident) => {{
         let print: Printer = |name, text| {
             let mut config = <$config>::default();
             config.set(name, text).ok().and_then(|()| config.get(name))
         };
-        ($scope, <$config>::SETTINGS, print)
+        ($scope, <$config>::$list, print)
     }};
 }
 
@@ -89,14 +81,14 @@ macro_rules! settings_of {
 fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
     let mut compared = 0;
     for (scope, settings, print) in [
-        settings_of!(Scope::Broker, BrokerConfig),
-        settings_of!(Scope::Broker, ControllerConfig),
-        settings_of!(Scope::Dynamic, DynamicBrokerConfig),
-        settings_of!(Scope::Topic, TopicConfig),
-        settings_of!(Scope::Producer, ProducerConfig),
-        settings_of!(Scope::Consumer, ConsumerConfig),
+        settings_of!(Scope::Broker, BrokerConfig, SETTINGS),
+        settings_of!(Scope::Broker, ControllerConfig, SETTINGS),
+        settings_of!(Scope::Dynamic, DynamicBrokerConfig, SETTINGS),
+        settings_of!(Scope::Topic, TopicConfig, SETTINGS),
+        settings_of!(Scope::Producer, ProducerConfig, JAVA_SETTINGS),
+        settings_of!(Scope::Consumer, ConsumerConfig, SETTINGS),
     ] {
-        for setting in settings.iter().filter(|setting| !WITHOUT_CONFIG_DEF.contains(&setting.name)) {
+        for setting in settings.iter().filter(|setting| !FEATURES.contains(&setting.name)) {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
             assert_eq!(setting.default, kafka.default, "the default of {name}");
             assert_eq!(print(name, &format!(" {} ", kafka.default)).as_deref(), Some(kafka.default), "{name}");

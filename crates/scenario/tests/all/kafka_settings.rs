@@ -52,6 +52,21 @@ fn every_setting_of_the_engine_is_one_of_kafka() {
     assert!(settings::topic_defaults().all(|default| Scope::Broker.has(default.name)));
 }
 
+/// The comparisons with Kafka's definitions leave out the choice of the client, and two settings of librdkafka.
+#[test]
+fn the_settings_that_java_s_producer_lacks_are_none_of_its_definitions() {
+    let is_java_s = |name: &&str| ProducerConfig::JAVA_SETTINGS.iter().any(|setting| setting.name == *name);
+    let names = ProducerConfig::SETTINGS.iter().map(|setting| setting.name);
+    let others = Vec::from_iter(names.filter(|name| !is_java_s(name)));
+    assert_eq!(others, ["client", "partitioner", "socket.timeout.ms"]);
+    for name in others {
+        assert!(!Scope::Producer.has(name), "{name}");
+        assert!(parse(&format!("console-producer shell {name}=100")).is_err(), "{name}");
+    }
+    assert!(parse("producer q socket.timeout.ms=100").is_err() && parse("producer q partitioner=murmur2").is_err());
+    assert!(!settings::exists("kafka"));
+}
+
 #[test]
 fn each_setting_is_accepted_by_the_line_that_starts_its_owner() {
     for (scope, start) in [

@@ -14,6 +14,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
+use replication::base::version::KafkaVersion;
 
 use super::{Ledger, Removal};
 use crate::cluster::End;
@@ -98,6 +99,8 @@ pub enum Setting {
     FlushEveryMessage,
     /// `eligible.leader.replicas.version=1`.
     EligibleLeaderReplicas,
+    /// `kafka=4.3`, because the cluster's version has no ELR.
+    NewestVersion,
     /// `enable.idempotence=true`.
     Idempotence,
     /// A safety rule that is switched on again.
@@ -294,6 +297,8 @@ impl Ledger<'_> {
             vec![off]
         } else if min_insync_replicas < 2 {
             vec![facts.with_acks_all(Setting::MinInsyncReplicas(2))]
+        } else if self.world.cluster.rules.version < KafkaVersion::default() {
+            vec![facts.with_acks_all(Setting::NewestVersion)]
         } else if image.is_some_and(|image| !image.elr_enabled()) {
             vec![facts.with_acks_all(Setting::EligibleLeaderReplicas)]
         } else {

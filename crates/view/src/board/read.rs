@@ -419,6 +419,7 @@ impl BoardReader<'_> {
             let mut view = ProducerView {
                 node: name::node(self.cluster, *id),
                 acks: acks(config.acks),
+                client: config.is_librdkafka().then(|| config.client.name().into()),
                 sent: 0,
                 acknowledged: 0,
                 failed: 0,

@@ -13,6 +13,7 @@ use replication::base::offset::Offset;
 use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use replication::log::record::Payload;
 use replication::message::Request;
 use replication::message::application::{Command, SendError};
@@ -460,6 +461,7 @@ fn setting_value(setting: Setting) -> SettingValue {
         Setting::ReplicationFactor(copies) => ("replication.factor", Some(copies.to_string())),
         Setting::FlushEveryMessage => ("flush.messages", Some("1".into())),
         Setting::EligibleLeaderReplicas => ("eligible.leader.replicas.version", Some("1".into())),
+        Setting::NewestVersion => (VERSION_SETTING, Some(KafkaVersion::default().name().into())),
         Setting::Idempotence => ("enable.idempotence", Some("true".into())),
         Setting::Rule(rule) => (rule.name(), None),
     };

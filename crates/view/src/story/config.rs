@@ -7,6 +7,7 @@ use replication::base::config::{
     BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, Kind, ProcessConfig, ProducerConfig, Setting,
     TopicConfig,
 };
+use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary, Property};
 use scenario::language::registry::COMMANDS;
 use serde::{Deserialize, Serialize};
 use simulation::cluster::{Cluster, Slot};
@@ -57,6 +58,10 @@ pub struct ConfigListing {
     pub meaning: &'static str,
     /// It can be changed at run time. Otherwise a process reads it only when it starts.
     pub dynamic: bool,
+    /// The client whose producers have the setting with this name, default and bounds. Absent for any other setting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub client: Option<&'static str>,
 }
 
 /// A setting of Kafka that the model does not have by this name.
@@ -107,7 +112,12 @@ pub fn configs() -> Vec<ConfigListing> {
     all.extend(of(ConfigScope::Topic, TopicConfig::SETTINGS));
     all.extend(of(ConfigScope::Broker, BrokerConfig::SETTINGS));
     all.extend(of(ConfigScope::Controller, ControllerConfig::SETTINGS));
-    all.extend(of(ConfigScope::Producer, ProducerConfig::SETTINGS));
+    all.extend(of(ConfigScope::Producer, ProducerConfig::SETTINGS).filter(|listing| listing.name == CLIENT_SETTING));
+    let client = Some(ClientLibrary::Java.name());
+    all.extend(
+        of(ConfigScope::Producer, ProducerConfig::JAVA_SETTINGS).map(|listing| ConfigListing { client, ..listing }),
+    );
+    all.extend(ProducerConfig::SETTINGS.iter().filter_map(librdkafka_listing));
     all.extend(of(ConfigScope::Consumer, ConsumerConfig::SETTINGS));
     all
 }
@@ -131,7 +141,27 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         meaning: setting.meaning,
         // The page changes only a topic's settings through the controller. `config broker` takes a few of the others.
         dynamic: scope == ConfigScope::Topic,
+        client: None,
     }
+}
+
+/// A producer's setting as librdkafka has it, if it does.
+fn librdkafka_listing(setting: &Setting) -> Option<ConfigListing> {
+    let (property, java) = (Property::of_setting(setting.name)?, listing(ConfigScope::Producer, setting));
+    let (least, most) = bounds(property.bounds.map_or(setting.kind, |(least, most)| Kind::Int { least, most }));
+    Some(ConfigListing {
+        name: property.names[0],
+        least,
+        most,
+        default: property.default.unwrap_or(setting.default),
+        meaning: match setting.name {
+            "request.timeout.ms" => "How long the broker parks acks=all at most.",
+            "socket.connection.setup.timeout.ms" => "How long opening a connection may take.",
+            _ => setting.meaning,
+        },
+        client: Some(ClientLibrary::Librdkafka.name()),
+        ..java
+    })
 }
 
 /// The minimum and maximum as text. A bound that is only the limit of the type is left empty.
@@ -201,7 +231,8 @@ fn process(slot: &Slot) -> Option<(ConfigScope, Vec<ConfigValueView>)> {
             (ConfigScope::Controller, non_default_values(ControllerConfig::SETTINGS, &|name| config.get(name)))
         }
         ProcessConfig::Producer(config) => {
-            (ConfigScope::Producer, non_default_values(ProducerConfig::SETTINGS, &|name| config.get(name)))
+            let view = |(name, value): (&str, String)| ConfigValueView { name: name.into(), value };
+            (ConfigScope::Producer, config.explicit_settings().into_iter().map(view).collect())
         }
         ProcessConfig::Consumer(config) => {
             (ConfigScope::Consumer, non_default_values(ConsumerConfig::SETTINGS, &|name| config.get(name)))
@@ -247,6 +278,20 @@ mod tests {
             let found = (listing.default, &*listing.least, &*listing.most, listing.unit);
             assert_eq!(found, (*default, *least, *most, *unit), "{name}");
         }
+    }
+
+    /// Source: CONFIGURATION.md of librdkafka.
+    #[test]
+    fn librdkafka_has_listings_of_its_own() {
+        let all = configs();
+        let of = |client: &str, name: &str| {
+            let listing = all.iter().find(|listing| listing.client == Some(client) && listing.name == name)?;
+            Some(format!("{} {}..{}", listing.default, listing.least, listing.most))
+        };
+        assert_eq!(of("librdkafka", "enable.idempotence").unwrap(), "false ..");
+        assert_eq!(of("librdkafka", "message.timeout.ms").unwrap(), "300000 0..");
+        assert_eq!(of("librdkafka", "message.max.bytes").unwrap(), "1000000 1000..1000000000");
+        assert_eq!([of("librdkafka", "max.block.ms"), of("java", "partitioner")], [None, None]);
     }
 
     #[test]

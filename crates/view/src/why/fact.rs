@@ -314,8 +314,8 @@ facts! {
         }
         /// A consumer has several partitions; each has a branch.
         ConsumerAssigned { consumer: String, partitions: u32 } => { say "why-consumer-assigned"; }
-        /// A `send()` waits for metadata of its topic, and calls behind it wait for it.
-        SendWaitsForMetadata { producer: String, topic: String, ends_in: i64, behind: u32 } => {
+        /// A `send()` waits for metadata of its topic, and calls behind it wait for it. `setting` limits the wait.
+        SendWaitsForMetadata { producer: String, topic: String, ends_in: i64, behind: u32, setting: String } => {
             say "why-send-waits-for-metadata";
         }
         /// A partition's queue in the producer. `attempts` are those of its oldest batch.

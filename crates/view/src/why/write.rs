@@ -17,8 +17,11 @@ facts! {
         }
         /// It is neither duplicated nor overtaken.
         InPlace { partition: String, offset: i64 } => { say "why-in-place"; }
-        /// An attempt to send it ended without success. `error` is in the broker's answer, if one came.
-        AttemptFailed { producer: String, broker: i32, end: AttemptEnd, error: Option<String>, ago: i64 } => {
+        /// An attempt to send it ended without success. `error` is in the broker's answer, if one came. `setting`
+        /// limits the wait for an answer.
+        AttemptFailed {
+            producer: String, broker: i32, end: AttemptEnd, error: Option<String>, ago: i64, setting: String
+        } => {
             say "why-attempt-refused" if *end == AttemptEnd::Refused,
                 "why-attempt-timed-out" if *end == AttemptEnd::TimedOut,
                 "why-attempt-broker-down" if *end == AttemptEnd::BrokerDown,

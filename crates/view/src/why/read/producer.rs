@@ -106,6 +106,7 @@ impl<'a> WhyContext<'a> {
             ends_in: self.time_until(until),
             // The calls that are queued behind the blocked one.
             behind: producer.calls().len() as u32 - 1,
+            setting: if config.is_librdkafka() { "message.timeout.ms" } else { "max.block.ms" }.into(),
         });
         head.then(self.metadata_request(&PendingRequests::of(client, producer.client())))
     }

@@ -3,6 +3,7 @@
 //! A link is a connection, and a lane is one direction of it. A chain is a list of facts in which each explains the one
 //! before it. The board is the snapshot of the cluster that the page draws.
 
+use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
@@ -337,7 +338,10 @@ impl WhyContext<'_> {
                     Purpose::Metadata => "controller.quorum.request.timeout.ms",
                     Purpose::AlterPartition | Purpose::Forwarding => "controller.socket.timeout.ms",
                     Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
-                    _ => "request.timeout.ms",
+                    _ => match self.cluster.slot(from).map(|slot| &slot.config.process) {
+                        Some(ProcessConfig::Producer(config)) => config.response_timeout().1,
+                        _ => "request.timeout.ms",
+                    },
                 };
                 (setting, self.time_until_timer(from, Timer::RequestTimeout(correlation))?)
             }

@@ -74,6 +74,7 @@ pub(super) fn misplacement(
         Some(config) => WriteFact::OrderNotKept { producer: producer.clone(), max_in_flight: config.max_in_flight },
         None => WriteFact::NotIdempotent { producer: producer.clone() },
     };
+    let timeout_setting = config.map_or("request.timeout.ms", |config| config.response_timeout().1);
     let now = world.cluster.now;
     let key = (id, found.last_step, overtaken_by.is_some());
     if cache.failed_attempt.as_ref().is_none_or(|(known, _)| *known != key) {
@@ -81,7 +82,8 @@ pub(super) fn misplacement(
     }
     if let Some((_, Some(FailedAttempt { broker, end, error, at }))) = cache.failed_attempt {
         let (broker, error, ago) = (broker.0, error.map(String::from), now.since(at).0 as i64);
-        chain.extend(fact(WriteFact::AttemptFailed { producer, broker, end, error, ago }));
+        let setting = timeout_setting.into();
+        chain.extend(fact(WriteFact::AttemptFailed { producer, broker, end, error, ago, setting }));
     }
     chain.extend(fact(setting));
     Some(chain)
