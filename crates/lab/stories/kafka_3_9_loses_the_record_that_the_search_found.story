@@ -24,10 +24,9 @@ run 250ms
 expect orders-0 leader=none isr=3
 heal b1-c1
 heal b1-b3
-run 750ms
+run until orders-0 isr=1,3
 expect orders-0 leader=3 isr=1,3
 heal b2
-run 250ms
-run 1s
+run until orders-0 isr=1,2,3
 expect shop acknowledged=1 lost=1
 expect orders-0 leader=3 leo=0

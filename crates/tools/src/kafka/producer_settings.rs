@@ -43,7 +43,7 @@ pub fn parse(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Proper
     if settings.remove("compression.type") {
         context.note("This tool overwrites compression.type. It compresses only with --compression-codec.");
     }
-    let is_modelled = |name: &str| is_among(ProducerConfig::SETTINGS, name);
+    let is_modelled = |name: &str| is_among(ProducerConfig::JAVA_SETTINGS, name);
     // The settings of the flags that are not modelled. A note has named those flags already.
     let mut only_checked = Properties::default();
     for (flag, setting, kind) in FLAGS {
