@@ -339,7 +339,9 @@ means-link-cut = No pasa nada por ella, y no se avisa a nadie.
 means-link-held = Los mensajes se retienen justo antes de entregarse.
 # en: 01bc39e9
 means-link-slow = Cada mensaje tarda más.
+# en: d36d0378
 inspect-producer = Un productor Java. Agrupa los registros en lotes y reintenta las peticiones fallidas.
+# en: fabc1b2e
 inspect-librdkafka-producer = Un productor de librdkafka. Agrupa los registros en lotes y reintenta las peticiones fallidas. Solo es idempotente si se le pide.
 # en: 1336d88a
 means-acks = { $acks ->

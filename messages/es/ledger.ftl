@@ -70,7 +70,9 @@ remedy-clean-election = la partición sigue offline hasta que vuelve una réplic
 remedy-replication-factor = otros dos brokers también lo tienen, y uno de ellos lidera.
 # en: c510c997
 remedy-flush = cada registro se vuelca a disco al añadirse.
+# en: 5b5fa11d
 remedy-elr = una réplica que salió del ISR con todos los registros confirmados puede liderar en lugar de una que perdió registros.
+# en: 1589b3e5
 remedy-newest-version = con sus réplicas elegibles como líder, una réplica que salió del ISR con todos los registros confirmados puede liderar en lugar de una que perdió registros.
 # en: d70aee10
 remedy-idempotence = el líder reconoce el lote por su número de secuencia y no lo añade otra vez.

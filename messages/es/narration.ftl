@@ -121,6 +121,7 @@ narration-sets-out = Tu registro va camino del líder.
 narration-not-written-yet = El líder aún no tiene tu registro.
 # en: aa863dbc
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
+# en: 75306d39
 narration-waits-for-former-leader = El productor espera a que el broker { $broker } responda o se cierre la conexión,
     durante un máximo de { DURATION($timeout) } ({ $setting }). Solo entonces puede probar con el líder.
 # en: 310243fe

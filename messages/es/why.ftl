@@ -383,6 +383,7 @@ why-requests-open = { $requests ->
 }
 # en: 88cc75cb
 why-consumer-assigned = { $consumer } lee { n-partitions }.
+# en: 35780aa3
 why-send-waits-for-metadata = { $behind ->
     [0] send() de { $producer } espera los metadatos de { $topic }.
     [one] send() de { $producer } espera los metadatos de { $topic }, con { $behind } llamada detrás.
@@ -683,6 +684,7 @@ why-in-place = El log del líder de { $partition } lo tiene una vez, en el offse
 # en: 8d6b1db1
 why-attempt-refused = Hace { DURATION($ago) }, { $producer } recibió por él un error del broker { $broker }.
     { error-explained }
+# en: 591ed4b3
 why-attempt-timed-out = Hace { DURATION($ago) }, { $producer } dejó de esperar al broker { $broker }
     ({ $setting }). No podía saber si el registro se había escrito.
 # en: ee988041

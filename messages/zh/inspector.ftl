@@ -339,7 +339,9 @@ means-link-cut = 什么都通不过，也没有谁得到通知。
 means-link-held = 消息在送达前一刻被扣留。
 # en: 01bc39e9
 means-link-slow = 每条消息耗时更长。
+# en: d36d0378
 inspect-producer = Java 生产者。它把记录组成批次，并重试失败的请求。
+# en: fabc1b2e
 inspect-librdkafka-producer = librdkafka 生产者。它把记录组成批次，并重试失败的请求。只有明确要求时才是幂等的。
 # en: 1336d88a
 means-acks = { $acks ->

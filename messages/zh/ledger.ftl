@@ -67,7 +67,9 @@ remedy-clean-election = 分区保持离线，直到拥有它的副本回来。
 remedy-replication-factor = 另外两个 Broker 也有它，其中一个会成为 Leader。
 # en: c510c997
 remedy-flush = 每条记录在追加时强制刷盘。
+# en: 5b5fa11d
 remedy-elr = 带着全部已提交记录退出 ISR 的副本可以代替丢了记录的副本当选。
+# en: 1589b3e5
 remedy-newest-version = 有了它的 ELR，带着全部已提交记录退出 ISR 的副本可以代替丢了记录的副本当选。
 # en: d70aee10
 remedy-idempotence = Leader 凭序列号认出这个批次，不再追加。

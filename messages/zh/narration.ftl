@@ -110,6 +110,7 @@ narration-sets-out = 你的记录正发往 Leader。
 narration-not-written-yet = Leader 还没有你的记录。
 # en: aa863dbc
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
+# en: 75306d39
 narration-waits-for-former-leader = 生产者会等到 Broker { $broker } 响应或连接关闭，最长 { DURATION($timeout) }（{ $setting }）。之后才能尝试 Leader。
 # en: 310243fe
 narration-waits-for = { $acks ->

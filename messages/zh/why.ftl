@@ -359,6 +359,7 @@ why-requests-behind = { $producer } 还有 { $requests } 个请求排在最早�
 why-requests-open = { $node } 有 { $requests } 个请求尚未得到响应。
 # en: 88cc75cb
 why-consumer-assigned = { $consumer } 读取 { n-partitions }。
+# en: 35780aa3
 why-send-waits-for-metadata = { $behind ->
     [0] { $producer } 的 send() 在等待 { $topic } 的元数据。
    *[other] { $producer } 的 send() 在等待 { $topic } 的元数据，后面还排着 { $behind } 次调用。
@@ -629,6 +630,7 @@ why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { $pr
 why-in-place = { $partition } 的 Leader 日志中只有一份，位于偏移量 { $offset }，顺序与发送时一致。
 # en: 8d6b1db1
 why-attempt-refused = { DURATION($ago) } 前，{ $producer } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
+# en: 591ed4b3
 why-attempt-timed-out = { DURATION($ago) } 前，{ $producer } 放弃了对 Broker { $broker } 的等待（{ $setting }）。它无法知道记录是否已写入。
 # en: ee988041
 why-attempt-broker-down = { DURATION($ago) } 前，Broker { $broker } 宕机，{ $producer } 在收到响应前与它断开了连接。它无法知道记录是否已写入。

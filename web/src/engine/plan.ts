@@ -176,7 +176,11 @@ export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-res
 /**
  * A node's id, a rack's name, or `rack:` and a name. Several, also with commas between them, mean all at once.
  */
-restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
+restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, bandwidth: string, "write-rate": string, throttle: string, 
+/**
+ * The version of Kafka and the producer's client. Empty if they are not chosen.
+ */
+kafka: string, client: string, json: boolean, full: boolean, };
 
 export type PlanReport = { stdout: string, stderr: string, status: number, };
 

@@ -645,6 +645,10 @@ export type ProducerView = { node: string,
  */
 acks: string, 
 /**
+ * Its client library, `librdkafka`. Absent if it is Java's.
+ */
+client?: string, 
+/**
  * Records handed to send() so far.
  */
 sent: number, acknowledged: number, failed: number, 
@@ -1418,7 +1422,11 @@ default: string, meaning: string,
 /**
  * It can be changed at run time. Otherwise a process reads it only when it starts.
  */
-dynamic: boolean, };
+dynamic: boolean, 
+/**
+ * The client whose producers have the setting with this name, default and bounds. Absent for any other setting.
+ */
+client?: string, };
 
 export type OtherConfig = { name: string, 
 /**
