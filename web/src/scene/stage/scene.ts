@@ -10,6 +10,7 @@ import type { Shape } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
 import { cardShape, clientPaths, formRect, placeCards } from './cards';
 import { clientCards } from './clients';
+import { footShapes, markedConsumers } from './foot';
 import { gridOf } from './grid';
 import { headingControls, headingShapes } from './heading';
 import { withMoves, withoutLosses } from './lesson';
@@ -18,7 +19,7 @@ import type { Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
 import { rowCards, rowShapes, type StageWithArrows } from './rows';
 import { brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { speechOf } from './speech';
-import { footShapes, markedConsumers, rulerShapes, waterShapes } from './water';
+import { rulerShapes, waterShapes } from './water';
 
 export interface StageScene extends StageWithArrows {
   /** All that stands still between two positions of the run. */
