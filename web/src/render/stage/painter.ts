@@ -1,8 +1,8 @@
 // Draws shapes as DOM nodes. A shape takes over the node of the one that had its part and key in the last picture, and
 // only what differs is written. Nothing here reads the layout.
 //
-// Most of a seek is the browser's style, layout and paint. Containment of cells, `will-change`, and doing without
-// flexbox, rounded corners or kerning were each measured, and make no difference.
+// Most of a seek is the browser's style, layout and paint. `left` and `top` in place of `translate` make it 1.15 times
+// as slow. Containment, `will-change`, and doing without flexbox, rounded corners or kerning make no difference.
 
 import type { Point } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';
