@@ -221,7 +221,8 @@ pub struct PartitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub committed: Option<i64>,
-    /// The latest batch that a broker has refused, until a leader appends another one.
+    /// The latest batch that a broker has refused, until a leader appends another one. A broker's
+    /// NOT_LEADER_OR_FOLLOWER is also past once that broker leads.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub refused: Option<RefusalView>,

@@ -407,7 +407,8 @@ lost?: Array<LostRecordView>,
  */
 committed?: number, 
 /**
- * The latest batch that a broker has refused, until a leader appends another one.
+ * The latest batch that a broker has refused, until a leader appends another one. A broker's
+ * NOT_LEADER_OR_FOLLOWER is also past once that broker leads.
  */
 refused?: RefusalView, };
 

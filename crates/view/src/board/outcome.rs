@@ -1,12 +1,13 @@
 //! The outcomes that the stage draws largest: how far a partition is committed, how safe a producer's records are, and
 //! which batch has bounced off a broker.
 
+use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
 use simulation::ground_truth::{BatchTruth, Outcome, Refusal, Sender, appends};
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
-use crate::board::{RefusalView, Safety, Tally};
+use crate::board::{RefusalView, ReplicaRole, ReplicaView, Safety, Tally};
 use crate::ledger::record_name::Names;
 
 /// A refusal is looked for among this many of each client's newest batches.
@@ -55,7 +56,12 @@ pub fn refusal(batch: &BatchTruth) -> Option<Refusal> {
 }
 
 /// See `PartitionView::refused`.
-pub fn latest_refusal(world: &World, names: &Names<'_>, partition: TopicPartition) -> Option<RefusalView> {
+pub fn latest_refusal(
+    world: &World,
+    names: &Names<'_>,
+    partition: TopicPartition,
+    replicas: &[ReplicaView],
+) -> Option<RefusalView> {
     let recent = world.truth.senders.values().flat_map(|sender| {
         let count = sender.batches.len();
         sender.batches.range(count.saturating_sub(RECENT_BATCHES)..count)
@@ -64,7 +70,9 @@ pub fn latest_refusal(world: &World, names: &Names<'_>, partition: TopicPartitio
     let last_append = batches.iter().flat_map(|batch| appends(batch)).map(|append| append.step).max();
     let refused = batches.iter().filter(|batch| batch.append.is_none()).filter_map(|it| Some((it, refusal(it)?)));
     let (batch, refusal) = refused.max_by_key(|(_, refusal)| refusal.step)?;
-    (last_append < Some(refusal.step)).then(|| RefusalView {
+    let leads = replicas.iter().any(|it| it.broker == refusal.broker.0 && it.role == ReplicaRole::Leader);
+    let is_past = last_append >= Some(refusal.step) || (refusal.error == ErrorCode::NotLeaderOrFollower && leads);
+    (!is_past).then(|| RefusalView {
         broker: refusal.broker.0,
         name: names.of(batch.first),
         error: refusal.error.name(),

@@ -84,7 +84,7 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
             }
         }
         partition.committed = outcome::committed(world, &reader.ledger, id);
-        partition.refused = outcome::latest_refusal(world, &reader.names, id);
+        partition.refused = outcome::latest_refusal(world, &reader.names, id, &partition.replicas);
         let lost = lost_records(&lost, id);
         let view =
             |(record, offset, _): &LostRecord| LostRecordView { name: reader.names.of(*record), offset: offset.0 };

@@ -44,6 +44,16 @@ fn a_refused_record_stays_between_its_tries_and_goes_once_it_is_appended() {
 }
 
 #[test]
+fn a_refusal_for_not_leading_goes_once_that_broker_leads() {
+    let refused = "settle\nrequest produce b2 orders-0 value=a acks=1\nrun until answer error=NOT_LEADER_OR_FOLLOWER\n";
+    let refusal = after(refused).partitions[0].refused.clone().unwrap();
+    assert_eq!((refusal.broker, refusal.error), (2, "NOT_LEADER_OR_FOLLOWER"));
+
+    let board = after(&format!("{refused}stop b1\nrun until b2.orders-0 role=leader"));
+    assert_eq!(board.partitions[0].refused, None);
+}
+
+#[test]
 fn a_draw_line_holds_until_the_next() {
     let story = "begin\nsay all \"All.\"\nrun 1s\nsay log \"A log.\"\ndraw log\nrun 1s\nsay same \"A log.\"\nrun 1s\n\
                  draw followers Offsets\nsay copies \"Copies.\"\nrun 1s";
