@@ -88,6 +88,10 @@ pub struct Runner {
     pub captions: Vec<Caption>,
     /// The playback speed that each `pace` line sets, and from where it applies.
     pub paces: Vec<(Mark, Pace)>,
+    /// The layers that each `draw` line names, and from where they apply.
+    pub layers: Vec<(Mark, Vec<String>)>,
+    /// The indices of the `split` lines in `executed`. Every board with a fault of the network reads them.
+    pub splits: Vec<usize>,
     pub questions: Vec<Question>,
     /// The player's progress, if the story is a challenge.
     pub attempt: Option<Attempt>,
@@ -115,6 +119,8 @@ impl Runner {
             executed: Vec::new(),
             captions: Vec::new(),
             paces: Vec::new(),
+            layers: Vec::new(),
+            splits: Vec::new(),
             questions: Vec::new(),
             attempt: None,
             begin: None,
@@ -168,6 +174,9 @@ impl Runner {
     pub(crate) fn resume(&mut self, pause_at: u64) -> Result<bool, StoryError> {
         self.run_tasks(pause_at, self.current.as_ref().map_or(SourceLocation::START, |current| current.line.at))?;
         if let Some(current) = self.current.take_if(|_| self.tasks.is_empty()) {
+            if matches!(current.line.command, Command::Split(_)) {
+                self.splits.push(self.executed.len());
+            }
             self.executed.push(ExecutedLine { to: self.mark(), ..current });
         }
         Ok(self.tasks.is_empty())

@@ -71,10 +71,7 @@ impl Session {
 
     /// The layers that the latest `draw` line up to this position names. `None` if there is no such line.
     pub fn layers_at(&self, position: Position) -> Option<&[String]> {
-        self.runner.executed.iter().rev().find_map(|executed| match &executed.line.command {
-            Command::Draw(layers) if executed.from.position <= position => Some(&layers[..]),
-            _ => None,
-        })
+        self.runner.layers.iter().rfind(|(from, _)| from.position <= position).map(|(_, layers)| &layers[..])
     }
 
     pub fn questions(&self) -> &[Question] {
@@ -101,6 +98,19 @@ impl Session {
     /// Lines that did something to the cluster, in order.
     pub fn acts(&self) -> impl Iterator<Item = &ExecutedLine> {
         self.runner.executed.iter().filter(|executed| executed.line.group.acts())
+    }
+
+    /// The act that begins at a position.
+    pub fn act_from(&self, position: Position) -> Option<&ExecutedLine> {
+        let executed = self.executed();
+        let first = executed.partition_point(|executed| executed.from.position < position);
+        let mut beginning_here = executed[first..].iter().take_while(|executed| executed.from.position == position);
+        beginning_here.find(|executed| executed.line.group.acts())
+    }
+
+    /// The `split` lines that were carried out, in order.
+    pub fn splits(&self) -> impl Iterator<Item = &ExecutedLine> {
+        self.runner.splits.iter().map(|index| &self.runner.executed[*index])
     }
 
     /// The lines that were carried out, in order: first the story's, then the user's.
@@ -247,6 +257,8 @@ impl Session {
         runner.cut_captions_at(position);
         runner.cut_lesson_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);
+        runner.layers.retain(|(at, _)| at.position <= position);
+        runner.splits.retain(|index| *index < runner.executed.len());
         self.declared = declarations_of(&self.runner.executed);
         let declared = &self.declared;
         self.runner.context.labels.retain(|name, _| declared.labels.contains(name));

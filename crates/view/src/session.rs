@@ -332,8 +332,7 @@ impl SessionView {
         if self.session.history().act_at(before) == Act::Due {
             return None;
         }
-        let mut acts = self.session.acts();
-        let act = acts.find(|act| act.from.position == before)?;
+        let act = self.session.act_from(before)?;
         let given = match &act.line.command {
             Command::Produce(produce) => Some(ProduceInput {
                 producer: produce.from.name.clone(),

@@ -86,8 +86,10 @@ impl Runner {
                 }
                 Ok(())
             }
-            // The view reads it from the executed lines.
-            Command::Draw(_) => Ok(()),
+            Command::Draw(layers) => {
+                self.layers.push((self.mark(), layers.clone()));
+                Ok(())
+            }
             Command::Pace(pace) => {
                 self.paces.push((self.mark(), *pace));
                 Ok(())

@@ -86,7 +86,7 @@ pub fn add_splits(board: &mut Board, session: &Session) {
     if board.links.is_empty() {
         return;
     }
-    for executed in session.acts().filter(|executed| executed.from.position < board.position) {
+    for executed in session.splits().filter(|executed| executed.from.position < board.position) {
         let Command::Split(names) = &executed.line.command else { continue };
         let sides = names.each_ref().map(|side| act::resolve(side, executed, session.history()));
         if is_split(board, &sides)
