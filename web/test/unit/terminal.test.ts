@@ -9,7 +9,7 @@ import { engine, openTerminal } from '../fixtures/terminal';
 
 const STORY =
   'cluster brokers=4\ntopic orders assignment=1,2,3 min.insync.replicas=2\ntopic payments assignment=2,3/3,1\nbegin';
-const READ_ALL_ORDERS = 'kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null';
+const READ_ALL_ORDERS = 'kafka-console-consumer --topic orders --from-beginning --timeout-ms 4000 2>/dev/null';
 const open = () => openTerminal(STORY);
 
 it('applies pasted commands to the run, and replaying the recorded actions gives the same state', () => {
