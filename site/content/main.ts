@@ -54,9 +54,8 @@ function firstPictureOfFreePlay(): Step {
   });
 }
 
-/** `kafka` and `client` are choices of the model, and librdkafka's settings are not Kafka's. They get no page. */
-const isKafkaSetting = ({ name, client }: ConfigListing) =>
-  name !== 'kafka' && name !== 'client' && client !== 'librdkafka';
+/** `kafka` and `client` are choices of the model. They get no page. */
+const isKafkaSetting = ({ name }: ConfigListing) => name !== 'kafka' && name !== 'client';
 
 async function writeContent(folder: string): Promise<void> {
   const languages = await loadLanguages();

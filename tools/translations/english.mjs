@@ -88,7 +88,9 @@ export async function engine() {
     ),
     ...texts(
       'settings',
-      [...built.configs(), ...offered.flatMap(({ settings }) => settings)].map(({ meaning }) => meaning),
+      [...built.configs(), ...built.configs('librdkafka'), ...offered.flatMap(({ settings }) => settings)].map(
+        ({ meaning }) => meaning,
+      ),
     ),
   ];
 }

@@ -26,6 +26,7 @@ mod sweep;
 // Linking this crate installs its allocator.
 use allocator as _;
 pub use opening::{open, start_opening};
+use replication::base::librdkafka::ClientLibrary;
 use replication::base::time::Micros;
 use serde::Serialize;
 use simulation::workload::{Workload, WorkloadConfig, fast_forward};
@@ -72,11 +73,12 @@ pub fn event_rules() -> JsValue {
     to_js(&view::event::rule::event_rules())
 }
 
-/// Every setting of the model.
+/// Every setting of the model. Those of a producer are Java's, unless `client` is `librdkafka`.
 #[wasm_bindgen(unchecked_return_type = "view.ConfigListing[]")]
 #[must_use]
-pub fn configs() -> JsValue {
-    to_js(&view::story::config::configs())
+pub fn configs(client: Option<String>) -> JsValue {
+    let client = client.as_deref().and_then(ClientLibrary::named).unwrap_or(ClientLibrary::Java);
+    to_js(&view::story::config::configs(client))
 }
 
 /// The settings of Kafka that the model lacks, or has by another name.

@@ -14,11 +14,10 @@ export function ownersIn(views: readonly ConfigView[], scope: ConfigScope): stri
   return scope === 'broker' && names.length > 0 ? [CLUSTER, ...names] : names;
 }
 
-/** Leaves out the settings of the client that a producer does not use. */
-export function settingsOf(views: readonly ConfigView[], settings: readonly ConfigListing[], owner?: string) {
+/** The client library of a producer, which decides what settings it has. */
+export function clientOf(views: readonly ConfigView[], owner: string | undefined): string {
   const producer = views.find((view) => view.scope === 'producer' && view.of === owner);
-  const ownClient = producer?.values.find(({ name }) => name === 'client')?.value ?? 'java';
-  return settings.filter(({ client }) => client === undefined || client === ownClient);
+  return producer?.values.find(({ name }) => name === 'client')?.value ?? 'java';
 }
 
 /** The explicit value for each process or topic that `owner` stands for; undefined where there is none. */

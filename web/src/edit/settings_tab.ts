@@ -16,7 +16,7 @@ import { appliedNote, defaultLabel, ownerName, rangeLabel } from '../text/edit';
 import { settingWords as words } from '../text/labels/setting';
 import { setLanguage } from '../text/language';
 import { matchesQuery, searchField } from './search';
-import { effectiveValues, isSetExplicitly, ownersIn, settingsOf, setupLineOwner } from './setting_values';
+import { clientOf, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
@@ -87,7 +87,7 @@ export function createSettingsTab(
 
   function template(): TemplateResult {
     const configs = store.read((run, { shownRun }) => shownRun && run.session.configsAt(shownRun.position)) ?? [];
-    const listings = settingsOf(configs, store.engine.configs(), shownOwner('producer', configs));
+    const listings = store.engine.configs(clientOf(configs, shownOwner('producer', configs)));
     const inScope = listings.filter(({ scope }) => view.scope === 'all' || view.scope === scope);
     const others = view.query.trim() === '' ? [] : store.engine.otherConfigs();
     const otherMatches = others.filter(({ name }) => matchesQuery(view.query, name));
@@ -124,7 +124,7 @@ export function createSettingsTab(
     const chooseOwner = (chosen: string) => update({ owners: { ...view.owners, [scope]: chosen } });
     const folded = view.query === '' ? settings.filter(({ name }) => !(`${scope} ${name}` in COMMON_SETTINGS)) : [];
     const formFor = (setting: ConfigListing) => {
-      const key = `${scope} ${owner} ${setting.name} ${setting.client}`;
+      const key = `${scope} ${owner} ${setting.name} ${clientOf(configs, owner)}`;
       rows[key] ??= { setting, owner, unappliedInput: null, failure: null };
       return settingForm(rows[key], configs);
     };

@@ -1423,11 +1423,7 @@ default: string, meaning: string,
 /**
  * It can be changed at run time. Otherwise a process reads it only when it starts.
  */
-dynamic: boolean, 
-/**
- * The client whose producers have the setting with this name, default and bounds. Absent for any other setting.
- */
-client?: string, };
+dynamic: boolean, };
 
 export type OtherConfig = { name: string, 
 /**

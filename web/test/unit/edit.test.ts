@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { matchesQuery } from '../../src/edit/search';
-import { effectiveValues, isSetExplicitly, ownersIn, settingsOf, setupLineOwner } from '../../src/edit/setting_values';
+import { clientOf, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from '../../src/edit/setting_values';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { rangeLabel } from '../../src/text/edit';
 
@@ -43,13 +43,10 @@ const minIsr = setting('topic', 'min.insync.replicas', '1');
 const lag = setting('broker', 'replica.lag.time.max.ms', '30000');
 const rack = setting('broker', 'broker.rack', '', { kind: 'text' });
 
-describe('the settings of a producer', () => {
-  it('are those of its client', () => {
+describe('the client of a producer', () => {
+  it('is Java’s unless it is set', () => {
     const views = [explicitValues('producer', 'a'), explicitValues('producer', 'b', { client: 'librdkafka' })];
-    const java = setting('producer', 'delivery.timeout.ms', '120000', { client: 'java' });
-    const librdkafka = setting('producer', 'message.timeout.ms', '300000', { client: 'librdkafka' });
-    expect(settingsOf(views, [lag, java, librdkafka], 'a')).toEqual([lag, java]);
-    expect(settingsOf(views, [lag, java, librdkafka], 'b')).toEqual([lag, librdkafka]);
+    expect(['a', 'b', undefined].map((owner) => clientOf(views, owner))).toEqual(['java', 'librdkafka', 'java']);
   });
 });
 

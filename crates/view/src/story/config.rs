@@ -58,10 +58,6 @@ pub struct ConfigListing {
     pub meaning: &'static str,
     /// It can be changed at run time. Otherwise a process reads it only when it starts.
     pub dynamic: bool,
-    /// The client whose producers have the setting with this name, default and bounds. Absent for any other setting.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, ts(optional))]
-    pub client: Option<&'static str>,
 }
 
 /// A setting of Kafka that the model does not have by this name.
@@ -104,8 +100,8 @@ pub struct ConfigValueView {
     pub value: String,
 }
 
-/// Every setting, topics first, then by the order of the registries.
-pub fn configs() -> Vec<ConfigListing> {
+/// Every setting, topics first, then by the order of the registries. A producer's are those of `client`.
+pub fn configs(client: ClientLibrary) -> Vec<ConfigListing> {
     let of =
         |scope: ConfigScope, settings: &'static [Setting]| settings.iter().map(move |setting| listing(scope, setting));
     let mut all = Vec::new();
@@ -113,11 +109,10 @@ pub fn configs() -> Vec<ConfigListing> {
     all.extend(of(ConfigScope::Broker, BrokerConfig::SETTINGS));
     all.extend(of(ConfigScope::Controller, ControllerConfig::SETTINGS));
     all.extend(of(ConfigScope::Producer, ProducerConfig::SETTINGS).filter(|listing| listing.name == CLIENT_SETTING));
-    let client = Some(ClientLibrary::Java.name());
-    all.extend(
-        of(ConfigScope::Producer, ProducerConfig::JAVA_SETTINGS).map(|listing| ConfigListing { client, ..listing }),
-    );
-    all.extend(ProducerConfig::SETTINGS.iter().filter_map(librdkafka_listing));
+    match client {
+        ClientLibrary::Java => all.extend(of(ConfigScope::Producer, ProducerConfig::JAVA_SETTINGS)),
+        ClientLibrary::Librdkafka => all.extend(ProducerConfig::SETTINGS.iter().filter_map(librdkafka_listing)),
+    }
     all.extend(of(ConfigScope::Consumer, ConsumerConfig::SETTINGS));
     all
 }
@@ -141,7 +136,6 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         meaning: setting.meaning,
         // The page changes only a topic's settings through the controller. `config broker` takes a few of the others.
         dynamic: scope == ConfigScope::Topic,
-        client: None,
     }
 }
 
@@ -159,7 +153,6 @@ fn librdkafka_listing(setting: &Setting) -> Option<ConfigListing> {
             "socket.connection.setup.timeout.ms" => "How long opening a connection may take.",
             _ => setting.meaning,
         },
-        client: Some(ClientLibrary::Librdkafka.name()),
         ..java
     })
 }
@@ -271,7 +264,7 @@ mod tests {
 
     #[test]
     fn settings_have_kafkas_defaults_bounds_and_units() {
-        let all = configs();
+        let all = configs(ClientLibrary::Java);
         for (scope, name, default, least, most, unit) in KAFKA {
             let listing = all.iter().find(|listing| listing.scope == *scope && listing.name == *name);
             let listing = listing.unwrap_or_else(|| panic!("{name} is missing"));
@@ -283,20 +276,31 @@ mod tests {
     /// Source: CONFIGURATION.md of librdkafka.
     #[test]
     fn librdkafka_has_listings_of_its_own() {
-        let all = configs();
-        let of = |client: &str, name: &str| {
-            let listing = all.iter().find(|listing| listing.client == Some(client) && listing.name == name)?;
+        use ClientLibrary::{Java, Librdkafka};
+        let of = |client, name: &str| {
+            let listing = configs(client).into_iter().find(|listing| listing.name == name)?;
             Some(format!("{} {}..{}", listing.default, listing.least, listing.most))
         };
-        assert_eq!(of("librdkafka", "enable.idempotence").unwrap(), "false ..");
-        assert_eq!(of("librdkafka", "message.timeout.ms").unwrap(), "300000 0..");
-        assert_eq!(of("librdkafka", "message.max.bytes").unwrap(), "1000000 1000..1000000000");
-        assert_eq!([of("librdkafka", "max.block.ms"), of("java", "partitioner")], [None, None]);
+        assert_eq!(of(Librdkafka, "enable.idempotence").unwrap(), "false ..");
+        assert_eq!(of(Librdkafka, "message.timeout.ms").unwrap(), "300000 0..");
+        assert_eq!(of(Librdkafka, "message.max.bytes").unwrap(), "1000000 1000..1000000000");
+        assert_eq!([of(Librdkafka, "max.block.ms"), of(Java, "partitioner")], [None, None]);
+    }
+
+    #[test]
+    fn no_setting_is_listed_twice() {
+        for client in ClientLibrary::ALL {
+            let all = configs(client);
+            for listing in &all {
+                let same = all.iter().filter(|other| (other.scope, other.name) == (listing.scope, listing.name));
+                assert_eq!(same.count(), 1, "{}", listing.name);
+            }
+        }
     }
 
     #[test]
     fn every_setting_says_what_it_means_and_its_choices() {
-        for listing in configs() {
+        for listing in ClientLibrary::ALL.into_iter().flat_map(configs) {
             assert!(listing.meaning.ends_with('.'), "{}", listing.name);
             let choices = listing.choices.len();
             assert_eq!(choices > 0, listing.kind == ConfigKind::Choice, "{}", listing.name);
