@@ -38,7 +38,7 @@ export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigatio
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}
       data-outcome=${play.outcome ?? nothing}>
-      <div class="play">
+      <div class="turn">
         ${goalList(play, verdict)} ${moveButtons(play, verdict)} ${timeControls(play, shownRun)}
         ${outcomeView(play, verdict, shownRun)}
       </div>

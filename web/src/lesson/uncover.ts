@@ -4,7 +4,7 @@ const GAP_PX = 4;
 
 /** Scrolls until the controls cover no broker's row, but not so far that the first row leaves the screen. */
 export function uncoverBrokers(root: ShadowRoot): void {
-  const controls = root.querySelector('.lesson .play');
+  const controls = root.querySelector('.lesson .turn');
   const rows = [...root.querySelectorAll('.st-row')].map((row) => row.getBoundingClientRect());
   if (controls === null || rows.length === 0 || getComputedStyle(controls).position !== 'sticky') return;
   const covered = Math.max(...rows.map(({ bottom }) => bottom)) + GAP_PX - controls.getBoundingClientRect().top;

@@ -172,7 +172,7 @@ test('on a phone a long reason covers no broker', () =>
     await playUntil(page, page.locator('.reason'));
     const first = await page.locator('.st-row').first().boundingBox();
     const last = await page.locator('.st-row').last().boundingBox();
-    const controls = await page.locator('.lesson .play').boundingBox();
+    const controls = await page.locator('.lesson .turn').boundingBox();
     assert.ok(first && last && controls && first.y >= 0 && last.y + last.height <= controls.y);
   }));
 
