@@ -22,7 +22,10 @@ const BARE_KEY = /^(produce \S+ )([^\s=]+)(?=\s|$)/;
 /** "A" as the English article or the Spanish preposition, not as a record. */
 const ARTICLE = /(?<=^|[.:] )A (?!(?:and|is|was|y|es|está) )[a-z\d]/y;
 
-/** A to Z, then AA, AB and so on, as in crates/view/src/ledger/record_name.rs. @param {number} number */
+/**
+ * A to Z, then AA, AB and so on, as in crates/view/src/ledger/record_name.rs.
+ * @type {(number: number) => string}
+ */
 const letterOf = (number) =>
   (number < 26 ? '' : letterOf(Math.floor(number / 26) - 1)) + String.fromCharCode(65 + (number % 26));
 

@@ -7,14 +7,27 @@ import { castsOfShippedStories, course } from '../../../tools/course.mjs';
 import { entriesWithCast } from '../../../tools/translations/cast.mjs';
 import { course as courseTexts, stories as storyTexts } from '../../../tools/translations/english.mjs';
 import { entriesOf, languages, readJson } from '../../../tools/translations/languages.mjs';
-import { emptyViewport, startEngine } from './shipped.mjs';
+import { startEngine } from './shipped.mjs';
 
-/** @import { Board } from '../../src/engine/view' */
+/** @import { Board, Viewport } from '../../src/engine/view' */
 
 const engine = startEngine();
 const casts = castsOfShippedStories();
 const levels = course().flatMap(({ levels }) => levels);
-const viewport = { ...emptyViewport, paginationThreshold: 100, records: 50 };
+/** @type {Viewport} */
+const viewport = {
+  openPartitions: [],
+  records: 50,
+  paginationThreshold: 100,
+  pageStart: 0,
+  pageSize: 0,
+  expandedTopics: [],
+  nameFilter: '',
+  unhealthyOnly: false,
+  routineMessages: false,
+  maxFields: 0,
+  selectedMessage: null,
+};
 
 /** `admin` sends raw requests, and `producer-acks-all` is the engine's name for the producer with another acks. */
 const CAST = {
@@ -35,9 +48,9 @@ function boardsOf(text) {
   const solution = session.challenge()?.solution;
   if (solution) session.act(session.timeline(0).end.position, solution);
   const { captions, end } = session.timeline(0);
-  const open = session.board(end.position, viewport).partitions.map(({ name }) => name);
+  const openPartitions = session.board(end.position, viewport).partitions.map(({ name }) => name);
   const boards = [...captions.map((caption) => caption.stop ?? caption), end].map(({ position }) =>
-    session.board(position, { ...viewport, open }),
+    session.board(position, { ...viewport, openPartitions }),
   );
   session.free();
   return boards;
