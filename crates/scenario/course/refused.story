@@ -19,4 +19,4 @@ hint "Before it appends, the leader compares the size of the ISR with min.insync
 hint "Two in sync are still enough. Make the ISR smaller or the minimum larger, let that take effect, and then send."
 solution "stop b2; stop b3; run 5s; produce orders value=new; run 1s"
 trap "stop b2; run 5s; produce orders value=new"
-closing "The leader refuses before it writes anything, so a retry is safe. With min.insync.replicas=3, one broker away is enough to stop all writes with acks=all. Those with acks=0 or acks=1 are still taken."
+closing "The leader refuses before it writes anything, so a retry is safe. Too few in sync stop all writes with acks=all. Those with acks=0 or acks=1 are still taken."

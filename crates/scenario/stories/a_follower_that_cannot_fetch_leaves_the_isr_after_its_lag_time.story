@@ -32,7 +32,7 @@ run until b1.orders.placed-0 isr=1,2 max=60s    # 30 to 45 s: lag limit 30 s, ch
 # It was last caught up when its parked fetch came in, up to 0.5 s before the cut.
 expect time since=cut at=29.5s..45s
 reveal
-say out "Broker 3 is out of the ISR. The high watermark moves." "k1 is committed without broker 3. A leader needs the controller's consent to drop a follower. The leader epoch stays 0, because the leader stays."
+say out "Broker 3 is out of the ISR. The high watermark moves." "k1 is committed without broker 3. A leader needs the controller's consent to drop a follower."
 focus orders.placed-0@1
 show for 10ms
 expect orders.placed-0 hw=2 isr=1,2 leader=1 epoch=0 partition-epoch=1 elr=

@@ -13,7 +13,7 @@ settle
 run 700ms
 expect orders.placed-0 leo=3 hw=3
 begin
-say start "Three producers: acks=0, acks=1 and acks=all." "Each will send one record to the same leader. They differ only in what they wait for."
+say start "Three producers: acks=0, acks=1 and acks=all." "Each has sent one record to the same leader, and will send another. They differ only in what they wait for."
 focus orders.placed-0
 ask disks "When the record with acks=all is acknowledged, which brokers have forced it to disk?"
 answer wrong "All three" "b1.orders.placed-0 flushed=6 and b2.orders.placed-0 flushed=6 and b3.orders.placed-0 flushed=6" "That takes flush.messages=1, which is not the default." replace="assignment=1,2,3" with="assignment=1,2,3 flush.messages=1"
@@ -50,7 +50,7 @@ run until every-replica acknowledged=2
 expect time since=all at=5.9ms..6.8ms
 expect b1.orders.placed-0 leo=6 hw=6
 reveal
-say end "k2 is acknowledged, and no broker has flushed it." "acks=all waits for copies, not for disks. That costs one more round trip than acks=1, and a slow follower makes it longer."
+say end "k2 is acknowledged, and no broker has flushed it." "To flush is to force to disk. acks=all waits for copies, not for disks. That costs one more round trip than acks=1, and a slow follower makes it longer."
 focus orders.placed-0@5 every-replica disks
 expect b1.orders.placed-0 flushed=0
 expect b2.orders.placed-0 flushed=0 leo=6

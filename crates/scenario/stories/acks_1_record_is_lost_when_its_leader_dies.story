@@ -43,7 +43,7 @@ answer wrong "The producer sends it again" "orders.placed-0 contains=m1 and orde
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "It has every committed record. m1 was not committed, and is not in its log."
+say elected "Broker 2 leads, in epoch 1." "It has every committed record. m1 was not committed, and is not in its log: the red mark only shows where it is missing."
 focus orders.placed-0
 show for 5ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=

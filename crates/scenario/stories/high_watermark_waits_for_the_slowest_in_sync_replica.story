@@ -20,7 +20,7 @@ produce orders.placed k1 from=order-service
 run until b1.orders.placed-0 leo=2
 label appended
 run until b2.orders.placed-0 leader-knows=2
-say two-have-it "Two replicas have k1, and it is not committed." "min.insync.replicas is 2, but that only says when a write is refused. acks=all waits for every member of the ISR, and broker 3 is one."
+say two-have-it "Two replicas have k1, and it is not committed." "min.insync.replicas is 2, but that is only the least size of the ISR. acks=all waits for every member of the ISR, and broker 3 is one."
 focus orders.placed-0@1
 show for 90ms
 expect time since=appended at=0.45ms..0.9ms

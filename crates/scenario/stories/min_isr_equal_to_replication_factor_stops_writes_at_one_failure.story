@@ -17,18 +17,18 @@ answer wrong "It finds no leader: the partition is offline" "orders.placed-0 lea
 run 20ms
 stop b3
 run until b3 state=down max=20s
-say stopped "Two of three are in sync: too few." "Broker 3 stays eligible to lead, because nothing can be committed without it."
+say stopped "Two of three are in sync: too few." "With too few in sync, nothing more is committed. So broker 3 keeps every committed record, and may still lead when it is back (ELR)."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=3
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
 reveal
-say refused "Record A with acks=all is refused, before anything is written." "The ISR has two members and needs three, so the leader answers NOT_ENOUGH_REPLICAS."
+say refused "Record A with acks=all is refused, before anything is written." "The tool admin sent it, and does not retry. The ISR has two members and needs three, so the leader answers NOT_ENOUGH_REPLICAS."
 focus orders.placed-0 isr
 expect all base-offset=-1
 expect orders.placed-0 leo=1
 request produce b1 orders.placed-0 value=x1 acks=1 as=one
 run until one error=NONE
-say acks-1 "B is acknowledged, but not committed." "B was sent with acks=1, and two brokers have it. But min.insync.replicas holds the high watermark at 1, and consumers can read only below it."
+say acks-1 "B is acknowledged, but not committed." "B was sent with acks=1, and the whole ISR has it. But below min.insync.replicas that is not enough: the high watermark stays at 1, and nobody can read B."
 focus orders.placed-0@1 high-watermark
 show for 10ms
 expect one base-offset=1

@@ -11,7 +11,7 @@ produce orders.placed k1 acks=1
 run until b1.orders.placed-0 isr=1 max=60s
 run 1s
 begin
-say start "The ISR is down to the leader." "Both followers are cut off, and a leader drops those that lag for over 30 s. min.insync.replicas is 2, and the ISR has 1 member."
+say start "The ISR is down to the leader." "min.insync.replicas is 2, but both followers are cut off and were dropped. They lack nothing that is committed, so they may still lead (ELR)."
 focus orders.placed-0
 ask refused "k2 is about to be sent with acks=all. What happens to it?"
 answer right "It is refused, and not written" "careful error=NOT_ENOUGH_REPLICAS and b1.orders.placed-0 leo=2" "The leader compares its ISR with min.insync.replicas before it appends."
@@ -33,7 +33,7 @@ expect b1.orders.placed-0 leo=2
 run 20ms
 produce orders.placed k3 acks=1
 run until producer acknowledged=2
-say accepted "k3 with acks=1 is acknowledged, but not committed." "Only acks=all is refused, like k2 and admin's A. But with too few in sync the high watermark stays at 1, and consumers can read only below it."
+say accepted "k3 with acks=1 is acknowledged, but not committed." "Only acks=all is refused, like k2 and A, which the tool admin sent. With too few in sync the high watermark stays at 1, and consumers read only below it."
 focus orders.placed-0@2 producer
 expect b1.orders.placed-0 leo=3 hw=1
 run 20ms

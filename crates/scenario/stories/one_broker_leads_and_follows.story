@@ -6,7 +6,7 @@ producer order-service
 settle
 run 700ms
 begin
-say start "Three partitions, three leaders." "Each broker leads one partition and follows two. A leader leads a partition, never the cluster; the controller leads none of them."
+say start "Three partitions, three leaders." "Each broker leads one partition and follows two. Nobody leads the whole cluster. Each partition has its own high watermark, HW for short."
 focus orders.placed
 expect b1.orders.placed-0 role=leader
 expect b1.orders.placed-1 role=follower

@@ -85,7 +85,7 @@ expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "Kafka's rule is to pick the first live in-sync replica of an assignment. Broker 2 needs no new data: every committed record is in its log."
+say elected "Broker 2 leads, in epoch 1." "Each election begins a new epoch. Kafka picks the first live in-sync broker of the partition's list. Broker 2 has every committed record in its log."
 show for 5ms
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -110,13 +110,13 @@ say return "The old leader comes back as a follower." "It learns of epoch 1 and 
 focus orders.placed-0 b1
 expect b1.orders.placed-0 epoch=1 leo=45 epochs=0@0
 run until b1.orders.placed-0 leo=46
-say caught-up "Broker 1 has ord-1045, the record it missed." "Nothing had to be cut: what it had was committed before it crashed."
+say caught-up "Broker 1 has ord-1045, the record it missed." "It keeps all that it had before, because that was committed before it crashed."
 focus orders.placed-0@45
 expect b1.orders.placed-0 leo=46 epochs=0@0,1@45
 run until orders.placed-0 isr=1,2,3 max=5s
 run until orders.placed-1 isr=1,2,3 max=5s
 settle
-say rejoined "Three in sync. The leader is still broker 2." "Broker 1 is marked as the preferred leader, as the first replica of any assignment is. Coming back does not make it lead."
+say rejoined "Three in sync. The leader is still broker 2." "Broker 1 is the preferred leader, because it is first in the partition's list. Coming back does not make it lead."
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=46 hw=46
 describe orders.placed
@@ -136,7 +136,7 @@ expect b3.orders.placed-0 leo=46 hw=46
 expect order-service acknowledged=46 failed=0
 describe orders.placed
 run 100ms
-say end "One leader, three copies, and 46 records as they were sent." "After one crash and two elections, all three logs end with ord-1045. No order is lost, and the consumer has read none twice."
+say end "One leader, three copies, and 46 records as they were sent." "After one crash and two elections, all three logs end with ord-1045. No record is lost, and the consumer has read none twice."
 ---
    0.000000    -- Three copies, one leader.
    0.020000    -- Two fetches are already waiting.
