@@ -124,7 +124,10 @@ narration-follower-obstacle = { $obstacle ->
    *[late] The leader waits for broker { $broker }, which is late.
 } A follower that has not caught up for { DURATION($limit) } (replica.lag.time.max.ms) is taken out of the ISR.
 narration-not-at-leader = The leader that the controller has named does not have it.
-narration-safe = Record { $name } is safe.
+narration-safe = { $alone ->
+    [true] Record { $name } is committed, but only one broker has it.
+   *[false] Record { $name } is safe.
+}
 narration-safe-why = { $everywhere ->
     [true] Every copy in sync has it, so the high watermark has moved past it and consumers may read it.
    *[false] The high watermark has moved past it, so consumers may read it.

@@ -169,8 +169,11 @@ narration-follower-obstacle = { $obstacle ->
 } Un seguidor que lleva { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms) sale del ISR.
 # en: 4d541eb3
 narration-not-at-leader = El líder que nombró el controlador no lo tiene.
-# en: a368d3bb
-narration-safe = El registro { $name } está a salvo.
+# en: c0f307c7
+narration-safe = { $alone ->
+    [true] El registro { $name } está confirmado, pero solo lo tiene un broker.
+   *[false] El registro { $name } está a salvo.
+}
 # en: 0110f38e
 narration-safe-why = { $everywhere ->
     [true] Todas las copias sincronizadas lo tienen, así que el high watermark lo pasó y los consumidores pueden leerlo.

@@ -278,7 +278,8 @@ fn of_fate(
         }
         (Fate::Committed, _, Some(partition)) => {
             let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
-            caption_of(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
+            let headline = message!("narration-safe", name, alone = record.holders.len() == 1);
+            caption_of(headline, message!("narration-safe-why", everywhere), &[HighWatermark])
         }
         (_, Some(ProducerResult::Failed(error)), _) if error.is_timeout() => {
             caption_of(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])

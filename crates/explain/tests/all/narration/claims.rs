@@ -486,7 +486,10 @@ impl Checker<'_> {
                 let (row, start) =
                     (self.row()?, self.world.truth.partitions.get(&self.partition()?.0)?.deleted_below.0);
                 let has_expired = row.committed_at.is_some() && row.places.iter().any(|place| place.offset < start);
-                (has_expired || is_committed()?) && is_named()?
+                let is_alone = word(message, "alone").map(|alone| alone == "true");
+                let counts_copies =
+                    is_alone.is_none_or(|is_alone| is_alone == holders().is_some_and(|it| it.len() == 1));
+                (has_expired || is_committed()?) && is_named()? && counts_copies
             }
             "safe-why" => {
                 word(message, "everywhere")? == "false"

@@ -171,6 +171,14 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 }
 
 #[test]
+fn a_committed_record_with_one_copy_is_not_called_safe() {
+    let mut user = User::new();
+    user.acts("config topic orders min.insync.replicas=1", 1).acts("stop b2 b3", 10);
+    user.acts("produce orders value=v from=producer", 3);
+    user.assert_last_caption("Record D is committed, but only one broker has it.");
+}
+
+#[test]
 fn playback_pauses_for_a_suggestion_only_until_a_record_has_been_lost() {
     let mut user = User::new();
     assert!(!User::new().acts("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
