@@ -14,7 +14,7 @@ run until consumer received=2
 run 10s
 
 begin
-challenge "Make a record vanish that the consumer has read." "Broker 3 is down, and has missed record B. An unclean election lets any live replica lead a partition that has no leader. While one is named, it does nothing." shortest=true
+challenge "Make a record vanish that the consumer has read." "Broker 3 is down, and has missed record B. An unclean election lets any live replica lead. It does nothing while the controller still names a leader." shortest=true
 move "crash b1" "Crash broker 1" limit=1
 move "crash b2" "Crash broker 2" limit=1
 move "isolate b3" "Isolate broker 3" limit=1

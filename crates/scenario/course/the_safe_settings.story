@@ -26,4 +26,4 @@ hint "That memory belongs to the operating system. It survives the crash of a pr
 solution "power-loss b1; power-loss b2; power-loss b3; run 1s"
 trap "crash b1 b2 b3"
 trap "power-loss b1; power-loss b2"
-closing "Kafka counts on copies that do not fail together, so put them in different racks or zones. flush.messages=1 forces each record to disk, and makes writes slower."
+closing "A crashed process leaves the operating system's memory intact; a power cut does not. Kafka counts on copies that do not fail together, so put them in different racks or zones. flush.messages=1 forces each record to disk, and makes writes slower."

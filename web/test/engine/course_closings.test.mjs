@@ -87,6 +87,7 @@ const claims = {
     ],
   ],
   the_safe_settings: [
+    ['memory intact', 'crash b1 b2 b3; run 15s; start b1 b2 b3; run 60s; expect orders-0 log=first,old'],
     ['do not fail together', 'power-loss b1 b2 b3; run 1s; expect producer lost=1'],
     ['forces each record to disk', 'power-loss b1 b2 b3; run 1s; expect producer lost=0', ['=1000000', '=1']],
   ],
