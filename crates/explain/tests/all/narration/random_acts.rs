@@ -38,7 +38,7 @@ const FUZZER_STORY_MICROS: u64 = 30_000_000;
 const ACTS_PER_FUZZER_STORY: usize = 12;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
-const ONCE_FAILED: [u64; 5] = [340, 475, 956, 990, 1315];
+const ONCE_FAILED: [u64; 6] = [340, 475, 748, 956, 990, 1315];
 
 fn seeds() -> Range<u64> {
     let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..60 };
@@ -364,12 +364,9 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
         Action::Line { line } => line.clone(),
         Action::Send { partition, acks } => {
             let (topic, index) = partition.rsplit_once('-').unwrap();
-            let mut running = before.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
-            let from = running.clone().find(|producer| producer.acks == *acks).or(running.next());
-            format!(
-                "produce {topic} value=v partition={index} acks={acks} {}",
-                from.map_or(String::new(), |it| format!("from={}", it.node))
-            )
+            // The page chooses the producer, and prefers one that is in a transaction.
+            let from = view::action::producer_for(&before, acks).map_or(String::new(), |node| format!("from={node}"));
+            format!("produce {topic} value=v partition={index} acks={acks} {from}")
         }
     };
     if view.act(position, &line).is_err() {
