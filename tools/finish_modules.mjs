@@ -1,6 +1,6 @@
 // @ts-check
-// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, and wasm-opt for the engine. The
-// modules are processed side by side, and each only if its input has changed. The argument is the Cargo profile.
+// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The modules are
+// processed side by side, and each only if its input has changed. The argument is the Cargo profile.
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -14,22 +14,27 @@ const profile = process.argv[2];
 const folder = join(root, 'web/engine');
 
 const WASM_OPT = 'node_modules/binaryen/bin/wasm-opt';
-const withoutNames = ['--remove-name-section', '--remove-producers-section'];
 
-/** Inlining makes equal code differ, which enlarges the packed module by 8 %. */
-const enginePasses = ['--low-memory-unused', '-Oz', '--skip-pass=inlining-optimizing'];
+/**
+ * rustc has optimised the code, and these passes only make it pack better. `-Oz` would take five times as long, for a
+ * packed engine that is 0.3 % smaller.
+ */
+const passes = [
+  // Instances of one generic function become neighbours, and functions that call each other get similar indexes.
+  '--reorder-functions-by-name',
+  '--duplicate-function-elimination',
+  '--remove-unused-module-elements',
+  '--reorder-locals',
+  // These levels add no pass. They let wasm-opt keep values on the stack when it writes the module.
+  '--optimize-level=2',
+  '--shrink-level=2',
+];
 
 const modules = [
-  {
-    name: 'engine',
-    crate: 'bindings',
-    // The page starts a fresh instance of the engine when one has panicked.
-    glue: ['--experimental-reset-state-function'],
-    passes: enginePasses,
-  },
-  // These two load on demand, with gzip. wasm-opt would take half a minute to make them 1 % smaller.
-  { name: 'planner', crate: 'planner_bindings', glue: withoutNames, passes: null },
-  { name: 'loss', crate: 'loss_bindings', glue: withoutNames, passes: null },
+  // The page starts a fresh instance of the engine when one has panicked.
+  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'] },
+  { name: 'planner', crate: 'planner_bindings', glue: [] },
+  { name: 'loss', crate: 'loss_bindings', glue: [] },
 ];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
@@ -58,7 +63,7 @@ function hideRawTypes(name) {
 }
 
 /** @param {typeof modules[number]} module */
-async function finish({ name, crate, glue, passes }) {
+async function finish({ name, crate, glue }) {
   const compiled = join(root, `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`);
   const inputs = [compiled, join(root, 'package-lock.json'), join(root, 'tools/finish_modules.mjs')];
   const hash = inputs.reduce((sum, file) => sum.update(readFileSync(file)), createHash('sha256')).digest('hex');
@@ -69,7 +74,7 @@ async function finish({ name, crate, glue, passes }) {
   const output = ['--out-dir', folder, '--out-name', name];
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
   hideRawTypes(name);
-  if (passes !== null && profile !== 'quick') {
+  if (profile !== 'quick') {
     const file = join(folder, `${name}_bg.wasm`);
     await run(process.execPath, [WASM_OPT, ...passes, ...features, file, '-o', file]);
   }

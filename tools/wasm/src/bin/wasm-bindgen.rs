@@ -21,8 +21,6 @@ fn main() -> Result<()> {
             "--out-dir" => out_dir = Some(value()?),
             "--out-name" => _ = bindgen.out_name(&value()?),
             "--experimental-reset-state-function" => _ = bindgen.reset_state_function(true),
-            "--remove-name-section" => _ = bindgen.remove_name_section(true),
-            "--remove-producers-section" => _ = bindgen.remove_producers_section(true),
             _ if arg.starts_with('-') => bail!("{arg} is not supported; see tools/wasm/src/bin/wasm-bindgen.rs"),
             _ => _ = bindgen.input_path(&arg),
         }
