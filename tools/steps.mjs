@@ -11,6 +11,7 @@ import { root } from './command.mjs';
  * @property {string} lane Steps of one lane run in the order given; lanes run side by side.
  * @property {Record<string, string>} [env] Variables for this step alone.
  * @property {Step[]} [needs] Earlier steps that must have passed.
+ * @property {Step} [after] An earlier step of another lane that must have ended, if it runs at all.
  *
  * @typedef {{ name: string, passed: boolean, seconds: number }} Outcome
  */
@@ -25,10 +26,10 @@ export function runSteps(steps, env) {
   const outcomes = new Map();
   for (const [i, step] of steps.entries()) {
     const before = steps.slice(0, i).findLast(({ lane }) => lane === step.lane);
-    const turn = Promise.all([before, ...(step.needs ?? [])].map((earlier) => outcomes.get(earlier)));
+    const turn = Promise.all([before, step.after, ...(step.needs ?? [])].map((earlier) => outcomes.get(earlier)));
     outcomes.set(
       step,
-      turn.then(([, ...needed]) => {
+      turn.then(([, , ...needed]) => {
         const failed = needed.find((outcome) => outcome?.passed === false);
         return failed === undefined ? runStep(step, { ...env, ...step.env }) : skip(step, failed);
       }),

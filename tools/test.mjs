@@ -60,7 +60,13 @@ const checks = [
   afterBuild('web', 'Web unit tests', 'vitest run --config web/vite.config.mjs'),
   afterBuild('web', 'The installed package', nodeTests('web/test/package')),
   { ...afterBuild('wasm', 'The shipped engine in Node', nodeTests('web/test/engine')), needs: [build, compile] },
-  { ...afterBuild('browser', 'The built page in Chromium', 'node web/test/browser/all.mjs'), lane: 'build' },
+  // These tests can fill every core, so they should end last. Beside them the compiler would get less than one core,
+  // and the Rust tests would then run on a machine that is half idle.
+  {
+    ...afterBuild('browser', 'The built page in Chromium', 'node web/test/browser/all.mjs'),
+    lane: 'build',
+    after: compile,
+  },
 ];
 
 /** @param {string} name @param {string} command @returns {Check} */
