@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { chromedriver, chromium } from './browser.mjs';
 import { must, output, root, run, Stop } from './command.mjs';
 import { once } from './stamp.mjs';
+import { startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const target = 'wasm32-unknown-unknown';
 const read = (file) => readFileSync(join(root, file), 'utf8');
@@ -23,6 +24,8 @@ export function setup({ tests = false } = {}) {
     if (tests) installRustComponents();
     checkWasmBindgenVersions();
     useHugePages();
+    // This uses the core that npm leaves idle. Tests decide later which of the programs they need.
+    if (!tests) startWasmBindgenBuild();
   } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }

@@ -37,12 +37,15 @@ export function buildWasmTools({ tests = testsFollow } = {}) {
   });
 }
 
+let isBuilding = false;
+
 /**
  * Builds wasm-bindgen in the background: it is needed only after the engine is compiled. `buildWasmTools` reports
  * errors.
  */
 export function startWasmBindgenBuild() {
   const { stamp, args } = testsFollow ? allTools : bindgen;
-  if (isUpToDate(allTools.stamp, inputs) || isUpToDate(stamp, inputs)) return;
+  if (isBuilding || isUpToDate(allTools.stamp, inputs) || isUpToDate(stamp, inputs)) return;
+  isBuilding = true;
   spawn('cargo', args, { cwd: root, stdio: 'ignore' }).unref();
 }
