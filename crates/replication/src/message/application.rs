@@ -162,7 +162,7 @@ pub enum LibrdkafkaError {
 
 impl LibrdkafkaError {
     /// Source: rd_kafka_err2name.
-    pub fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             LibrdkafkaError::TimedOut => "_MSG_TIMED_OUT",
             LibrdkafkaError::Transport => "_TRANSPORT",

@@ -8,6 +8,7 @@ use itertools::Itertools;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::ControllerId;
 use replication::base::set::Set;
+use replication::message::application::LibrdkafkaError;
 use std::fmt;
 
 use super::amount::bytes_per_second;
@@ -254,10 +255,10 @@ static PRODUCER: &[FactSpec] = &[
             "TimeoutException",
             "IllegalStateException",
             "TransactionAbortedException",
-            "_MSG_TIMED_OUT",
-            "_TRANSPORT",
-            "_UNKNOWN_PARTITION",
-            "MSG_SIZE_TOO_LARGE",
+            LibrdkafkaError::TimedOut.name(),
+            LibrdkafkaError::Transport.name(),
+            LibrdkafkaError::UnknownPartition.name(),
+            LibrdkafkaError::TooLarge.name(),
         ],
         "name of the last failure, or none",
     ),
