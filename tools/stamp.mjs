@@ -24,6 +24,19 @@ export function isUpToDate(stamp, inputs) {
 }
 
 /**
+ * Takes the hash of the inputs now, and returns a function that writes the stamp. Call that when the work is done.
+ * @param {string} stamp
+ * @param {string[]} inputs
+ */
+export function prepareStamp(stamp, inputs) {
+  const hash = hashOf(inputs);
+  return () => {
+    mkdirSync(dirname(join(root, stamp)), { recursive: true });
+    writeFileSync(join(root, stamp), hash);
+  };
+}
+
+/**
  * Does the work unless it was done with the same inputs.
  * @param {string} stamp
  * @param {string[]} inputs
@@ -31,8 +44,7 @@ export function isUpToDate(stamp, inputs) {
  */
 export function once(stamp, inputs, work) {
   if (isUpToDate(stamp, inputs)) return;
-  const hash = hashOf(inputs);
+  const writeStamp = prepareStamp(stamp, inputs);
   work();
-  mkdirSync(dirname(join(root, stamp)), { recursive: true });
-  writeFileSync(join(root, stamp), hash);
+  writeStamp();
 }
