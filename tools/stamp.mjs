@@ -24,19 +24,6 @@ export function isUpToDate(stamp, inputs) {
 }
 
 /**
- * Takes the hash of the inputs now, and returns a function that writes the stamp. Call that when the work is done.
- * @param {string} stamp
- * @param {string[]} inputs
- */
-export function prepareStamp(stamp, inputs) {
-  const hash = hashOf(inputs);
-  return () => {
-    mkdirSync(dirname(join(root, stamp)), { recursive: true });
-    writeFileSync(join(root, stamp), hash);
-  };
-}
-
-/**
  * Does the work unless it was done with the same inputs.
  * @param {string} stamp
  * @param {string[]} inputs
@@ -44,7 +31,8 @@ export function prepareStamp(stamp, inputs) {
  */
 export function once(stamp, inputs, work) {
   if (isUpToDate(stamp, inputs)) return;
-  const writeStamp = prepareStamp(stamp, inputs);
+  const hash = hashOf(inputs);
   work();
-  writeStamp();
+  mkdirSync(dirname(join(root, stamp)), { recursive: true });
+  writeFileSync(join(root, stamp), hash);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // Builds dist: the playground, and around it the site's pages. Each step of the site keeps its result in target/site,
-// and is skipped if its inputs have not changed. The first two run side by side, and beside Vite.
+// and is skipped if its inputs have not changed. The first two run beside Vite, which mostly uses one core.
 //
 // 1. site/content plays every story in the engine, and draws its stills. It does the same for the essay's figures.
 // 2. With `--previews`, it also draws the pictures for chats.
@@ -9,20 +9,18 @@
 // `HIGHWATER_SITE_URL` is the address at which dist will be published, if that is known.
 
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, linkSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { siteAddress } from '../../site/addresses.mjs';
-import { root, Stop, script } from '../command.mjs';
-import { isUpToDate, prepareStamp } from '../stamp.mjs';
+import { must, root, Stop, script } from '../command.mjs';
+import { once } from '../stamp.mjs';
 import { writeLabelModules } from '../translations/label_modules.mjs';
 import { BUILD_PLAYGROUND, ORIGINAL_PAGES, PLAYGROUND_PAGES } from './playground_files.mjs';
 
 const CACHE = 'target/site';
 const CONTENT_SCRIPT = `${CACHE}/script/main.js`;
-const ELEVENTY = ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleventy.config.mjs', '--quiet'];
 /** Files and folders. */
 const PAGE_INPUTS = [
   'site',
@@ -64,39 +62,14 @@ function bundleSearch() {
   });
 }
 
-/** @param {string[]} args */
-async function runNode(args) {
-  const [status] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');
-  if (status !== 0) throw new Stop(`This failed: node ${args.join(' ')}`);
-}
-
-/**
- * Empties a step's folder and does its work, unless its inputs are unchanged.
- * @param {string} name
- * @param {string[]} inputs
- * @param {string[]} args
- */
-async function step(name, inputs, args) {
-  const stamp = `${CACHE}/${name}.stamp`;
-  const files = inputs.flatMap(filesAt);
-  if (isUpToDate(stamp, files)) return;
-  const writeStamp = prepareStamp(stamp, files);
-  // A step that fails must not leave the stamp of a result that is gone.
-  for (const path of [`${CACHE}/${name}`, stamp]) rmSync(join(root, path), { recursive: true, force: true });
-  mkdirSync(join(root, CACHE, name), { recursive: true });
-  await runNode(args);
-  writeStamp();
-}
-
-/** Plays the stories and draws them. @param {boolean} previews */
-async function buildContent(previews) {
-  await Promise.all([bundleContent(), bundleSearch()]);
-  const inputs = [dirname(CONTENT_SCRIPT), 'web/engine/engine_bg.wasm'];
-  await Promise.all([
-    step('content', inputs, [CONTENT_SCRIPT, 'content', `${CACHE}/content`]),
-    step('figures', [...inputs, 'site/learn'], [CONTENT_SCRIPT, 'figures', `${CACHE}/figures`]),
-    previews && step('previews', inputs, [CONTENT_SCRIPT, 'previews', `${CACHE}/previews`]),
-  ]);
+/** Empties a step's folder and does its work. @type {(name: string, inputs: string[], args: string[]) => void} */
+function step(name, inputs, args) {
+  once(`${CACHE}/${name}.stamp`, inputs.flatMap(filesAt), () => {
+    // A step that fails must not leave the stamp of a result that is gone.
+    for (const path of [name, `${name}.stamp`]) rmSync(join(root, CACHE, path), { recursive: true, force: true });
+    mkdirSync(join(root, CACHE, name), { recursive: true });
+    must(process.execPath, args);
+  });
 }
 
 /**
@@ -122,13 +95,21 @@ await script(async () => {
   const options = { address: siteAddress(process.env.HIGHWATER_SITE_URL), previews };
   // Both bundles import these, and must not write them at the same time.
   writeLabelModules();
-  await Promise.all([runNode(BUILD_PLAYGROUND), buildContent(previews)]);
+  const vite = spawn(process.execPath, BUILD_PLAYGROUND, { cwd: root, stdio: 'inherit' });
+  const viteStatus = new Promise((resolve) => vite.on('exit', resolve));
 
+  await Promise.all([bundleContent(), bundleSearch()]);
+  const contentInputs = [dirname(CONTENT_SCRIPT), 'web/engine/engine_bg.wasm'];
+  step('content', contentInputs, [CONTENT_SCRIPT, 'content', `${CACHE}/content`]);
+  step('figures', [...contentInputs, 'site/learn'], [CONTENT_SCRIPT, 'figures', `${CACHE}/figures`]);
+  if (previews) step('previews', contentInputs, [CONTENT_SCRIPT, 'previews', `${CACHE}/previews`]);
+
+  if ((await viteStatus) !== 0) throw new Stop(`This failed: node ${BUILD_PLAYGROUND.join(' ')}`);
   for (const page of PLAYGROUND_PAGES) cpSync(join(root, 'dist', page), join(ORIGINAL_PAGES, page));
   // Eleventy reads its options from the environment. The file is there so that a change of them counts as an input.
   process.env.HIGHWATER_PREVIEWS = String(previews);
   writeFileSync(join(root, CACHE, 'options.json'), JSON.stringify(options));
-  await step('pages', PAGE_INPUTS, ELEVENTY);
+  step('pages', PAGE_INPUTS, ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleventy.config.mjs', '--quiet']);
   publish('pages', 'dist');
   publish('figures/published', 'dist');
   if (previews) publish('previews', 'dist/previews');
