@@ -8,10 +8,15 @@ import { cargoHome, output, root } from './command.mjs';
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
 /**
- * No function whose stack frame is over 32 bytes is inlined. This option is internal to LLVM, and another compiler may
- * refuse it. So such an option stands here only if it saves 1 % of the packed engine by itself; this one saves 2.7 %.
+ * These options are internal to LLVM, and another compiler may refuse them. So each stands here only if it saves 1 % of
+ * the packed engine by itself.
  */
-const lessInlining = '-Cllvm-args=-inline-max-stacksize=32';
+const llvmOptions = [
+  // No function whose stack frame is over 16 bytes is inlined. Saves 3 %.
+  '-Cllvm-args=-inline-max-stacksize=16',
+  // No loop strength reduction, which gives loops more counters. Saves 1.5 %.
+  '-Cllvm-args=-disable-lsr',
+];
 
 /** Paths that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
 function remapped() {
@@ -34,6 +39,6 @@ function remapped() {
 export function engineProfile(quick) {
   const env = { CARGO_TARGET_DIR: join(root, 'target') };
   if (quick || process.env.HIGHWATER_QUICK === '1') return { name: 'quick', env };
-  const flags = [...remapped(), ...simd, lessInlining];
+  const flags = [...remapped(), ...simd, ...llvmOptions];
   return { name: 'wasm', env: { ...env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') } };
 }
