@@ -14,6 +14,7 @@ import { must, root, script } from './command.mjs';
 import { course } from './course.mjs';
 import { engineProfile } from './engine_profile.mjs';
 import { crateNotices, ENGINE_NOTICES } from './licenses.mjs';
+import { writeReleasedEngine } from './released_engine.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
 import { BUILD_PLAYGROUND } from './site/playground_files.mjs';
@@ -24,6 +25,7 @@ const node = process.execPath;
 /** Brings web/engine up to date: the three modules with their glue, and the stories that the page imports. */
 export function buildEngine({ quick = false } = {}) {
   if (!keepsEngine) compileModules(engineProfile(quick));
+  writeReleasedEngine();
   writeFileSync(join(root, 'web/engine/stories.json'), JSON.stringify(shippedStories()));
   writeFileSync(join(root, 'web/engine/course.json'), JSON.stringify(course()));
 }

@@ -1,7 +1,7 @@
 // The engine of the last build, started in Node, with the shipped stories.
 
 import { readFileSync } from 'node:fs';
-import * as glue from '../web/engine/engine.js';
+import * as glue from '../web/engine/glue.js';
 import { shippedStories } from './shipped_stories.mjs';
 import './node20.mjs';
 

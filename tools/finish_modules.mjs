@@ -4,7 +4,7 @@
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from './command.mjs';
@@ -74,6 +74,10 @@ async function finish({ name, crate, glue }) {
   const output = ['--out-dir', folder, '--out-name', name];
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
   hideRawTypes(name);
+  if (name === 'engine') {
+    // released_engine.mjs writes engine.js from these.
+    for (const suffix of ['js', 'd.ts']) renameSync(join(folder, `engine.${suffix}`), join(folder, `glue.${suffix}`));
+  }
   if (profile !== 'quick') {
     const file = join(folder, `${name}_bg.wasm`);
     await run(process.execPath, [WASM_OPT, ...passes, ...features, file, '-o', file]);

@@ -1,7 +1,7 @@
 // Plays stories in the engine of the last build.
 
 import { readFileSync } from 'node:fs';
-import * as glue from '../../web/engine/engine.js';
+import * as glue from '../../web/engine/glue.js';
 import type { Engine } from '../../web/src/engine/engine';
 import { withStories } from '../../web/src/engine/stories';
 import { shippedStories } from '../../web/src/engine/story_texts';

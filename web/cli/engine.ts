@@ -1,7 +1,7 @@
 // Starts the packaged engine in Node. `glue` is the script that wasm-bindgen generates for the WebAssembly module.
 
 import { readFileSync } from 'node:fs';
-import * as glue from '../engine/engine.js';
+import * as glue from '../engine/glue.js';
 import type { Engine } from '../src/engine/engine';
 import { packageUrl } from '../src/engine/package_url';
 import { withStories } from '../src/engine/stories';

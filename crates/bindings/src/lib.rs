@@ -17,10 +17,10 @@ mod in_browser;
 mod lesson;
 mod narration;
 mod opening;
+mod playable;
 mod released_cursor;
 mod released_names;
 mod request;
-mod stories;
 mod sweep;
 
 // Linking this crate installs its allocator.

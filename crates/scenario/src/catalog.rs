@@ -1,4 +1,6 @@
 //! The shipped stories. The questions, titles and groups under which the page offers them are in `stories.json`.
+//!
+//! The WebAssembly modules do not link them. `tools/released_engine.mjs` reads the list below for its order and groups.
 
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::quoted;

@@ -39,7 +39,7 @@ interface LoaderCallbacks {
 const loadModule = loadOnce(compileEngine);
 
 /**
- * Starts the engine once per page, for all elements. `withStories` replaces its `stories` and `storyText`.
+ * Starts the engine once per page, for all elements. `withStories` adds `stories` and `storyText`.
  */
 const loadEngine = loadOnce(async () => {
   if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');

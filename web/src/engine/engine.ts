@@ -2,7 +2,7 @@
 // through the declarations that wasm-bindgen writes. This file leaves out what only earlier releases use, and adds what
 // a reel has instead of the engine (see reel_engine.ts). Each `free` method releases its object's WebAssembly memory.
 
-import type * as glue from '../../engine/engine.js';
+import type * as glue from '../../engine/glue.js';
 import type { Place, StoryError, StoryListing } from './view';
 
 /** Also drops `Symbol.dispose`, which not all supported browsers have. */
@@ -31,10 +31,7 @@ type CursorMethods =
 // A method that takes or returns one of the engine's objects is declared again, with the page's type for that object.
 
 export interface Engine
-  extends Without<
-    typeof glue,
-    ModuleSetup | UnusedFunctions | 'stories' | 'storyText' | 'open' | 'startOpening' | 'startShell'
-  > {
+  extends Without<typeof glue, ModuleSetup | UnusedFunctions | 'open' | 'startOpening' | 'startShell'> {
   /** The shipped stories that are known so far. See `EngineHost.storyLibrary`. */
   stories(): StoryListing[];
   /** Throws when no story has that name. */

@@ -1,7 +1,7 @@
 // Starts the engine, and restarts it after a Rust panic. This file is downloaded with the glue, the script that
 // wasm-bindgen generates.
 
-import * as glue from '../../engine/engine.js';
+import * as glue from '../../engine/glue.js';
 import type { EngineHost } from './engine';
 import { withStories } from './stories';
 import { warmUp } from './warm_up';

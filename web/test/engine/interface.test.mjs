@@ -63,4 +63,9 @@ test('the module gives its stories as 0c618b0 did', () => {
   assert.ok(glue.storyText(name).startsWith(`# ${summary?.slice(0, 20)}`));
   assert.throws(() => glue.storyText('none'), { code: 'unknown-story' });
   assert.ok(glue.stories().length >= 86);
+  const names = glue.stories().map((story) => `${story.name}.story`);
+  assert.deepEqual(names.toSorted(), readdirSync('crates/scenario/stories').sort());
+  assert.equal(names[0], 'the_life_of_a_batch.story');
+  assert.equal(glue.stories().at(-1)?.group, 'What if Kafka did not …?');
+  assert.match(glue.checkStory(glue.storyText(name)), /\S/);
 });

@@ -1,24 +1,11 @@
-//! The shipped stories, and the part of a stored run that still plays.
+//! The part of a stored run that still plays.
 
-use view::session::{self, OpenOptions};
+use view::session::OpenOptions;
 use view::story::playable;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::{to_js, to_u64};
-
-/// The stories that come with the engine.
-#[wasm_bindgen(unchecked_return_type = "view.StoryListing[]")]
-#[must_use]
-pub fn stories() -> JsValue {
-    to_js(&session::stories())
-}
-
-/// The text of a shipped story. Throws a `StoryError` if there is none of this name.
-#[wasm_bindgen(js_name = storyText)]
-pub fn story_text(name: &str) -> Result<String, JsValue> {
-    session::story_text(name).map_err(|error| to_js(&error))
-}
 
 /// For a run that `open` refuses: the story and the actions up to the line that fails, with the rest as comments.
 /// Throws a `StoryError` if nothing can be played, or not within `work_limit`.
