@@ -42,6 +42,7 @@ rebalance-cause = { $cause ->
 }
 halt-cause = { $why ->
     [disk-full] its disk was full
+    [disk-broken] a disk that it cannot do without was broken
     [two-leaders] it heard of a second leader of one epoch of the quorum
     [forgotten-leadership] the quorum names it as the leader of an epoch that its disk does not remember
     [logs-differ] its metadata log contradicts that of the quorum's leader

@@ -1,6 +1,10 @@
 ### What if …? The same acts with one setting changed, side by side. $line is a story line.
 
-compare-label = { $name }={ AND($values) }
+compare-label = { $name ->
+    [client] the { AND($values) } client
+    [kafka] Kafka { AND($values) }
+   *[other] { $name }={ AND($values) }
+}
 compare-label-copies = { $one ->
     [true] 1 copy
    *[false] { AND($values) } copies

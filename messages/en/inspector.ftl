@@ -94,6 +94,7 @@ means-change-elected = { CAPITAL_NODE($subject) } leads the quorum.
 means-change-voters = The voters are { $subject }.
 means-change-registered = { CAPITAL_NODE($subject) } is registered.
 means-change-unregistered = { CAPITAL_NODE($subject) } is unregistered.
+means-change-disks = A log directory of { NODE($subject) } has failed.
 means-change-fenced = { CAPITAL_NODE($subject) } is fenced.
 means-change-unfenced = { CAPITAL_NODE($subject) } is unfenced.
 means-change-stopping = { CAPITAL_NODE($subject) } is in controlled shutdown.
@@ -133,7 +134,7 @@ inspect-replica-follows = { $leader ->
 inspect-replica-stale-leader = It still believes that it leads.
 means-role-leader = Its role according to this broker's metadata: it accepts writes.
 means-role-follower = Its role according to this broker's metadata: it fetches from the leader.
-means-role-offline = Its process is down, or it has not created the replica yet. The log shown is what is on its disk.
+means-role-offline = Its process is down, its log directory has failed, or it has not created the replica yet. The log shown is what is on its disk.
 means-replica-epoch = The leader epoch according to this broker's metadata.
 means-in-isr = It is in the ISR.
 means-out-of-isr = It is not in the ISR: acks=all does not wait for it.

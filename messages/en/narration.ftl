@@ -216,6 +216,7 @@ narration-departure = { $why ->
     [unregistered] it was unregistered
     [moved] a reassignment removed its replica
     [lost-directory] its disk was lost
+    [failed-directory] the log directory of its replica had failed
     [unclean] a replica outside the ISR was elected
     [lagged] it had not caught up for { DURATION($limit) } (replica.lag.time.max.ms)
     [never-caught-up] it had not once caught up with this leader's log end

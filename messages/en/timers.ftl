@@ -16,6 +16,10 @@ timer-name = { $kind ->
     [log-retention] retention check
     [segment-deletion] removal of deleted segments
     [log-recovery] end of the log recovery
+    [log-cleaner] run of the cleaner
+    [directory-failure] failure of a log directory
+    [directory-failure-timeout] time-out for reporting a failed directory
+    [directory-move] move between log directories
     [transfer] end of a transfer
     [isr-expiration] check of the ISR
     [delayed-produce] time-out of a parked produce
@@ -68,6 +72,10 @@ timer-effect = { $kind ->
     [log-retention] Segments beyond retention.bytes or retention.ms are deleted: log.retention.check.interval.ms.
     [segment-deletion] Their space is free log.segment.delete.delay.ms after they were deleted.
     [log-recovery] The broker has scanned its logs, and asks to be unfenced.
+    [log-cleaner] The broker compacts the logs that have enough new records: log.cleaner.backoff.ms.
+    [directory-failure] A write has failed, so the broker takes its directory offline.
+    [directory-failure-timeout] Unless the controller has answered by then, the broker shuts down: log.dir.failure.timeout.ms.
+    [directory-move] The broker copies the next part of a replica to its new directory.
     [transfer] The last byte of the records has been transferred, at the current rate.
     [isr-expiration] Members that lag for longer than replica.lag.time.max.ms are proposed for removal.
     [delayed-produce] What is not replicated by then is answered with REQUEST_TIMED_OUT.

@@ -260,8 +260,8 @@ why-not-elected-shutting-down = Broker { $broker } may not lead: it is shutting 
 why-not-elected-leaving = Broker { $broker } may not lead: it is being fenced, or is stopping.
 why-not-elected-unclean-shutdown = Broker { $broker } may not lead: it did not shut down cleanly, so its disk may lack records
     that it had acknowledged.
-why-not-elected-directory-lost = Broker { $broker } may not lead: the controller has its replica on the disk that it lost, until
-    it reports the new one.
+why-not-elected-directory-lost = Broker { $broker } may not lead: the controller has its replica on a disk that has failed or was
+    replaced, until the broker reports one that works.
 why-not-elected-not-in-isr = Broker { $broker } may not lead: it is not in the ISR, so it may lack committed records. Only an
     unclean election would choose it.
 why-no-candidate = Broker { $broker } is also in neither the ISR nor the ELR of { $partition }. Even when it is back, only an

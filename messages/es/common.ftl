@@ -48,9 +48,10 @@ rebalance-cause = { $cause ->
     [write-failed] su asignación no se replicó en __consumer_offsets
    *[other] { $cause }
 }
-# en: 214ab628
+# en: 007a9d32
 halt-cause = { $why ->
     [disk-full] su disco estaba lleno
+    [disk-broken] se rompió un disco del que no puede prescindir
     [two-leaders] supo de un segundo líder en una misma época del quórum
     [forgotten-leadership] el quórum lo nombra líder de una época que su disco no recuerda
     [logs-differ] su log de metadatos contradice el del líder del quórum

@@ -1,5 +1,9 @@
-# en: a2768a2b
-compare-label = { $name }={ AND($values) }
+# en: 9a52fff4
+compare-label = { $name ->
+    [client] el cliente { AND($values) }
+    [kafka] Kafka { AND($values) }
+   *[other] { $name }={ AND($values) }
+}
 # en: 44bab4f3
 compare-label-copies = { $one ->
     [true] 1 copia

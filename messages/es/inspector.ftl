@@ -141,6 +141,8 @@ means-change-voters = Los votantes son { $subject }.
 means-change-registered = { CAPITAL_NODE($subject) } se registra.
 # en: 5f034f36
 means-change-unregistered = { CAPITAL_NODE($subject) } se da de baja.
+# en: ed0deda4
+means-change-disks = { CAPITAL_NODE($subject) } tiene un directorio de logs que ha fallado.
 # en: d46081f0
 means-change-fenced = { CAPITAL_NODE($subject) } queda excluido.
 # en: 5e30b94d
@@ -201,8 +203,8 @@ inspect-replica-stale-leader = Aún cree que lidera.
 means-role-leader = Su rol según los metadatos de este broker: acepta escrituras.
 # en: 716c550b
 means-role-follower = Su rol según los metadatos de este broker: copia del líder.
-# en: edb240ca
-means-role-offline = Su proceso está caído, o aún no creó la réplica. El log mostrado es el que hay en su disco.
+# en: 5390e2b2
+means-role-offline = Su proceso está caído, su directorio de logs ha fallado, o aún no creó la réplica. El log mostrado es el que hay en su disco.
 # en: a1b31244
 means-replica-epoch = La época de líder según los metadatos de este broker.
 # en: 8ab7bdd8

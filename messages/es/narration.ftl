@@ -285,7 +285,7 @@ narration-partitions = { $more ->
     [0] { AND($names) }
    *[other] { $names } y { $more } más
 }
-# en: f930404c
+# en: 437ee819
 narration-departure = { $why ->
     [session-ended] el controlador no recibió sus latidos en toda una sesión
     [shuts-down] se estaba apagando
@@ -293,6 +293,7 @@ narration-departure = { $why ->
     [unregistered] fue dado de baja
     [moved] una reasignación quitó su réplica
     [lost-directory] perdió su disco
+    [failed-directory] había fallado el directorio de logs de su réplica
     [unclean] se eligió una réplica de fuera del ISR
     [lagged] llevaba { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms)
     [never-caught-up] no había alcanzado ni una vez el final del log de este líder

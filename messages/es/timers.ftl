@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) } ({ $partition })
 }
-# en: 118cfac9
+# en: 7d082a5b
 timer-name = { $kind ->
     [broker-heartbeat] latido
     [initial-registration] fin de initial.broker.registration.timeout.ms
@@ -17,6 +17,10 @@ timer-name = { $kind ->
     [log-retention] revisión de la retención
     [segment-deletion] eliminación de segmentos borrados
     [log-recovery] fin de la recuperación del log
+    [log-cleaner] pasada del limpiador
+    [directory-failure] fallo de un directorio de logs
+    [directory-failure-timeout] plazo para informar del fallo de un directorio
+    [directory-move] traslado entre directorios de logs
     [transfer] fin de una transferencia
     [isr-expiration] revisión del ISR
     [delayed-produce] vencimiento de una escritura en espera
@@ -61,7 +65,7 @@ timer-name = { $kind ->
     [late] llamada aplazada
    *[other] { $kind }
 }
-# en: e64e1ff5
+# en: 8b312356
 timer-effect = { $kind ->
     [broker-heartbeat] El broker envía uno cada broker.heartbeat.interval.ms.
     [initial-registration] Un broker que no se haya registrado para entonces termina.
@@ -70,6 +74,10 @@ timer-effect = { $kind ->
     [log-retention] Se borran los segmentos que superan retention.bytes o retention.ms: log.retention.check.interval.ms.
     [segment-deletion] Su espacio queda libre log.segment.delete.delay.ms después de borrarlos.
     [log-recovery] El broker ha revisado sus logs, y pide ser readmitido.
+    [log-cleaner] El broker compacta los logs que tienen suficientes registros nuevos: log.cleaner.backoff.ms.
+    [directory-failure] Falló una escritura, así que el broker deja su directorio fuera de línea.
+    [directory-failure-timeout] Si el controlador no ha respondido para entonces, el broker se apaga: log.dir.failure.timeout.ms.
+    [directory-move] El broker copia la siguiente parte de una réplica a su nuevo directorio.
     [transfer] Se ha transferido el último byte de los registros, a la velocidad actual.
     [isr-expiration] Se propone sacar a los miembros atrasados más de replica.lag.time.max.ms.
     [delayed-produce] Lo no replicado para entonces recibe REQUEST_TIMED_OUT.

@@ -322,8 +322,8 @@ why-not-elected-shutting-down = El broker { $broker } no puede liderar: se está
 why-not-elected-leaving = El broker { $broker } no puede liderar: está siendo excluido o se está deteniendo.
 # en: d845d3d4
 why-not-elected-unclean-shutdown = El broker { $broker } no puede liderar: no se apagó limpiamente, así que en su disco pueden faltar registros que dio por recibidos.
-# en: ea0f606e
-why-not-elected-directory-lost = El broker { $broker } no puede liderar: para el controlador, su réplica está en el disco que perdió, hasta que informe del nuevo.
+# en: 6ca4cd2a
+why-not-elected-directory-lost = El broker { $broker } no puede liderar: para el controlador, su réplica está en un disco que falló o fue sustituido, hasta que el broker informe de uno que funcione.
 # en: d0da348f
 why-not-elected-not-in-isr = El broker { $broker } no puede liderar: no está en el ISR, así que pueden faltarle registros confirmados. Solo lo escogería una elección no limpia.
 # en: b442524e

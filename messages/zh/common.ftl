@@ -30,9 +30,10 @@ rebalance-cause = { $cause ->
     [write-failed] 其分配结果未能在 __consumer_offsets 中完成复制
    *[other] { $cause }
 }
-# en: 214ab628
+# en: 007a9d32
 halt-cause = { $why ->
     [disk-full] 它的磁盘已满
+    [disk-broken] 它必需的一块磁盘损坏了
     [two-leaders] 它得知仲裁组的同一个 epoch 有第二个 Leader
     [forgotten-leadership] 仲裁组把它当作某个 epoch 的 Leader，而它的磁盘上没有这个记录
     [logs-differ] 它的元数据日志与仲裁组 Leader 的日志矛盾

@@ -141,6 +141,8 @@ means-change-voters = 投票者为 { $subject }。
 means-change-registered = { CAPITAL_NODE($subject) } 已注册。
 # en: 5f034f36
 means-change-unregistered = { CAPITAL_NODE($subject) } 已注销。
+# en: ed0deda4
+means-change-disks = { NODE($subject) } 的一个日志目录发生故障。
 # en: d46081f0
 means-change-fenced = { CAPITAL_NODE($subject) } 被隔离。
 # en: 5e30b94d
@@ -201,8 +203,8 @@ inspect-replica-stale-leader = 它仍认为自己是 Leader。
 means-role-leader = 它在这个 Broker 的元数据中的角色：接受写入。
 # en: 716c550b
 means-role-follower = 它在这个 Broker 的元数据中的角色：从 Leader 拉取。
-# en: edb240ca
-means-role-offline = 它的进程已停止，或还没有创建这个副本。显示的是它磁盘上的日志。
+# en: 5390e2b2
+means-role-offline = 它的进程已停止、日志目录发生故障，或还没有创建这个副本。显示的是它磁盘上的日志。
 # en: a1b31244
 means-replica-epoch = 这个 Broker 的元数据中的 Leader epoch。
 # en: 8ab7bdd8

@@ -270,7 +270,7 @@ narration-partitions = { $more ->
     [0] { AND($names) }
    *[other] { $names }（及另外 { $more } 个）
 }
-# en: f930404c
+# en: 437ee819
 narration-departure = { $why ->
     [session-ended] 控制器整个会话期间没有收到它的心跳
     [shuts-down] 它正在关闭
@@ -278,6 +278,7 @@ narration-departure = { $why ->
     [unregistered] 它被注销了
     [moved] 重分配移除了它的副本
     [lost-directory] 它的磁盘丢失了
+    [failed-directory] 它的副本所在的日志目录发生了故障
     [unclean] ISR 之外的副本当选了
     [lagged] 它已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms）
     [never-caught-up] 它一次也没有追上这个 Leader 的日志末端

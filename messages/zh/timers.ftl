@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) }（{ $partition }）
 }
-# en: 118cfac9
+# en: 7d082a5b
 timer-name = { $kind ->
     [broker-heartbeat] 心跳
     [initial-registration] initial.broker.registration.timeout.ms 到期
@@ -17,6 +17,10 @@ timer-name = { $kind ->
     [log-retention] 保留策略检查
     [segment-deletion] 移除已删除的日志段
     [log-recovery] 日志恢复结束
+    [log-cleaner] 清理器运行
+    [directory-failure] 日志目录故障
+    [directory-failure-timeout] 报告目录故障超时
+    [directory-move] 日志目录间的迁移
     [transfer] 传输结束
     [isr-expiration] 检查 ISR
     [delayed-produce] 挂起的生产请求超时
@@ -61,7 +65,7 @@ timer-name = { $kind ->
     [late] 延后的调用
    *[other] { $kind }
 }
-# en: e64e1ff5
+# en: 8b312356
 timer-effect = { $kind ->
     [broker-heartbeat] Broker 每隔 broker.heartbeat.interval.ms 发送一次。
     [initial-registration] 届时还没有注册的 Broker 会退出。
@@ -70,6 +74,10 @@ timer-effect = { $kind ->
     [log-retention] 超出 retention.bytes 或 retention.ms 的日志段被删除：log.retention.check.interval.ms。
     [segment-deletion] 它们的空间在删除的 log.segment.delete.delay.ms 之后释放。
     [log-recovery] Broker 扫描完日志，请求解除隔离。
+    [log-cleaner] Broker 压实新记录足够多的日志：log.cleaner.backoff.ms。
+    [directory-failure] 一次写入失败了，所以 Broker 将其目录下线。
+    [directory-failure-timeout] 如果届时控制器仍未响应，Broker 就会关闭：log.dir.failure.timeout.ms。
+    [directory-move] Broker 把副本的下一部分复制到新目录。
     [transfer] 按当前速率，记录的最后一个字节传输完毕。
     [isr-expiration] 滞后超过 replica.lag.time.max.ms 的成员会被提议移除。
     [delayed-produce] 届时还没有复制完成的，返回 REQUEST_TIMED_OUT。

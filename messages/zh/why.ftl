@@ -307,8 +307,8 @@ why-not-elected-shutting-down = Broker { $broker } 不能当选：它正在关�
 why-not-elected-leaving = Broker { $broker } 不能当选：它正被隔离，或正在停止。
 # en: d845d3d4
 why-not-elected-unclean-shutdown = Broker { $broker } 不能当选：它没有正常关闭，所以磁盘上可能缺少它确认过的记录。
-# en: ea0f606e
-why-not-elected-directory-lost = Broker { $broker } 不能当选：在它报告新磁盘之前，控制器仍记着它的副本在已丢失的磁盘上。
+# en: 6ca4cd2a
+why-not-elected-directory-lost = Broker { $broker } 不能当选：在它报告可用的磁盘之前，控制器仍记着它的副本在已故障或已被更换的磁盘上。
 # en: d0da348f
 why-not-elected-not-in-isr = Broker { $broker } 不能当选：它不在 ISR 中，所以可能缺少已提交记录。只有 Unclean 选举才会选它。
 # en: b442524e

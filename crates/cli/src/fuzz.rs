@@ -68,6 +68,9 @@ struct Options {
     /// Add large records, bandwidth limits, full disks, retention, throttles and racks
     #[arg(long)]
     capacity: bool,
+    /// Add compaction, several log directories and automatic topic creation
+    #[arg(long)]
+    storage: bool,
     /// Draw librdkafka producers too, and older versions of Kafka unless another option needs the newest
     #[arg(long)]
     versions: bool,
@@ -88,6 +91,7 @@ impl Options {
             groups: self.groups,
             transactions: self.transactions,
             capacity: self.capacity,
+            storage: self.storage,
             versions: self.versions,
         }
     }
@@ -132,6 +136,12 @@ fn fuzz(options: &Options) -> Result<(), String> {
     let worst =
         if highest_share > 0.0 { format!(", most in seed {seed}: {highest_share:.1} %") } else { String::new() };
     outln!("{:.2} % of the partition time was exempt{worst}", percent(results.exempt_time, results.partition_time));
+    if let Some(first) = results.undeleted_keys.iter().min() {
+        outln!(
+            "a replica kept a deleted key, as in Kafka, with {} seeds, first with {first}",
+            results.undeleted_keys.len()
+        );
+    }
     if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", results.seeds)) }
 }
 
@@ -188,6 +198,8 @@ struct Results {
     /// Each violation, with its seed.
     failures: Vec<(u64, Failure)>,
     panicked: Vec<u64>,
+    /// The seeds in which a replica kept a deleted key.
+    undeleted_keys: Vec<u64>,
 }
 
 impl Results {
@@ -235,6 +247,7 @@ fn run_seeds(
                         continue;
                     };
                     results.steps += outcome.steps;
+                    results.undeleted_keys.extend(outcome.has_undeleted_key.then_some(seed));
                     results.add_coverage(seed, outcome.coverage);
                     results.failures.extend(outcome.failure.map(|failure| (seed, failure)));
                 }

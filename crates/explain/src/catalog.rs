@@ -34,6 +34,7 @@ const SENTENCES: &[&str] = english![
     "narration",
     "protocol",
     "questions",
+    "storage",
     "timers",
     "why"
 ];

@@ -84,6 +84,7 @@ pub fn history(row: &LedgerRow) -> History {
         push_holders(&row.copies, &mut steps);
         steps.push(committed(row));
         steps.extend(row.has_expired.then(|| message!("history-expired")));
+        steps.extend(row.cleaned.map(|why| message!("history-cleaned", why)));
     } else if row.fate != Fate::Waiting {
         steps.push(message!("history-never-appended"));
     }

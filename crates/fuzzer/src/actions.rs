@@ -125,10 +125,10 @@ pub fn produce(run: &mut FuzzRun, partition: u64) {
     let from = run.random.pick(&["careful", "careful", "careful", "hasty"]);
     let acks = if from == "hasty" { " acks=1" } else { "" };
     let count = run.random.pick(&[1, 1, 1, 2, 3]);
-    let first = run.sent;
+    let records = if run.storage { repeated_keys(run) } else { format!("first={}", run.sent) };
     run.sent += count;
-    // The story language replaces `{n}` with each record's number, counting from `first`, so that every key is new.
-    run.execute(format!("produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"));
+    // The story language replaces `{n}` with each record's number, counting from `first`.
+    run.execute(format!("produce t k{{n}} {records} count={count} partition={partition} from={from}{acks}"));
 }
 
 /// Starts every broker and controller that is down.
@@ -198,4 +198,12 @@ pub fn single_fault(run: &mut FuzzRun) {
         }
     }
     run.wait_random();
+}
+
+/// The arguments of `produce` for records whose keys were used before, some of them tombstones.
+fn repeated_keys(run: &mut FuzzRun) -> String {
+    // Few enough for most records to be replaced.
+    const KEYS: u64 = 12;
+    let value = if run.random.chance(30) { "tombstone=true".into() } else { format!("value=v{}", run.sent) };
+    format!("first={} {value}", run.random.between(0, KEYS))
 }

@@ -23,6 +23,8 @@ pub struct FuzzResult {
     pub digest: u64,
     /// How much of the run the invariants applied to.
     pub coverage: Coverage,
+    /// A replica kept a deleted key, which is one of Kafka's own gaps.
+    pub has_undeleted_key: bool,
     pub failure: Option<Failure>,
 }
 
@@ -55,6 +57,7 @@ pub fn fuzz(seed: u64, options: &FuzzOptions) -> FuzzResult {
         steps: world.cluster.steps,
         digest: world.state_digest(),
         coverage: run.coverage(),
+        has_undeleted_key: !world.truth.causes.missed_tombstones.is_empty(),
         failure: failure.map(|(position, code, text)| Failure { position, code, story: run.story(seed, &text), text }),
     }
 }

@@ -27,6 +27,7 @@ mod quorum;
 mod random;
 mod run;
 mod setup;
+mod storage;
 mod txn;
 
 pub use fuzz::{Failure, FuzzResult, digests, faults, fuzz, story};

@@ -42,6 +42,9 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     // moved. So whatever is down is started again in several rounds.
     for wait in [1_000_000, 1_000_000, 20_000_000] {
         run.wait(wait);
+        if run.storage {
+            crate::storage::repair_disks(run);
+        }
         restart_all(run);
     }
     if run.capacity {

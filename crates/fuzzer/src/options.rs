@@ -14,6 +14,8 @@ pub struct FuzzOptions {
     pub groups: bool,
     /// Whether there are large records, rates, capacities, retention, throttles and racks.
     pub capacity: bool,
+    /// Whether the topic is compacted, brokers have several disks, and missing topics are created.
+    pub storage: bool,
     /// Whether the version of Kafka and the producers' client are drawn too.
     pub versions: bool,
 }
@@ -27,6 +29,7 @@ impl Default for FuzzOptions {
             transactions: false,
             groups: false,
             capacity: false,
+            storage: false,
             versions: false,
         }
     }

@@ -55,6 +55,8 @@ pub(crate) struct FuzzRun {
     pub group: Option<Protocols>,
     /// Whether the run has large records, limited rates and disks, retention, throttles and racks.
     pub capacity: bool,
+    /// `FuzzOptions::storage`.
+    pub storage: bool,
     /// The controller that was active when the current fault plan began.
     pub controller: ControllerId,
 }
@@ -132,6 +134,7 @@ impl FuzzRun {
             transactions: None,
             group: None,
             capacity: false,
+            storage: false,
             controller: ControllerId(1),
         }
     }

@@ -8,6 +8,7 @@ use replication::base::version::KafkaVersion;
 use crate::options::FuzzOptions;
 use crate::random::Random;
 use crate::run::{FuzzRun, TxnKind};
+use crate::storage;
 use crate::{capacity, group, quorum, txn};
 
 /// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each fault plan (a short
@@ -37,13 +38,18 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
         run.capacity = true;
         settings += &capacity::settings(&mut run);
     }
+    if options.storage {
+        run.storage = true;
+        settings += &storage::settings(&mut run);
+    }
     // The other options use features of the newest version.
     let may_be_older = options.versions
         && options.without.is_empty()
         && options.controllers.is_none()
         && !options.groups
         && !options.transactions
-        && !options.capacity;
+        && !options.capacity
+        && !options.storage;
     let version = if may_be_older { run.random.pick(&KafkaVersion::ALL) } else { KafkaVersion::default() };
     add_cluster(&mut run, version, lag_ms, session_ms, &settings);
     for rule in &options.without {
@@ -70,6 +76,9 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     }
     if options.capacity {
         capacity::set_up(&mut run);
+    }
+    if options.storage {
+        storage::set_up(&mut run);
     }
     run.execute("settle".into());
     run.execute("begin".into());

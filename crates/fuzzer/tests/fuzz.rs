@@ -134,3 +134,13 @@ fn the_invariants_hold_with_rates_full_disks_retention_and_throttles() {
         assert_eq!(fuzz(seed, &options).failure, None, "seed {seed}");
     }
 }
+
+#[test]
+fn the_invariants_hold_with_compaction_and_directories_and_a_deleted_key_returns() {
+    let options = FuzzOptions { storage: true, ..FuzzOptions::default() };
+    let runs = Vec::from_iter((1..=16).map(|seed| fuzz(seed, &options)));
+    for (seed, run) in (1..).zip(&runs) {
+        assert_eq!(run.failure, None, "seed {seed}");
+    }
+    assert!(runs.iter().any(|run| run.has_undeleted_key));
+}

@@ -7,6 +7,7 @@ mod check;
 
 use std::sync::LazyLock;
 
+use replication::base::cleanup::CleanupPolicy;
 use replication::base::config::{
     Kind, MigrationPolicy, Setting, TopicConfig, broker_setting_name, has_cluster_default,
 };
@@ -96,9 +97,10 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
         Kind::Isolation => &["read_uncommitted", "read_committed"],
         Kind::GroupProtocol => &["classic", "consumer"],
         Kind::Word(words) => words,
+        Kind::CleanupPolicy => &CleanupPolicy::NAMES,
         Kind::MigrationPolicy => &MigrationPolicy::NAMES,
         Kind::OffsetReset => &["earliest", "latest", "none"],
-        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text | Kind::Replicas => &[],
+        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text | Kind::Replicas | Kind::Ratio => &[],
     }
 }
 

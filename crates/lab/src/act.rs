@@ -124,6 +124,27 @@ pub enum Act {
         broker: i32,
         bytes: Option<u64>,
     },
+    /// Puts a file in the place of a log directory, so that the broker can create nothing in it.
+    FailDisk {
+        broker: i32,
+        dir: String,
+    },
+    /// Undoes `FailDisk`.
+    RepairDisk {
+        broker: i32,
+        dir: String,
+    },
+    /// Like `LoseDisk`, for one log directory.
+    ReplaceDisk {
+        broker: i32,
+        dir: String,
+    },
+    /// Like `Capacity`, for one log directory.
+    ResizeDisk {
+        broker: i32,
+        dir: String,
+        bytes: Option<u64>,
+    },
     /// Makes the proxy queue the messages on these links, until `Release` or `Step`.
     Hold {
         links: Vec<Link>,

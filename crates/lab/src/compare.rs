@@ -452,6 +452,11 @@ impl Comparer {
             self.counted_field("log", &label("log"), &logs[0], &logs[1]);
             self.counted_field("log end offset", &label("log end offset"), &json!(kafka.leo), &json!(ours.leo));
             self.counted_field("leader epochs", &label("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
+            if kafka.dir.is_some() || ours.dir.is_some() {
+                self.counted_field("log directory", &label("log directory"), &json!(kafka.dir), &json!(ours.dir));
+                let [is_served, is_ours_served] = [kafka, ours].map(|replica| json!(replica.hw.is_number()));
+                self.counted_field("replica is online", &label("is online"), &is_served, &is_ours_served);
+            }
             self.exclude(Exclusion::HighWatermarkCheckpoint);
             // Otherwise the broker was down, or answered with an error.
             if kafka.hw.is_number() {

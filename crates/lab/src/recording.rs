@@ -199,6 +199,9 @@ pub struct Replica {
     pub hw_checkpoint: Option<i64>,
     /// The leader epoch cache: each epoch and its start offset.
     pub epochs: Vec<(i32, i64)>,
+    /// Its log directory, if the story sets `log.dirs`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dir: Option<String>,
 }
 
 /// The last line of a recording.

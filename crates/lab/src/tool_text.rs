@@ -1,6 +1,7 @@
 //! Normalises a tool's output for comparison, by removing what differs between any two clusters. `Exclusion` lists the
 //! kinds of things that are removed.
 
+use replication::base::config::DEFAULT_LOG_DIR;
 use similar::{Algorithm, capture_diff_slices};
 
 use crate::exclusion::Exclusion;
@@ -35,7 +36,7 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             left_out.push(Exclusion::Address);
             line = kept;
         }
-        if let Some(kept) = without_folders(&line) {
+        if let Some(kept) = without_folders(&line).or_else(|| with_sorted_directories(&line)) {
             left_out.push(Exclusion::LogFolder);
             line = kept;
         }
@@ -133,10 +134,20 @@ fn without_section(line: &str, start: &str, ends: &[char]) -> Option<String> {
     Some(format!("{before}{}", &after[end..]))
 }
 
-/// Masks quoted absolute paths: `["/lab/n1","any"]` becomes `["…","any"]`. `None` if the line has none.
+/// Sorts each broker's directories in what kafka-log-dirs prints. Their order is that of the real paths' hash codes.
+fn with_sorted_directories(line: &str) -> Option<String> {
+    let mut listing: serde_json::Value = serde_json::from_str(line).ok()?;
+    for broker in listing.get_mut("brokers")?.as_array_mut()? {
+        broker.get_mut("logDirs")?.as_array_mut()?.sort_by_key(|dir| dir["logDir"].to_string());
+    }
+    Some(listing.to_string())
+}
+
+/// Masks the quoted paths that no story chose: `["/lab/n1","any"]` becomes `["…","any"]`. `None` if the line has none.
 fn without_folders(line: &str) -> Option<String> {
+    let is_masked = |part: &str| part.starts_with("/lab/") || part == DEFAULT_LOG_DIR;
     let parts: Vec<String> =
-        line.split('"').map(|part| if part.starts_with('/') { "…".into() } else { part.to_string() }).collect();
+        line.split('"').map(|part| if is_masked(part) { "…".into() } else { part.to_string() }).collect();
     let kept = parts.join("\"");
     (kept != line).then_some(kept)
 }

@@ -8,6 +8,7 @@ use paste::facts::{EXCERPT, FLAWED, FROM_THE_PASTE, Quorum, Settings};
 use paste::layout::{Broker, Layout, NoteKind, Partition, Topic};
 use paste::words::{commas, count};
 use scenario::language::limits;
+use scenario::language::version::has_directories;
 
 use crate::advice::Action;
 use crate::model::sample::StopKind;
@@ -18,6 +19,10 @@ const MOVES_PER_LINE: usize = 8;
 
 /// The story line that waits for the cluster to settle. Its limit allows for a long pasted session time-out.
 const SETTLE: &str = "settle max=10min\n";
+
+/// They stand for a broker's disks, of which the second has failed. The pasted paths stay out of a story.
+const GOOD_DISK: &str = "/disk/1";
+const FAILED_DISK: &str = "/disk/2";
 
 /// A part of what the stage (the page's picture of the logs) plays for an answer.
 #[derive(Clone)]
@@ -117,6 +122,13 @@ impl<'a> Excerpt<'a> {
         self.partitions.get(index).map(|(topic, partition)| format!("{}-{}", topic.name, partition.number))
     }
 
+    /// Whether the story has a failed log directory. On a version without them, its replicas are only kept from fetching.
+    fn has_failed_disk(&self) -> bool {
+        let (_, mut controller) = crate::settings::process_configs(self.layout);
+        controller.limit_to_version();
+        has_directories(&controller) && self.partitions.values().any(|(_, partition)| !partition.offline.is_empty())
+    }
+
     /// The story up to and including `begin`.
     pub fn setup(&self) -> String {
         let layout = self.layout;
@@ -135,13 +147,18 @@ impl<'a> Excerpt<'a> {
             cluster +=
                 &format!(" racks={}", commas(brokers.iter().map(|broker| broker.rack.as_deref().unwrap_or_default())));
         }
+        let has_failed_disk = self.has_failed_disk();
+        if has_failed_disk {
+            cluster += &format!(" log.dirs={GOOD_DISK},{FAILED_DISK}");
+        }
         lines.push(cluster + &quorum_arguments(layout) + &setting_arguments(&layout.settings));
         let mut last_topic = "";
         for (topic, partition) in self.partitions.values() {
             if std::mem::replace(&mut last_topic, &topic.name) != topic.name {
                 lines.push(format!("given topic {}{}", topic.name, setting_arguments(&topic.settings)));
             }
-            lines.push(given_partition_line(&topic.name, partition));
+            let offline = optional_argument("offline", if has_failed_disk { &partition.offline } else { &[] });
+            lines.push(given_partition_line(&topic.name, partition) + &offline);
         }
         let down = Vec::from_iter(brokers.iter().filter(|broker| broker.down).map(|broker| broker.id));
         lines.push(format!("restore{}", optional_argument("down", &down)));
@@ -208,6 +225,9 @@ impl<'a> Excerpt<'a> {
         match action {
             Action::Start(id) | Action::Replace(id) => self.on_nodes("start", &[*id]),
             Action::Stop(ids) => self.on_nodes("stop", ids),
+            Action::RepairLogDirectory(id) if self.brokers.contains(id) && self.has_failed_disk() => {
+                format!("repair-disk b{id} {FAILED_DISK}\n")
+            }
             // In a story, only replicas that the paste shows outside the ISR are kept from fetching and need a release.
             Action::AwaitIsr { broker, partitions } => {
                 let runs = self.layout.broker(*broker).is_some_and(|broker| !broker.down);

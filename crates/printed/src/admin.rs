@@ -99,6 +99,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Request::AddRaftVoter(voter) | Request::RemoveRaftVoter(voter) => {
             return Some(super::raft::voter_change(request, voter, before, answer));
         }
+        Request::AlterReplicaLogDirs(_) => return Some(super::directory_moves::answered(answer)),
         Request::DeleteRecords(request) => return Some(super::delete_records::answered(request, before, answer)),
         Request::WriteTxnMarkers(_) | Request::InitProducerId(_) => {
             return super::txn::answered(request, before, answer);
@@ -481,9 +482,9 @@ pub fn current_assignment(mut partitions: Vec<NamedPartition>, before: &Cluster)
     )
 }
 
-/// What `--cancel` says about moves between log directories, which the model never makes. Kafka prints no line feed
+/// What `--cancel` says if no replica of its plan is moving between log directories. Kafka prints no line feed
 /// after it. Source: observed on 4.3.1.
-const NO_MOVES: &str = "None of the specified partition moves are active.";
+pub const NO_MOVES: &str = "None of the specified partition moves are active.";
 
 /// Source: ReassignPartitionsCommand.executeAssignment, cancelAssignment.
 fn reassignment_output(is_execute: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {

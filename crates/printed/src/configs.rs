@@ -30,8 +30,7 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 const HIDDEN_BROKER_SETTINGS: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
 /// Settings that only internal topics have here: the name at the topic, the name at the broker, and the default.
-const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 2] =
-    [("cleanup.policy", "log.cleanup.policy", "delete"), ("compression.type", "compression.type", "producer")];
+const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 1] = [("compression.type", "compression.type", "producer")];
 
 /// The entities to describe. `None` stands for all of that type.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -134,6 +133,10 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
         let (name, own) = (setting.name, stored(image, ConfigResource::Broker(id), setting.name));
         if all || own.is_some() {
             let in_file = config.get(name).filter(|value| value != setting.default);
+            // A real broker has a value for these, which a story need not give.
+            if in_file.is_none() && ["auto.create.topics.enable", "log.dirs"].contains(&name) {
+                continue;
+            }
             let default = Some(setting.default).filter(|value| !value.is_empty());
             let (own, in_file) = ((BROKER, name, own), (STATIC, name, in_file.as_deref()));
             section.add_parsed(setting, &[own, cluster_wide(image, name), in_file, (DEFAULT, name, default)]);

@@ -134,9 +134,9 @@ pub fn for_each_record(step: &Step, world: &World, name: &str, visit: &mut dyn F
         };
         // The application gets the offsets `from..next`, except those of the batches that start at a `left_out` offset.
         for batch in batches.iter().filter(|batch| !left_out.contains(&batch.base_offset)) {
-            for (offset, record) in (batch.base_offset.0..).zip(batch.records.iter()) {
-                if (from.0..next.0).contains(&offset) {
-                    visit(*partition, Offset(offset), record);
+            for (offset, record) in batch.kept_records() {
+                if (*from..*next).contains(&offset) {
+                    visit(*partition, offset, record);
                 }
             }
         }

@@ -1,12 +1,10 @@
-//! The order in which Java goes through a `HashMap` or `HashSet`: by bucket, and within one in the order of insertion.
-//!
-//! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
+//! The order in which Kafka's tools print topics, brokers and settings: that of the hash maps in which they keep them.
 
+use replication::base::hash_order::{DEFAULT_BUCKETS, bucket, buckets};
 use replication::base::id::{BrokerId, java_hash};
 use replication::base::sort::sort_by_key;
 
-/// Buckets of a set that was made without a size.
-const DEFAULT_BUCKETS: usize = 16;
+pub use replication::base::hash_order::sort_by_partition;
 
 /// Reorders alphabetically sorted topics as `kafka-topics --describe` prints them. In Kafka they pass through two maps,
 /// the first sized for one entry more than the second, so they are sorted by bucket twice.
@@ -16,6 +14,12 @@ pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
         sort_by_bucket(&mut names, string_hash, buckets(size));
     }
     names
+}
+
+/// Reorders entries as a map of their texts has them that was sized for their number.
+pub fn sort_by_text<T>(entries: &mut [T], text: impl Fn(&T) -> &str) {
+    let buckets = buckets(entries.len());
+    sort_by_key(entries, |entry| bucket(string_hash(text(entry)), buckets));
 }
 
 /// A sort key for the settings of a topic, which Kafka keeps in one map of between 25 and 48 entries,
@@ -35,15 +39,6 @@ pub fn broker_set(ids: Vec<BrokerId>) -> Vec<BrokerId> {
     in_set_order(ids, |id| id.0 as u32)
 }
 
-/// Reorders entries as a `HashMap` has them whose keys are their topics and partitions. Source: TopicPartition.hashCode.
-pub fn sort_by_partition<T>(entries: &mut [T], key: impl Fn(&T) -> (&str, i32)) {
-    let buckets = buckets(entries.len()).max(DEFAULT_BUCKETS);
-    sort_by_key(entries, |entry| {
-        let (topic, partition) = key(entry);
-        bucket((partition as u32).wrapping_add(31).wrapping_mul(31).wrapping_add(string_hash(topic)), buckets)
-    });
-}
-
 fn in_set_order<T: Copy + Ord>(items: Vec<T>, hash: fn(T) -> u32) -> Vec<T> {
     let mut seen = replication::base::set::Set::new();
     let mut items: Vec<_> = items.into_iter().filter(|item| seen.insert(*item)).collect();
@@ -54,16 +49,6 @@ fn in_set_order<T: Copy + Ord>(items: Vec<T>, hash: fn(T) -> u32) -> Vec<T> {
 
 fn sort_by_bucket<T: Copy>(items: &mut [T], hash: fn(T) -> u32, buckets: usize) {
     sort_by_key(items, |item| bucket(hash(*item), buckets));
-}
-
-/// The number of buckets for `size` entries. A table doubles when it is more than three quarters full.
-fn buckets(size: usize) -> usize {
-    (size * 4).div_ceil(3).next_power_of_two()
-}
-
-/// The index of a hash code's bucket. Like `HashMap.hash`, it first mixes the high half into the low one.
-fn bucket(hash: u32, buckets: usize) -> usize {
-    (hash ^ (hash >> 16)) as usize % buckets
 }
 
 fn string_hash(text: &str) -> u32 {

@@ -21,6 +21,7 @@ pub mod configs;
 pub mod console_consumer;
 pub mod console_producer;
 pub mod delete_records;
+pub mod directory_moves;
 pub mod forwarding;
 pub mod generate;
 pub mod groups;

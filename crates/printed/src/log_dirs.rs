@@ -1,12 +1,15 @@
 //! `kafka-log-dirs --describe`: the size of every replica, on each broker that is running and unfenced.
 //!
-//! `offsetLag` is always 0, even for a lagging follower: Kafka computes it as the replica's own high watermark minus
-//! its own log end, but at least 0.
+//! `offsetLag` is 0 even for a lagging follower: Kafka computes it as the replica's own high watermark minus its own log
+//! end, but at least 0. Only the copy that a move builds up in another directory has one.
 //!
 //! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
 
 use itertools::Itertools;
+use replication::base::id::NodeId;
 use replication::base::id::{BrokerId, TopicPartition};
+use replication::log::directories::LogDir;
+use replication::log::disk::Disk;
 use simulation::cluster::Cluster;
 
 use super::hash_order;
@@ -33,18 +36,39 @@ pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> Str
 
 /// One broker's entry in the JSON.
 fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
+    let Some(disk) = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.disk) else { return String::new() };
+    let mut dirs = Vec::from_iter(&disk.dirs.all);
+    // Source: KafkaAdminClient.logDirDescriptions.
+    hash_order::sort_by_text(&mut dirs, |dir| &dir.path);
+    let mut described = dirs.iter().map(|dir| {
+        let (replicas, error) = match cluster.directory_failure(id, dir) {
+            Some(_) => (String::new(), r#""org.apache.kafka.common.errors.KafkaStorageException""#),
+            None => (replicas(cluster, disk, dir, topics), "null"),
+        };
+        format!(r#"{{"partitions":[{replicas}],"error":{error},"logDir":{:?}}}"#, dir.path)
+    });
+    format!(r#"{{"broker":{},"logDirs":[{}]}}"#, id.0, described.join(","))
+}
+
+/// The entries of the current and future logs in one directory.
+fn replicas(cluster: &Cluster, disk: &Disk, dir: &LogDir, topics: &[&str]) -> String {
     let is_listed =
         |partition: &TopicPartition| topics.is_empty() || topics.contains(&&*partition.topic.label(cluster));
-    let mut logs = Vec::from_iter(cluster.partitions().into_iter().filter(is_listed).filter_map(|partition| {
-        Some((partition.topic.label(cluster), partition.partition, cluster.log(id, partition)?.size_in_bytes()))
+    let mut logs = Vec::from_iter(cluster.partitions().into_iter().filter(is_listed).filter_map(|id| {
+        let log = disk.log(id)?;
+        let (size, lag, is_future) = match disk.dirs.future_logs.get(&id) {
+            Some(future) if future.directory == dir.id => {
+                (future.bytes, log.log_end_offset().0 - future.end_offset.0, true)
+            }
+            _ if disk.dirs.of(id).id == dir.id => (log.size_in_bytes(), 0, false),
+            _ => return None,
+        };
+        Some((
+            id.topic.label(cluster),
+            id.partition,
+            format!(r#""size":{size},"offsetLag":{lag},"isFuture":{is_future}"#),
+        ))
     }));
     hash_order::sort_by_partition(&mut logs, |(topic, partition, _)| (topic, *partition));
-    let mut replicas = logs.iter().map(|(topic, partition, size)| {
-        format!(r#"{{"partition":"{topic}-{partition}","size":{size},"offsetLag":0,"isFuture":false}}"#)
-    });
-    let replicas = replicas.join(",");
-    format!(
-        r#"{{"broker":{},"logDirs":[{{"partitions":[{replicas}],"error":null,"logDir":"/tmp/kafka-logs"}}]}}"#,
-        id.0
-    )
+    logs.iter().map(|(topic, partition, fields)| format!(r#"{{"partition":"{topic}-{partition}",{fields}}}"#)).join(",")
 }

@@ -130,7 +130,7 @@ fn description(cluster: &Cluster) -> Option<Description> {
 fn of_quorum(cluster: &Cluster) -> Option<Description> {
     let node = NodeId::Controller(cluster.latest_leader()?);
     let (state, stored) = (cluster.raft(node)?.as_leader()?, cluster.raft_disk(node)?);
-    let directory = cluster.quorum.as_ref()?.setup.dynamic.then_some(cluster.slot(node)?.disk.directory);
+    let directory = cluster.quorum.as_ref()?.setup.dynamic.then_some(cluster.slot(node)?.disk.directory());
     let leader = Replica::current(node, directory, stored.log.end_offset(), cluster.now);
     let mut voters: Vec<_> = stored
         .voters()
@@ -172,7 +172,7 @@ fn of_single_controller(cluster: &Cluster) -> Option<Description> {
     let observers = cluster.brokers().filter_map(|(id, slot)| {
         Some(Replica::current(
             NodeId::Broker(id),
-            Some(slot.disk.directory),
+            Some(slot.disk.directory()),
             image_of(slot.node()?)?.end_offset,
             cluster.now,
         ))

@@ -1,6 +1,6 @@
 //! `kafka-reassign-partitions`: what it prints when it starts, cancels, verifies and lists reassignments.
 //!
-//! A plan is what the tool reads from its JSON file. Not modelled: moves between the directories of one broker.
+//! A plan is what the tool reads from its JSON file. Its `log_dirs` are in `directory_moves.rs`.
 //!
 //! Source: ReassignPartitionsCommand.
 
@@ -48,12 +48,14 @@ pub(super) fn json_of_entries(entries: &[String]) -> String {
     format!(r#"{{"version":1,"partitions":[{}]}}"#, entries.join(","))
 }
 
-/// One partition of a plan. For a current assignment, `cluster` tells whose log directory is known: that of each live
-/// broker, which is Kafka's default `log.dirs`.
+/// One partition of a plan. For a current assignment, `cluster` tells the log directories on the live brokers.
 /// Source: ReassignPartitionsCommand.getReplicaToLogDir; observed on 4.3.1.
 pub(super) fn json_entry(topic: &str, partition: i32, replicas: &[BrokerId], cluster: Option<&Cluster>) -> String {
-    let is_known = |id| cluster.is_some_and(|cluster| is_alive(cluster, id));
-    let directories = replicas.iter().map(|id| if is_known(*id) { r#""/tmp/kafka-logs""# } else { r#""any""# });
+    let path_on = |id: BrokerId| {
+        let cluster = cluster.filter(|cluster| is_alive(cluster, id))?;
+        crate::directory_moves::current_path(cluster, id, cluster.partition_named(topic, partition)?)
+    };
+    let directories = replicas.iter().map(|id| format!("{:?}", path_on(*id).unwrap_or("any")));
     let (replicas, directories) = (ids(replicas), directories.collect::<Vec<_>>().join(","));
     format!(r#"{{"topic":"{topic}","partition":{partition},"replicas":[{replicas}],"log_dirs":[{directories}]}}"#)
 }
@@ -131,7 +133,7 @@ pub(super) fn topics_of(plan: &Plan) -> Vec<&str> {
 
 /// The output of `--verify`. Throttles are cleared only when no reassignment is in progress, of this plan or any other.
 pub fn verify(cluster: &Cluster, plan: &Plan) -> Text {
-    let status = status(cluster, plan);
+    let status = status(cluster, plan) + "\n";
     if any_in_progress(cluster) {
         return Ok(status);
     }
@@ -164,7 +166,7 @@ pub fn status(cluster: &Cluster, plan: &Plan) -> String {
             ),
         };
     }
-    out + "\n"
+    out
 }
 
 /// The brokers whose throttles the tool clears: all live ones and those of the plan, because it does not know which

@@ -7,6 +7,7 @@
 //!
 //! Source: ReassignPartitionsCommand.modifyReassignmentThrottle, calculateProposedMoveMap, clearAllThrottles.
 
+use replication::base::config::DIRECTORY_MOVE_RATE;
 use replication::base::config::{
     ConfigResource, FOLLOWER_THROTTLED_RATE, FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_RATE,
     LEADER_THROTTLED_REPLICAS,
@@ -72,10 +73,14 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
     }
     let (mut requests, rate) = (Vec::new(), rate.to_string());
     for (topic, [sources, destinations]) in &mut scope.lists_by_topic {
-        requests.push(request(topic_resource(topic), REPLICA_LISTS, [Some(&list(sources)), Some(&list(destinations))]));
+        requests.push(request(
+            topic_resource(topic),
+            &REPLICA_LISTS,
+            &[Some(&list(sources)), Some(&list(destinations))],
+        ));
     }
     for id in &scope.brokers {
-        requests.push(request(ConfigResource::Broker(*id), RATES, [Some(&rate); 2]));
+        requests.push(request(ConfigResource::Broker(*id), &RATES, &[Some(rate.as_str()); 2]));
     }
     requests
 }
@@ -90,18 +95,19 @@ fn list(entries: &mut Vec<String>) -> String {
 /// The deletions of `--verify` and `--cancel`, brokers first. A broker that is down and not in the plan keeps its rates.
 pub fn clear_requests(cluster: &Cluster, plan: &Plan) -> Vec<AlterConfigsRequest> {
     let mut requests = Vec::new();
-    let mut clear = |resource: ConfigResource, names: [&str; 2]| {
+    let mut clear = |resource: ConfigResource, names: &[&str]| {
         let is_set =
             |name: &&str| cluster.metadata().is_some_and(|image| stored(image, resource.clone(), name).is_some());
         if names.iter().any(is_set) {
-            requests.push(request(resource, names, [None, None]));
+            requests.push(request(resource, names, &[None, None]));
         }
     };
     for id in brokers_to_clear(cluster, plan) {
-        clear(ConfigResource::Broker(id), RATES);
+        clear(ConfigResource::Broker(id), &RATES);
+        clear(ConfigResource::Broker(id), &[DIRECTORY_MOVE_RATE]);
     }
     for topic in topics_of(plan) {
-        clear(topic_resource(topic), REPLICA_LISTS);
+        clear(topic_resource(topic), &REPLICA_LISTS);
     }
     requests
 }
@@ -116,8 +122,8 @@ fn topic_resource(name: &str) -> ConfigResource {
     ConfigResource::Topic(name.into())
 }
 
-/// A request that gives each of two settings its value, or deletes it for `None`.
-fn request(resource: ConfigResource, names: [&str; 2], values: [Option<&str>; 2]) -> AlterConfigsRequest {
-    let configs = names.iter().zip(&values).map(|(&name, value)| (name.into(), value.map(Into::into)));
+/// A request that gives each setting its value, or deletes it for `None`.
+pub fn request(resource: ConfigResource, names: &[&str], values: &[Option<&str>]) -> AlterConfigsRequest {
+    let configs = names.iter().zip(values).map(|(&name, value)| (name.into(), value.map(Into::into)));
     AlterConfigsRequest { resource, configs: configs.collect() }
 }

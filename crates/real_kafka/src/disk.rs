@@ -106,8 +106,8 @@ fn offset_in(file: &Path, topic: &str, partition: i32) -> Option<i64> {
 }
 
 /// The renamed log directories of a broker, sorted. `orders-0.5f3a…-delete` is given as `orders-0-delete`.
-pub fn renamed_logs(data: &Path) -> Vec<String> {
-    let entries = std::fs::read_dir(data).into_iter().flatten();
+pub fn renamed_logs(log_dirs: impl Iterator<Item = PathBuf>) -> Vec<String> {
+    let entries = log_dirs.flat_map(fs::read_dir).flatten();
     let mut names = Vec::from_iter(entries.filter_map(|entry| {
         let name = entry.ok()?.file_name().into_string().ok()?;
         let suffix = ["-delete", "-stray"].into_iter().find(|suffix| name.ends_with(suffix))?;

@@ -17,6 +17,7 @@ use lab::expectation::{ExpectResult, Fact, FactResult, SkipReason};
 use lab::recording::{Entry, Line, Partition, RecordedAct, Replica, Snapshot};
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
+use scenario::facts::compaction::last_values;
 use scenario::facts::unmet;
 use scenario::language::command::{Command, Line as StoryLine};
 use scenario::language::condition::{Condition, ExpectedValue, FactKind, FactValue, Subject};
@@ -532,6 +533,13 @@ fn replica_fact(replica: &Replica, name: &str) -> Observation {
                 replica.log.iter().map(|(_, _, key, value)| key.as_deref().or(value.as_deref()).unwrap_or_default());
             FactValue::Text(Vec::from_iter(keys).join(","))
         }
+        "offsets" => {
+            FactValue::Text(Vec::from_iter(replica.log.iter().map(|(offset, ..)| offset.to_string())).join(","))
+        }
+        "values" => {
+            last_values(&mut replica.log.iter().filter_map(|(_, _, key, value)| Some((key.clone()?, value.clone()))))
+        }
+        "dir" if let Some(dir) = &replica.dir => FactValue::text(dir),
         "epochs" => FactValue::Epochs(replica.epochs.clone()),
         _ => return unobservable("the lab does not read it"),
     })

@@ -9,6 +9,8 @@
 //! on. `spec.process(node)` is the `node.id` of the JVM that a node runs in, and names its folder. `spec.raft_node(id)` goes
 //! the other way: the controller in that JVM, or the id itself if there is none.
 
+mod directories;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::net::TcpListener;
@@ -38,6 +40,8 @@ const INNER_PORTS_START: u16 = 30;
 const PROXY_PORTS_START: u16 = 60;
 /// A broker logs this once each time it starts. Source: KafkaRaftServer.startup.
 const START_MESSAGE: &str = "Kafka Server started";
+/// Source: LogManager.handleLogDirFailure, ReplicaManager.handleLogDirFailure, MetaPropertiesEnsemble.verify.
+const FATAL_DISK_MESSAGES: [&str; 2] = ["Shutdown broker because", "Encountered I/O error in metadata log directory"];
 /// The time allowed for a controlled shutdown.
 const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -93,7 +97,7 @@ impl Processes {
             Processes { kafka: kafka.clone(), spec, ports, running: BTreeMap::new(), watchdog: None, folder };
         processes.watchdog = Some(start_watchdog(&processes.folder)?);
         for broker in &processes.spec.on_tmpfs {
-            tmpfs::mount(&processes.mount_point(*broker))?;
+            processes.mount_points(*broker, None).iter().try_for_each(|folder| tmpfs::mount(folder))?;
         }
         for node in processes.nodes() {
             processes.format(node)?;
@@ -124,51 +128,36 @@ impl Processes {
         self.folder.join(format!("n{}", self.spec.process(node)))
     }
 
-    /// The node's log directory (`log.dirs`).
-    pub fn data(&self, node: i32) -> PathBuf {
-        match self.spec.on_tmpfs.contains(&self.spec.process(node)) {
-            true => self.mount_point(node).join("data"),
-            false => self.node_folder(node).join("data"),
-        }
-    }
-
-    fn mount_point(&self, node: i32) -> PathBuf {
-        self.node_folder(node).join(tmpfs::MOUNT_POINT)
-    }
-
-    pub fn set_capacity(&self, broker: i32, bytes: Option<u64>) -> LabResult<()> {
-        if !self.spec.on_tmpfs.contains(&broker) {
-            return Err(LabError(format!("b{broker} has no tmpfs, because no capacity line of the story names it")));
-        }
-        tmpfs::resize(&self.mount_point(broker), bytes)
-    }
-
-    /// Whether a broker is down, and the output of its last run shows that a write found no space.
-    pub fn has_halted_on_full_disk(&mut self, broker: i32) -> bool {
-        if !self.spec.on_tmpfs.contains(&broker) || self.state(broker) != "down" {
+    /// Whether a broker is down, and the output of its last run shows that a full or broken disk has ended it.
+    pub fn has_halted_on_disk_failure(&mut self, broker: i32) -> bool {
+        if self.state(broker) != "down" {
             return false;
         }
         let log = fs::read_to_string(self.node_folder(broker).join("out.log")).unwrap_or_default();
-        log.rsplit(START_MESSAGE).next().is_some_and(|last_run| last_run.contains("No space left on device"))
+        let last_run = log.rsplit(START_MESSAGE).next().unwrap_or_default();
+        // With several directories, a broker can outlive a failed write.
+        last_run.contains("No space left on device") && self.log_dirs(broker).len() == 1
+            || FATAL_DISK_MESSAGES.iter().any(|message| last_run.contains(message))
     }
 
-    /// The directory of one partition's log on a broker.
-    pub fn replica(&self, broker: i32, topic: &str, partition: i32) -> PathBuf {
-        self.data(broker).join(format!("{topic}-{partition}"))
-    }
-
-    /// Formats a node's disk as StorageTool would, without starting a JVM, and writes its properties.
+    /// Formats a node's directories, and writes its properties.
     pub(crate) fn format(&mut self, node: i32) -> LabResult<()> {
         let node = self.spec.process(node);
-        let data = self.data(node);
-        fs::create_dir_all(&data).context(data.display())?;
+        self.folders(node).iter().try_for_each(|folder| self.format_directory(node, folder))?;
+        let text: String = self.properties(node).iter().map(|(name, value)| format!("{name}={value}\n")).collect();
+        fs::write(self.node_folder(node).join("server.properties"), text).context("server.properties")
+    }
+
+    /// Does what StorageTool would, without starting a JVM.
+    fn format_directory(&self, node: i32, data: &Path) -> LabResult<()> {
+        let node = self.spec.process(node);
+        fs::create_dir_all(data).context(data.display())?;
         let meta = format!("version=1\ncluster.id={CLUSTER_ID}\nnode.id={node}\n");
         fs::write(data.join("meta.properties"), meta).context("meta.properties")?;
         let elr = self.kafka.is_newest() && self.spec.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
         fs::copy(self.kafka.bootstrap_checkpoint(elr), data.join("bootstrap.checkpoint"))
-            .context("bootstrap.checkpoint")?;
-        let text: String = self.properties(node).iter().map(|(name, value)| format!("{name}={value}\n")).collect();
-        fs::write(self.node_folder(node).join("server.properties"), text).context("server.properties")
+            .map(drop)
+            .context("bootstrap.checkpoint")
     }
 
     /// The `server.properties` of the JVM whose `node.id` is `node`.
@@ -189,7 +178,13 @@ impl Processes {
         set("controller.listener.names", "CONTROLLER".into());
         let protocols = "CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT";
         set("listener.security.protocol.map", protocols.into());
-        set("log.dirs", self.data(node).display().to_string());
+        set(
+            "log.dirs",
+            Vec::from_iter(self.log_dirs(node).iter().map(|(_, folder)| folder.display().to_string())).join(","),
+        );
+        if self.spec.properties.contains_key("metadata.log.dir") {
+            set("metadata.log.dir", self.data(node).display().to_string());
+        }
         let mut roles = Vec::new();
         // Name, real port and advertised port.
         let mut listeners = Vec::new();
@@ -296,16 +291,6 @@ impl Processes {
         Ok(())
     }
 
-    /// Kills the node if it runs, and gives it an empty, formatted directory.
-    pub fn lose_disk(&mut self, node: i32) -> LabResult<()> {
-        if self.state(node) != "down" {
-            self.crash(node)?;
-        }
-        let data = self.data(node);
-        fs::remove_dir_all(&data).context(data.display())?;
-        self.format(node)
-    }
-
     /// Sends SIGTERM, and waits for the controlled shutdown to end.
     pub async fn stop(&mut self, node: i32) -> LabResult<()> {
         self.signal(node, Signal::SIGTERM)?;
@@ -368,7 +353,7 @@ fn port_offset(node: i32) -> u16 {
 fn start_watchdog(folder: &Path) -> LabResult<Child> {
     let script = r#"while read -r line; do :; done
 for pid in "$1"/n*/pid; do [ -f "$pid" ] && kill -9 "$(cat "$pid")" 2>/dev/null; done
-for disk in "$1"/n*/"$2"; do [ -d "$disk" ] && umount -l "$disk"; done
+for disk in "$1"/n*/"$2"*; do [ -d "$disk" ] && umount -l "$disk"; done
 [ -n "$HIGHWATER_LAB_KEEP" ] || rm -rf "$1" || { sleep 1; rm -rf "$1"; }"#;
     Command::new("sh")
         .args(["-c", script, "sh"])

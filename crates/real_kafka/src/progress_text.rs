@@ -100,6 +100,12 @@ fn act_text(act: &Act) -> String {
         Act::DeleteRecords { partition, to, before, .. } => {
             format!("{} asked to delete records of {partition} before {before}", node(*to))
         }
+        Act::FailDisk { broker, dir } => format!("fail-disk b{broker} {dir}"),
+        Act::RepairDisk { broker, dir } => format!("repair-disk b{broker} {dir}"),
+        Act::ReplaceDisk { broker, dir } => format!("replace-disk b{broker} {dir}"),
+        Act::ResizeDisk { broker, dir, bytes } => {
+            format!("capacity b{broker} {} dir={dir}", bytes.map_or("off".into(), |bytes| format!("{bytes}B")))
+        }
         Act::LoseDisk { node: of } => format!("lose-disk {}", node(*of)),
         Act::Crash { node: of } => format!("crash {}", node(*of)),
         Act::Stop { node: of } => format!("stop {}", node(*of)),

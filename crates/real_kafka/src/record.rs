@@ -17,6 +17,7 @@ use replication::base::version::KafkaVersion;
 use scenario::language::command::{ClusterLine, Command};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::story::Story;
+use simulation::act::DirectoryAct;
 use time::OffsetDateTime;
 
 use crate::archives;
@@ -27,7 +28,9 @@ use crate::kafka::{Kafka, release};
 use crate::placement::assign_as_the_engine_does;
 use crate::recorder::Recorder;
 use crate::spec::{ClusterSpec, TRANSACTION_VERSION, changed_settings};
-use crate::support::{commands, has_retention, left_out, mistakes_in_comments, needs_java_host, refusals};
+use crate::support::{
+    commands, has_compaction, has_retention, left_out, mistakes_in_comments, needs_java_host, refusals,
+};
 
 /// The metadata version of a new cluster.
 fn metadata_version(version: KafkaVersion) -> &'static str {
@@ -60,6 +63,9 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
         properties
             .extend(["log.initial.task.delay.ms", RETENTION_CHECK_INTERVAL].map(|name| (name.into(), "1000".into())));
     }
+    if has_compaction(story) {
+        properties.insert("log.cleaner.backoff.ms".into(), "500".into());
+    }
     if let Some(quorum) = &line.quorum {
         // Use Kafka's default time-outs: an election on a busy machine must not cost a broker its session.
         properties.retain(|name, _| !name.starts_with("controller.quorum.") && name != "broker.session.timeout.ms");
@@ -75,7 +81,9 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
         properties.remove(TRANSACTION_VERSION);
     }
     let on_tmpfs = commands(story).flat_map(|command| match command {
-        Command::Capacity { brokers, .. } => &brokers[..],
+        Command::Capacity { brokers, .. } | Command::Directory { brokers, act: DirectoryAct::Resize(_), .. } => {
+            &brokers[..]
+        }
         _ => &[],
     });
     Ok(ClusterSpec {

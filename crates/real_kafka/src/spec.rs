@@ -32,6 +32,11 @@ impl ClusterSpec {
         self.properties.contains_key(KRAFT_VERSION)
     }
 
+    /// Whether the story names its brokers' log directories.
+    pub fn has_log_dirs(&self) -> bool {
+        self.properties.contains_key("log.dirs")
+    }
+
     pub fn has_dynamic_voters(&self) -> bool {
         self.properties.get(KRAFT_VERSION).is_some_and(|version| version != "0")
     }

@@ -164,13 +164,15 @@ fn internal_topic(command: &Command) -> Option<&'static str> {
     }
 }
 
-/// A story with groups, transactions, a steady writer or a librdkafka producer runs on real clients.
+/// A story with groups, transactions, a steady writer or a librdkafka producer runs on real clients. So does one whose
+/// topics create themselves, since the lab's own clients ask for no metadata.
 pub(crate) fn has_java_clients(story: &Story) -> bool {
-    commands(story).any(|command| {
-        let is_steady_writer = matches!(command, Command::Produce(produce) if produce.every.is_some());
-        let is_librdkafka = matches!(command, Command::Producer { config, .. } if config.is_librdkafka());
-        is_steady_writer || is_librdkafka || internal_topic(command).is_some() || tool_command(command).is_some()
-    })
+    story.declared.creates_topics
+        || commands(story).any(|command| {
+            let is_steady_writer = matches!(command, Command::Produce(produce) if produce.every.is_some());
+            let is_librdkafka = matches!(command, Command::Producer { config, .. } if config.is_librdkafka());
+            is_steady_writer || is_librdkafka || internal_topic(command).is_some() || tool_command(command).is_some()
+        })
 }
 
 pub(crate) fn has_throttles(story: &Story) -> bool {
@@ -179,7 +181,11 @@ pub(crate) fn has_throttles(story: &Story) -> bool {
 }
 
 pub(crate) fn has_retention(story: &Story) -> bool {
-    changes_setting(story, &["retention.bytes", "retention.ms"])
+    changes_setting(story, &["retention.bytes", "retention.ms"]) || has_compaction(story)
+}
+
+pub(crate) fn has_compaction(story: &Story) -> bool {
+    changes_setting(story, &["cleanup.policy"])
 }
 
 /// Whether a story sets a dynamic setting whose name contains one of these texts.

@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 
 use crate::error::{Context, LabError, LabResult};
 
-/// The name of the mount point in a node's folder.
+/// How the name of a mount point in a node's folder begins.
 pub const MOUNT_POINT: &str = "tmpfs";
 
 pub fn mount(folder: &Path) -> LabResult<()> {

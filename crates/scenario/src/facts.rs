@@ -5,6 +5,7 @@
 //! never compared: it only says from when a time counts. `world.truth` is the simulation's own record of what happened.
 
 mod capacity;
+pub mod compaction;
 mod group;
 mod ledger;
 mod raft;
@@ -214,6 +215,9 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         "leo" => return log.map(|log| offset(log.log_end_offset())),
         "log" => return log.map(|log| keys_of_log(log, None)),
         "size" => return log.map(|log| capacity::bytes(log.size_in_bytes())),
+        "offsets" => return log.map(compaction::offsets),
+        "values" => return log.map(compaction::values),
+        "dir" => return cluster.log_dir_of(broker, partition).map(|dir| FactValue::text(&dir.path)),
         "backlog" => return Some(capacity::bytes(cluster.backlog(broker, partition))),
         "log-start" => return log.map(|log| offset(log.log_start_offset())),
         "flushed" => return log.map(|log| offset(log.recovery_point())),
@@ -266,7 +270,7 @@ fn keys_of_log(log: &Log, last_stable_offset: Option<Offset>) -> FactValue {
 
 /// Adds a batch's records from an offset on: each by its key, else its value, and a marker by its result.
 fn add_keys(keys: &mut Vec<Arc<str>>, batch: &RecordBatch, from: Offset) {
-    for record in batch.records.iter().skip((from.0 - batch.base_offset.0).max(0) as usize) {
+    for (_, record) in batch.kept_records().filter(|(offset, _)| *offset >= from) {
         keys.push(match batch.control {
             Some(marker) => transaction_result(marker.result).into(),
             None => record.key().or_else(|| record.value()).unwrap_or_default(),
@@ -444,7 +448,7 @@ pub fn record_at(
     let log = cluster.log(broker, partition)?;
     let batch = log.batches_from(wanted).next().filter(|batch| batch.base_offset <= wanted)?;
     let record = batch.records.get(usize::try_from(wanted.0 - batch.base_offset.0).ok()?)?;
-    Some((batch, record))
+    batch.cleaning_at(wanted).is_none().then_some((batch, record))
 }
 
 fn record_fact(

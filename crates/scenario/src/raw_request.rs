@@ -15,6 +15,7 @@ use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest};
 use replication::message::offset_for_leader_epoch::{OffsetForLeaderEpochRequest, OffsetForLeaderPartition};
 use replication::message::produce::ProduceRequest;
+use replication::message::reassignment::AlterReplicaLogDirsRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use simulation::world::World;
 
@@ -72,6 +73,9 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                     partition_max_bytes: NO_LIMIT,
                 }],
             })
+        }
+        RawRequest::AlterReplicaLogDirs { path } => {
+            Request::AlterReplicaLogDirs(AlterReplicaLogDirsRequest { partition, path: path.as_str().into() })
         }
         RawRequest::DeleteRecords { before, timeout } => Request::DeleteRecords(DeleteRecordsRequest {
             timeout: Millis(*timeout),

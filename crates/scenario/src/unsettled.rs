@@ -27,6 +27,9 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::RecordsToSend { client: id, records } => {
             format!("the application of {} has {records} records to send", client(id))
         }
+        NotSettled::Directories(broker) => {
+            format!("the controller does not know the state of {broker}'s log directories yet")
+        }
         NotSettled::MemberBusy(id) => {
             format!("{} has unfinished work with its group's coordinator", client(id))
         }

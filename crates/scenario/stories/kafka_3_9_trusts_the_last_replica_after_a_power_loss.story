@@ -102,5 +102,5 @@ run 20ms
   26.165526  c1 orders-0: isr 1 → 1,3
   26.491693  c1 unfences b2
   26.656688  b1 asks for isr 1,3 → 1,2,3 of orders-0
-  26.657141  c1 orders-0: isr 1,3 → 1,2,3
+  26.657141  c1 orders-0: isr 1,3 → 1,3,2
   26.657141    -- The others have cut m2. The ELR would have kept it.

@@ -157,11 +157,29 @@ pub enum Operation {
         device: Option<Device>,
         rate: Option<u64>,
     },
-    /// Sets the size of a broker's disk. `None` removes the limit.
+    /// Sets the size of each of a broker's disks. `None` removes the limit.
     Capacity {
         broker: BrokerId,
         bytes: Option<u64>,
     },
+    /// Does something to the disk of one log directory.
+    Directory {
+        broker: BrokerId,
+        path: Arc<str>,
+        act: DirectoryAct,
+    },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum DirectoryAct {
+    /// Every write fails from now on.
+    Fail,
+    /// It works again, with its contents. A broker that has taken it offline uses it only after a restart.
+    Repair,
+    /// A crash if the broker runs, and an empty disk in its place.
+    Replace,
+    /// `None` removes the limit.
+    Resize(Option<u64>),
 }
 
 impl Operation {

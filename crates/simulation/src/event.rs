@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use replication::base::config::ConfigError;
+use replication::base::id::BrokerId;
 use replication::base::id::{ClientId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
@@ -147,6 +148,8 @@ pub enum Rejected {
     NotPaused(NodeId),
     /// The operation needs a controller, and none has been added.
     NobodyToTalkTo,
+    /// The path is not among the broker's `log.dirs`.
+    NoSuchDirectory(BrokerId),
     /// The process has no such setting, or the value does not fit it.
     Config(ConfigError),
     /// The default single controller has no disk that could be lost or slowed.

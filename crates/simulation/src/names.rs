@@ -46,8 +46,8 @@ impl Label for TopicPartition {
 /// A broker's renamed log directories, sorted, without the random part of their names: `orders-0-delete`, `orders-1-stray`.
 pub fn renamed_logs(cluster: &Cluster, disk: &Disk) -> Vec<String> {
     let mut names = Vec::new();
-    for (id, ..) in disk.logs_to_delete.iter() {
-        names.push(id.label(cluster) + "-delete");
+    for deleted in disk.logs_to_delete.iter() {
+        names.push(deleted.partition.label(cluster) + "-delete");
     }
     for id in disk.stray_logs.iter() {
         names.push(id.label(cluster) + "-stray");

@@ -20,7 +20,7 @@ mod text;
 
 use std::sync::Arc;
 
-use replication::base::cause::Halt;
+use replication::base::cause::{Halt, WriteError};
 use replication::base::config::Acks;
 use replication::base::config::ConfigResource;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
@@ -958,6 +958,85 @@ events! {
         trace Always format!("{broker} cannot open its metadata log: disk full");
         page "start-failed";
         rule &FULL_DISK_HALTS;
+    }
+
+    /// A broker took a log directory offline, with this many replicas, or halted because it cannot do without it.
+    DirectoryFailed { broker: BrokerId, path: Arc<str>, replicas: u32, why: WriteError, halts: bool } => {
+        moment DirectoryFailed("directory-failed", 9);
+        trace Always format!("{broker} cannot write to {path}: disk {}, replicas there: {replicas}", why.name());
+        page "directory-failed";
+        rule &DIRECTORY_GOES_OFFLINE;
+        where {
+            DIRECTORY_GOES_OFFLINE "directory-goes-offline" "ReplicaManager.handleLogDirFailure; KIP-858";
+        }
+    }
+
+    /// A broker began to shut down, because the controller had not acknowledged a failed directory.
+    DirectoryUnreported { broker: BrokerId } => {
+        moment DirectoryFailed;
+        trace Always format!("{broker} shuts down: the controller has not heard of its failed directory");
+        page "directory-unreported";
+        rule &DIRECTORY_GOES_OFFLINE;
+    }
+
+    /// A replica's move to another directory of its broker has ended.
+    DirectoryChanged { broker: BrokerId, partition: TopicPartition, path: Arc<str> } => {
+        moment DirectoryChanged("directory-changed", 6) in partition;
+        trace Always format!("{broker} has moved {} to {path}", partition.label(cluster));
+        page "directory-changed";
+        rule &MOVES_BETWEEN_DIRECTORIES;
+        where {
+            MOVES_BETWEEN_DIRECTORIES "moves-between-directories" "ReplicaAlterLogDirsThread; KIP-113";
+        }
+    }
+
+    /// A broker's cleaner removed records from its log. `tombstones` of them had expired.
+    Compacted { broker: BrokerId, partition: TopicPartition, below: Offset, removed: u32, tombstones: u32 } => {
+        moment Compaction("compaction", 6) in partition;
+        trace Always format!("{broker} compacts {} below {below}: records removed: {removed}, expired tombstones among them: {tombstones}", partition.label(cluster));
+        page "compacted";
+        rule &CLEANS_ITS_OWN_LOG;
+        where {
+            CLEANS_ITS_OWN_LOG "cleans-its-own-log" "LogCleaner, Cleaner.doClean; KIP-534";
+        }
+    }
+
+    /// A follower crossed a gap in which the tombstone of a key had been, so it keeps that key's value.
+    TombstoneMissed { broker: BrokerId, partition: TopicPartition, key: Arc<str>, offset: Offset } => {
+        moment MissedInGap("missed-in-gap", 9) in partition;
+        trace Always format!("{broker} keeps the deleted key {key} in {}: the tombstone at {offset} is gone", partition.label(cluster));
+        page "tombstone-missed";
+        rule &CROSSES_GAPS;
+        where {
+            CROSSES_GAPS "crosses-gaps" "UnifiedLog.appendAsFollower";
+        }
+    }
+
+    /// A follower crossed a gap in which the marker of a transaction had been, which is open in its log.
+    MarkerMissed { broker: BrokerId, partition: TopicPartition, offset: Offset } => {
+        moment MissedInGap in partition;
+        trace Always format!("{broker} misses the end of a transaction in {}: the marker at {offset} is gone", partition.label(cluster));
+        page "marker-missed";
+        rule &CROSSES_GAPS;
+    }
+
+    /// A broker has had a topic created, because a client asked for it.
+    TopicAutoCreated { broker: BrokerId, topic: Arc<str>, client: NodeId } => {
+        moment TopicAutoCreated("topic-auto-created", 7);
+        trace Always format!("{broker} has had topic {topic} created, because {} asked for it", client.label(cluster));
+        page "topic-auto-created";
+        rule &CREATES_MISSING_TOPIC;
+        where {
+            CREATES_MISSING_TOPIC "creates-missing-topic" "KafkaApis.getTopicMetadata, DefaultAutoTopicCreationManager";
+        }
+    }
+
+    /// The controller has refused to create a topic that a client asked for.
+    AutoCreationRefused { broker: BrokerId, topic: Arc<str>, client: NodeId, error: ErrorCode } => {
+        moment AutoCreationRefused("auto-creation-refused", 7);
+        trace Always format!("{broker} cannot have topic {topic} created for {}: {}", client.label(cluster), error.name());
+        page "auto-creation-refused";
+        rule &CREATES_MISSING_TOPIC;
     }
 
     /// A broker began to scan its logs after an unclean stop.

@@ -125,9 +125,9 @@ impl World {
 
     fn batch_outcomes(&self, log: &Log) -> Vec<BatchOutcome<'_>> {
         let mut outcomes = Vec::new();
-        for batch in log.batches() {
+        for batch in log.batches().filter(|batch| !batch.is_gap()) {
             let mut records = Vec::with_capacity(batch.records.len());
-            for record in batch.records.iter() {
+            for (_, record) in batch.kept_records() {
                 let sender = self.client_name(record.id.producer.0);
                 records.push(RecordOutcome { sender, n: record.id.n, key: record.key(), value: record.value() });
             }

@@ -169,7 +169,7 @@ pub(crate) fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offs
     loop {
         match (left.next(), right.next()) {
             (None, None) => return None,
-            (Some(x), Some(y)) if Arc::ptr_eq(x, y) || x == y => {}
+            (Some(x), Some(y)) if Arc::ptr_eq(x, y) || x.is_copy_of(y) => {}
             (Some(x), Some(y)) => return Some(x.base_offset.max(y.base_offset).max(start)),
             // One log ends below the bound.
             (Some(only), None) | (None, Some(only)) => return Some(only.base_offset.max(start)),

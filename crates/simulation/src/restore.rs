@@ -12,6 +12,7 @@ use replication::base::config::{Acks, ConfigResource};
 use replication::base::epoch::{LeaderEpoch, PartitionEpoch};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicId, TopicPartition};
 use replication::base::map::Map;
+use replication::base::set::Set;
 use replication::base::time::Millis;
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionChange, PartitionRegistration};
 use replication::log::record::{Payload, Record};
@@ -19,7 +20,9 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::Request;
 use replication::message::application::Command;
 use replication::message::produce::ProduceRequest;
+use replication::message::reassignment::AlterReplicaLogDirsRequest;
 
+use crate::act::DirectoryAct;
 use crate::act::{ClientKind, Operation};
 use crate::cluster::Cluster;
 
@@ -49,6 +52,8 @@ pub struct GivenPartition {
     pub last_known_elr: Vec<BrokerId>,
     pub adding: Vec<BrokerId>,
     pub removing: Vec<BrokerId>,
+    /// Replicas in the last log directory of their broker, which has failed.
+    pub offline: Vec<BrokerId>,
 }
 
 type Partitions<'a> = [(TopicPartition, &'a GivenPartition)];
@@ -82,9 +87,22 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
     // The id of the next assumed record. The writer will be the next client to be added.
     let mut next = RecordId { producer: ClientId(cluster.clients.len() as u16), n: 0 };
     let now = cluster.now.as_millis();
+    let failed = Set::from_iter(partitions.iter().flat_map(|(_, given)| given.offline.iter().copied()));
+    let fail_last_disk = |&broker: &BrokerId| {
+        Some(Operation::Directory {
+            broker,
+            path: cluster.log_dirs(broker).last()?.path.clone(),
+            act: DirectoryAct::Fail,
+        })
+    };
+    let (mut placing, mut creating) = (Vec::new(), vec![Operation::WriteMetadata(created)]);
+    let first_phase = if failed.is_empty() { &mut creating } else { &mut placing };
+    first_phase.push(Operation::AddClient { name: WRITER.into(), kind: ClientKind::Admin });
+    placing.extend(choose_directories(cluster, &partitions, &failed, next.producer));
     let phases = [
+        placing,
+        creating,
         // All replicas get the first records.
-        vec![Operation::WriteMetadata(created), Operation::AddClient { name: WRITER.into(), kind: ClientKind::Admin }],
         produce(&partitions, &["a", "b"], &mut next, now),
         // Lagging replicas leave the ISR and miss the last record. It is still committed, because min.insync.replicas
         // is not set yet.
@@ -95,11 +113,12 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
         // Members of the ELR must not fetch, or they would rejoin the ISR.
         hold_replicas(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
         change_partitions(&partitions, &|given| (!given.is_healthy()).then(|| given.to_observed_state())),
+        failed.iter().filter_map(fail_last_disk).collect(),
         down.iter().map(|id| Operation::Stop(NodeId::Broker(*id))).collect(),
         // Each shutdown made the controller revisit the partitions that have no leader.
         change_partitions(&partitions, &|given| given.leader.is_none().then(|| given.to_observed_state())),
-        // A broker that is down catches up when it is started.
-        hold_replicas(&partitions, false, &|_, id| down.contains(&id)),
+        // A broker that is down catches up when it is started, and an offline replica when its disk is back.
+        hold_replicas(&partitions, false, &|given, id| down.contains(&id) || given.offline.contains(&id)),
         vec![Operation::WriteMetadata(other_configs)],
     ];
     phases.into_iter().filter(|phase| !phase.is_empty()).collect()
@@ -171,6 +190,29 @@ fn change_partitions(
     let record = |&(partition, given)| Some(MetadataRecord::PartitionChange { partition, change: change_of(given)? });
     let records: Vec<_> = partitions.iter().filter_map(record).collect();
     if records.is_empty() { Vec::new() } else { vec![Operation::WriteMetadata(records)] }
+}
+
+/// Asks these brokers to create their offline replicas in their last directory, and the others in their first. A broker
+/// remembers such a request until it gets the replica.
+fn choose_directories(
+    cluster: &Cluster,
+    partitions: &Partitions<'_>,
+    brokers: &Set<BrokerId>,
+    client: ClientId,
+) -> Vec<Operation> {
+    let mut requests = Vec::new();
+    for &(partition, given) in partitions {
+        for &broker in given.replicas.iter().filter(|id| brokers.contains(id)) {
+            let [first, .., last] = cluster.log_dirs(broker) else { continue };
+            let path = if given.offline.contains(&broker) { last } else { first }.path.clone();
+            let request = Box::new(Request::AlterReplicaLogDirs(AlterReplicaLogDirsRequest { partition, path }));
+            requests.push(Operation::Command {
+                client,
+                command: Command::Request { to: NodeId::Broker(broker), request, tag: WRITER_TAG },
+            });
+        }
+    }
+    requests
 }
 
 /// The operations that stop the selected replicas from fetching, or let them fetch again.

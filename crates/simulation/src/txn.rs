@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use replication::base::cause::Cleaning;
 use replication::base::config::{Isolation, ProcessConfig};
 use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
@@ -145,12 +146,15 @@ pub fn owing_marker(cluster: &Cluster, producer_id: i64, partition: TopicPartiti
 /// The outcome of a batch's transaction; `None` for markers and for batches outside transactions.
 pub fn outcome(log: &Log, batch: &RecordBatch) -> Option<Outcome> {
     let producer = batch.producer.filter(|_| batch.is_transactional && batch.control.is_none())?;
+    // A cleaner removes only records of transactions that have ended, and then forgets which were aborted.
+    if let Some(cleaning) = batch.cleaning_at(batch.base_offset).filter(|_| batch.kept_count() == 0) {
+        return Some(if cleaning == Cleaning::Aborted { Outcome::Aborted } else { Outcome::Committed });
+    }
     let open_from = log.producers.producers().get(&producer.id).and_then(|entry| entry.current_txn_first_offset);
     if open_from.is_some_and(|first| first <= batch.base_offset) {
         return Some(Outcome::Open);
     }
-    let aborted = log.aborted.collect(batch.base_offset, batch.next_offset());
-    Some(if aborted.iter().any(|txn| txn.producer_id == producer.id) { Outcome::Aborted } else { Outcome::Committed })
+    Some(if log.aborted.covers(batch) { Outcome::Aborted } else { Outcome::Committed })
 }
 
 /// Whether a read_committed consumer hands this batch to its application, once the last stable offset has passed it.

@@ -18,6 +18,7 @@ mod raft;
 pub mod read;
 mod record;
 pub(crate) mod record_status;
+pub mod storage;
 pub(crate) mod tally;
 mod txn;
 pub mod viewport;
@@ -148,6 +149,10 @@ pub struct BrokerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub halted: Option<bool>,
+    /// Present if it has several log directories, or a broken one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub dirs: Option<Vec<storage::LogDirView>>,
     /// Present while it recovers its logs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -317,6 +322,9 @@ pub struct ReplicaView {
     pub diverges_at: Option<i64>,
     /// The newest records and those beside landmarks, oldest first. Empty unless the partition is open.
     pub records: Vec<RecordView>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub storage: Option<storage::ReplicaStorage>,
     pub epochs: Vec<EpochView>,
     /// A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
     pub leader_knows: Option<i64>,
@@ -408,6 +416,10 @@ pub struct RecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub nature: Option<RecordNature>,
+    /// Why compaction has removed it from this log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub cleaned: Option<&'static str>,
     /// For a coordinator's record: a short summary of the offset or state that it stores.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -680,4 +692,12 @@ pub enum LinkState {
     Cut,
     Held,
     Slow,
+}
+
+impl Board {
+    /// `BrokerView::dirs` of the broker with this name, such as `b1`.
+    pub fn log_dirs(&self, node: &str) -> &[storage::LogDirView] {
+        let broker = self.brokers.iter().find(|broker| broker.node == node);
+        broker.and_then(|broker| broker.dirs.as_deref()).unwrap_or_default()
+    }
 }

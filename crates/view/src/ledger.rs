@@ -84,6 +84,10 @@ pub struct LedgerRow {
     #[serde(skip)]
     #[cfg_attr(test, ts(skip))]
     pub has_expired: bool,
+    /// Why compaction has removed it from the leader's log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub cleaned: Option<&'static str>,
     pub read_by: Vec<String>,
     /// Its removals from logs, oldest first.
     pub removed: Vec<LedgerRemoval>,

@@ -214,6 +214,8 @@ pub enum Phase {
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kept {
+    /// Its `cleanup.policy` lacks `delete`.
+    ByPolicy,
     WithoutLimit,
     BelowLimit,
     /// Without its oldest segment, the log would be below the limit.

@@ -36,6 +36,7 @@ command-produce = Passes records to a producer's send().
 menu-produce = Produce
 menu-produce-of-producer = Send records
 argument-produce-key = the record's key, the same as key=
+argument-produce-tombstone = true gives it a null value, which deletes its key in a compacted topic
 argument-produce-value = the record's value; default: the key's text
 argument-produce-partition = the partition to write to; default: chosen by the partitioner
 argument-produce-acks = if it differs from the producer's setting, a second producer named like shop-acks-1 sends the
@@ -109,7 +110,18 @@ argument-bandwidth-only = the one device to limit; default: both
 
 command-capacity = Sets the size of a broker's disk.
 menu-capacity = Set its disk size
-argument-capacity-size = the space for all its logs
+argument-capacity-size = the space for all logs on one disk
+argument-capacity-dir = one of its log.dirs; default: each of them
+
+command-fail-disk = Breaks the disk of one log directory. The broker notices at its next write there.
+menu-fail-disk = Break one disk
+argument-dir = one of the broker's log.dirs
+
+command-repair-disk = Makes a broken disk work again, with its records. A broker that took it offline needs a restart.
+menu-repair-disk = Repair a disk
+
+command-replace-disk = Crashes the broker if it runs, and puts an empty disk under one log directory.
+menu-replace-disk = Replace one disk
 
 command-hold-replica = Stops one follower from fetching.
 menu-hold-replica = Hold a replica back

@@ -164,3 +164,12 @@ event-rule-reads-committed = A consumer receives only records below the high wat
     isolation.level=read_committed it also stops at the first open transaction, and skips aborted ones. Its position is
     the next offset that it will read.
 event-rule-must-hold = Kafka guarantees this as long as its rules are followed and no disk loses flushed data.
+event-rule-directory-goes-offline = A failed write takes a log directory offline until a restart. The broker reports that,
+    and the controller moves only the leaderships there. The broker halts if it was its last directory or has the metadata log.
+event-rule-moves-between-directories = A broker copies the log to the other directory, has the controller record it, and then
+    swaps the two. Leader and ISR stay as they are.
+event-rule-cleans-its-own-log = Each replica removes the records that a newer one of their key replaces, in closed segments
+    below its last stable offset. A tombstone goes in a pass at least delete.retention.ms after the first that saw it.
+event-rule-crosses-gaps = A follower accepts any rising offsets, so it cannot tell what compaction has removed in between.
+event-rule-creates-missing-topic = With auto.create.topics.enable, asking for the metadata of a missing topic creates it, with
+    num.partitions and default.replication.factor.

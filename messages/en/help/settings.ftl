@@ -101,6 +101,21 @@ setting-flush-messages = The log is flushed to disk after this many records.
 setting-retention-bytes = A replica deletes its oldest segments as long as this many bytes remain; -1 for no limit.
 setting-retention-ms = A segment is deleted when its newest record is older than this; -1 for no limit.
 setting-segment-bytes = Largest size of a segment, the unit that retention deletes.
+setting-cleanup-policy = What removes old records: retention (delete), a newer record of the same key (compact), or both.
+setting-delete-retention-ms = How long a tombstone stays after the cleaner has first seen it. A replica or consumer that
+    is away for longer can miss the deletion.
+setting-min-cleanable-dirty-ratio = The cleaner waits until more than this share of the closed segments is new.
+setting-min-compaction-lag-ms = The cleaner leaves a segment alone while it has a record younger than this.
+setting-max-compaction-lag-ms = A closed segment of this age is compacted whatever the dirty ratio. It also limits segment.ms.
+setting-log-cleaner-backoff-ms = How often the cleaner looks for logs to compact.
+setting-log-dirs = The broker's log directories, each on its own disk: /data/1,/data/2. A change takes effect at its next
+    start, and the logs in a directory that is no longer listed are gone.
+setting-metadata-log-dir = The directory of the metadata log, without which the broker halts; default: the first of log.dirs.
+setting-log-dir-failure-timeout-ms = A broker that cannot report a failed log directory for this long shuts down.
+setting-replica-alter-log-dirs-io-max-bytes-per-second = Bytes per second that a broker moves between its log directories.
+setting-auto-create-topics-enable = Whether a client that asks for a missing topic creates it. Kafka's default is true; left
+    empty here, only the console's clients do.
+setting-allow-auto-create-topics = Whether this consumer lets brokers create a missing topic that it asks for.
 setting-segment-ms = A record that is this much newer than the first of its segment starts a new segment.
 setting-leader-replication-throttled-replicas = Replicas whose traffic as leaders counts towards
     leader.replication.throttled.rate: partition:broker pairs such as 0:1,0:2, or * for all.

@@ -73,6 +73,10 @@ command-request-delete-records = Sends one raw DeleteRecords request to a named 
 argument-request-delete-records-before = records below this offset are deleted; default: the high watermark
 argument-request-delete-records-timeout = how long the broker may wait for the other replicas; default: 30s
 
+command-move-replica = Asks a broker to move its replica to another of its log directories, like log_dirs in a plan of
+    kafka-reassign-partitions. Naming the current directory cancels a move.
+argument-move-replica-node = the broker that has the replica
+
 command-request-list-offsets = Sends one raw ListOffsets request to a named broker.
 
 command-request-offset-for-leader-epoch = Sends one raw OffsetForLeaderEpoch request: where does this epoch end in the
@@ -109,6 +113,7 @@ argument-given-partition-elr = eligible leader replicas
 argument-given-partition-last-known-elr = for a partition without a leader: its last known leader
 argument-given-partition-adding = replicas that a running reassignment adds
 argument-given-partition-removing = replicas that a running reassignment removes
+argument-given-partition-offline = replicas in the last of their broker's log.dirs, which has failed
 
 command-restore = Puts the cluster into the given state.
 details-restore = Each partition gets three records; replicas outside the ISR and ELR lack the last one. A replica that

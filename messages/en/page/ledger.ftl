@@ -53,3 +53,7 @@ fates =
 aborted = stored, aborted
 inOpenTransaction = { $fate }, transaction open
 duplicated = { $fate }, twice
+cleaned = { $why ->
+    [replaced] replaced by a newer record
+   *[other] removed by compaction
+}

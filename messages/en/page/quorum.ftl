@@ -30,6 +30,7 @@ firstLine = { $change ->
     [voters] voters
     [registered] { $subject }
     [unregistered] { $subject }
+    [disks] { $subject }
     [fenced] { $subject }
     [unfenced] { $subject }
     [stopping] { $subject }
@@ -46,6 +47,7 @@ secondLine = { $change ->
     [voters] { $subject }
     [registered] starts
     [unregistered] removed
+    [disks] disk
     [fenced] gone
     [unfenced] ready
     [stopping] stops
@@ -62,6 +64,7 @@ change = { $change ->
     [voters] the voters are { $subject }
     [registered] { $subject } is registered
     [unregistered] { $subject } is unregistered
+    [disks] a log directory of { $subject } has failed
     [fenced] { $subject } is fenced
     [unfenced] { $subject } is unfenced
     [stopping] { $subject } is in controlled shutdown

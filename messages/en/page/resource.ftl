@@ -40,3 +40,21 @@ written = written { $rate }/s
 copied = copied { $rate }/s
 copiedInBursts = copied in bursts, up to { $rate }/s on average
     .short = copied ≤ { $rate }/s
+directory = { $path }: { $count ->
+    [one] 1 replica
+   *[other] { $count } replicas
+}
+directoryUse = { $path }: { $used } of { $capacity }
+directoryBroken = { $path }: broken
+directoryOffline = { $why ->
+    [full] { $path }: full, offline
+    [broken] { $path }: broken, offline
+   *[other] { $path }: offline
+}
+moreDirectories = +{ $count } more disks
+inDirectory = in { $path }
+movingTo = moving to { $path }
+replicaOffline = { $path } has failed
+cleanedCell = gone
+tombstoneCell = null
+undeleted = deleted, but still here

@@ -296,3 +296,21 @@ kafka_3_9_trusts_the_last_replica_after_a_power_loss =
     In 3.9 the last in-sync replica leads again even after a power loss took records from it, and the others then drop
     them too. With the eligible leader replicas of 4.x switched on, and min.insync.replicas of at least 2, a complete
     replica leads instead.
+a_compacted_log_skips_offsets =
+    Compaction removes the older records of each key, and the others keep their offsets. A consumer that asks for a
+    removed offset gets the next record.
+a_deleted_key_comes_back =
+    A replica was away while the key's tombstone was written and, after delete.retention.ms, removed. It keeps the old
+    value, and serves it once it leads.
+one_disk_fails_and_its_broker_lives =
+    With several log.dirs, a failed disk takes only its own replicas offline, and other brokers take over. The broker
+    halts if it was the last disk, or held the metadata log.
+one_disk_fills_while_the_other_is_empty =
+    A broker puts a new replica on the disk with the fewest replicas, whatever their sizes, and never moves one by
+    itself. A reassignment with log_dirs does.
+a_topic_that_created_itself_has_one_replica =
+    With auto.create.topics.enable, a client that asks for a missing topic creates it with the brokers' defaults, and
+    default.replication.factor is 1.
+a_client_brings_a_deleted_topic_back =
+    A running client still asks for the topic, and auto.create.topics.enable creates it again: empty, and with the
+    brokers' defaults. Stop the clients first.

@@ -57,6 +57,8 @@ menu-produce = Producir
 menu-produce-of-producer = Enviar registros
 # en: b9840977
 argument-produce-key = la clave del registro, lo mismo que key=
+# en: 4aa4f66b
+argument-produce-tombstone = true le da un valor nulo, que borra su clave en un topic compactado
 # en: 6ab98ccf
 argument-produce-value = el valor del registro; por defecto: el texto de la clave
 # en: 821c0e87
@@ -189,8 +191,24 @@ argument-bandwidth-only = el único dispositivo que se limita; por defecto: ambo
 command-capacity = Fija el tamaño del disco de un broker.
 # en: 09114f4f
 menu-capacity = Fijar el tamaño de su disco
-# en: e90efc54
-argument-capacity-size = el espacio para todos sus logs
+# en: 9f667a52
+argument-capacity-size = el espacio para todos los logs de un disco
+# en: 79119f24
+argument-capacity-dir = uno de sus log.dirs; por defecto, cada uno
+# en: c4738213
+command-fail-disk = Rompe el disco de un directorio de logs. El broker lo nota en su siguiente escritura allí.
+# en: c5986989
+menu-fail-disk = Romper un disco
+# en: 3ff209e8
+argument-dir = uno de los log.dirs del broker
+# en: 42a59f58
+command-repair-disk = Hace que un disco roto vuelva a funcionar, con sus registros. Un broker que lo dejó fuera de línea necesita un reinicio.
+# en: 600d5bb5
+menu-repair-disk = Reparar un disco
+# en: 42034c44
+command-replace-disk = Tumba el broker si está en marcha, y pone un disco vacío en un directorio de logs.
+# en: 1b5ade58
+menu-replace-disk = Sustituir un disco
 
 # en: 416e5e79
 command-hold-replica = Impide que un seguidor haga fetch.

@@ -243,3 +243,13 @@ event-rule-reads-committed = Un consumidor solo recibe registros bajo el high wa
     posición es el próximo offset que leerá.
 # en: 4fa8f2cb
 event-rule-must-hold = Kafka lo garantiza mientras se sigan sus reglas y ningún disco pierda datos ya volcados.
+# en: ae0d3254
+event-rule-directory-goes-offline = Una escritura fallida deja un directorio de logs fuera de línea hasta un reinicio. El broker informa de ello, y el controlador solo traslada los liderazgos de ese directorio. El broker se para en seco si era su último directorio o el del log de metadatos.
+# en: ac496528
+event-rule-moves-between-directories = Un broker copia el log al otro directorio, hace que el controlador lo anote, y luego intercambia los dos. El líder y el ISR no cambian.
+# en: 12ca76bf
+event-rule-cleans-its-own-log = Cada réplica elimina los registros a los que sustituye otro más nuevo de su clave, en los segmentos cerrados por debajo de su último offset estable. Un tombstone se elimina en una pasada al menos delete.retention.ms posterior a la primera que lo vio.
+# en: 682ebccb
+event-rule-crosses-gaps = Un seguidor acepta cualquier offset creciente, así que no puede saber qué eliminó la compactación en medio.
+# en: 0e1fb167
+event-rule-creates-missing-topic = Con auto.create.topics.enable, pedir los metadatos de un topic que no existe lo crea, con num.partitions y default.replication.factor.

@@ -176,6 +176,30 @@ setting-retention-bytes = Una réplica borra sus segmentos más antiguos mientra
 setting-retention-ms = Un segmento se borra cuando su registro más reciente supera esta antigüedad; -1 para no limitar.
 # en: 043cf8de
 setting-segment-bytes = Tamaño máximo de un segmento, la unidad que borra la retención.
+# en: 8b00d661
+setting-cleanup-policy = Qué elimina los registros antiguos: la retención (delete), un registro más nuevo de la misma clave (compact), o ambos.
+# en: b12e6b14
+setting-delete-retention-ms = Cuánto permanece un tombstone desde que el limpiador lo ve por primera vez. Una réplica o un consumidor que falte más tiempo puede perderse el borrado.
+# en: 516f5404
+setting-min-cleanable-dirty-ratio = El limpiador espera a que la parte nueva de los segmentos cerrados supere esta proporción.
+# en: e45b1e50
+setting-min-compaction-lag-ms = El limpiador no toca un segmento mientras tenga un registro con menos antigüedad que esta.
+# en: 44cf33f7
+setting-max-compaction-lag-ms = Un segmento cerrado de esta antigüedad se compacta sea cual sea la proporción sin limpiar. También limita segment.ms.
+# en: bc58a0bd
+setting-log-cleaner-backoff-ms = Cada cuánto busca el limpiador logs que compactar.
+# en: 41d01ee4
+setting-log-dirs = Los directorios de logs del broker, cada uno en su disco: /data/1,/data/2. Un cambio surte efecto en su siguiente arranque, y los logs de un directorio que ya no figura desaparecen.
+# en: 07ee1987
+setting-metadata-log-dir = El directorio del log de metadatos, sin el cual el broker se para en seco; por defecto, el primero de log.dirs.
+# en: 51e43a22
+setting-log-dir-failure-timeout-ms = Un broker que no logra informar del fallo de un directorio de logs en este tiempo se apaga.
+# en: 809c84e0
+setting-replica-alter-log-dirs-io-max-bytes-per-second = Bytes por segundo que un broker traslada entre sus directorios de logs.
+# en: eaf5f6d7
+setting-auto-create-topics-enable = Si un cliente que pregunta por un topic inexistente lo crea. En Kafka es true por defecto; si aquí se deja vacío, solo lo hacen los clientes de la consola.
+# en: 2b6cbfbe
+setting-allow-auto-create-topics = Si este consumidor deja que los brokers creen un topic inexistente por el que pregunta.
 # en: 9a2c7e33
 setting-segment-ms = Un registro posterior en este tiempo al primero de su segmento inicia un segmento nuevo.
 # en: 59b030ed

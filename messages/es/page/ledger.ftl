@@ -64,3 +64,8 @@ aborted = guardado, abortado
 inOpenTransaction = { $fate }, transacción abierta
 # en: 5931b15c
 duplicated = { $fate }, duplicado
+# en: eb0571ad
+cleaned = { $why ->
+    [replaced] sustituido por uno más nuevo
+   *[other] eliminado al compactar
+}

@@ -114,6 +114,16 @@ transaction-failed = fallo de llamada transaccional
 transaction = transacción
 # en: cff1acd4
 disk-full = disco lleno
+# en: b0c836dd
+directory-failed = fallo de un directorio de logs
+# en: 40d4dcb3
+directory-changed = réplica trasladada a otro disco
+# en: cab912ef
+compaction = log compactado
+# en: 02d345d0
+missed-in-gap = tombstone o marcador no recibido
+# en: c42b9f37
+topic-auto-created = topic creado automáticamente
 # en: e4509013
 log-recovery = recuperación del log
 # en: 57f36b06
@@ -122,3 +132,5 @@ retention = segmentos borrados
 follower-restarted = seguidor vuelve al inicio del log
 # en: ee8ee201
 throttle-changed = cambio de límite de velocidad
+# en: 9ab4e573
+auto-creation-refused = creación automática rechazada

@@ -30,12 +30,13 @@ uncommitted = { $count ->
 cutOff = aislado de { $names }
 # en: 87126acd
 isolated = aislado
-# en: 44b5f54b
+# en: 7c89550a
 firstLine = { $change ->
     [elected] nuevo
     [voters] votan
     [registered] { $subject }
     [unregistered] { $subject }
+    [disks] { $subject }
     [fenced] { $subject }
     [unfenced] { $subject }
     [stopping] { $subject }
@@ -47,12 +48,13 @@ firstLine = { $change ->
     [config] ajuste
    *[producer-ids] ids de
 }
-# en: a69abf00
+# en: 0e2470cd
 secondLine = { $change ->
     [elected] líder
     [voters] { $subject }
     [registered] inicia
     [unregistered] de baja
+    [disks] disco
     [fenced] fuera
     [unfenced] listo
     [stopping] se apaga
@@ -64,12 +66,13 @@ secondLine = { $change ->
     [config] cambia
    *[producer-ids] product.
 }
-# en: 1802a995
+# en: 98601b30
 change = { $change ->
     [elected] { $subject } lidera el quórum
     [voters] los votantes son { $subject }
     [registered] { $subject } se registra
     [unregistered] { $subject } se da de baja
+    [disks] ha fallado un directorio de logs de { $subject }
     [fenced] { $subject } queda excluido
     [unfenced] { $subject } queda readmitido
     [stopping] { $subject } está en apagado controlado

@@ -58,3 +58,32 @@ copied = copiado { $rate }/s
 # en: d2f2801c
 copiedInBursts = copiado a ráfagas, hasta { $rate }/s de media
     .short = copiado ≤ { $rate }/s
+# en: c655c14f
+directory = { $path }: { $count ->
+    [one] 1 réplica
+   *[other] { $count } réplicas
+}
+# en: 5ba0f2a9
+directoryUse = { $path }: { $used } de { $capacity }
+# en: 298ae955
+directoryBroken = { $path }: roto
+# en: 10308cab
+directoryOffline = { $why ->
+    [full] { $path }: lleno, inactivo
+    [broken] { $path }: roto, inactivo
+   *[other] { $path }: inactivo
+}
+# en: 1cb6c09f
+moreDirectories = +{ $count } discos más
+# en: 22748417
+inDirectory = en { $path }
+# en: b671d116
+movingTo = pasando a { $path }
+# en: 20b517eb
+replicaOffline = { $path } ha fallado
+# en: 81a58927
+cleanedCell = hueco
+# en: 90a1d15f
+tombstoneCell = null
+# en: 97be7f5c
+undeleted = borrado, pero sigue aquí

@@ -393,3 +393,27 @@ kafka_3_9_trusts_the_last_replica_after_a_power_loss =
     En 3.9 la última réplica sincronizada vuelve a liderar aunque un corte de luz le haya quitado registros, y las
     demás también los descartan. Con las réplicas elegibles de 4.x activadas, y min.insync.replicas de al menos 2,
     lidera en su lugar una réplica completa.
+# en: 4d70b6e1
+a_compacted_log_skips_offsets =
+    La compactación quita los registros antiguos de cada clave, y los demás conservan sus offsets. Un consumidor que
+    pide un offset quitado recibe el registro siguiente.
+# en: 194b8192
+a_deleted_key_comes_back =
+    Una réplica faltaba cuando se escribió el tombstone de la clave y, tras delete.retention.ms, se quitó. Conserva el
+    valor antiguo, y lo sirve cuando lidera.
+# en: 98cb5269
+one_disk_fails_and_its_broker_lives =
+    Con varios log.dirs, un disco averiado solo deja fuera de línea sus réplicas, y otros brokers toman el relevo. El
+    broker se para en seco si era el último disco, o el del log de metadatos.
+# en: f49c1946
+one_disk_fills_while_the_other_is_empty =
+    Un broker pone una réplica nueva en el disco con menos réplicas, sea cual sea su tamaño, y nunca mueve una por sí
+    solo. Una reasignación con log_dirs sí lo hace.
+# en: 62bb0e22
+a_topic_that_created_itself_has_one_replica =
+    Con auto.create.topics.enable, un cliente que pide un topic inexistente lo crea con los valores por defecto de los
+    brokers, y default.replication.factor es 1.
+# en: b632b18e
+a_client_brings_a_deleted_topic_back =
+    Un cliente en marcha sigue pidiendo el topic, y auto.create.topics.enable lo crea de nuevo: vacío, y con los valores
+    por defecto de los brokers. Detén antes los clientes.

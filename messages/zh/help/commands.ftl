@@ -55,6 +55,8 @@ menu-produce = 生产
 menu-produce-of-producer = 发送记录
 # en: b9840977
 argument-produce-key = 记录的键，与 key= 相同
+# en: 4aa4f66b
+argument-produce-tombstone = true 表示值为 null，在压实的主题中会删除它的键
 # en: 6ab98ccf
 argument-produce-value = 记录的值；默认：键的文本
 # en: 821c0e87
@@ -182,8 +184,24 @@ argument-bandwidth-only = 只限制这一种设备；默认：两者
 command-capacity = 设置 Broker 的磁盘大小。
 # en: 09114f4f
 menu-capacity = 设置磁盘大小
-# en: e90efc54
-argument-capacity-size = 供它所有日志使用的空间
+# en: 9f667a52
+argument-capacity-size = 一块磁盘上供所有日志使用的空间
+# en: 79119f24
+argument-capacity-dir = 它的 log.dirs 之一；默认：每一个
+# en: c4738213
+command-fail-disk = 损坏一个日志目录的磁盘。Broker 下次写入那里时才会发现。
+# en: c5986989
+menu-fail-disk = 损坏一块磁盘
+# en: 3ff209e8
+argument-dir = 该 Broker 的 log.dirs 之一
+# en: 42a59f58
+command-repair-disk = 让损坏的磁盘恢复工作，记录仍在。已将它下线的 Broker 需要重启。
+# en: 600d5bb5
+menu-repair-disk = 修复磁盘
+# en: 42034c44
+command-replace-disk = 如果 Broker 在运行就让它崩溃，并给一个日志目录换上空磁盘。
+# en: 1b5ade58
+menu-replace-disk = 更换一块磁盘
 
 # en: 416e5e79
 command-hold-replica = 让一个 Follower 停止拉取。

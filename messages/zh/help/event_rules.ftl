@@ -160,3 +160,13 @@ event-rule-one-at-a-time = Broker 按到达顺序逐个响应同一连接上的�
 event-rule-reads-committed = 消费者只会收到低于高水位的记录。使用 isolation.level=read_committed 时，它还会停在第一个未结束的事务处，并跳过已中止的事务。消费位置是它要读的下一个偏移量。
 # en: 4fa8f2cb
 event-rule-must-hold = 只要遵守 Kafka 的规则，且没有磁盘丢失已刷盘的数据，Kafka 就保证这一点。
+# en: ae0d3254
+event-rule-directory-goes-offline = 写入失败会让日志目录离线，直到重启。Broker 报告此事，控制器只为该目录中的分区更换 Leader。如果那是最后一个目录，或存有元数据日志，Broker 就会终止。
+# en: ac496528
+event-rule-moves-between-directories = Broker 把日志复制到另一个目录，让控制器记下，然后切换过去。Leader 和 ISR 不变。
+# en: 12ca76bf
+event-rule-cleans-its-own-log = 每个副本在其最后稳定偏移量之前的已关闭日志段中，移除被同键新记录取代的记录。墓碑在首次被扫描到之后至少经过 delete.retention.ms，才会在某一轮清理中移除。
+# en: 682ebccb
+event-rule-crosses-gaps = Follower 接受任何递增的偏移量，所以无法知道压实在中间移除了什么。
+# en: 0e1fb167
+event-rule-creates-missing-topic = 开启 auto.create.topics.enable 时，请求不存在的主题的元数据，就会按 num.partitions 和 default.replication.factor 创建它。

@@ -148,6 +148,30 @@ setting-retention-bytes = 只要还能剩下这么多字节，副本就删除最
 setting-retention-ms = 日志段中最新的记录超过这个时长后，该段被删除；-1 表示不限。
 # en: 043cf8de
 setting-segment-bytes = 日志段的最大大小；保留策略以日志段为单位删除。
+# en: 8b00d661
+setting-cleanup-policy = 旧记录因何被移除：保留策略（delete）、同键的新记录（compact），或两者。
+# en: b12e6b14
+setting-delete-retention-ms = 墓碑在清理器首次看到它之后保留多久。离开更久的副本或消费者可能错过这次删除。
+# en: 516f5404
+setting-min-cleanable-dirty-ratio = 已关闭的日志段中，新内容超过这个比例，清理器才开始工作。
+# en: e45b1e50
+setting-min-compaction-lag-ms = 只要日志段中还有未满这个时长的记录，清理器就不动它。
+# en: 44cf33f7
+setting-max-compaction-lag-ms = 已关闭的日志段达到这个时长就会被压实，不论未清理的比例。它也限制 segment.ms。
+# en: bc58a0bd
+setting-log-cleaner-backoff-ms = 清理器多久查找一次需要压实的日志。
+# en: 41d01ee4
+setting-log-dirs = Broker 的日志目录，各在一块磁盘上：/data/1,/data/2。修改在下次启动时生效，不再列出的目录中的日志随之消失。
+# en: 07ee1987
+setting-metadata-log-dir = 元数据日志所在的目录，没有它 Broker 会终止；默认：log.dirs 的第一个。
+# en: 51e43a22
+setting-log-dir-failure-timeout-ms = Broker 在这段时间内无法报告日志目录故障，就会关闭。
+# en: 809c84e0
+setting-replica-alter-log-dirs-io-max-bytes-per-second = Broker 每秒在其日志目录之间迁移的字节数。
+# en: eaf5f6d7
+setting-auto-create-topics-enable = 客户端请求不存在的主题时是否创建它。Kafka 默认为 true；在这里留空时，只有控制台的客户端会创建。
+# en: 2b6cbfbe
+setting-allow-auto-create-topics = 这个消费者是否允许 Broker 创建它所请求但不存在的主题。
 # en: 9a2c7e33
 setting-segment-ms = 记录比所在日志段的第一条晚这么久时，就开启新的日志段。
 # en: 59b030ed

@@ -64,3 +64,8 @@ aborted = 已存储，已中止
 inOpenTransaction = { $fate }，事务未结束
 # en: 5931b15c
 duplicated = { $fate }，重复
+# en: eb0571ad
+cleaned = { $why ->
+    [replaced] 被新记录取代
+   *[other] 被压实移除
+}

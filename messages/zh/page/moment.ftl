@@ -114,6 +114,16 @@ transaction-failed = 事务调用失败
 transaction = 事务
 # en: cff1acd4
 disk-full = 磁盘已满
+# en: b0c836dd
+directory-failed = 日志目录故障
+# en: 40d4dcb3
+directory-changed = 副本迁到另一块磁盘
+# en: cab912ef
+compaction = 日志已压实
+# en: 02d345d0
+missed-in-gap = 错过墓碑或标记
+# en: c42b9f37
+topic-auto-created = 主题被自动创建
 # en: e4509013
 log-recovery = 日志恢复
 # en: 57f36b06
@@ -122,3 +132,5 @@ retention = 日志段被删除
 follower-restarted = Follower 从日志起点重来
 # en: ee8ee201
 throttle-changed = 限流变更
+# en: 9ab4e573
+auto-creation-refused = 自动创建被拒绝

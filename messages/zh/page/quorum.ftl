@@ -27,12 +27,13 @@ uncommitted = { $count } 条记录未提交
 cutOff = 与 { $names } 断开
 # en: 87126acd
 isolated = 失联
-# en: 44b5f54b
+# en: 7c89550a
 firstLine = { $change ->
     [elected] 新
     [voters] 投票者
     [registered] { $subject }
     [unregistered] { $subject }
+    [disks] { $subject }
     [fenced] { $subject }
     [unfenced] { $subject }
     [stopping] { $subject }
@@ -44,12 +45,13 @@ firstLine = { $change ->
     [config] 设置
    *[producer-ids] 生产者
 }
-# en: a69abf00
+# en: 0e2470cd
 secondLine = { $change ->
     [elected] Leader
     [voters] { $subject }
     [registered] 启动
     [unregistered] 已移除
+    [disks] 磁盘
     [fenced] 失联
     [unfenced] 就绪
     [stopping] 停止
@@ -61,12 +63,13 @@ secondLine = { $change ->
     [config] 已变更
    *[producer-ids] ID
 }
-# en: 1802a995
+# en: 98601b30
 change = { $change ->
     [elected] { $subject } 成为仲裁组的 Leader
     [voters] 投票者为 { $subject }
     [registered] { $subject } 已注册
     [unregistered] { $subject } 已注销
+    [disks] { $subject } 的一个日志目录发生故障
     [fenced] { $subject } 被隔离
     [unfenced] { $subject } 解除隔离
     [stopping] { $subject } 正在受控关闭

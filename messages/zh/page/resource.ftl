@@ -58,3 +58,29 @@ copied = 复制 { $rate }/s
 # en: d2f2801c
 copiedInBursts = 间歇复制，平均至多 { $rate }/s
     .short = 复制 ≤ { $rate }/s
+# en: c655c14f
+directory = { $path }：{ $count } 个副本
+# en: 5ba0f2a9
+directoryUse = { $path }：{ $used } / { $capacity }
+# en: 298ae955
+directoryBroken = { $path }：损坏
+# en: 10308cab
+directoryOffline = { $why ->
+    [full] { $path }：已满，离线
+    [broken] { $path }：损坏，离线
+   *[other] { $path }：离线
+}
+# en: 1cb6c09f
+moreDirectories = 另有 { $count } 块磁盘
+# en: 22748417
+inDirectory = 位于 { $path }
+# en: b671d116
+movingTo = 正迁往 { $path }
+# en: 20b517eb
+replicaOffline = { $path } 故障
+# en: 81a58927
+cleanedCell = 已清
+# en: 90a1d15f
+tombstoneCell = null
+# en: 97be7f5c
+undeleted = 已删除，却仍在

@@ -282,3 +282,21 @@ two_clients_put_one_key_into_two_partitions =
 # en: 51cc2e06
 kafka_3_9_trusts_the_last_replica_after_a_power_loss =
     在 3.9 中，最后一个同步副本即使因断电丢失了记录也会再次成为 Leader，其他副本随后也会丢弃这些记录。启用 4.x 的 ELR 且 min.insync.replicas 至少为 2 时，当选的会是一个完整的副本。
+# en: 4d70b6e1
+a_compacted_log_skips_offsets =
+    压实会移除每个键的旧记录，其余记录保留原来的偏移量。消费者请求已移除的偏移量时，会得到下一条记录。
+# en: 194b8192
+a_deleted_key_comes_back =
+    某个副本离开期间，该键的墓碑被写入，又在 delete.retention.ms 之后被移除。这个副本保留着旧值，成为 leader 后就会返回它。
+# en: 98cb5269
+one_disk_fails_and_its_broker_lives =
+    配置多个 log.dirs 时，故障磁盘只会让其上的副本离线，由其他 broker 接管。如果它是最后一块磁盘或存放着元数据日志，broker 就会终止。
+# en: f49c1946
+one_disk_fills_while_the_other_is_empty =
+    Broker 把新副本放到副本最少的磁盘上，不看大小，也从不自行迁移。带 log_dirs 的重分配可以迁移。
+# en: 62bb0e22
+a_topic_that_created_itself_has_one_replica =
+    启用 auto.create.topics.enable 后，客户端请求不存在的主题就会按 broker 的默认值创建它，而 default.replication.factor 是 1。
+# en: b632b18e
+a_client_brings_a_deleted_topic_back =
+    仍在运行的客户端继续请求该主题，auto.create.topics.enable 便重新创建它：内容为空，使用 broker 的默认值。请先停止客户端。

@@ -427,7 +427,7 @@ isFallback?: boolean,
  */
 isAttached?: boolean, };
 
-export type Look = "quiet" | "plain" | "strong" | "accent" | "strongAccent" | "fault" | "loss" | "committed" | "uncommitted" | "unsent" | "dormant" | "aborted" | "marker" | "anomalous" | "diverging" | "truncated" | "lost" | "lostAndTruncated" | "refused" | "inSync" | "eligible" | "outOfSync" | "inkBar" | "accentBar" | "faultBar";
+export type Look = "quiet" | "plain" | "strong" | "accent" | "strongAccent" | "fault" | "loss" | "committed" | "uncommitted" | "unsent" | "dormant" | "aborted" | "cleaned" | "tombstone" | "marker" | "anomalous" | "diverging" | "truncated" | "lost" | "lostAndTruncated" | "refused" | "inSync" | "eligible" | "outOfSync" | "inkBar" | "accentBar" | "faultBar";
 
 export type Detail = "free-play" | "internals" | "forecasts" | "followers" | "fetches" | "high-watermark" | "isr" | "epochs" | "disks" | "sessions" | "knows-controller" | "knows-epochs" | "knows-elr" | "knows-acks" | "knows-delays" | "about-followers" | "about-high-watermark" | "about-preferred" | "about-racks" | "about-saved-offsets" | "about-sequences" | "about-acks" | "about-min-isr" | "ever-about-saved-offsets" | "ever-about-generation";
 
@@ -469,7 +469,11 @@ export type PartitionNotes = { name: string, replicas: Array<ReplicaNotes>, isr:
 /**
  * Who leads, for the controller's card.
  */
-decision: Array<Note>, water: Water | null, marks: Array<Mark>, };
+decision: Array<Note>, water: Water | null, marks: Array<Mark>, 
+/**
+ * Each consumer's lag, and then that of the slowest follower. Only a figure about both draws them.
+ */
+lags?: Array<Lag>, };
 
 export type Isr = { 
 /**

@@ -212,7 +212,7 @@ committed: boolean | null,
  */
 diverges: boolean, };
 
-export type MetadataChange = "elected" | "voters" | "registered" | "unregistered" | "fenced" | "unfenced" | "stopping" | "topic" | "deleted" | "leader" | "isr" | "replicas" | "config" | "producer-ids";
+export type MetadataChange = "elected" | "voters" | "registered" | "unregistered" | "disks" | "fenced" | "unfenced" | "stopping" | "topic" | "deleted" | "leader" | "isr" | "replicas" | "config" | "producer-ids";
 
 export type GroupView = { name: string, 
 /**
@@ -352,6 +352,10 @@ ended?: ProcessEnd,
  */
 halted?: boolean, 
 /**
+ * Present if it has several log directories, or a broken one.
+ */
+dirs?: Array<LogDirView>, 
+/**
  * Present while it recovers its logs.
  */
 recovery?: RecoveryView, 
@@ -485,7 +489,7 @@ divergesAt: number | null,
 /**
  * The newest records and those beside landmarks, oldest first. Empty unless the partition is open.
  */
-records: Array<RecordView>, epochs: Array<EpochView>, 
+records: Array<RecordView>, storage?: ReplicaStorage, epochs: Array<EpochView>, 
 /**
  * A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
  */
@@ -582,6 +586,10 @@ diverges: boolean,
  * Absent if the record is not part of a transaction.
  */
 nature?: RecordNature, 
+/**
+ * Why compaction has removed it from this log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
+ */
+cleaned?: string, 
 /**
  * For a coordinator's record: a short summary of the offset or state that it stores.
  */
@@ -927,7 +935,11 @@ committedAt: number | null,
 /**
  * A consumer can fetch it from the leader.
  */
-readable: boolean, readBy: Array<string>, 
+readable: boolean, 
+/**
+ * Why compaction has removed it from the leader's log, if it has: `replaced`, `expired`, `aborted` or `no-key`.
+ */
+cleaned?: string, readBy: Array<string>, 
 /**
  * Its removals from logs, oldest first.
  */
@@ -1941,6 +1953,14 @@ caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from
 | { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, }
 | { "kind": "disk-full", broker: number, partition: string, used: number, capacity: number, }
 | { "kind": "start-failed", broker: number, }
+| { "kind": "directory-failed", broker: number, path: string, replicas: number, why: string, halts: boolean, }
+| { "kind": "directory-unreported", broker: number, }
+| { "kind": "directory-changed", broker: number, partition: string, path: string, }
+| { "kind": "compacted", broker: number, partition: string, below: number, removed: number, tombstones: number, }
+| { "kind": "tombstone-missed", broker: number, partition: string, key: string, offset: number, }
+| { "kind": "marker-missed", broker: number, partition: string, offset: number, }
+| { "kind": "topic-auto-created", broker: number, topic: string, client: string, }
+| { "kind": "auto-creation-refused", broker: number, topic: string, client: string, error: string, }
 | { "kind": "recovery-began", broker: number, bytes: number, }
 | { "kind": "recovery-ended", broker: number, }
 | { "kind": "retention-deleted", broker: number, partition: string, to: number, segments: number, bytes: number, cause: string, }

@@ -50,7 +50,7 @@ export const ledgerCells = {
     }),
   fate(words: Words, row: LedgerRow): string {
     const labels = ledgerLabels(words);
-    const fate = labels.fates[row.fate];
+    const fate = row.cleaned === undefined ? labels.fates[row.fate] : labels.cleaned({ why: row.cleaned });
     if (row.transaction === 'aborted') return labels.aborted;
     if (row.transaction === 'open') return labels.inOpenTransaction({ fate });
     return isDuplicated(row) ? labels.duplicated({ fate }) : fate;

@@ -6,6 +6,7 @@ use replication::message::Request;
 use replication::message::admin::ElectionType;
 use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
+use simulation::act::DirectoryAct;
 use view::timeline::act::{command_name, main_command};
 
 use crate::narration::act::{altered_settings, configured_settings, device, link};
@@ -15,6 +16,16 @@ use crate::{Message, ToArg, amount};
 pub fn has_own_event(line: &Line) -> bool {
     use Command::*;
     matches!(main_command(line), Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
+}
+
+/// What an operator, or bad luck, has done to the disk of one log directory.
+pub fn on_directory(nodes: &[String], path: &str, act: DirectoryAct) -> Message {
+    match act {
+        DirectoryAct::Fail => message!("event-disk-failed", nodes, path),
+        DirectoryAct::Repair => message!("event-disk-repaired", nodes, path),
+        DirectoryAct::Replace => message!("event-disk-replaced", nodes, path),
+        DirectoryAct::Resize(bytes) => message!("event-disk-resized", nodes, path, size = bytes.map(amount::bytes)),
+    }
 }
 
 /// The log line for an act. The command's name selects a variant of the message `event-acted`, in which `$name` is what
@@ -31,6 +42,7 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
             name_and_value(&device(*network, *disk), &rate.map(amount::rate))
         }
         Command::Capacity { bytes, .. } => name_and_value(&nothing, &bytes.map(amount::bytes)),
+        Command::Directory { path, act, .. } => return on_directory(processes, path, *act),
         Command::Split(sides) => {
             let names = |side: usize| Vec::from_iter(sides[side].iter().map(ToString::to_string));
             return message!(

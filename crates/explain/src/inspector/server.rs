@@ -145,6 +145,7 @@ fn quorum_member(controller: &ControllerView, member: &QuorumMemberView, quorum:
             MetadataChange::Voters => message!("means-change-voters", subject),
             MetadataChange::Registered => message!("means-change-registered", subject),
             MetadataChange::Unregistered => message!("means-change-unregistered", subject),
+            MetadataChange::Disks => message!("means-change-disks", subject),
             MetadataChange::Fenced => message!("means-change-fenced", subject),
             MetadataChange::Unfenced => message!("means-change-unfenced", subject),
             MetadataChange::Stopping => message!("means-change-stopping", subject),

@@ -14,6 +14,7 @@ use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
 use scenario::language::txn::TxnCommand;
 use scenario::language::value::{LinksName, purpose_name};
+use simulation::act::DirectoryAct;
 use simulation::act::{Act, Operation};
 use simulation::observe::MomentKind;
 use view::event::consequence::Kind;
@@ -23,6 +24,7 @@ use super::caption::{Caption, Rank};
 use super::partition::under_min_isr_sentence;
 use super::situation::{Situation, last_operation};
 use super::{placement, rack};
+use crate::event::act::on_directory;
 use crate::message::acks_arg;
 use crate::{Arg, Message, Subject, ToArg, amount};
 
@@ -200,6 +202,14 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         Command::Capacity { bytes, .. } => {
             let size = bytes.map(amount::bytes);
             (message!("narration-capacity", nodes = targets, size), message!("narration-capacity-text", size), &[])
+        }
+        Command::Directory { path, act, .. } => {
+            let text = match act {
+                DirectoryAct::Fail | DirectoryAct::Resize(_) => message!("narration-directory-text"),
+                DirectoryAct::Repair => message!("narration-repair-disk-text"),
+                DirectoryAct::Replace => message!("narration-replace-disk-text"),
+            };
+            (on_directory(nodes, path, *act), text, &[])
         }
         Command::Split(sides) => return Some(rack::split(situation, sides)),
         _ => return None,
@@ -396,7 +406,7 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
                     ));
                 };
                 let brokers = name::numbers(target);
-                let has_moved = done
+                let has_moved = (done || moves_directory(situation))
                     && situation.partition(&name).is_some_and(|it| {
                         it.assigned == brokers && it.replicas.iter().all(|it| !it.adding && !it.removing)
                     });
@@ -415,17 +425,30 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     })
 }
 
+/// Whether a broker has accepted the tool's request to move a log between its directories.
+fn moves_directory(situation: &Situation<'_>) -> bool {
+    situation.act.printed.iter().any(|text| text.contains("Successfully started moving log directory"))
+}
+
 /// The caption of a partition that has the replicas that the act asked for.
 fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
     let (history, act) = (situation.session.history(), situation.act);
     let id = situation.partition(name).and_then(|partition| situation.partition_id(partition));
-    let mut since_act =
-        history.track().moments_from(act.from.position + 1).take_while(|it| it.position <= history.position());
+    let has_happened = |kind| {
+        let since_act = history.track().moments_from(act.from.position + 1);
+        since_act.take_while(|it| it.position <= history.position()).any(|it| it.partition == id && it.kind == kind)
+    };
+    let mut disks = situation.cluster().brokers().map(|(_, slot)| &slot.disk);
+    let is_copied = id.is_some_and(|id| disks.any(|disk| disk.dirs.future_logs.contains_key(&id)));
     // A move that had begun before may end without a change of the replicas, when its last one joins the ISR.
-    let is_change = |kind| matches!(kind, MomentKind::ReplicasChanged | MomentKind::IsrChanged);
-    let (headline, text) = match since_act.any(|it| it.partition == id && is_change(it.kind)) {
-        true => (message!("narration-moved", name, brokers), message!("narration-moved-text")),
-        false => (message!("narration-not-moved", name, brokers), message!("narration-not-moved-text")),
+    let (headline, text) = if is_copied {
+        (message!("narration-same-brokers", name, brokers), message!("narration-directory-copying"))
+    } else if has_happened(MomentKind::ReplicasChanged) || has_happened(MomentKind::IsrChanged) {
+        (message!("narration-moved", name, brokers), message!("narration-moved-text"))
+    } else if moves_directory(situation) {
+        (message!("narration-same-brokers", name, brokers), message!("narration-directory-moved"))
+    } else {
+        (message!("narration-not-moved", name, brokers), message!("narration-not-moved-text"))
     };
     Caption::new(Rank::Done, headline, text, &[])
 }

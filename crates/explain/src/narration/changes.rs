@@ -82,7 +82,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
 }
 
 /// The sentence for one change that happened in all of `partitions`.
-fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
+pub(super) fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
     let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));
@@ -90,6 +90,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
     let other = change.other.map(|broker| broker.0);
     // Only some reasons set these: the lag limit in µs, and the first offset and number of removed records.
     let (mut limit, mut first, mut count) = (0, 0, 0);
+    let mut path = "";
     // `why` selects a variant of the Fluent message. It can also be the name of an error or of a transaction.
     let why = match &change.reason {
         Reason::None => "none",
@@ -99,6 +100,11 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Reason::Unregistered => "unregistered",
         Reason::Moved => "moved",
         Reason::LostDirectory => "lost-directory",
+        Reason::FailedDirectory => "failed-directory",
+        Reason::Write(directory, error) => {
+            path = directory;
+            error.name()
+        }
         Reason::NeverCaughtUp => "never-caught-up",
         Reason::CaughtUp => "caught-up",
         Reason::Halt(because) => because.name(),
@@ -108,7 +114,7 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
         Reason::Available => "available",
         Reason::LastKnownLeader => "last-known-leader",
         Reason::Unclean => "unclean",
-        Reason::Error(name) | Reason::Transaction(name) => name,
+        Reason::Error(name) | Reason::Transaction(name) | Reason::About(name) => name,
         Reason::Retention { by_size: true } => "size",
         Reason::Retention { by_size: false } => "time",
         Reason::Lagged(micros) => {
@@ -127,6 +133,14 @@ fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<To
     let error = why;
     match change.kind {
         Kind::Halted => message!("narration-change-halted", node, why),
+        Kind::DirectoryFailed => message!("narration-change-directory-failed", node, path, why),
+        Kind::DirectoryUnreported => message!("narration-change-directory-unreported", node),
+        Kind::DirectoryChanged => message!("narration-change-directory-changed", node, partitions, path = why),
+        Kind::Compacted => message!("narration-change-compacted", node, partitions),
+        Kind::TombstoneMissed => message!("narration-change-tombstone-missed", node, partitions, key = why),
+        Kind::MarkerMissed => message!("narration-change-marker-missed", node, partitions),
+        Kind::AutoCreationRefused => message!("narration-change-auto-creation-refused", node, error = why),
+        Kind::AutoCreated => message!("narration-change-auto-created", node, topic = why),
         Kind::MetadataLost => message!("narration-change-metadata-lost", node),
         Kind::RecoveryBegan => message!("narration-change-recovery-began", node),
         Kind::RecoveryEnded => message!("narration-change-recovery-ended", node),

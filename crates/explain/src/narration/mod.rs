@@ -20,6 +20,7 @@ mod raft;
 mod record;
 mod situation;
 mod steady;
+mod storage;
 mod suggestion;
 mod txn;
 
@@ -89,6 +90,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     rack::add_to(&mut caption, situation);
     placement::add_to(&mut caption, situation);
     capacity::add_to(&mut caption, situation);
+    storage::add_to(&mut caption, situation);
     misplaced::add_to(&mut caption, situation);
     application::add_to(&mut caption, situation);
     let mut headline = caption.headline;
@@ -160,8 +162,8 @@ fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
     if situation.board.groups.is_some() {
         consider(group::caption(situation));
     }
+    consider(raft::halt_caption(situation));
     if let Some(quorum) = &situation.board.quorum {
-        consider(raft::halt_caption(situation));
         consider(raft::caption(situation, quorum));
     }
     consider(record::caption(situation, is_at_risk));

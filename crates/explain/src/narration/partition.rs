@@ -213,7 +213,7 @@ fn restarted_replica(
     leader: i32,
 ) -> Option<Caption> {
     let broker = replica.broker;
-    if situation.is_down(broker) {
+    if situation.is_down(broker) || replica.storage.as_ref().is_some_and(|it| it.failed_dir.is_some()) {
         return None;
     }
     if replica.role == ReplicaRole::Offline {

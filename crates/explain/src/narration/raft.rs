@@ -11,7 +11,7 @@ use super::caption::{Caption, Rank};
 use super::situation::Situation;
 use crate::{Message, Subject};
 
-/// The caption for a process that the quorum has made halt since the act, and that is still down.
+/// The caption for a process that the quorum or a broken disk has made halt since the act, and that is still down.
 pub fn halt_caption(situation: &Situation<'_>) -> Option<Caption> {
     let cluster = situation.cluster();
     situation.consequences.iter().rev().find_map(|one| {
@@ -38,7 +38,7 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
     // Whether the act breaks or repairs a process or the network. `Group::Processes` has `crash`, `start` and the like.
     let is_fault = match situation.command() {
         Command::SlowDisk { .. } | Command::Retention { .. } | Command::HoldReplica { .. } => false,
-        Command::Bandwidth { .. } | Command::Capacity { .. } => false,
+        Command::Bandwidth { .. } | Command::Capacity { .. } | Command::Directory { .. } => false,
         Command::Isolate(_) | Command::Split(_) | Command::Heal(_) => true,
         _ => situation.act.line.group == Group::Processes,
     };

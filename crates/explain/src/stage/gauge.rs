@@ -1,5 +1,7 @@
 //! Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: notes with a bar below them.
 
+use replication::base::sort::sort_by_key;
+use view::board::storage::LogDirView;
 use view::board::{BacklogView, BandwidthView, BrokerView, Outlook, ProcessState, ReplicaView, ResourceView};
 use view::why::Question;
 
@@ -16,6 +18,38 @@ fn gauge(wording: Wording, is_warning: bool, filled: u64, whole: u64) -> Note {
     Note { bar, ..Note::new(look, IMPORTANT, wording).part("gauge").on_new_line() }
 }
 
+/// A broker's card has room for this many directories. Failed ones come first, and then the fullest.
+const LISTED_DIRECTORIES: usize = 3;
+
+fn of_directories(broker: &BrokerView, dirs: &[LogDirView]) -> Vec<Note> {
+    let has_failed = |dir: &LogDirView| dir.is_broken || dir.offline.is_some();
+    let mut listed = Vec::from_iter(dirs);
+    if dirs.len() > LISTED_DIRECTORIES {
+        sort_by_key(&mut listed, |dir| (!has_failed(dir), u64::MAX - dir.used));
+        listed.truncate(LISTED_DIRECTORIES - 1);
+    }
+    let question = (dirs.len() > 1).then_some(Question::Disk { broker: broker.id });
+    let mut notes = Vec::from_iter(listed.iter().map(|dir| {
+        let (path, whole) = (&dir.path, dir.capacity.unwrap_or(u64::MAX));
+        let wording = match (dir.offline, dir.capacity) {
+            (Some(why), _) => label!("resource.directoryOffline", path, why),
+            _ if dir.is_broken => label!("resource.directoryBroken", path),
+            (_, Some(capacity)) => {
+                label!("resource.directoryUse", path, used = bytes(dir.used), capacity = bytes(capacity))
+            }
+            (_, None) => label!("resource.directory", path, count = dir.replicas),
+        };
+        let mut note =
+            gauge(wording, has_failed(dir) || dir.used >= whole / 100 * DISK_WARNING_PERCENT, dir.used, whole);
+        note.bar.retain(|_| dir.capacity.is_some());
+        Note { question: question.clone(), ..note }
+    }));
+    if let count @ 1.. = dirs.len() - listed.len() {
+        notes.push(Note { bar: Vec::new(), question, ..gauge(label!("resource.moreDirectories", count), false, 0, 1) });
+    }
+    notes
+}
+
 pub(super) fn of_broker(broker: &BrokerView, time: i64) -> Vec<Note> {
     let mut gauges = Vec::new();
     if let Some(recovery) = &broker.recovery {
@@ -23,7 +57,9 @@ pub(super) fn of_broker(broker: &BrokerView, time: i64) -> Vec<Note> {
         let wording = label!("resource.recovery", bytes = bytes(recovery.bytes_left), micros);
         gauges.push(gauge(wording, true, recovery.bytes.saturating_sub(recovery.bytes_left), recovery.bytes));
     }
-    if let Some(disk) = &broker.disk {
+    if let Some(dirs) = &broker.dirs {
+        gauges.extend(of_directories(broker, dirs));
+    } else if let Some(disk) = &broker.disk {
         let usage = label!("resource.usage", used = bytes(disk.used), capacity = bytes(disk.capacity));
         let has_halted = broker.halted.is_some();
         let wording = if has_halted { label!("resource.halted", usage) } else { label!("resource.disk", usage) };

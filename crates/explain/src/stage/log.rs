@@ -59,7 +59,7 @@ pub(super) fn holes(replica: Replica<'_>) -> Vec<Hole> {
 pub(super) fn runs(replica: Replica<'_>) -> Vec<RecordRun> {
     let mut runs: Vec<RecordRun> = Vec::new();
     for record in &replica.view.records {
-        let (look, doom, label) = (look(replica, record), doom(replica, record), cell_label(record));
+        let (look, doom, label) = (look(replica, record), doom(replica, record), cell_label(replica.view, record));
         if runs.last().is_none_or(|last| (last.look, last.doom, &last.label) != (look, doom, &label)) {
             runs.push(RecordRun { from: record.offset, look, doom, label });
         }
@@ -69,10 +69,12 @@ pub(super) fn runs(replica: Replica<'_>) -> Vec<RecordRun> {
 
 fn look(Replica { partition, view, .. }: Replica<'_>, record: &RecordView) -> Look {
     match (record.mark, record.nature) {
+        _ if record.cleaned.is_some() => Look::Cleaned,
         _ if view.role == ReplicaRole::Offline => Look::Dormant,
         (Some(RecordMark::Duplicate | RecordMark::Reordered), _) => Look::Anomalous,
         (_, Some(RecordNature::Aborted)) => Look::Aborted,
         (_, Some(RecordNature::CommitMarker | RecordNature::AbortMarker)) => Look::Marker,
+        _ if is_tombstone(view, record) => Look::Tombstone,
         _ if Some(record.offset) < partition.committed => Look::Committed,
         _ => Look::Uncommitted,
     }
@@ -107,7 +109,25 @@ fn doom(replica: Replica<'_>, record: &RecordView) -> Option<Look> {
     (!is_at_leader).then_some(if is_lost { Look::Lost } else { Look::Diverging })
 }
 
-fn cell_label(record: &RecordView) -> Option<Wording> {
+fn is_compacted(view: &ReplicaView) -> bool {
+    view.storage.as_ref().is_some_and(|storage| storage.is_compacted)
+}
+
+fn is_tombstone(view: &ReplicaView, record: &RecordView) -> bool {
+    is_compacted(view) && record.key.is_some() && record.value.is_none()
+}
+
+fn cell_label(view: &ReplicaView, record: &RecordView) -> Option<Wording> {
+    if record.cleaned.is_some() {
+        return Some(label!("resource.cleanedCell"));
+    }
+    if is_tombstone(view, record) {
+        return Some(label!("resource.tombstoneCell"));
+    }
+    // The records of a key have one name, so their values tell them apart.
+    if is_compacted(view) && record.nature.is_none() && record.value != record.key {
+        return record.value.as_deref().map(verbatim);
+    }
     if let Some(gist) = &record.gist {
         return Some(match gist.strip_prefix("at ") {
             Some(offset) => label!("group.savedAt", offset),
@@ -128,6 +148,26 @@ fn outcome(look: Look, wording: Wording) -> Note {
 
 pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
     let mut notes = Vec::from_iter(refusal_note(replica));
+    if let Some(storage) = &replica.view.storage {
+        notes.extend(
+            storage.failed_dir.as_ref().map(|path| outcome(Look::Fault, label!("resource.replicaOffline", path))),
+        );
+        notes.extend(storage.moving_to.as_ref().map(|path| outcome(Look::Strong, label!("resource.movingTo", path))));
+        let place = storage.dir.as_ref().filter(|_| storage.failed_dir.is_none() && storage.moving_to.is_none());
+        notes.extend(place.map(|path| Note::new(Look::Quiet, 0, label!("resource.inDirectory", path)).on_new_line()));
+        if !storage.undeleted_keys.is_empty() {
+            let chips = storage.undeleted_keys.iter().map(|key| Chip {
+                name: key.clone(),
+                look: Look::Anomalous,
+                offset: None,
+            });
+            notes.push(Note {
+                chips: chips.collect(),
+                is_large: true,
+                ..outcome(Look::Fault, label!("resource.undeleted"))
+            });
+        }
+    }
     // What has gone wrong in the partition is said once, at its leader.
     if replica.view.is_recorded_leader {
         push_alternatives(&mut notes, loss_notes(replica));

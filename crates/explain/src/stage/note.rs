@@ -34,6 +34,9 @@ pub enum Look {
     /// Its broker is down.
     Dormant,
     Aborted,
+    /// Compaction has removed it.
+    Cleaned,
+    Tombstone,
     Marker,
     /// It is duplicated or out of order.
     Anomalous,

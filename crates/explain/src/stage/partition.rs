@@ -22,6 +22,10 @@ pub struct PartitionNotes {
     pub decision: Vec<Note>,
     pub water: Option<Water>,
     pub marks: Vec<Mark>,
+    /// Each consumer's lag, and then that of the slowest follower. Only a figure about both draws them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<Lag>>", optional))]
+    pub lags: Vec<Lag>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -57,6 +61,17 @@ pub struct Water {
     pub label: Wording,
     /// A wording that also says what the water means, where that is true of all its records.
     pub explanation: Option<Wording>,
+}
+
+/// The offsets from a consumer's position to the high watermark, or from a follower's log end to its leader's.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Lag {
+    /// `None` for a follower.
+    pub consumer: Option<String>,
+    pub follower: Option<i32>,
+    pub from: i64,
+    pub records: i64,
 }
 
 /// A label below the logs that points at an offset.
@@ -98,7 +113,29 @@ pub(super) fn describe(cluster: &Cluster, board: &Board, partition: &PartitionVi
         decision: decision(partition),
         water: water(partition),
         marks,
+        lags: lags(board, partition),
     }
+}
+
+fn lags(board: &Board, partition: &PartitionView) -> Vec<Lag> {
+    if board.consumers.is_empty() {
+        return Vec::new();
+    }
+    let of_consumers = board.consumers.iter().filter_map(|consumer| {
+        let from = consumer.partitions.iter().find(|it| it.partition == partition.name)?.position?;
+        let records = Some(partition.committed? - from).filter(|lag| *lag >= 0)?;
+        Some(Lag { consumer: Some(consumer.node.clone()), follower: None, from, records })
+    });
+    let followers = partition.replicas.iter().filter(|it| partition.leader.is_some_and(|leader| leader != it.broker));
+    let slowest = followers.min_by_key(|it| -it.behind);
+    of_consumers
+        .chain(slowest.map(|it| Lag {
+            consumer: None,
+            follower: Some(it.broker),
+            from: it.log_end_offset,
+            records: it.behind,
+        }))
+        .collect()
 }
 
 fn isr(partition: &PartitionView) -> Isr {

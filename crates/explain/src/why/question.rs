@@ -90,7 +90,9 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
         Selection::Partition { name } => about_partition(board, name, &mut all),
         Selection::Broker { id } => {
             if let Some(broker) = board.brokers.iter().find(|it| it.id == *id)
-                && (broker.disk.is_some() || broker.recovery.is_some())
+                && (broker.disk.is_some()
+                    || broker.dirs.as_ref().is_some_and(|dirs| dirs.len() > 1)
+                    || broker.recovery.is_some())
             {
                 all.push(Question::Disk { broker: *id });
             }

@@ -158,8 +158,20 @@ fn every_command_of_a_menu_has_its_own_sentence() {
     // The commands that change the cluster and that a menu of the page offers.
     let commands =
         scenario::language::registry::COMMANDS.iter().filter(|spec| spec.group.acts() && !spec.menu.targets.is_empty());
-    for name in commands.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
+    let with_own_event = ["produce", "fail-disk", "repair-disk", "replace-disk"];
+    for name in commands.map(|spec| spec.name.replace(' ', "-")).filter(|name| !with_own_event.contains(&&**name)) {
         assert!(sentences.contains(&format!("[{name}]")), "event-acted lacks {name}");
+    }
+}
+
+#[test]
+fn an_act_on_a_disk_names_its_directory() {
+    for (command, ending) in [("fail", "broke"), ("repair", "works again"), ("replace", "was replaced by an empty one")]
+    {
+        let story = format!("cluster brokers=1 log.dirs=/a,/b\nfail-disk b1 /b\nbegin\n{command}-disk b1 /b");
+        let mut session = SessionView::open(&story).unwrap();
+        let told = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
+        assert!(told.contains(&format!("The disk of /b on broker 1 {ending}.")), "{told:?}");
     }
 }
 

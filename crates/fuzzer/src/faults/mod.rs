@@ -51,6 +51,9 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     if run.capacity && run.random.chance(60) {
         capacity::run_fault_plan(run);
     }
+    if run.storage && run.random.chance(60) {
+        crate::storage::run_fault_plan(run);
+    }
     // The plans address this controller: the only one, or the latest leader of the quorum.
     run.controller = run.world().cluster.deciding_controller().unwrap_or(run.controller);
     // About one plan in eight ignores the seed's weights, so that every plan can occur.

@@ -76,6 +76,11 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
         return Ok(());
     }
     context.require_broker()?;
+    if context.cluster().brokers().all(|(_, slot)| slot.config.broker().auto_create_topics == Some(false)) {
+        return Err(Failure::refusal(format!(
+            "There is no topic {topic}, and auto.create.topics.enable is false, so Kafka’s client would wait for it."
+        )));
+    }
     context.request(&format!("topic {}", quoted(topic)))??;
     wait_for_last_change(context.host).map_err(Failure::refusal)?;
     context.note(&format!("Topic {topic} was created with the defaults, as auto.create.topics.enable does."));

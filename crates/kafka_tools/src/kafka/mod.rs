@@ -8,6 +8,7 @@ mod console_producer;
 mod consumer_groups;
 mod consumer_options;
 mod delete_records;
+mod directory_moves;
 mod get_offsets;
 mod json_file;
 mod kcat;

@@ -1,15 +1,21 @@
 //! kafka-reassign-partitions. Source: ReassignPartitionsCommand.
 
 use itertools::Itertools;
+use printed::directory_moves::Move;
 use printed::reassignment::{self, Plan};
 use printed::text::duplicates;
 use printed::{PartitionName, Tool, admin, forwarding, throttle, topics};
 use replication::base::config::ConfigResource;
+use replication::base::config::DIRECTORY_MOVE_RATE;
 use replication::base::error_code::ErrorCode;
+use replication::base::id::BrokerId;
+use replication::base::sort::sort;
 use replication::message::admin::AlterConfigsRequest;
+use replication::quorum::directories::DIRECTORY_ASSIGNMENT_SUPPORTED;
 use scenario::tools::{Effect, SECOND};
 use simulation::cluster::Cluster;
 
+use super::directory_moves;
 use super::json_file::{self, Format};
 use super::metadata;
 use crate::context::Context;
@@ -26,6 +32,7 @@ use crate::text::{is_name_char, java_split, quoted};
 const PLAN_FILE: &str = "reassignment-json-file";
 const TOPICS_FILE: &str = "topics-to-move-json-file";
 
+const DIRECTORY_THROTTLE: &str = "replica-alter-log-dirs-throttle";
 /// How long the Admin client looks for a broker: `default.api.timeout.ms`.
 const API_TIMEOUT: u64 = 60 * SECOND;
 
@@ -50,7 +57,7 @@ pub static TOOL: KafkaTool = KafkaTool {
         ),
         switch("preserve-throttles", "With --verify and --cancel: keep the throttles"),
         unmodelled("disable-rack-aware", ""),
-        unmodelled("replica-alter-log-dirs-throttle", "BYTES"),
+        flag(DIRECTORY_THROTTLE, "BYTES", "With --execute: bytes per second that a broker may move between its disks"),
         unmodelled("timeout", "MS"),
         BOOTSTRAP_SERVER,
         COMMAND_CONFIG,
@@ -95,14 +102,17 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             context.print(&Tool::ReassignmentList)
         }
         "generate" => generate(options, context),
-        "execute" => execute(&read_plan(options, context)?, options, context),
         _ => {
-            let plan = read_plan(options, context)?;
+            let PlanFile { plan, moves } = read_plan(options, context)?;
             let clears_throttles = !options.has("preserve-throttles");
             match action {
+                "execute" => {
+                    execute(&plan, &moves, options, context)?;
+                    directory_moves::start(modelled(&moves, context), context)
+                }
                 _ if plan.is_empty() => Err(json_file::empty()),
-                "verify" => verify(&plan, clears_throttles, context),
-                _ => cancel(&plan, clears_throttles, context),
+                "verify" => verify(&plan, &moves, clears_throttles, context),
+                _ => cancel(&plan, &moves, clears_throttles, context),
             }
         }
     }
@@ -151,10 +161,27 @@ fn check_topic(cluster: &Cluster, topic: &str) -> Outcome {
     }
 }
 
-fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(PartitionName, Vec<i32>)>> {
+struct PlanFile {
+    plan: Vec<(PartitionName, Vec<i32>)>,
+    /// The replicas whose entry in `log_dirs` is not "any", sorted.
+    moves: Vec<Move>,
+}
+
+/// The moves, or none and a remark if the cluster's version does not assign replicas to directories.
+fn modelled<'a>(moves: &'a [Move], context: &mut Context<'_>) -> &'a [Move] {
+    let is_too_old =
+        context.cluster().metadata().is_some_and(|image| image.metadata_version() < DIRECTORY_ASSIGNMENT_SUPPORTED);
+    if is_too_old && !moves.is_empty() {
+        context.note_ignored(&["log_dirs".into()]);
+        return &[];
+    }
+    moves
+}
+
+fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<PlanFile> {
     let file = json_file::read(options.required(PLAN_FILE)?, &PLAN_FORMAT, context)?;
     json_file::check_version(&file)?;
-    let (mut plan, mut has_log_dirs) = (Vec::new(), false);
+    let (mut plan, mut moves) = (Vec::new(), Vec::new());
     for item in file.list("partitions")?.unwrap_or_default() {
         let name = json_file::partition(item)?;
         let brokers = item.field("replicas")?.items()?.iter().map(Json::int).collect::<Result<Vec<_>, _>>()?;
@@ -167,7 +194,9 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
                     directories.join(", ")
                 )));
             }
-            has_log_dirs |= directories.iter().any(|path| *path != "any");
+            for (broker, path) in brokers.iter().zip(directories).filter(|(_, path)| *path != "any") {
+                moves.push(Move { broker: BrokerId(*broker), partition: name.clone(), path: path.into() });
+            }
         }
         // The name goes unquoted into a line of the story (the run's script), so it must not hold blanks or quotes.
         if !name.topic.chars().all(is_name_char) {
@@ -175,10 +204,8 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
         }
         plan.push((name, brokers));
     }
-    if has_log_dirs {
-        context.note_ignored(&["log_dirs".into()]);
-    }
-    Ok(plan)
+    sort(&mut moves);
+    Ok(PlanFile { plan, moves })
 }
 
 fn check_plan(plan: &Plan) -> Outcome {
@@ -204,22 +231,22 @@ fn check_plan(plan: &Plan) -> Outcome {
     }
 }
 
-/// The value of `--throttle`. A negative one means none.
-fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
-    let Some(text) = options.get("throttle") else { return Ok(None) };
+/// The value of a flag such as `--throttle`. A negative one means none.
+fn throttle_rate(options: &Options<'_>, flag: &str) -> Outcome<Option<u64>> {
+    let Some(text) = options.get(flag) else { return Ok(None) };
     let rate = text.parse::<i64>().map_err(|_| {
-        let note = "--throttle takes a whole number of bytes per second, such as 10000000 for 10 MB/s.";
-        not_a_number("throttle", text).with_note(note.into())
+        let note = format!("--{flag} takes a whole number of bytes per second, such as 10000000 for 10 MB/s.");
+        not_a_number(flag, text).with_note(note)
     })?;
     Ok(u64::try_from(rate).ok())
 }
 
-fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let rate = throttle_rate(options)?;
+fn execute(plan: &Plan, moves: &[Move], options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let (rate, directory_rate) = (throttle_rate(options, "throttle")?, throttle_rate(options, DIRECTORY_THROTTLE)?);
     check_plan(plan)?;
-    let moves: String = plan.iter().map(|(name, brokers)| format!(" {name}={}", brokers.iter().join(","))).collect();
+    let targets: String = plan.iter().map(|(name, brokers)| format!(" {name}={}", brokers.iter().join(","))).collect();
     let additional = options.has("additional");
-    let mut line = format!("reassign plan{moves} additional={additional}");
+    let mut line = format!("reassign plan{targets} additional={additional}");
     if options.has("disallow-replication-factor-change") {
         line += " allow-replication-factor-change=false";
     }
@@ -241,12 +268,22 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
         return Err(refusal.into());
     }
     // Without a controller the tool times out before it gets to the throttle.
-    let Some(rate) = rate.filter(|_| forwarding::reaches_controller(cluster, None)) else {
+    if rate.or(directory_rate).is_none() || !forwarding::reaches_controller(cluster, None) {
         return context.finish_with_request(&line);
-    };
+    }
     let heading = admin::current_assignment(plan.iter().map(|(name, _)| name.named()).collect(), cluster);
     context.stdout(&(heading + throttle::VERIFY_WARNING));
-    set_throttle(plan, rate, context)?;
+    if let Some(rate) = rate {
+        set_throttle(plan, rate, context)?;
+    }
+    if let Some(rate) = directory_rate.map(|rate| rate.to_string()) {
+        let brokers = moves.iter().map(|one| ConfigResource::Broker(one.broker)).dedup();
+        alter_reachable(
+            brokers.map(|broker| throttle::request(broker, &[DIRECTORY_MOVE_RATE], &[Some(&rate)])).collect(),
+            context,
+        )?;
+        context.stdout(&format!("The replica-alter-dir throttle limit was set to {rate} B/s\n"));
+    }
     // The request's output begins with the current assignment, which is printed already.
     let without_heading = |text: String| text.split_once("rollback\n").map_or(&*text, |(_, rest)| rest).to_string();
     let text = context.request(&line)?;
@@ -300,22 +337,32 @@ fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
     })
 }
 
-fn verify(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
+fn verify(plan: &Plan, moves: &[Move], clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let tool = || Tool::ReassignmentVerify(plan.to_vec());
     context.announce(Effect::Query(clears_throttles.then(tool)))?;
     if !forwarding::reaches_controller(context.cluster(), None) {
         return context.print(&tool());
     }
     context.stdout(&reassignment::status(context.cluster(), plan));
-    if clears_throttles && !reassignment::any_in_progress(context.cluster()) {
+    let moves = modelled(moves, context);
+    context.stdout(&(moves.iter().map(|one| one.status(context.cluster())).join("\n") + "\n"));
+    let are_moves_over = moves.iter().all(|one| matches!(one.paths(context.cluster()), Some((_, None))));
+    if clears_throttles && are_moves_over && !reassignment::any_in_progress(context.cluster()) {
         clear_throttles(plan, context)?;
     }
     Ok(())
 }
 
 /// Cancels the plan's moves. Unlike `--verify`, it clears the throttles even while other moves are in progress.
-fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
+fn cancel(plan: &Plan, moves: &[Move], clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let names: String = plan.iter().map(|(name, _)| format!(" {name}")).collect();
-    context.finish_with_request(&format!("reassign cancel{names}"))?;
+    let text = context.request(&format!("reassign cancel{names}"))??;
+    // A move between directories is cancelled by one to the current directory.
+    let moves_back = Vec::from_iter(modelled(moves, context).iter().filter_map(|one| {
+        let (current, future) = one.paths(context.cluster())?;
+        future.map(|_| Move { path: current.into(), ..one.clone() })
+    }));
+    context.stdout(if moves_back.is_empty() { &text } else { text.trim_end_matches(admin::NO_MOVES) });
+    directory_moves::start(&moves_back, context)?;
     if clears_throttles { clear_throttles(plan, context) } else { Ok(()) }
 }

@@ -2,7 +2,6 @@
 
 use itertools::Itertools;
 use kafka_settings::{Scope, is_among};
-use printed::text::join_lines;
 use printed::topics::{self, DescribeFilter, DescribeOptions};
 use printed::{Tool, admin, forwarding};
 use replication::base::config::TopicConfig;
@@ -134,7 +133,8 @@ fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) 
     let exclude_internal = options.has("exclude-internal");
     context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
     let names = matching_topics(filter, options, context)?;
-    context.finish(Ok(join_lines(&names.iter().map(String::as_str).collect::<Vec<_>>())))
+    // Without a topic, that is one empty line. Source: observed on 4.3.1.
+    context.finish(Ok(names.join("\n") + "\n"))
 }
 
 fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {

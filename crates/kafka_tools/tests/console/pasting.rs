@@ -118,10 +118,7 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
         ("kcat -C -b localhost -t orders -o beginning", "Not modelled: kcat other than -L"),
         ("docker stop kafka-1", "stop b1"),
         ("kafka-configs --describe --entity-type users", "Not modelled: settings of users"),
-        (
-            "kafka-configs --alter --topic orders --add-config cleanup.policy=[compact,delete]",
-            "effect here: cleanup.policy.",
-        ),
+        ("kafka-configs --alter --topic orders --add-config flush.ms=1", "effect here: flush.ms."),
         ("kafka-configs --alter --broker 1 --add-config unclean.leader.election.enable=true", "single broker"),
         ("kafka-server-stop.sh", "Say which broker: stop b1, stop b2"),
         ("crash b9", "this cluster has b1"),

@@ -11,7 +11,7 @@ use crate::terminal::{STORY, Terminal, assert_contains};
 fn a_setting_that_is_not_modelled_is_named_in_a_remark() {
     let mut terminal = Terminal::open(STORY);
     for (command, name) in [
-        ("topic compacted cleanup.policy=compact", "cleanup.policy"),
+        ("topic other preallocate=true", "preallocate"),
         ("config topic orders flush.ms=1", "flush.ms"),
         ("echo a | kafka-console-producer --topic orders --command-property buffer.memory=1", "buffer.memory"),
     ] {

@@ -91,7 +91,7 @@ fn the_word_before_the_cursor_is_completed() {
         ("kafka-topics.sh --under-r", "--under-r", "--under-replicated-partitions"),
         ("kafka-topics --describe --topic=p", "p", "payments"),
         ("kafka-configs --entity-type topics --entity-name o", "o", "orders"),
-        ("kafka-configs --add-config flush.messages=1,min", "min", "min.insync.replicas="),
+        ("kafka-configs --add-config flush.messages=1,min.i", "min.i", "min.insync.replicas="),
         ("kafka-configs --broker-defaults --delete-config mess", "mess", "message.max.bytes"),
         ("seq 3 | kafka-console-producer --producer-property acks=a", "acks=a", "acks=all"),
         ("kafka-cluster ", "", "cluster-id unregister list-endpoints"),

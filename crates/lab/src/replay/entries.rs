@@ -20,7 +20,7 @@ impl Replay {
             let (key, value) = self.key_and_value(batch, n);
             (batch.base_offset.0 + n as i64, batch.leader_epoch.0, key, value)
         };
-        (0..batch.records.len()).map(entry).collect()
+        batch.kept_records().map(|(offset, _)| entry((offset.0 - batch.base_offset.0) as usize)).collect()
     }
 
     /// The key and value of the batch's `n`-th record. Transaction markers, offset commits and transaction states are

@@ -34,6 +34,7 @@ use replication::message::{Envelope, Purpose as ModelPurpose};
 use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use serde_json::Value;
+use simulation::act::DirectoryAct;
 use simulation::act::{Act as Choice, LinkSelector, Operation};
 use simulation::cluster::Cluster;
 use simulation::event::StepKind;
@@ -234,6 +235,12 @@ impl Replay {
             Act::Line { text } => return self.story_line(text),
             Act::Capacity { broker, bytes } => {
                 self.operate(Operation::Capacity { broker: BrokerId(*broker), bytes: *bytes })?
+            }
+            Act::FailDisk { broker, dir } => self.operate(on_directory(*broker, dir, DirectoryAct::Fail))?,
+            Act::RepairDisk { broker, dir } => self.operate(on_directory(*broker, dir, DirectoryAct::Repair))?,
+            Act::ReplaceDisk { broker, dir } => self.operate(on_directory(*broker, dir, DirectoryAct::Replace))?,
+            Act::ResizeDisk { broker, dir, bytes } => {
+                self.operate(on_directory(*broker, dir, DirectoryAct::Resize(*bytes)))?
             }
             Act::Stop { node } => self.stop(*node)?,
             Act::Start { node } => self.start(*node)?,
@@ -457,4 +464,8 @@ fn model_purpose(purpose: Purpose) -> ModelPurpose {
         Purpose::TxnMarkers => ModelPurpose::TxnMarkers,
         Purpose::TxnVerification => ModelPurpose::TxnVerification,
     }
+}
+
+fn on_directory(broker: i32, path: &str, act: DirectoryAct) -> Operation {
+    Operation::Directory { broker: BrokerId(broker), path: path.into(), act }
 }

@@ -93,7 +93,7 @@ impl Replay {
     /// on a disk that has been lost since.
     pub(super) fn voter_request(&self, node: i32, add: bool) -> Option<Request> {
         let (cluster, id) = (self.cluster(), *self.controllers.get(&node)?);
-        let on_disk = Voter { id, directory: Some(cluster.slot(self.node(node))?.disk.directory) };
+        let on_disk = Voter { id, directory: Some(cluster.slot(self.node(node))?.disk.directory()) };
         let listed = cluster.voter_keys().iter().copied().find(|voter| voter.id == id);
         Some(if add { Request::AddRaftVoter(on_disk) } else { Request::RemoveRaftVoter(listed.unwrap_or(on_disk)) })
     }

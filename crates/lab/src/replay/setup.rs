@@ -3,6 +3,7 @@
 use replication::base::config::{BrokerConfig, ControllerConfig};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ControllerId};
+use replication::base::version::{KafkaVersion, VERSION_SETTING};
 use simulation::act::Operation;
 use simulation::raft::Setup;
 
@@ -13,7 +14,6 @@ use crate::recording::{Header, Line, RecordedAct, Recording};
 
 /// Properties of real processes that no rule of replication depends on.
 const NOT_MODELLED: &[&str] = &[
-    "auto.create.topics.enable",
     "log.cleaner.dedupe.buffer.size",
     "num.io.threads",
     "num.network.threads",
@@ -31,8 +31,10 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     // without a valid `cluster` line.
     replay.declared.declare_despite_error("cluster");
     replay.declared.version = replay.controller_config.version;
+    replay.declared.creates_topics = broker.auto_create_topics == Some(true);
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
+        declared.num_partitions = replay.controller_config.num_partitions;
     }
     for &id in &header.brokers {
         let config = BrokerConfig { rack: header.racks.get(&id).cloned(), ..broker.clone() };
@@ -77,7 +79,9 @@ fn add_controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<(
 fn parse_configs(header: &Header) -> ReplayResult<(ControllerConfig, BrokerConfig)> {
     let mut controller = ControllerConfig::default();
     let mut broker = BrokerConfig::default();
-    for (name, value) in &header.properties {
+    let version = header.properties.get(VERSION_SETTING).and_then(|name| KafkaVersion::named(name)).unwrap_or_default();
+    // A real process ignores the properties that its version lacks.
+    for (name, value) in header.properties.iter().filter(|(name, _)| version.has_setting(name)) {
         // `|` and not `||`: a property may apply to both.
         let is_known = broker.set(name, value).is_ok() | controller.set(name, value).is_ok();
         if !is_known && name != KRAFT_VERSION && name != PROCESS_ROLES && !NOT_MODELLED.contains(&name.as_str()) {

@@ -29,7 +29,7 @@ impl Replay {
             .collect()
     }
 
-    /// The brokers that are down because their disk was full.
+    /// The brokers that are down because their disk was full or broken.
     pub(super) fn halted_brokers(&self) -> Vec<i32> {
         let world = self.runner.history.world();
         let down = world.cluster.brokers().filter(|(_, slot)| slot.process.is_none());
@@ -103,6 +103,13 @@ impl Replay {
             hw: hosted.map_or(Value::Null, |partition| json!(partition.high_watermark.0)),
             // The checkpoint is not compared with Kafka's.
             hw_checkpoint: None,
+            dir: slot
+                .config
+                .broker()
+                .log_dirs
+                .as_ref()
+                .and(cluster.log_dir_of(broker, partition))
+                .map(|dir| dir.path.to_string()),
             epochs: log
                 .into_iter()
                 .flat_map(|log| log.epochs.entries())

@@ -372,6 +372,7 @@ impl PartitionKind {
             vec![(MIN_ISR.into(), min_isr.to_string()), (UNCLEAN_ELECTION.into(), unclean_election.to_string())];
         configs.extend(flush_messages.map(|count| (FLUSH_MESSAGES.into(), count.to_string())));
         let partition = GivenPartition {
+            offline: Vec::new(),
             number: 0,
             replicas: self.brokers(|_| true),
             leader: self.brokers(|replica| replica.leads).pop(),

@@ -262,6 +262,13 @@ fn a_failed_log_directory_is_repaired_and_not_waited_for() {
 }
 
 #[test]
+fn a_failed_log_directory_stays_offline_in_the_story() {
+    let setup = ask("21-failed-log-directory", Question::Health).setup;
+    let story = format!("{setup}run 1min\nexpect b3 state=running offline-dirs=1\n");
+    scenario::runner::run(&scenario::story::Story::parse(&story, kafka_tools::TOOLS).unwrap()).unwrap();
+}
+
+#[test]
 fn log_lines_metrics_and_controller_maps_are_read() {
     for (name, partition) in [("22-refused-roller-counts", "invoices-3"), ("23-refused-log-then-prose", "invoices-0")] {
         assert_eq!(partitions_labelled(&ask(name, Question::Health), "Refuse acks=all"), [partition]);

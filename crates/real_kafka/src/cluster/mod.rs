@@ -302,8 +302,12 @@ impl Cluster {
                 }
                 self.processes.crash(*node)?;
             }
-            Act::Capacity { broker, bytes } => self.processes.set_capacity(*broker, *bytes)?,
-            Act::LoseDisk { node } => self.processes.lose_disk(*node)?,
+            Act::Capacity { broker, bytes } => self.processes.set_capacity(*broker, None, *bytes)?,
+            Act::ResizeDisk { broker, dir, bytes } => self.processes.set_capacity(*broker, Some(dir), *bytes)?,
+            Act::FailDisk { broker, dir } => self.processes.fail_disk(*broker, dir)?,
+            Act::RepairDisk { broker, dir } => self.processes.repair_disk(*broker, dir)?,
+            Act::ReplaceDisk { broker, dir } => self.processes.lose_disk(*broker, Some(dir))?,
+            Act::LoseDisk { node } => self.processes.lose_disk(*node, None)?,
             Act::Stop { node } => self.processes.stop(*node).await?,
             Act::Start { node } => self.start_node(*node).await?,
             Act::Pause { node } => self.processes.pause(*node, true)?,
@@ -338,7 +342,7 @@ impl Cluster {
     /// The pause between two looks at the cluster. It is longer with a Java host, because reading a quorum or Java
     /// clients takes much more processor time than reading partitions.
     pub(crate) fn poll_interval(&self) -> Duration {
-        Duration::from_millis(if self.java_host.is_some() || !self.java_clients.is_empty() { 300 } else { 30 })
+        Duration::from_millis(if self.java_host.is_some() || !self.java_clients.is_empty() { 300 } else { 100 })
     }
 
     pub(crate) fn any_port(&mut self) -> LabResult<u16> {
@@ -395,7 +399,7 @@ impl Cluster {
         loop {
             let log = self.metadata();
             let unfenced = !self.is_unregistered(&log, node) && log.is_unfenced(node);
-            if unfenced && self.lists_brokers(node, &[node]).await || self.processes.has_halted_on_full_disk(node) {
+            if unfenced && self.lists_brokers(node, &[node]).await || self.processes.has_halted_on_disk_failure(node) {
                 return Ok(());
             }
             if begin.elapsed() > 2 * WAIT_TIMEOUT || self.processes.state(node) == "down" {

@@ -27,7 +27,6 @@ pub const SETTLE_TIME_AFTER_HEAL: Duration = Duration::from_millis(1_000);
 /// The settling time after a story's `step`, which lets one message through a held link. That link keeps anything else
 /// from changing.
 pub const SETTLE_TIME_AFTER_STEP: Duration = Duration::from_millis(150);
-const MIN_POLL_INTERVAL: Duration = Duration::from_millis(50);
 const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
 /// The most Fetches that one snapshot keeps.
 const MAX_FETCHES: usize = 40;
@@ -53,7 +52,7 @@ impl Cluster {
             || facts::is_busy(&last_facts) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
             || self.has_changed_since(&last_partitions)
         {
-            sleep(MIN_POLL_INTERVAL.max(self.poll_interval())).await;
+            sleep(self.poll_interval()).await;
             let (partitions, facts) = self.read_state().await?;
             let [before, after] = [(&last_partitions, &last_facts), (&partitions, &facts)]
                 .map(|(partitions, facts)| (without_idle_changes(partitions), facts));
@@ -118,6 +117,8 @@ impl Cluster {
         let (topic, number) = partition_of(partition)?;
         let folder = self.processes.replica(broker, topic, number);
         let records = disk::records(&folder);
+        let (dir, data) = self.processes.log_dir_of(broker, topic, number).unzip();
+        let data = data.unwrap_or_else(|| self.processes.data(broker));
         let state = self.processes.state(broker);
         let mut replica = Replica {
             state: state.into(),
@@ -128,8 +129,9 @@ impl Cluster {
                 .unwrap_or(0),
             log: Vec::new(),
             hw: Value::Null,
-            hw_checkpoint: disk::checkpoint(&self.processes.data(broker), topic, number),
+            hw_checkpoint: disk::checkpoint(&data, topic, number),
             epochs: disk::epochs(&folder),
+            dir: dir.filter(|_| self.processes.spec.has_log_dirs()),
         };
         let mut start_offset = None;
         if state == "up" {
@@ -145,7 +147,7 @@ impl Cluster {
             replica.hw = high_watermark(port, partition, start_offset.unwrap_or(0)).await;
         }
         // A segment file can still hold records below the log start offset.
-        let start = start_offset.or_else(|| disk::log_start(&self.processes.data(broker), topic, number)).unwrap_or(0);
+        let start = start_offset.or_else(|| disk::log_start(&data, topic, number)).unwrap_or(0);
         replica.log = records
             .iter()
             .map(|record| internal_records::entry(topic, record))
@@ -171,7 +173,7 @@ impl Cluster {
             }
         };
         let mut disk_full = self.processes.spec.brokers.clone();
-        disk_full.retain(|broker| self.processes.has_halted_on_full_disk(*broker));
+        disk_full.retain(|broker| self.processes.has_halted_on_disk_failure(*broker));
         let quorum = self.read_quorum().await;
         let log = self.metadata();
         let (exchanges, proposals) = (self.proxy.exchanges(), self.proxy.proposals());
@@ -181,8 +183,14 @@ impl Cluster {
         // Kafka renames a log's directory before it deletes it. Those are listed only once a topic has been deleted.
         let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
         let brokers = self.processes.spec.brokers.iter().filter(|_| any_deleted);
-        let renamed_logs =
-            brokers.map(|id| (format!("b{id}"), disk::renamed_logs(&self.processes.data(*id)))).collect();
+        let renamed_logs = brokers
+            .map(|id| {
+                (
+                    format!("b{id}"),
+                    disk::renamed_logs(self.processes.log_dirs(*id).into_iter().map(|(_, folder)| folder)),
+                )
+            })
+            .collect();
         Ok(Snapshot {
             n: recorder.last_number(),
             line: line_number,

@@ -95,7 +95,8 @@ impl Cluster {
                 let (name, text) =
                     if flag == "--command-config" { ("client.properties", "") } else { ("typed.json", value) };
                 let path = self.processes.folder.join(name);
-                std::fs::write(&path, text).context(name)?;
+                std::fs::write(&path, self.processes.plan_with_folders(text).as_deref().unwrap_or(text))
+                    .context(name)?;
                 return Ok(path.display().to_string());
             }
             _ => return Ok(value.into()),
@@ -105,6 +106,7 @@ impl Cluster {
 
     fn result(&self, command: &str, output: &str, exit: i32) -> Value {
         let folder = self.processes.folder.display().to_string();
+        let output = self.processes.with_story_paths(output);
         let kept = output.lines().filter(|line| !is_stack_frame(line));
         let printed: Vec<String> = kept.map(|line| line.replace(&folder, "/lab")).collect();
         json!({"command": command, "printed": printed, "exit": exit})

@@ -1,9 +1,10 @@
-//! Runs the story command `capacity`, which limits a broker's disk. Also waits for what brokers do on their own:
+//! Runs the story commands that limit or break a broker's disks. Also waits for what brokers do on their own:
 //! halting on a full disk, and deleting records by retention.
 
 use lab::act::Act;
 use lab::recording::{RETENTION_CHECK_INTERVAL, WaitCondition};
 use replication::base::id::BrokerId;
+use simulation::act::DirectoryAct;
 
 use super::{Driver, producing};
 use crate::error::LabResult;
@@ -11,7 +12,36 @@ use crate::error::LabResult;
 /// `await_retention` waits only if the story's check interval is at most this.
 const LONGEST_CHECK_INTERVAL_MS: u32 = 5_000;
 
+/// When a broker of 3.6 first checks retention. Source: LogManager.InitialTaskDelayMs.
+const INITIAL_TASK_DELAY_MS: u32 = 30_000;
+/// Enough for several checkpoints, the first of which reveals a broken disk.
+const DISK_FAILURE_MS: u32 = 1_500;
+
 impl Driver<'_> {
+    pub(super) async fn act_on_directory(
+        &mut self,
+        brokers: &[BrokerId],
+        path: &str,
+        act: DirectoryAct,
+    ) -> LabResult<()> {
+        for &BrokerId(broker) in brokers {
+            let dir = path.to_string();
+            self.act(match act {
+                DirectoryAct::Fail => Act::FailDisk { broker, dir },
+                DirectoryAct::Repair => Act::RepairDisk { broker, dir },
+                DirectoryAct::Replace => Act::ReplaceDisk { broker, dir },
+                DirectoryAct::Resize(bytes) => Act::ResizeDisk { broker, dir, bytes },
+            })
+            .await?;
+            match act {
+                DirectoryAct::Fail => self.wait(WaitCondition::Time { for_ms: DISK_FAILURE_MS }).await?,
+                DirectoryAct::Replace => _ = self.lost_disks.insert(broker),
+                DirectoryAct::Repair | DirectoryAct::Resize(_) => {}
+            }
+        }
+        Ok(())
+    }
+
     pub(super) async fn set_capacity(&mut self, brokers: &[BrokerId], bytes: Option<u64>) -> LabResult<()> {
         for broker in brokers {
             self.act(Act::Capacity { broker: broker.0, bytes }).await?;
@@ -49,9 +79,10 @@ impl Driver<'_> {
     /// Lets every broker check retention, so that a snapshot does not depend on when it is taken. A follower may need a
     /// second check, after it has learnt the high watermark.
     pub(super) async fn await_retention(&mut self) -> LabResult<()> {
-        match self.retention_check_ms().filter(|ms| *ms <= LONGEST_CHECK_INTERVAL_MS) {
-            Some(ms) => self.wait(WaitCondition::Time { for_ms: 2 * ms }).await,
-            None => Ok(()),
-        }
+        let Some(ms) = self.retention_check_ms().filter(|ms| *ms <= LONGEST_CHECK_INTERVAL_MS) else { return Ok(()) };
+        let has_fixed_delay = !self.cluster.processes.kafka.version.has_setting("log.initial.task.delay.ms");
+        let delay =
+            if std::mem::take(&mut self.is_retention_starting) && has_fixed_delay { INITIAL_TASK_DELAY_MS } else { 0 };
+        self.wait(WaitCondition::Time { for_ms: delay + 2 * ms }).await
     }
 }

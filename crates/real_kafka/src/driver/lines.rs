@@ -123,6 +123,7 @@ impl Driver<'_> {
                 }
                 self.cut(links).await
             }
+            Command::Directory { brokers, path, act } => self.act_on_directory(brokers, path, *act).await,
             Command::Capacity { brokers, bytes } => self.set_capacity(brokers, *bytes).await,
             Command::Split(sides) => self.split(sides).await,
             Command::Each(commands) => {

@@ -73,6 +73,8 @@ pub struct Driver<'a> {
     has_healed_links: bool,
     /// A process was started since the cluster last settled.
     has_started_node: bool,
+    /// A broker has started since the last wait for retention.
+    is_retention_starting: bool,
     /// A process or link has changed since the quorum was last stable, so an election may be running.
     may_be_electing: bool,
     /// How long the last tool waited for a controller before it timed out.
@@ -109,6 +111,7 @@ impl<'a> Driver<'a> {
             was_last_act_step: false,
             has_healed_links: false,
             has_started_node: false,
+            is_retention_starting: true,
             may_be_electing: true,
             tool_waited_ms: 0,
             roles: BTreeMap::new(),
@@ -137,6 +140,7 @@ impl<'a> Driver<'a> {
         self.may_be_electing |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
         self.has_healed_links |= matches!(act, Act::Heal { .. });
         self.has_started_node |= matches!(act, Act::Start { .. });
+        self.is_retention_starting |= matches!(act, Act::Start { .. });
         self.record_act(n, act, result.clone());
         Ok(result)
     }

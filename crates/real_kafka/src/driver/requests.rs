@@ -57,6 +57,9 @@ impl Driver<'_> {
             RawRequest::DeleteRecords { before, timeout } => {
                 Act::DeleteRecords { partition, to, before: *before, timeout_ms: capped_timeout_ms(*timeout) }
             }
+            RawRequest::AlterReplicaLogDirs { .. } => {
+                return Err(LabError("the lab does not send AlterReplicaLogDirs".into()));
+            }
             RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send WriteTxnMarkers".into())),
         };
         // Note under the request's name the number of the next act, whose result is the answer.

@@ -29,11 +29,15 @@ const DEFAULT_SESSION_TIMEOUT_MS: u32 = 9_000;
 /// The leader id of a partition that has no leader.
 const NO_LEADER: i32 = -1;
 
+const OFFSET_CHECK_MS: u32 = 500;
+const MAX_OFFSET_CHECKS: u32 = 40;
+
 impl Driver<'_> {
     /// Runs `run TIME`. It sleeps only if the time matters: for the timers of Java clients, of retention and of a
     /// quorum without a majority, and while logs are growing.
     pub(super) async fn run_for(&mut self, for_ms: u32) -> LabResult<()> {
-        if self.has_java_clients || self.retention_check_ms().is_some() || self.are_logs_growing() {
+        let has_timed_work = self.retention_check_ms().is_some() || self.cluster.processes.spec.has_log_dirs();
+        if self.has_java_clients || has_timed_work || self.are_logs_growing() {
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
             // A story assumes that an administrative request takes no time. But without a majority, the Kafka tool
@@ -60,6 +64,7 @@ impl Driver<'_> {
         self.await_election().await?;
         self.await_java_client_facts(condition).await?;
         self.await_reassignment_end(condition).await?;
+        self.await_offsets(condition).await?;
         match &condition.subject {
             Subject::Partition(partition) => {
                 let facts: BTreeMap<String, Value> =
@@ -104,6 +109,31 @@ impl Driver<'_> {
             _ => {}
         }
         self.snapshot_unless_sending().await
+    }
+
+    /// Waits for a wanted `leo` or `hw` while a real producer is sending, when no snapshot waits for the cluster to rest.
+    async fn await_offsets(&mut self, condition: &Condition) -> LabResult<()> {
+        let (name, broker) = match &condition.subject {
+            Subject::Partition(partition) => (partition.to_string(), None),
+            Subject::Replica { broker, partition } => (partition.to_string(), Some(*broker)),
+            _ => return Ok(()),
+        };
+        for (fact, wanted) in condition.facts.iter().filter(|(fact, _)| ["leo", "hw"].contains(&fact.name)) {
+            let ExpectedValue::Numbers(least, _) = wanted else { continue };
+            for _ in 0..MAX_OFFSET_CHECKS {
+                if self.are_logs_growing() || !has_pending_records(&self.cluster.client_facts().await?) {
+                    return Ok(());
+                }
+                self.wait(WaitCondition::Time { for_ms: OFFSET_CHECK_MS }).await?;
+                let (partitions, _) = self.cluster.await_settled_state(SETTLE_TIME_AFTER_STEP).await?;
+                let replica = partitions.get(&name).and_then(|it| it.on.get(&broker.unwrap_or(it.leader)));
+                if replica.and_then(|it| if fact.name == "leo" { Some(it.leo) } else { it.hw.as_i64() }) >= Some(*least)
+                {
+                    break;
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Whether it makes sense to wait for these facts in the controller's metadata. It does not if the broker is cut

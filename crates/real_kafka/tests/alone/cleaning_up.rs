@@ -91,7 +91,7 @@ fn a_tmpfs_is_unmounted_however_the_lab_ends() {
         }
         let run = sandbox.spawn("record-with-capacity", &[]);
         sandbox.wait_for_nodes(4);
-        let tmpfs = sandbox.folder.join("tmp").join(&sandbox.folders()[0]).join("n2/tmpfs");
+        let tmpfs = sandbox.folder.join("tmp").join(&sandbox.folders()[0]).join("n2/tmpfs0");
         run.signal(signal);
         wait("the watchdog", || sandbox.is_clean());
         let expected = format!("mount -t tmpfs -o mode=700 highwater-lab {0}\numount -l {0}\n", tmpfs.display());

@@ -3,6 +3,8 @@
 //! The state afterwards cannot tell them apart: a fenced broker looks the same whether its session expired or it shut
 //! down. So nothing infers them later. Where none was reported, an explanation names none.
 
+use super::offset::Offset;
+
 /// Why the controller has fenced a broker.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Fencing {
@@ -27,16 +29,67 @@ pub enum Departure {
     Lagged,
     /// Its replica is on a disk that the broker no longer has.
     LostDirectory,
+    /// Its broker has reported that the directory of its replica has failed.
+    FailedDirectory,
     /// A replica outside the ISR was elected.
     UncleanElection,
     /// It gave the leadership to the preferred replica, and stays in the ISR.
     PreferredElection,
 }
 
+/// Why a write to a log directory has failed.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum WriteError {
+    Full,
+    Broken,
+}
+
+impl WriteError {
+    pub fn name(self) -> &'static str {
+        match self {
+            WriteError::Full => "full",
+            WriteError::Broken => "broken",
+        }
+    }
+
+    /// The cause of the halt, if the broker cannot go on without that directory.
+    pub fn halt(self) -> Halt {
+        match self {
+            WriteError::Full => Halt::DiskFull,
+            WriteError::Broken => Halt::DiskBroken,
+        }
+    }
+}
+
+/// Why the cleaner has removed a record.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Cleaning {
+    /// The record at this offset has the same key.
+    ReplacedBy(Offset),
+    /// It is a tombstone or a transaction's marker, and `delete.retention.ms` has passed.
+    Expired,
+    Aborted,
+    /// It was written before its topic was compacted.
+    NoKey,
+}
+
+impl Cleaning {
+    pub fn name(self) -> &'static str {
+        match self {
+            Cleaning::ReplacedBy(_) => "replaced",
+            Cleaning::Expired => "expired",
+            Cleaning::Aborted => "aborted",
+            Cleaning::NoKey => "no-key",
+        }
+    }
+}
+
 /// Why a process ends itself without being told to.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Halt {
     DiskFull,
+    /// The directory of its metadata log is broken, or its last log directory is.
+    DiskBroken,
     /// It has heard of a second leader of one epoch of the quorum.
     TwoLeaders,
     /// It is named as the leader of an epoch that it does not remember.
@@ -51,6 +104,7 @@ impl Halt {
     pub fn name(self) -> &'static str {
         match self {
             Halt::DiskFull => "disk-full",
+            Halt::DiskBroken => "disk-broken",
             Halt::TwoLeaders => "two-leaders",
             Halt::ForgottenLeadership => "forgotten-leadership",
             Halt::LogsDiffer => "logs-differ",

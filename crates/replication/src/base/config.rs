@@ -10,6 +10,7 @@
 use std::slice;
 use std::sync::Arc;
 
+use super::cleanup::{CleanupPolicy, Ratio};
 use super::id::BrokerId;
 use super::iso_duration;
 use super::librdkafka::{ClientLibrary, Partitioner};
@@ -49,6 +50,9 @@ pub enum Kind {
     Word(&'static [&'static str]),
     /// `*`, or pairs of partition and broker id: `0:1,0:2`.
     Replicas,
+    CleanupPolicy,
+    /// A decimal number from 0 to 1.
+    Ratio,
     /// Free text, e.g. a rack name.
     Text,
 }
@@ -124,6 +128,34 @@ impl Value for Option<String> {
     }
     fn print(&self) -> String {
         self.clone().unwrap_or_default()
+    }
+}
+
+/// For a setting whose absence means something else than either value.
+impl Value for Option<bool> {
+    fn parse(text: &str, kind: Kind) -> Option<Self> {
+        if text.is_empty() { Some(None) } else { bool::parse(text, kind).map(Some) }
+    }
+    fn print(&self) -> String {
+        self.as_ref().map(bool::print).unwrap_or_default()
+    }
+}
+
+impl Value for CleanupPolicy {
+    fn parse(text: &str, _: Kind) -> Option<Self> {
+        CleanupPolicy::from_text(text).ok()
+    }
+    fn print(&self) -> String {
+        self.name().into()
+    }
+}
+
+impl Value for Ratio {
+    fn parse(text: &str, _: Kind) -> Option<Self> {
+        Ratio::from_text(text)
+    }
+    fn print(&self) -> String {
+        self.to_text()
     }
 }
 
@@ -389,6 +421,7 @@ const BYTE_RATE: Kind = Kind::Int { least: 0, most: i64::MAX };
 pub const WEEK: Millis = Millis(604_800_000);
 pub const LEADER_THROTTLED_RATE: &str = "leader.replication.throttled.rate";
 pub const FOLLOWER_THROTTLED_RATE: &str = "follower.replication.throttled.rate";
+pub const DIRECTORY_MOVE_RATE: &str = "replica.alter.log.dirs.io.max.bytes.per.second";
 pub const LEADER_THROTTLED_REPLICAS: &str = "leader.replication.throttled.replicas";
 pub const FOLLOWER_THROTTLED_REPLICAS: &str = "follower.replication.throttled.replicas";
 
@@ -442,6 +475,11 @@ settings! {
         transaction_verification: bool = "true" "transaction.partition.verification.enable" Kind::Bool;
         add_partitions_backoff: Millis = "20" "add.partitions.to.txn.retry.backoff.ms" INT_MS;
         add_partitions_backoff_max: Millis = "100" "add.partitions.to.txn.retry.backoff.max.ms" INT_MS_OR_ZERO;
+        cleaner_backoff: Millis = "15000" "log.cleaner.backoff.ms" MS_OR_ZERO;
+        log_dirs: Option<String> = "" "log.dirs" Kind::Text;
+        metadata_log_dir: Option<String> = "" "metadata.log.dir" Kind::Text;
+        log_dir_failure_timeout: Millis = "30000" "log.dir.failure.timeout.ms" MS;
+        auto_create_topics: Option<bool> = "" "auto.create.topics.enable" Kind::Bool;
     }
 }
 
@@ -480,6 +518,11 @@ settings! {
         retention_ms: Millis = "604800000" "retention.ms" Kind::Millis { least: -1, most: i64::MAX };
         segment_bytes: i32 = "1073741824" "segment.bytes" Kind::Int { least: 1 << 20, most: i32::MAX as i64 };
         segment_ms: Millis = "604800000" "segment.ms" MS;
+        cleanup_policy: CleanupPolicy = "delete" "cleanup.policy" Kind::CleanupPolicy;
+        delete_retention: Millis = "86400000" "delete.retention.ms" MS_OR_ZERO;
+        min_cleanable_ratio: Ratio = "0.5" "min.cleanable.dirty.ratio" Kind::Ratio;
+        min_compaction_lag: Millis = "0" "min.compaction.lag.ms" MS_OR_ZERO;
+        max_compaction_lag: Millis = "9223372036854775807" "max.compaction.lag.ms" MS;
         leader_throttled_replicas: ThrottledReplicas = "" "leader.replication.throttled.replicas" Kind::Replicas;
         follower_throttled_replicas: ThrottledReplicas = "" "follower.replication.throttled.replicas" Kind::Replicas;
     }
@@ -490,6 +533,7 @@ settings! {
     DynamicBrokerConfig "running-broker" {
         leader_throttled_rate: i64 = "9223372036854775807" "leader.replication.throttled.rate" BYTE_RATE;
         follower_throttled_rate: i64 = "9223372036854775807" "follower.replication.throttled.rate" BYTE_RATE;
+        directory_move_rate: i64 = "9223372036854775807" "replica.alter.log.dirs.io.max.bytes.per.second" BYTE_RATE;
     }
 }
 
@@ -545,6 +589,7 @@ settings! {
         enable_auto_commit: bool = "true" "enable.auto.commit" Kind::Bool;
         auto_commit_interval: Millis = "5000" "auto.commit.interval.ms" INT_MS_OR_ZERO;
         default_api_timeout: Millis = "60000" "default.api.timeout.ms" INT_MS_OR_ZERO;
+        allow_auto_create_topics: bool = "true" "allow.auto.create.topics" Kind::Bool;
         metadata_recovery_rebootstrap_trigger: Millis = "300000" "metadata.recovery.rebootstrap.trigger.ms" MS_OR_ZERO;
         connection_setup_timeout: Millis = "10000" "socket.connection.setup.timeout.ms" MS_OR_ZERO;
         connection_setup_timeout_max: Millis = "30000" "socket.connection.setup.timeout.max.ms" MS_OR_ZERO;
@@ -554,13 +599,18 @@ settings! {
 }
 
 /// Topic settings whose default has another name at the broker. Source: ServerTopicConfigSynonyms.
-const SYNONYMS: [(&str, &str); 6] = [
+const SYNONYMS: [(&str, &str); 11] = [
     ("max.message.bytes", "message.max.bytes"),
     ("flush.messages", "log.flush.interval.messages"),
     ("retention.bytes", "log.retention.bytes"),
     ("retention.ms", "log.retention.ms"),
     ("segment.bytes", "log.segment.bytes"),
     ("segment.ms", "log.roll.ms"),
+    ("cleanup.policy", "log.cleanup.policy"),
+    ("delete.retention.ms", "log.cleaner.delete.retention.ms"),
+    ("min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"),
+    ("min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"),
+    ("max.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms"),
 ];
 
 /// The name of the broker setting that is the default for a topic setting.
@@ -608,6 +658,11 @@ impl TopicConfig {
         setting_named(Self::SETTINGS, "retention.ms"),
         setting_named(Self::SETTINGS, "segment.bytes"),
         setting_named(Self::SETTINGS, "segment.ms"),
+        setting_named(Self::SETTINGS, "cleanup.policy"),
+        setting_named(Self::SETTINGS, "delete.retention.ms"),
+        setting_named(Self::SETTINGS, "min.cleanable.dirty.ratio"),
+        setting_named(Self::SETTINGS, "min.compaction.lag.ms"),
+        setting_named(Self::SETTINGS, "max.compaction.lag.ms"),
     ];
 
     /// Like `set`, with the bounds of a version. `KafkaVersion::OLDEST` takes every value that any version has stored.
@@ -628,7 +683,12 @@ impl TopicConfig {
 
     /// Whether retention can delete records within a run.
     pub fn has_retention_limit(&self) -> bool {
-        self.retention_bytes >= 0 || (Millis(0)..WEEK).contains(&self.retention_ms)
+        self.cleanup_policy.delete && (self.retention_bytes >= 0 || (Millis(0)..WEEK).contains(&self.retention_ms))
+    }
+
+    /// The age at which a segment rolls. Only a closed one can be compacted. Source: LogConfig.maxSegmentMs.
+    pub fn max_segment_age(&self) -> Millis {
+        if self.cleanup_policy.compact { self.segment_ms.min(self.max_compaction_lag) } else { self.segment_ms }
     }
 
     /// Whether segments roll sooner than by default.
@@ -636,6 +696,14 @@ impl TopicConfig {
         // 1 GiB is the default of `segment.bytes`.
         self.segment_bytes < 1 << 30 || self.segment_ms < WEEK
     }
+}
+
+pub const DEFAULT_LOG_DIR: &str = "/tmp/kafka-logs";
+
+/// A path without blanks around it, and without a final slash.
+pub fn normal_path(path: &str) -> &str {
+    let path = path.trim_ascii();
+    path.strip_suffix('/').filter(|rest| !rest.is_empty()).unwrap_or(path)
 }
 
 /// The definition of a setting, looked up at compile time.
@@ -655,7 +723,24 @@ impl BrokerConfig {
         setting_named(Self::SETTINGS, "producer.id.expiration.ms"),
         setting_named(Self::SETTINGS, "transaction.partition.verification.enable"),
         setting_named(Self::SETTINGS, "group.consumer.assignment.interval.ms"),
+        setting_named(Self::SETTINGS, "log.cleaner.backoff.ms"),
     ];
+
+    /// The distinct paths of `log.dirs`, or Kafka's default if it has none.
+    pub fn log_dir_paths(&self) -> Vec<&str> {
+        let mut paths = Vec::new();
+        for path in self.log_dirs.iter().flat_map(|list| list.split(',')).map(normal_path) {
+            if !path.is_empty() && !paths.contains(&path) {
+                paths.push(path);
+            }
+        }
+        if paths.is_empty() { vec![DEFAULT_LOG_DIR] } else { paths }
+    }
+
+    /// The directory of the metadata log. Source: KafkaConfig.metadataLogDir.
+    pub fn metadata_path(&self) -> &str {
+        self.metadata_log_dir.as_deref().map_or_else(|| self.log_dir_paths()[0], normal_path)
+    }
 
     /// The first setting that is below `replica.fetch.wait.max.ms` although it must not be. Such a broker does not
     /// start.

@@ -3,6 +3,7 @@
 //! Source: ConfigDef.parseType, ConfigDef.Range, LogConfig.validate, DynamicBrokerConfig.validateConfigs,
 //! KafkaConfig.validateValues.
 
+use super::cleanup::{CleanupPolicy, billionths};
 use super::config::{ConfigError, Kind, TopicConfig, broker_setting_name, check_dynamic_setting};
 use super::version::KafkaVersion;
 
@@ -29,6 +30,19 @@ pub fn validate_topic_name(name: &str) -> Result<(), String> {
 /// Checks one setting of a topic.
 pub fn validate_topic_config(version: KafkaVersion, name: &str, value: &str) -> Result<(), String> {
     TopicConfig::default().set_in(version, name, value).map_err(|error| message(&error, name, value))
+}
+
+/// Checks a topic's own settings against each other. A later value replaces an earlier one of the same name.
+/// Source: LogConfig.validateValues.
+pub fn validate_compaction_lags(settings: &mut dyn Iterator<Item = (&str, &str)>) -> Result<(), String> {
+    let mut config = TopicConfig::default();
+    settings.for_each(|(name, value)| drop(config.set(name, value)));
+    match (config.min_compaction_lag.0, config.max_compaction_lag.0) {
+        (min, max) if min > max => {
+            Err(format!("conflict topic config setting min.compaction.lag.ms ({min}) > max.compaction.lag.ms ({max})"))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Checks a dynamic setting of brokers. A default for topics has the name of its topic setting.
@@ -75,6 +89,18 @@ fn message(error: &ConfigError, name: &str, value: &str) -> String {
                  [partitionId]:[brokerId],[partitionId]:[brokerId],..."
             );
             invalid_value(name, &format!("[{items}]"), &problem)
+        }
+        ConfigError::NotOfKind { kind: Kind::CleanupPolicy } => {
+            let item = CleanupPolicy::from_text(value).err().unwrap_or(value);
+            invalid_value(name, item, "String must be one of: compact, delete")
+        }
+        ConfigError::NotOfKind { kind: Kind::Ratio } => {
+            let as_double = if value.contains(['.', 'e', 'E']) { value.into() } else { format!("{value}.0") };
+            match billionths(value.trim_ascii()) {
+                Some(..0) => invalid_value(name, &as_double, "Value must be at least 0"),
+                Some(_) => invalid_value(name, &as_double, "Value must be no more than 1"),
+                None => invalid_value(name, value, "Not a number of type DOUBLE"),
+            }
         }
         ConfigError::NotOfKind { .. } => invalid_value(name, value, "Expected value to be either true or false"),
     }

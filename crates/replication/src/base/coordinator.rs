@@ -17,8 +17,8 @@ pub fn is_internal_topic(name: &str) -> bool {
     matches!(name, OFFSETS_TOPIC | TRANSACTION_STATE_TOPIC | "__share_group_state")
 }
 
-/// Kafka creates both topics with these settings. Tools print them; nothing here compacts or compresses a log.
-pub const INERT_TOPIC_SETTINGS: [&str; 2] = ["cleanup.policy", "compression.type"];
+/// Kafka creates both topics with this setting. Tools print it; nothing here compresses a log.
+pub const INERT_TOPIC_SETTING: &str = "compression.type";
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum CoordinatorType {

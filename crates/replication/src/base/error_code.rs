@@ -77,6 +77,7 @@ error_codes! {
     TransactionCoordinatorFenced = 52 "TRANSACTION_COORDINATOR_FENCED",
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
+    LogDirNotFound = 57 "LOG_DIR_NOT_FOUND",
     UnknownProducerId = 59 "UNKNOWN_PRODUCER_ID",
     ReassignmentInProgress = 60 "REASSIGNMENT_IN_PROGRESS",
     NonEmptyGroup = 68 "NON_EMPTY_GROUP",
@@ -167,6 +168,8 @@ impl ErrorCode {
             }
             ErrorCode::OutOfOrderSequenceNumber => "The broker received an out of order sequence number.",
             ErrorCode::KafkaStorageError => "Disk error when trying to access log file on the disk.",
+            ErrorCode::LogDirNotFound => "The user-specified log directory is not found in the broker config.",
+            ErrorCode::PolicyViolation => "Request parameters do not satisfy the configured policy.",
             ErrorCode::OffsetNotAvailable => {
                 "The leader high watermark has not caught up from a recent leader election so the offsets cannot be \
                  guaranteed to be monotonically increasing."

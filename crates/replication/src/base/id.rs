@@ -127,7 +127,7 @@ impl fmt::Display for ControllerId {
 }
 
 /// `directory.id` of a broker's log directory. Kafka draws one when it formats a disk; here a broker's disks are numbered from 0.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct DirectoryId(pub u32);
 
 /// A partition identified by its topic's name, for protocols without topic ids.

@@ -5,6 +5,7 @@
 
 pub mod cause;
 pub mod chunks;
+pub mod cleanup;
 pub mod config;
 pub mod config_conflicts;
 pub mod config_errors;
@@ -13,6 +14,7 @@ pub mod epoch;
 pub mod error_code;
 pub mod group;
 pub mod group_event;
+pub mod hash_order;
 pub mod id;
 pub mod iso_duration;
 pub mod librdkafka;

@@ -75,7 +75,7 @@ pub enum Timer {
     DelayedDeleteRecords(CorrelationKey),
     /// `log.flush.start.offset.checkpoint.interval.ms`.
     LogStartOffsetCheckpoint,
-    /// A broker on a new disk tells the controller where its replicas are.
+    /// A broker tells the controller in which directories its replicas are.
     DirectoryAssignment,
     /// A client has had no metadata for `metadata.recovery.rebootstrap.trigger.ms`.
     Rebootstrap,
@@ -99,6 +99,14 @@ pub enum Timer {
     SegmentDeletion,
     /// A broker has scanned its logs after an unclean stop.
     LogRecovery,
+    /// The cleaner looks for logs to compact. `log.cleaner.backoff.ms`.
+    LogCleaner,
+    /// A broker takes the directories offline in which a write has just failed.
+    LogDirFailure,
+    /// The controller has not acknowledged a failed directory. `log.dir.failure.timeout.ms`.
+    LogDirFailureTimeout,
+    /// A broker copies the next part of a replica to another of its directories.
+    DirectoryMove,
 }
 
 /// The key of a parked request in the broker's purgatory, or the id of a coordinator's pending write.

@@ -121,6 +121,38 @@ impl KafkaVersion {
         self == V4_3
     }
 
+    /// Whether the cleaner keeps the header of the last batch of a pass. Source: Cleaner.cleanInto.
+    pub fn keeps_last_cleaned_batch(self) -> bool {
+        self == V4_3
+    }
+
+    /// Whether a leader proposes an ISR in the order in which its members joined, and not by id.
+    /// Source: Partition.prepareIsrExpand, whose set was Scala's before 4; observed on 3.6.2 and 3.9.1.
+    pub fn keeps_isr_order(self) -> bool {
+        self < V4_3
+    }
+
+    /// Whether a Fetch beyond what its reader may see is answered at once. Source: DelayedFetch.tryComplete.
+    pub fn answers_fetch_beyond_end(self) -> bool {
+        self >= V3_9
+    }
+
+    /// Source: KafkaBroker.NumFetchSessionCacheShards.
+    pub fn fetch_session_shards(self) -> i32 {
+        if self == V3_6 { 1 } else { 8 }
+    }
+
+    /// Whether a starting broker deletes the logs that are no longer its own, and only after it has tried to create its
+    /// new replicas. Later versions rename them first. Source: KAFKA-14616; observed on 3.6.2.
+    pub fn deletes_stray_logs_late(self) -> bool {
+        self == V3_6
+    }
+
+    /// Whether a refusal of UnregisterBroker has a message. Source: ControllerApis.handleUnregisterBroker.
+    pub fn explains_unregister_errors(self) -> bool {
+        self == V4_3
+    }
+
     /// The highest version of ListOffsets. Source: ListOffsetsRequest.
     pub fn list_offsets_version(self) -> i16 {
         match self {

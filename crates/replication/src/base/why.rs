@@ -6,12 +6,12 @@
 
 use std::sync::Arc;
 
-use super::cause::{Departure, Fencing};
+use super::cause::{Departure, Fencing, WriteError};
 use super::config::Acks;
 use super::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use super::error_code::ErrorCode;
 use super::group_event::GroupEvent;
-use super::id::{BrokerId, CorrelationId, ProducerIdAndEpoch, RecordId, TopicPartition};
+use super::id::{BrokerId, CorrelationId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use super::offset::Offset;
 use super::raft::RaftEvent;
 use super::time::SimTime;
@@ -286,6 +286,55 @@ pub enum Why {
         bytes: u64,
     },
     LogRecoveryEnded,
+    /// A pass of the cleaner has removed records below an offset. Source: Cleaner.doClean.
+    Compacted {
+        partition: TopicPartition,
+        below: Offset,
+        removed: u32,
+        /// How many of them were tombstones whose `delete.retention.ms` had passed.
+        tombstones: u32,
+    },
+    /// A follower keeps the value of a deleted key, because its leader no longer had the tombstone at this offset.
+    MissedTombstone {
+        partition: TopicPartition,
+        key: Arc<str>,
+        offset: Offset,
+    },
+    /// A transaction stays open on a follower, because its leader no longer had the marker at this offset.
+    MissedMarker {
+        partition: TopicPartition,
+        producer_id: i64,
+        offset: Offset,
+    },
+    /// A broker takes a log directory offline, with this many replicas. Source: ReplicaManager.handleLogDirFailure.
+    DirectoryFailed {
+        broker: BrokerId,
+        path: Arc<str>,
+        replicas: u32,
+        because: WriteError,
+        /// It was the last one or has the metadata log, so the broker halts.
+        is_fatal: bool,
+    },
+    /// A broker shuts down, because it could not tell the controller of a failed directory in time.
+    /// Source: BrokerLifecycleManager.OfflineDirBrokerFailureEvent.
+    DirectoryFailureUnreported,
+    /// A replica's copy in another directory has replaced its log. Source: LogManager.replaceCurrentWithFutureLog.
+    ReplicaMoved {
+        partition: TopicPartition,
+        path: Arc<str>,
+    },
+    /// The controller has created a topic at a broker's request, because a client had asked for its metadata.
+    /// Source: DefaultAutoTopicCreationManager.createTopics.
+    TopicAutoCreated {
+        topic: Arc<str>,
+        client: NodeId,
+    },
+    /// The controller has refused that request. Of a series of refusals, only the first is reported.
+    AutoCreationRefused {
+        topic: Arc<str>,
+        client: NodeId,
+        error: ErrorCode,
+    },
 }
 
 /// Why a segment is deleted, in the order in which Kafka checks.

@@ -30,6 +30,10 @@ impl Broker {
                 affected.extend(self.may_have_lagging_followers());
                 true
             }
+            Input::Timer(Timer::LogCleaner) => {
+                affected.extend(self.compacted_partitions());
+                true
+            }
             // A transactional Produce may be waiting for its coordinator's verification. These inputs can fail the
             // verification of some partitions, and the Produce is then appended to the others.
             Input::Timer(Timer::Txn(_)) | Input::Disconnected(_)
@@ -39,7 +43,12 @@ impl Broker {
             }
             Input::Timer(timer) => !matches!(
                 timer,
-                Timer::InitialRegistration | Timer::ControlledShutdown | Timer::LogRetention | Timer::LogRecovery
+                Timer::InitialRegistration
+                    | Timer::ControlledShutdown
+                    | Timer::LogRetention
+                    | Timer::LogRecovery
+                    | Timer::LogDirFailure
+                    | Timer::LogDirFailureTimeout
             ),
             Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,

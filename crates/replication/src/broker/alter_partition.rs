@@ -10,6 +10,7 @@ use std::sync::Arc;
 use super::lifecycle::{RECONNECT, SOCKET_TIMEOUT};
 use super::{Broker, Context, partition_context};
 use crate::base::error_code::ErrorCode;
+use crate::base::hash_order::sort_as_scala_set;
 use crate::base::id::{CorrelationId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::time::Millis;
@@ -98,7 +99,12 @@ impl Broker {
     }
 
     fn send_alter_partition(&mut self, context: &mut Context<'_>, request: AlterPartitionRequest) {
-        let sent = Request::AlterPartition(request.clone());
+        let mut sent = request.clone();
+        for proposal in sent.partitions.iter_mut().filter(|_| context.config.rules.version.keeps_isr_order()) {
+            let known = self.metadata.image.partitions.get(&proposal.partition).map_or(&[][..], |known| &known.isr);
+            sort_as_scala_set(&mut proposal.new_isr, known);
+        }
+        let sent = Request::AlterPartition(sent);
         let correlation = self.send_to_controller(context, Purpose::AlterPartition, sent);
         context.out.set_timer(Timer::RequestTimeout(correlation), SOCKET_TIMEOUT);
         self.alter_partition.in_flight = Some(InFlight { correlation: Some(correlation), request });

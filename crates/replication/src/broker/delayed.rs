@@ -381,6 +381,7 @@ impl Broker {
         // both then have the same file position.
         // Source: observed on 4.3.1; LogOffsetMetadata.
         if requested.fetch_offset > end
+            && rules.version.answers_fetch_beyond_end()
             && log.batch_at(requested.fetch_offset).is_none_or(|batch| batch.base_offset > end)
         {
             return None;

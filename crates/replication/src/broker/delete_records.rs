@@ -4,7 +4,7 @@
 //! fetch response and report theirs in the following fetch. The request is parked (it waits in the broker) until the
 //! *low watermark*, the smallest log start offset of all live replicas, reaches the requested offset.
 //!
-//! Simplified: nothing is refused with POLICY_VIOLATION. A story's `retention` command deletes up to any offset, as if
+//! Simplified: a story's `retention` command deletes up to any offset, as if
 //! a segment ended there; retention by the topic's settings is in `retention.rs`.
 //!
 //! Source: ReplicaManager.deleteRecords, DelayedDeleteRecords, Partition.deleteRecordsOnLeader, lowWatermarkIfLeader.
@@ -100,6 +100,10 @@ impl Broker {
         let partition = self.hosted(id)?;
         if partition.as_leader().is_none() {
             return Err(ErrorCode::NotLeaderOrFollower);
+        }
+        let policy = partition.topic_config.cleanup_policy;
+        if policy.compact && !policy.delete {
+            return Err(ErrorCode::PolicyViolation);
         }
         let high_watermark = partition.high_watermark;
         // In a DeleteRecords request, -1 means the high watermark.

@@ -1,6 +1,6 @@
 //! A broker's cache of fetch sessions (KIP-227), and its eviction rules.
 //!
-//! The cache has eight shards of equal size, which take new sessions in turn. Sessions live in memory: a restart forgets them all.
+//! The cache has shards of equal size, which take new sessions in turn. Sessions live in memory: a restart forgets them all.
 //!
 //! Differs: Kafka draws session ids at random; here they count up, so among equal sessions the oldest is evicted.
 //!
@@ -16,8 +16,7 @@ use crate::base::time::{Millis, SimTime};
 use crate::message::fetch::{FetchPartition, FetchedPartition};
 use crate::message::fetch_session::SessionId;
 
-/// Source: KafkaBroker.NumFetchSessionCacheShards, MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS.
-const SHARDS: i32 = 8;
+/// Source: KafkaBroker.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS.
 const MIN_EVICTION_AGE: Millis = Millis(120_000);
 /// Each incarnation of a broker has its own range of ids, so that an id from before a restart is not found.
 const IDS_PER_INCARNATION: i32 = 1_000_000;
@@ -27,7 +26,8 @@ pub struct FetchSessionCache {
     sessions: Map<SessionId, Arc<FetchSession>>,
     /// The sessions of consumers.
     unprivileged: Set<SessionId>,
-    /// The id given out last. It advances with every request for a new session, granted or not. An id modulo `SHARDS`
+    shards: i32,
+    /// The id given out last. It advances with every request for a new session, granted or not. An id modulo `shards`
     /// is its shard.
     last_id: SessionId,
 }
@@ -129,10 +129,10 @@ pub(super) struct Slot {
 }
 
 impl FetchSessionCache {
-    pub(super) fn new(incarnation: IncarnationId) -> Self {
+    pub(super) fn new(incarnation: IncarnationId, shards: i32) -> Self {
         let range = incarnation.0 as i32 % (i32::MAX / IDS_PER_INCARNATION);
         let last_id = SessionId(range * IDS_PER_INCARNATION);
-        FetchSessionCache { sessions: Map::new(), unprivileged: Set::new(), last_id }
+        FetchSessionCache { shards, sessions: Map::new(), unprivileged: Set::new(), last_id }
     }
 
     pub fn get(&self, id: SessionId) -> Option<&FetchSession> {
@@ -177,8 +177,8 @@ impl FetchSessionCache {
     pub(super) fn find_slot(&mut self, new: &FetchSession, slots: i32) -> Option<Slot> {
         self.last_id.0 += 1;
         let id = self.last_id;
-        let shard = self.sessions.iter().filter(|(other, _)| other.0 % SHARDS == id.0 % SHARDS);
-        if (shard.clone().count() as i32) < slots / SHARDS {
+        let shard = self.sessions.iter().filter(|(other, _)| other.0 % self.shards == id.0 % self.shards);
+        if (shard.clone().count() as i32) < slots / self.shards {
             return Some(Slot { id, evict: None });
         }
         let exceeds_eviction_age = |from: SimTime, to: SimTime| to.since(from) > MIN_EVICTION_AGE.micros();

@@ -278,7 +278,8 @@ impl Broker {
                 }
             }
         }
-        if context.is_disk_full {
+        // The broker's only disk has failed, so it is about to halt.
+        if !context.failed_writes.is_empty() && !context.disk.dirs.are_several() {
             return;
         }
         for fetched in response.partitions.iter().filter(|fetched| !fetched.records.is_empty()) {
@@ -492,12 +493,12 @@ fn process_partition(
     }
     let id = fetched.partition;
     let is_refused = |partition: &Arc<Partition>| partition.exceeds_segment(&fetched.records, &context.config.rules);
+    let dir = context.disk.dirs.of(id);
+    let directory = dir.id;
     // When the disk fills up in the middle of a write, recovery keeps the batches that were written completely.
-    let fitting_batches = match context.disk.capacity {
-        Some(_) if !partitions.get(&id).is_some_and(is_refused) => {
-            context.count_fitting(id, &mut fetched.records.iter().map(|batch| batch.size))
-        }
-        _ => fetched.records.len(),
+    let fitting_batches = match dir.may_refuse() && !partitions.get(&id).is_some_and(is_refused) {
+        true => context.count_fitting(id, directory, &mut fetched.records.iter().map(|batch| batch.size)),
+        false => fetched.records.len(),
     };
     let (Some(partition), Some(log)) = (partitions.get_mut(&id), context.disk.logs.get_mut(&id)) else {
         return PartitionOutcome::Failed;
@@ -511,13 +512,13 @@ fn process_partition(
     if fitting_batches > 0 {
         let (partition, log) = (Arc::make_mut(partition), Arc::make_mut(log));
         match partition.append_as_follower(log, &fetched.records[..fitting_batches], &context.config.rules) {
-            Ok(()) => {}
+            Ok(()) => log.missed_in(id, &fetched.records).into_iter().for_each(|why| context.out.explain(why)),
             // The corruption may be transient.
             Err(ErrorCode::CorruptMessage) => return PartitionOutcome::Delay,
             Err(_) => return PartitionOutcome::Failed,
         }
     }
-    if context.is_disk_full {
+    if context.failed_writes.contains_key(&directory) {
         return PartitionOutcome::Failed;
     }
     let high_watermark = partition.bounded_high_watermark(log, fetched.high_watermark);

@@ -674,7 +674,7 @@ pub struct Registered {
 /// The metadata record of a broker's registration.
 pub fn registered(Registered { broker, epoch, fenced, in_controlled_shutdown }: Registered) -> MetadataRecord {
     MetadataRecord::RegisterBroker {
-        directory: Default::default(),
+        directories: vec![Default::default()],
         broker: BrokerId(broker),
         incarnation: IncarnationId(1),
         broker_epoch: BrokerEpoch(epoch),

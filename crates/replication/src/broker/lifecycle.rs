@@ -111,10 +111,11 @@ impl Broker {
                 incarnation: self.lifecycle.incarnation,
                 rack: context.config.broker().rack.as_deref().map(Into::into),
                 previous_broker_epoch: self.lifecycle.previous_broker_epoch,
-                directory: context.disk.directory,
+                directories: self.dirs.online(context.disk),
             }),
         };
         let correlation = self.send_to_controller(context, Purpose::Heartbeat, request);
+        self.dirs.reported = self.dirs.offline.len() as u32;
         let since = self.lifecycle.in_flight.map_or(context.at, |in_flight| in_flight.since);
         self.lifecycle.in_flight = Some(InFlight { correlation: Some(correlation), since });
         let (timeout, _) = heartbeat_timeout(context.config);
@@ -129,6 +130,7 @@ impl Broker {
             current_metadata_offset: self.metadata.image.end_offset - 1,
             want_fence: !self.lifecycle.accepts_requests,
             want_shut_down: self.lifecycle.state == BrokerState::PendingControlledShutdown,
+            offline_directories: self.dirs.offline.keys().copied().collect(),
         })
     }
 
@@ -164,6 +166,7 @@ impl Broker {
             return self.schedule_after_failure(context);
         }
         self.lifecycle.failures = 0;
+        self.acknowledge_directory_failures(context);
         match self.lifecycle.state {
             BrokerState::Starting => {
                 if response.is_caught_up {

@@ -8,16 +8,29 @@
 //! Source: LogManager.asyncDelete, deleteLogs, loadLog, isStrayReplica.
 
 use super::{Broker, Context};
-use crate::base::id::TopicPartition;
+use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::Why;
+use crate::log::disk::Deleted;
 
 impl Broker {
     pub(super) fn rename_for_deletion(&self, context: &mut Context<'_>, id: TopicPartition) {
         let bytes = context.disk.logs.remove(&id).map_or(0, |log| log.size_in_bytes());
+        self.delete_later(context, id, context.disk.dirs.of(id).id, bytes);
+        self.delete_future_log(context, id);
+        context.disk.dirs.placement.remove(&id);
+    }
+
+    pub(super) fn delete_later(
+        &self,
+        context: &mut Context<'_>,
+        partition: TopicPartition,
+        directory: DirectoryId,
+        bytes: u64,
+    ) {
         let due = self.removal_time(context);
-        context.disk.logs_to_delete.push((id, due, bytes));
+        context.disk.logs_to_delete.push(Deleted { partition, directory, bytes, due });
         schedule_removal(context);
     }
 
@@ -29,13 +42,20 @@ impl Broker {
             |id: &TopicPartition| partitions.get(id).is_some_and(|known| known.replicas.contains(&self.id));
         let due = self.removal_time(context);
         let disk = &mut *context.disk;
-        for (id, log) in disk.logs.iter().filter(|(id, _)| !is_assigned(id)) {
-            disk.stray_logs.push(*id);
-            disk.stray_bytes += log.size_in_bytes();
+        let is_stray = |id: &TopicPartition| !is_assigned(id) && self.dirs.failure_of(disk, *id).is_none();
+        for id in Vec::from_iter(disk.logs.keys().copied().filter(is_stray)) {
+            let (directory, bytes) = (disk.dirs.of(id).id, disk.logs.remove(&id).map_or(0, |log| log.size_in_bytes()));
+            if context.config.rules.version.deletes_stray_logs_late() {
+                disk.logs_to_delete.push(Deleted { partition: id, directory, bytes, due });
+            } else {
+                disk.stray_logs.push(id);
+                disk.dirs.get_mut(directory).stray_bytes += bytes;
+            }
+            disk.dirs.placement.remove(&id);
+            disk.dirs.future_logs.remove(&id);
         }
-        disk.logs.retain(|id, _| is_assigned(id));
         // Directories that the previous run renamed wait for the whole delay again.
-        disk.logs_to_delete.iter_mut().for_each(|(_, at, _)| *at = due);
+        disk.logs_to_delete.iter_mut().for_each(|deleted| deleted.due = due);
         schedule_removal(context);
     }
 
@@ -48,14 +68,14 @@ impl Broker {
 }
 
 pub(super) fn remove_due_logs(context: &mut Context<'_>) {
-    for (partition, ..) in context.disk.logs_to_delete.extract_if(.., |(_, due, _)| *due <= context.at) {
+    for Deleted { partition, .. } in context.disk.logs_to_delete.extract_if(.., |deleted| deleted.due <= context.at) {
         context.out.explain(Why::LogRemoved { partition });
     }
     schedule_removal(context);
 }
 
 fn schedule_removal(context: &mut Context<'_>) {
-    if let Some((_, due, _)) = context.disk.logs_to_delete.first() {
+    if let Some(Deleted { due, .. }) = context.disk.logs_to_delete.first() {
         context.out.set_timer(Timer::LogDeletion, Millis(due.since(context.at).0.div_ceil(1_000) as i64));
     }
 }

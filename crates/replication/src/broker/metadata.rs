@@ -12,6 +12,7 @@ use std::sync::Arc;
 
 use super::{Broker, Context, partition_context};
 use crate::base::config::{ConfigResource, TopicConfig, is_dynamic_broker_setting};
+use crate::base::coordinator::is_internal_topic;
 use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
@@ -167,11 +168,16 @@ impl Broker {
     pub(super) fn publish_first(&mut self, context: &mut Context<'_>) {
         self.metadata.published = true;
         self.metadata.published_at = context.at;
-        super::storage::load(context);
+        super::storage::load(context, &self.dirs);
         let image = self.metadata.image.clone();
+        if context.config.rules.version.deletes_stray_logs_late() {
+            // The log of a deleted topic is in the way of a new topic of that name, until its partition changes again.
+            let successors = context.disk.logs.keys().map(|id| self.partition_of_same_name(*id));
+            self.failed_partitions = successors.filter(|id| context.disk.log(*id).is_none()).collect();
+        }
         self.set_stray_logs_aside(context);
-        let delta =
-            Delta { partitions: image.partitions.keys().copied().collect(), broker_config: true, ..Delta::default() };
+        let partitions = image.partitions.keys().copied().filter(|id| !self.failed_partitions.contains(id)).collect();
+        let delta = Delta { partitions, broker_config: true, ..Delta::default() };
         self.publish(context, &delta);
         self.start_background_tasks(context);
     }
@@ -181,6 +187,9 @@ impl Broker {
     fn publish(&mut self, context: &mut Context<'_>, delta: &Delta) {
         if delta.broker_config {
             self.update_quotas(context);
+            if self.runs_cleaner {
+                self.schedule_cleaner(context);
+            }
         }
         let image = self.metadata.image.clone();
         let (mut leaders, mut followers) = (Vec::new(), Vec::new());
@@ -194,6 +203,15 @@ impl Broker {
             }
         }
         drop(image);
+        if context.disk.dirs.are_several() && !delta.partitions.is_empty() {
+            for replicas in [&mut leaders, &mut followers] {
+                self.place_logs(context, &mut replicas.iter().map(|(id, _)| *id));
+                replicas.retain(|(id, _)| {
+                    context.disk.log(*id).is_some() && self.dirs.failure_of(context.disk, *id).is_none()
+                });
+            }
+            self.report_directories_soon(context);
+        }
         if !leaders.is_empty() || !followers.is_empty() {
             self.apply_leaders(context, &leaders);
             self.apply_followers(context, &followers);
@@ -334,10 +352,16 @@ impl Broker {
         }
     }
 
-    /// A topic's current settings. Starts retention and throttling if the settings need them.
+    /// A topic's current settings. Starts retention, the cleaner and throttling if the settings need them.
     fn load_topic_config(&mut self, context: &mut Context<'_>, topic: TopicId) -> Arc<TopicConfig> {
-        let config = self.metadata.image.topic_config_on(self.id, topic);
-        self.maybe_start_retention(context, topic, &config);
+        let mut config = self.metadata.image.topic_config_on(self.id, topic);
+        // The model does not compact the logs of coordinators.
+        config.cleanup_policy.compact &=
+            self.metadata.image.topic_name(topic).is_some_and(|name| !is_internal_topic(name));
+        if config.cleanup_policy.compact && !self.runs_cleaner {
+            self.schedule_cleaner(context);
+        }
+        self.maybe_start_retention(context, &config);
         if !config.leader_throttled_replicas.is_empty() || !config.follower_throttled_replicas.is_empty() {
             self.start_quotas(context);
         }

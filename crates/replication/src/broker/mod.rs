@@ -17,7 +17,9 @@
 //! | `retention.rs`, `log_deletion.rs` | LogManager.cleanupLogs, deleteLogs |
 //! | `quota.rs`, `sampled_rate.rs` | ReplicationQuotaManager, SimpleRate |
 //! | `forwarding.rs` | ForwardingManager |
-//! | `directory.rs` | AssignmentsManager |
+//! | `cleaner.rs` | LogCleaner |
+//! | `directory.rs`, `directory_failure.rs`, `directory_move.rs` | AssignmentsManager, LogDirFailureChannel, ReplicaAlterLogDirsThread |
+//! | `auto_creation.rs` | AutoTopicCreationManager |
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
 //! | `group/` | GroupCoordinatorService, GroupMetadataManager, OffsetMetadataManager |
@@ -25,10 +27,14 @@
 
 mod affected;
 pub mod alter_partition;
+mod auto_creation;
+mod cleaner;
 pub mod coordinator;
 pub mod delayed;
 pub mod delete_records;
 mod directory;
+pub mod directory_failure;
+mod directory_move;
 mod fetch;
 mod fetch_context;
 pub mod fetch_session_cache;
@@ -61,12 +67,13 @@ mod why;
 
 use std::sync::Arc;
 
+use crate::base::cause::WriteError;
 use crate::base::config::{NodeConfig, ProcessConfig};
 use crate::base::coordinator::is_internal_topic;
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::IncarnationId;
-use crate::base::id::{BrokerId, ControllerId, CorrelationId, NodeId, TopicPartition};
+use crate::base::id::{BrokerId, ControllerId, CorrelationId, DirectoryId, NodeId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::set::Set;
 use crate::base::time::{Millis, SimTime};
@@ -123,6 +130,11 @@ pub struct Broker {
     quotas: Option<Box<[quota::Quota; 2]>>,
     /// Whether the timer of the retention task has been started.
     runs_retention: bool,
+    runs_cleaner: bool,
+    pub dirs: directory_failure::DirectoryState,
+    pending_topics: Vec<auto_creation::PendingTopic>,
+    /// The topics whose last automatic creation was refused.
+    refused_topics: Vec<Arc<str>>,
     log_recovery: Option<storage::LogRecovery>,
     /// Requests forwarded to the single controller: the broker's correlation id, the client's connection, and the
     /// client's correlation id.
@@ -137,8 +149,8 @@ pub(crate) struct Context<'a> {
     at: SimTime,
     config: &'a NodeConfig,
     out: &'a mut Outbox,
-    /// An append did not fit on the disk. Later ones fail too, and the broker halts at the end of the step.
-    is_disk_full: bool,
+    /// The directories in which a write has failed in this step. Later ones there fail too.
+    failed_writes: Map<DirectoryId, WriteError>,
 }
 
 impl Context<'_> {
@@ -176,7 +188,7 @@ impl Broker {
             failed_partitions: Set::new(),
             produces: Purgatory::default(),
             fetches: Purgatory::default(),
-            fetch_sessions: FetchSessionCache::new(incarnation),
+            fetch_sessions: FetchSessionCache::new(incarnation, config.rules.version.fetch_session_shards()),
             deletes: Purgatory::default(),
             fetch_expiry: None,
             checkpoints_coincide: true,
@@ -187,19 +199,23 @@ impl Broker {
             quorum: None,
             quotas: None,
             runs_retention: false,
+            runs_cleaner: false,
+            dirs: directory_failure::DirectoryState::default(),
+            pending_topics: Vec::new(),
+            refused_topics: Vec::new(),
             log_recovery: None,
             forwarded: Vec::new(),
             meters: metrics::Meters::default(),
             // Distinct from the ids of earlier incarnations, so that a late response matches no current request.
             next_correlation: u64::from(incarnation.0) << 32,
         };
-        let mut context = Context { disk, at, config, out, is_disk_full: false };
+        let mut context = Context { disk, at, config, out, failed_writes: Map::new() };
         if config.broker().exceeded_by_fetch_wait().is_some() {
             broker.shut_down(&mut context);
             return broker;
         }
-        if context.disk.is_full() {
-            broker.halt_at_start(&mut context);
+        broker.open_directories(&mut context);
+        if broker.lifecycle.state == BrokerState::ShuttingDown {
             return broker;
         }
         context.out.set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
@@ -219,7 +235,7 @@ impl Broker {
         }
         let reconfigured = self.reconfigured(config);
         let mut context =
-            Context { disk, at, config: reconfigured.as_ref().unwrap_or(config), out, is_disk_full: false };
+            Context { disk, at, config: reconfigured.as_ref().unwrap_or(config), out, failed_writes: Map::new() };
         let context = &mut context;
         // Fetch sessions skip idle partitions, so those that the input may change are made active first.
         self.wake_before(context, &input);
@@ -243,9 +259,8 @@ impl Broker {
         if self.coordinators.is_some() && self.lifecycle.state != BrokerState::ShuttingDown {
             self.run_coordinators(context, input);
         }
-        if context.is_disk_full {
-            self.lifecycle.state = BrokerState::ShuttingDown;
-            context.out.halt();
+        if !context.failed_writes.is_empty() {
+            self.queue_directory_failures(context);
         }
     }
 
@@ -289,7 +304,13 @@ impl Broker {
             Request::OffsetForLeaderEpoch(request) => {
                 Response::OffsetForLeaderEpoch(self.handle_offset_for_leader_epoch(context, request))
             }
-            Request::Metadata(request) => Response::Metadata(self.handle_metadata(request)),
+            Request::Metadata(request) => {
+                self.create_missing_topics(context, connection.from, request);
+                Response::Metadata(self.handle_metadata(request))
+            }
+            Request::AlterReplicaLogDirs(request) => {
+                Response::AlterReplicaLogDirs(self.alter_replica_log_dir(context, request))
+            }
             _ if request.api().is_for_groups() => {
                 let from = delayed::Requester { connection, correlation, lost: false };
                 return self.handle_group_request(context, from, request);
@@ -327,6 +348,7 @@ impl Broker {
                 self.handle_allocate_producer_ids_response(context, correlation, response);
             }
             Response::MetadataFetch(response) => self.handle_metadata_response(context, correlation, response),
+            Response::CreateTopics(response) => self.handle_created_topics(context, response),
             Response::AlterConfigs(_) => self.return_forwarded(context, correlation, response),
             _ => {}
         }
@@ -352,6 +374,10 @@ impl Broker {
             Timer::LogRecovery => self.end_log_recovery(context),
             Timer::LogStartOffsetCheckpoint => self.checkpoint_log_start_offsets(context),
             Timer::DirectoryAssignment => self.assign_directories(context),
+            Timer::LogCleaner => self.run_cleaner(context),
+            Timer::LogDirFailure => self.handle_directory_failures(context),
+            Timer::LogDirFailureTimeout => self.directory_failure_timed_out(context),
+            Timer::DirectoryMove => self.move_replicas(context),
             Timer::ProducerIdExpiration => self.remove_expired_producers(context),
             Timer::Txn(timer) => self.handle_txn_timer(context, timer),
             Timer::MetadataFetchRetry => self.fetch_metadata(context),
@@ -377,6 +403,7 @@ impl Broker {
                 Purpose::Forwarding => {
                     self.producer_ids_failed(context);
                     self.forwarding_failed(context);
+                    self.pending_topics.clear();
                 }
                 Purpose::Client | Purpose::Coordinator | Purpose::TxnMarkers | Purpose::TxnVerification => {}
             }
@@ -459,6 +486,7 @@ impl Broker {
     fn hosted(&self, partition: TopicPartition) -> Result<&Partition, ErrorCode> {
         match self.partitions.get(&partition) {
             Some(hosted) => Ok(hosted),
+            None if self.dirs.offline_replicas.contains(&partition) => Err(ErrorCode::KafkaStorageError),
             None if self.metadata.image.partitions.contains_key(&partition) => Err(ErrorCode::NotLeaderOrFollower),
             None => Err(ErrorCode::UnknownTopicOrPartition),
         }

@@ -92,9 +92,10 @@ impl Broker {
             replica.may_append(batch, origin, acks).is_ok()
                 && log.producers.validate(batch, origin, &context.config.rules) == Validation::Valid
         };
-        if context.disk.capacity.is_some()
+        let dir = context.disk.dirs.of(partition);
+        if dir.may_refuse()
             && context.disk.log(partition).is_some_and(would_be_written)
-            && context.count_fitting(partition, &mut [batch.size].into_iter()) == 0
+            && context.count_fitting(partition, dir.id, &mut [batch.size].into_iter()) == 0
         {
             return Err(ErrorCode::KafkaStorageError);
         }

@@ -9,11 +9,12 @@
 //! Source: LogManager.cleanupLogs, UnifiedLog.deleteOldSegments, LocalLog.deleteSegmentFiles.
 
 use super::{Broker, Context};
-use crate::base::config::{ConfigResource, NodeConfig, TopicConfig};
-use crate::base::id::{TopicId, TopicPartition};
+use crate::base::config::{NodeConfig, TopicConfig};
+use crate::base::id::TopicPartition;
 use crate::base::time::{Micros, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::{DeletionCause, Why};
+use crate::log::disk::Deleted;
 use crate::log::log::Log;
 use crate::outbox::Delay;
 
@@ -27,45 +28,43 @@ impl Broker {
     }
 
     /// Starts the task if a replica with these settings needs it.
-    pub(super) fn maybe_start_retention(&mut self, context: &mut Context<'_>, topic: TopicId, config: &TopicConfig) {
+    pub(super) fn maybe_start_retention(&mut self, context: &mut Context<'_>, config: &TopicConfig) {
         if config.has_retention_limit() || config.has_segment_limit() {
-            self.start_retention(context, topic);
+            self.start_retention(context, config);
         }
     }
 
     /// Starts the task if this replica has a closed segment.
     pub(super) fn start_retention_after_roll(&mut self, context: &mut Context<'_>, id: TopicPartition) {
-        if !self.runs_retention && context.disk.log(id).is_some_and(Log::has_rolled) {
-            self.start_retention(context, id.topic);
+        if !self.runs_retention
+            && context.disk.log(id).is_some_and(Log::has_rolled)
+            && let Some(partition) = self.partitions.get(&id)
+        {
+            self.start_retention(context, &partition.topic_config.clone());
         }
     }
 
-    fn start_retention(&mut self, context: &mut Context<'_>, topic: TopicId) {
-        if !self.runs_retention && !self.is_compacted(topic) {
+    fn start_retention(&mut self, context: &mut Context<'_>, config: &TopicConfig) {
+        if !self.runs_retention && config.cleanup_policy.delete {
             self.runs_retention = true;
             let delay = self.next_retention_check(context.at, context.config).since(context.at);
             context.out.set_timer(Timer::LogRetention, Delay::Exactly(delay));
         }
     }
 
-    /// A broker creates the internal topics with `cleanup.policy=compact`, so retention does not apply to them. It does
-    /// apply to one that was created by hand.
-    fn is_compacted(&self, topic: TopicId) -> bool {
-        let image = &self.metadata.image;
-        image.topic_name(topic).is_some_and(|name| {
-            image
-                .settings_of(ConfigResource::Topic(name.clone()))
-                .any(|setting| setting == ("cleanup.policy", "compact"))
-        })
-    }
-
+    /// Compacted logs are left to the cleaner.
     pub(super) fn apply_retention(&mut self, context: &mut Context<'_>) {
-        for id in Vec::from_iter(self.partitions.keys().copied().filter(|id| !self.is_compacted(id.topic))) {
-            for cause in [DeletionCause::LogStart, DeletionCause::Size, DeletionCause::Time] {
-                self.delete_segments(context, id, cause);
-            }
+        let uncompacted = self.partitions.values().filter(|partition| !partition.topic_config.cleanup_policy.compact);
+        for id in Vec::from_iter(uncompacted.map(|partition| partition.id)) {
+            self.delete_old_segments(context, id);
         }
         context.repeat(Timer::LogRetention, context.config.broker().retention_check_interval);
+    }
+
+    pub(super) fn delete_old_segments(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        for cause in [DeletionCause::LogStart, DeletionCause::Size, DeletionCause::Time] {
+            self.delete_segments(context, id, cause);
+        }
     }
 
     /// Deletes the oldest segments of one replica that may go for this reason, and schedules the removal of their
@@ -89,18 +88,19 @@ impl Broker {
             log_start_offset: log.log_start_offset(),
             because,
         });
-        context.disk.segments_to_delete.push((context.at + context.config.broker().log_delete_delay, bytes));
+        let (directory, due) = (context.disk.dirs.of(id).id, context.at + context.config.broker().log_delete_delay);
+        context.disk.segments_to_delete.push(Deleted { partition: id, directory, bytes, due });
         schedule_removal(context);
     }
 }
 
 pub(super) fn remove_due_segments(context: &mut Context<'_>) {
-    context.disk.segments_to_delete.retain(|(due, _)| *due > context.at);
+    context.disk.segments_to_delete.retain(|deleted| deleted.due > context.at);
     schedule_removal(context);
 }
 
 fn schedule_removal(context: &mut Context<'_>) {
-    if let Some(due) = context.disk.segments_to_delete.iter().map(|(due, _)| *due).min() {
+    if let Some(due) = context.disk.segments_to_delete.iter().map(|deleted| deleted.due).min() {
         context.out.set_timer(Timer::SegmentDeletion, Delay::Exactly(due.since(context.at)));
     }
 }

@@ -12,14 +12,15 @@
 
 use std::sync::Arc;
 
+use super::directory_failure::DirectoryState;
 use super::lifecycle::BrokerState;
 use super::{Broker, Context};
 use crate::base::epoch::BrokerEpoch;
-use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
 use crate::base::time::{Micros, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::Why;
+use crate::log::directories::LogDir;
 use crate::log::disk::Disk;
 use crate::outbox::Delay;
 
@@ -34,56 +35,29 @@ pub struct LogRecovery {
 /// The broker epoch that the last run left in its marker; unknown (-1) after an unclean stop.
 /// Source: LogManager.readBrokerEpochFromCleanShutdownFiles.
 pub(super) fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
-    disk.clean_shutdown.unwrap_or(BrokerEpoch::UNKNOWN)
+    disk.clean_shutdown.filter(|_| disk.dirs.all.iter().all(|dir| !dir.is_broken)).unwrap_or(BrokerEpoch::UNKNOWN)
 }
 
 /// Opens every log, once the broker has caught up with the metadata. It deletes the clean-shutdown marker, so that a
 /// later crash counts as unclean.
 /// Source: LogManager.startup, loadLogs.
-pub(super) fn load(context: &mut Context<'_>) {
+pub(super) fn load(context: &mut Context<'_>, state: &DirectoryState) {
     let expired_until = context.producers_expired_until();
     let disk = &mut *context.disk;
     let marker = disk.clean_shutdown.take();
     // Source: LogLoader.removeTempFilesAndCollectSwapFiles.
     disk.segments_to_delete.clear();
-    disk.partial_write_bytes = 0;
+    disk.dirs.all.iter_mut().for_each(|dir| dir.partial_write_bytes = 0);
     for (partition, log) in &mut disk.logs {
+        if state.offline.contains_key(&disk.dirs.of(*partition).id) {
+            continue;
+        }
         let start = disk.log_start_offset_checkpoint.get(partition).copied();
         Arc::make_mut(log).load(marker.is_some(), start.unwrap_or(Offset::ZERO), expired_until);
     }
 }
 
-impl Context<'_> {
-    /// How many of the batches with these sizes fit on the disk. If one does not, the log directory fails, and since it is
-    /// the only one the broker halts. Source: LogDirFailureChannel, LogManager.handleLogDirFailure.
-    pub(super) fn count_fitting(&mut self, partition: TopicPartition, sizes: &mut dyn Iterator<Item = u64>) -> usize {
-        let (mut used, capacity) = (self.disk.used_bytes(), self.disk.capacity.unwrap_or(u64::MAX));
-        let mut count = 0;
-        while !self.is_disk_full
-            && let Some(needed) = sizes.next()
-        {
-            if used + needed > capacity {
-                self.is_disk_full = true;
-                self.disk.partial_write_bytes = capacity.saturating_sub(used);
-                self.out.explain(Why::DiskFull { partition, needed, used, capacity });
-            } else {
-                used += needed;
-                count += 1;
-            }
-        }
-        count
-    }
-}
-
 impl Broker {
-    /// A broker writes to its metadata log before it loads the other logs. So on a full disk it exits before recovery or
-    /// retention can free any space. Source: KafkaRaftLog.createLog; observed on 4.3.1.
-    pub(super) fn halt_at_start(&mut self, context: &mut Context<'_>) {
-        context.out.explain(Why::StartedOnFullDisk { broker: self.id });
-        self.lifecycle.state = BrokerState::ShuttingDown;
-        context.out.halt();
-    }
-
     pub fn log_recovery(&self) -> Option<LogRecovery> {
         self.log_recovery
     }
@@ -123,6 +97,7 @@ impl Broker {
         context.out.set_timer(Timer::RecoveryPointCheckpoint, delay);
 
         self.schedule_directory_assignment(context);
+        self.resume_directory_moves(context);
         let interval = context.config.broker().producer_id_expiration_check_interval;
         context.out.set_timer(Timer::ProducerIdExpiration, interval);
     }
@@ -141,6 +116,8 @@ impl Broker {
     }
 
     pub(super) fn checkpoint_high_watermarks(&mut self, context: &mut Context<'_>) {
+        let config = context.config.broker();
+        context.write_checkpoint(&|disk, dir| disk.is_in_use(dir, config));
         self.write_high_watermarks(context.disk);
         let interval = context.config.broker().high_watermark_checkpoint_interval;
         context.out.set_timer(Timer::HighWatermarkCheckpoint, interval);
@@ -149,12 +126,17 @@ impl Broker {
     fn write_high_watermarks(&self, disk: &mut Disk) {
         let entry_of = |(id, partition): (&_, &Arc<crate::partition::Partition>)| (*id, partition.high_watermark);
         if !self.partitions.iter().map(entry_of).eq(disk.high_watermark_checkpoint.iter().map(|(id, hw)| (*id, *hw))) {
-            disk.high_watermark_checkpoint = self.partitions.iter().map(entry_of).collect();
+            // Each directory has its own file, and that of an offline one stays as it is.
+            let kept =
+                disk.high_watermark_checkpoint.iter().filter(|(id, _)| self.dirs.failure_of(disk, **id).is_some());
+            disk.high_watermark_checkpoint =
+                self.partitions.iter().map(entry_of).chain(kept.map(|(id, hw)| (*id, *hw))).collect();
         }
     }
 
     /// Source: LogManager.checkpointLogRecoveryOffsets.
     pub(super) fn checkpoint_recovery_points(&mut self, context: &mut Context<'_>) {
+        context.write_checkpoint(&|_, _| true);
         write_recovery_points(context.disk);
         let config = context.config.broker();
         // While the two intervals are equal, this timer writes the log starts too. Otherwise they get their own timer.
@@ -181,11 +163,14 @@ impl Broker {
             return;
         }
         self.write_high_watermarks(disk);
-        for log in disk.logs.values_mut() {
-            Arc::make_mut(log).close();
+        let is_writable = |dir: &LogDir| !dir.is_broken && !self.dirs.offline.contains_key(&dir.id);
+        for (id, log) in &mut disk.logs {
+            if is_writable(disk.dirs.of(*id)) {
+                Arc::make_mut(log).close();
+            }
         }
         write_log_checkpoints(disk);
-        disk.clean_shutdown = Some(self.broker_epoch());
+        disk.clean_shutdown = disk.dirs.all.iter().all(is_writable).then(|| self.broker_epoch());
     }
 }
 

@@ -47,7 +47,9 @@ impl Broker {
 
     fn partition_metadata(&self, partition: i32, registration: &PartitionRegistration) -> PartitionMetadata {
         let leader = registration.leader.filter(|&leader| self.is_alive(leader));
-        let offline = registration.replicas.iter().copied().filter(|&replica| !self.is_alive(replica));
+        let is_offline =
+            |replica: &BrokerId| !self.is_alive(*replica) || registration.in_lost_directory.contains(replica);
+        let offline = registration.replicas.iter().copied().filter(is_offline);
         PartitionMetadata {
             partition,
             error: if leader.is_some() { ErrorCode::None } else { ErrorCode::LeaderNotAvailable },

@@ -256,7 +256,10 @@ impl Metadata {
     pub fn new_request(&mut self) -> MetadataRequest {
         let full = self.need_full_update || !self.asks_for_new_topics_alone;
         let wanted = self.interest.iter().filter(|(_, interest)| full || interest.is_new);
-        let request = MetadataRequest { topics: Some(wanted.map(|(topic, _)| topic.clone()).collect()) };
+        let request = MetadataRequest {
+            topics: Some(wanted.map(|(topic, _)| topic.clone()).collect()),
+            allow_auto_topic_creation: true,
+        };
         self.in_flight = Some(UpdateInFlight { full, request_version: self.request_version });
         request
     }

@@ -21,6 +21,7 @@ use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::NodeNotReady;
 use crate::message::api_versions::ApiVersionsRequest;
+use crate::message::metadata::MetadataRequest;
 use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
 use crate::outbox::{Delay, Outbox};
 
@@ -284,7 +285,9 @@ impl<A> NetworkClient<A> {
         }
         match self.least_loaded(settings) {
             LeastLoaded::Ready(broker) => {
-                let request = Request::Metadata(self.metadata.new_request());
+                let allow_auto_topic_creation = settings.allows_auto_topic_creation;
+                let request =
+                    Request::Metadata(MetadataRequest { allow_auto_topic_creation, ..self.metadata.new_request() });
                 let timeout = (settings.request_timeout.into(), settings.request_timeout_setting);
                 self.transmit(broker, request, RequestKind::Metadata, at, timeout, out);
             }
@@ -594,7 +597,7 @@ mod tests {
     }
 
     fn send(client: &mut NetworkClient<&'static str>, kind: &'static str) {
-        let request = Request::Metadata(MetadataRequest { topics: None });
+        let request = Request::Metadata(MetadataRequest { topics: None, allow_auto_topic_creation: false });
         client.send(B1, request, kind, SimTime::ZERO, &settings(), &mut Outbox::default());
     }
 

@@ -25,6 +25,8 @@ pub struct ClientSettings {
     /// librdkafka keeps a topic's leaders and their epochs when the topic is reported missing, or comes back with another
     /// id. Source: rd_kafka_topic_metadata_update, rd_kafka_toppar_leader_update; observed on 2.16.2.
     pub keeps_topics_by_name: bool,
+    /// A consumer's `allow.auto.create.topics`. Java's producer cannot switch it off.
+    pub allows_auto_topic_creation: bool,
 }
 
 impl From<&ProducerConfig> for ClientSettings {
@@ -44,6 +46,7 @@ impl From<&ProducerConfig> for ClientSettings {
             rebootstrap_trigger: config.metadata_recovery_rebootstrap_trigger,
             max_in_flight: config.max_in_flight,
             keeps_topics_by_name: config.is_librdkafka(),
+            allows_auto_topic_creation: true,
         }
     }
 }
@@ -64,6 +67,7 @@ impl From<&ConsumerConfig> for ClientSettings {
             rebootstrap_trigger: config.metadata_recovery_rebootstrap_trigger,
             max_in_flight: 100,
             keeps_topics_by_name: false,
+            allows_auto_topic_creation: config.allow_auto_create_topics,
         }
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! The controller moves the broker between fenced, unfenced, controlled shutdown and "may exit", and returns the new
 //! state. A broker in controlled shutdown may exit only when it leads nothing and every other active broker has applied
-//! the records that took its leaderships away. Log directories are not modelled.
+//! the records that took its leaderships away.
 //!
 //! Source: ReplicationControlManager.processBrokerHeartbeat, BrokerHeartbeatManager, BrokerControlState; KIP-631.
 
@@ -120,10 +120,13 @@ impl Controller {
         if let Some(why) = self.why_kept_waiting(&inputs, request, next) {
             context.out.explain(why);
         }
-        if next != current {
-            let batch = self.transition(broker, next, context);
-            self.write(batch, context);
+        // Both parts are computed from the same state, so one partition can get the same change twice.
+        // Source: observed on 4.3.1.
+        let mut batch = if next == current { Batch::default() } else { self.transition(broker, next, context) };
+        if let Some(offline) = self.offline_directory_records(broker, &request.offline_directories, context) {
+            batch.append(offline);
         }
+        self.write(batch, context);
         self.note_heartbeat(request, next);
         BrokerHeartbeatResponse {
             error: ErrorCode::None,
@@ -263,6 +266,7 @@ mod tests {
         Heartbeat { metadata_offset: current_metadata_offset, want_fence, want_shut_down }: Heartbeat,
     ) -> BrokerHeartbeatRequest {
         BrokerHeartbeatRequest {
+            offline_directories: Vec::new(),
             broker: BrokerId(0),
             broker_epoch: BrokerEpoch(1),
             current_metadata_offset,

@@ -15,6 +15,7 @@ use std::sync::Arc;
 use super::bootstrap::MIN_INSYNC_REPLICAS;
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
+use crate::base::config_errors::validate_compaction_lags;
 use crate::base::config_errors::{validate_broker_config, validate_topic_config, validate_topic_name};
 use crate::base::error_code::ErrorCode;
 use crate::base::version::KafkaVersion;
@@ -67,6 +68,12 @@ fn config_records(
                 _ => validate_broker_config(version, name, value).map_err(|text| (ErrorCode::InvalidRequest, text))?,
             }
         }
+    }
+    if matches!(resource, ConfigResource::Topic(_)) {
+        let kept =
+            image.settings_of(resource.clone()).filter(|(name, _)| configs.iter().all(|(other, _)| **other != **name));
+        let given = configs.iter().filter_map(|(name, value)| Some((&**name, value.as_deref()?)));
+        validate_compaction_lags(&mut kept.chain(given)).map_err(|text| (ErrorCode::InvalidConfig, text))?;
     }
     if let ConfigResource::Broker(broker) = resource
         && !image.brokers.contains_key(broker)

@@ -18,6 +18,7 @@ use super::reassignment::without;
 use super::{Batch, Controller, ControllerContext};
 use crate::base::cause::{Departure, Fencing};
 use crate::base::epoch::BrokerEpoch;
+use crate::base::id::DirectoryId;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::rule::{Rule, Rules};
 use crate::base::time::Millis;
@@ -76,7 +77,7 @@ pub(super) fn fence(image: &MetadataImage, rules: &Rules, broker: BrokerId, beca
         Fencing::ShutsDown => Departure::ShutsDown,
         Fencing::Registered => Departure::Restarted,
     }));
-    let mut batch = leader_and_isr_updates(image, rules, broker, leaves, &|p| p.isr.contains(&broker));
+    let mut batch = leader_and_isr_updates(image, rules, broker, leaves, &|_, p| p.isr.contains(&broker));
     // The session of a broker that has shut down expires too, but that is not why it is fenced.
     if let Some(because) = because.filter(|_| image.brokers.get(&broker).is_some_and(|known| !known.fenced)) {
         batch.reasons.push(Why::Fenced { broker, because });
@@ -87,7 +88,7 @@ pub(super) fn fence(image: &MetadataImage, rules: &Rules, broker: BrokerId, beca
 
 /// Source: ReplicationControlManager.handleBrokerUnfenced.
 pub(super) fn unfence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let elections = leader_and_isr_updates(image, rules, broker, BrokerTransition::Arrives, &|p| p.leader.is_none());
+    let elections = leader_and_isr_updates(image, rules, broker, BrokerTransition::Arrives, &|_, p| p.leader.is_none());
     let mut batch = Batch::of(registration_change(image, broker, Some(false), None).into_iter().collect());
     batch.append(elections);
     batch
@@ -101,7 +102,7 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
         batch.records.extend(registration_change(image, broker, None, Some(true)));
     }
     let leaves = BrokerTransition::Leaves(Some(Departure::ShutsDown));
-    batch.append(leader_and_isr_updates(image, rules, broker, leaves, &|p| p.isr.contains(&broker)));
+    batch.append(leader_and_isr_updates(image, rules, broker, leaves, &|_, p| p.isr.contains(&broker)));
     batch
 }
 
@@ -111,13 +112,13 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
     if !rules.on(Rule::NewIncarnationLeavesIsr) {
         return Batch::default();
     }
-    let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
+    let in_isr = |_, p: &PartitionRegistration| p.isr.contains(&broker);
     let keeps_elr = clean || !image.elr_enabled() || !rules.on(Rule::UncleanShutdownLeavesElr);
     if keeps_elr {
         let leaves = BrokerTransition::Leaves(Some(Departure::Restarted));
         return leader_and_isr_updates(image, rules, broker, leaves, &in_isr);
     }
-    let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
+    let in_elr = |_, p: &PartitionRegistration| p.elr.contains(&broker);
     let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, &in_isr);
     batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, &in_elr));
     batch
@@ -125,13 +126,28 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
 
 /// Source: ReplicationControlManager.handleBrokerUnregistered.
 pub(super) fn unregister(image: &MetadataImage, rules: &Rules, broker: BrokerId, broker_epoch: BrokerEpoch) -> Batch {
-    let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
-    let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
+    let in_isr = |_, p: &PartitionRegistration| p.isr.contains(&broker);
+    let in_elr = |_, p: &PartitionRegistration| p.elr.contains(&broker);
     let leaves = BrokerTransition::Leaves(Some(Departure::Unregistered));
     let mut batch = leader_and_isr_updates(image, rules, broker, leaves, &in_isr);
     batch.append(leader_and_isr_updates(image, rules, broker, leaves, &in_elr));
     batch.records.push(MetadataRecord::UnregisterBroker { broker, broker_epoch });
     batch
+}
+
+/// Treats the replicas in these directories as if their broker were fenced.
+/// Source: ReplicationControlManager.handleDirectoriesOffline.
+pub(super) fn take_offline(image: &MetadataImage, rules: &Rules, broker: BrokerId, offline: &[DirectoryId]) -> Batch {
+    let is_offline = |id, p: &PartitionRegistration| {
+        p.replicas.contains(&broker) && image.directory_of(broker, id).is_some_and(|it| offline.contains(&it))
+    };
+    leader_and_isr_updates(
+        image,
+        rules,
+        broker,
+        BrokerTransition::Leaves(Some(Departure::FailedDirectory)),
+        &is_offline,
+    )
 }
 
 /// Source: ReplicationControlManager.generateLeaderAndIsrUpdates.
@@ -140,7 +156,7 @@ fn leader_and_isr_updates(
     rules: &Rules,
     broker: BrokerId,
     transition: BrokerTransition,
-    is_affected: &dyn Fn(&PartitionRegistration) -> bool,
+    is_affected: &dyn Fn(TopicPartition, &PartitionRegistration) -> bool,
 ) -> Batch {
     let mut batch = Batch::default();
     let acceptable = AcceptableLeaders {
@@ -158,7 +174,7 @@ fn leader_and_isr_updates(
         BrokerTransition::Arrives => None,
     };
     for (id, partition) in &image.partitions {
-        if !is_affected(partition) {
+        if !is_affected(*id, partition) {
             continue;
         }
         let election = election_allowed(image, rules, id.topic);

@@ -158,7 +158,7 @@ impl ControllerHarness {
         rack: Option<&str>,
     ) -> ErrorCode {
         let request = BrokerRegistrationRequest {
-            directory: Default::default(),
+            directories: vec![Default::default()],
             broker: BrokerId(broker),
             incarnation: IncarnationId(incarnation),
             rack: rack.map(Into::into),
@@ -202,6 +202,7 @@ impl ControllerHarness {
         Wants { fence: want_fence, shut_down: want_shut_down }: Wants,
     ) -> BrokerHeartbeatResponse {
         let request = BrokerHeartbeatRequest {
+            offline_directories: Vec::new(),
             broker: BrokerId(broker),
             broker_epoch: self.epoch(broker),
             current_metadata_offset: metadata_offset,
@@ -468,6 +469,9 @@ impl ControllerHarness {
         let image = self.controller.image();
         let named = |p: &TopicPartition| format!("{}-{}", image.topics[&p.topic], p.partition);
         match record {
+            MetadataRecord::BrokerDirectories { broker, online } => {
+                format!("{broker} has {} directories", online.len())
+            }
             MetadataRecord::RegisterBroker { broker, .. } => format!("{broker} registers"),
             MetadataRecord::UnregisterBroker { broker, .. } => format!("{broker} unregisters"),
             MetadataRecord::BrokerRegistrationChange { broker, fenced, in_controlled_shutdown, .. } => {

@@ -38,7 +38,7 @@ impl Controller {
             incarnation: request.incarnation,
             broker_epoch,
             rack: request.rack.clone(),
-            directory: request.directory,
+            directories: request.directories.clone(),
             fenced: same_incarnation.is_none_or(|known| known.fenced),
             in_controlled_shutdown: same_incarnation.is_some_and(|known| known.in_controlled_shutdown),
         };

@@ -11,8 +11,9 @@ use super::placement::{UsableBroker, place};
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::ControllerConfig;
+use crate::base::config_errors::validate_compaction_lags;
 use crate::base::config_errors::{validate_topic_config, validate_topic_name};
-use crate::base::coordinator::{INERT_TOPIC_SETTINGS, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
+use crate::base::coordinator::{INERT_TOPIC_SETTING, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use crate::base::epoch::{LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
@@ -68,11 +69,12 @@ impl Controller {
     ) -> Result<Vec<MetadataRecord>, ApiError> {
         validate_name(&self.image, &topic.name)?;
         let is_internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].contains(&&*topic.name);
-        // Some settings of the internal topics have no effect in the model; they are stored without validation.
-        let is_inert = |name: &str| is_internal && INERT_TOPIC_SETTINGS.contains(&name);
+        let is_inert = |name: &str| is_internal && name == INERT_TOPIC_SETTING;
         for (name, value) in topic.configs.iter().filter(|(name, _)| !is_inert(name)) {
             validate_topic_config(config.version, name, value).map_err(|text| (ErrorCode::InvalidConfig, text))?;
         }
+        validate_compaction_lags(&mut topic.configs.iter().map(|(name, value)| (&**name, &**value)))
+            .map_err(|text| (ErrorCode::InvalidConfig, text))?;
         let partitions = match &topic.placement {
             Placement::Assignment(assignment) if !assignment.is_empty() => {
                 assigned_partitions(&self.image, assignment, 0, assignment[0].len())?

@@ -20,6 +20,9 @@ impl Controller {
     ) -> UnregisterBrokerResponse {
         let broker = request.broker;
         let (error, message) = match self.image.brokers.get(&broker) {
+            None if !context.config.version.explains_unregister_errors() => {
+                (ErrorCode::BrokerIdNotRegistered, Some(String::new()))
+            }
             None => {
                 (ErrorCode::BrokerIdNotRegistered, Some(format!("Broker ID {} is not currently registered", broker.0)))
             }

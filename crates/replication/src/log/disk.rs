@@ -1,14 +1,16 @@
 //! The state that survives a process: logs, checkpoints, the clean-shutdown marker and the metadata log.
 //!
 //! A process reads and writes only its own disk. A crash leaves the disk unchanged, a power loss removes what was not
-//! flushed, and a lost disk is replaced by an empty one. Simplified: one log directory per broker.
+//! flushed, and a lost disk is replaced by an empty one. A `Disk` stands for all log directories of a broker.
 //!
 //! Source: LogManager, OffsetCheckpointFile, CleanShutdownFileHandler.
 
 use std::sync::Arc;
 
+use super::directories::{LogDir, LogDirs};
 use super::log::Log;
 use super::raft::RaftDisk;
+use crate::base::config::BrokerConfig;
 use crate::base::epoch::BrokerEpoch;
 use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::map::Map;
@@ -20,23 +22,17 @@ use crate::log::metadata_record::MetadataRecord;
 /// What one process has on disk. Controllers keep the metadata log here, and brokers their logs and checkpoints.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The id of the log directory, from the file `meta.properties`.
-    pub directory: DirectoryId,
-    /// The space for record batches, in bytes; `None` is unlimited.
-    pub capacity: Option<u64>,
+    pub dirs: LogDirs,
     /// The speed of the disk. The broker uses it only for log recovery; the simulation applies it to all other I/O.
     pub bytes_per_second: Option<u64>,
     pub logs: Map<TopicPartition, Arc<Log>>,
-    /// Directories renamed to `…-delete`, oldest first, each with the time of its removal and its size.
-    pub logs_to_delete: Vec<(TopicPartition, SimTime, u64)>,
-    /// Segment files renamed to `….deleted`: the time of their removal, and their size.
-    pub segments_to_delete: Vec<(SimTime, u64)>,
+    /// Directories renamed to `…-delete`, oldest first.
+    pub logs_to_delete: Vec<Deleted>,
+    /// Segment files renamed to `….deleted`.
+    pub segments_to_delete: Vec<Deleted>,
     /// Directories renamed to `…-stray`, which are kept but no longer used.
     pub stray_logs: Vec<TopicPartition>,
-    /// The total size of `stray_logs`.
-    pub stray_bytes: u64,
-    /// What a failed append wrote before the space ran out. It stays until the logs are recovered.
-    pub partial_write_bytes: u64,
+
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
     /// File `recovery-point-offset-checkpoint`.
@@ -55,33 +51,100 @@ pub struct Disk {
     pub raft: Option<Arc<RaftDisk>>,
 }
 
+/// Files that were deleted, and that `log.segment.delete.delay.ms` still keeps on the disk.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Deleted {
+    pub partition: TopicPartition,
+    pub directory: DirectoryId,
+    pub bytes: u64,
+    /// When they are removed.
+    pub due: SimTime,
+}
+
 impl Disk {
+    /// The id of the first directory, by which a quorum knows this node's metadata log.
+    pub fn directory(&self) -> DirectoryId {
+        self.dirs.all[0].id
+    }
+
     /// The empty, freshly formatted disk that takes the place of this one.
     pub fn replacement(&self) -> Disk {
-        Disk {
-            directory: DirectoryId(self.directory.0 + 1),
-            capacity: self.capacity,
-            bytes_per_second: self.bytes_per_second,
-            ..Disk::default()
+        let mut empty = Disk { dirs: self.dirs.clone(), bytes_per_second: self.bytes_per_second, ..Disk::default() };
+        self.dirs.all.iter().for_each(|dir| empty.replace_directory(dir.id));
+        empty
+    }
+
+    /// Puts an empty disk of the same size under the path of one directory.
+    pub fn replace_directory(&mut self, id: DirectoryId) {
+        let mut all = self.dirs.all.clone();
+        for dir in all.iter_mut().filter(|dir| dir.id == id) {
+            *dir = self.dirs.format(&dir.path, dir.capacity);
         }
+        self.set_directories(all);
     }
 
-    /// The size of all record batches on the disk, including deleted and stray ones.
+    /// Follows a change of `log.dirs`: formats the new paths, and gives up the directories that are no longer listed.
+    pub fn mount(&mut self, paths: &[&str]) {
+        let dirs = &mut self.dirs;
+        let all =
+            paths.iter().map(|path| dirs.at_path(path).cloned().unwrap_or_else(|| dirs.format(path, None))).collect();
+        self.set_directories(all);
+    }
+
+    /// Drops all that is in none of these directories.
+    fn set_directories(&mut self, all: Vec<LogDir>) {
+        let stays = |id: DirectoryId| all.iter().any(|dir| dir.id == id);
+        // A stop counts as clean only if every directory has its marker. Source: LogManager.readBrokerEpochFromCleanShutdownFiles.
+        if all.iter().any(|dir| !self.dirs.all.contains(dir)) {
+            self.clean_shutdown = None;
+        }
+        self.logs.retain(|id, _| stays(self.dirs.of(*id).id));
+        self.dirs.placement = self.logs.keys().map(|id| (*id, self.dirs.of(*id).id)).collect();
+        self.dirs.future_logs.retain(|id, future| stays(future.directory) && self.logs.contains_key(id));
+        for checkpoint in [
+            &mut self.high_watermark_checkpoint,
+            &mut self.recovery_point_checkpoint,
+            &mut self.log_start_offset_checkpoint,
+        ] {
+            checkpoint.retain(|id, _| self.logs.contains_key(id));
+        }
+        for files in [&mut self.logs_to_delete, &mut self.segments_to_delete] {
+            files.retain(|deleted| stays(deleted.directory));
+        }
+        self.dirs.all = all;
+    }
+
+    pub fn logs_in(&self, directory: DirectoryId) -> impl Iterator<Item = (&TopicPartition, &Arc<Log>)> {
+        self.logs.iter().filter(move |(id, _)| self.dirs.of(**id).id == directory)
+    }
+
+    /// Whether the broker writes to a directory every few seconds: high watermarks, or the metadata log.
+    pub fn is_in_use(&self, dir: &LogDir, config: &BrokerConfig) -> bool {
+        self.logs_in(dir.id).next().is_some() || config.metadata_path() == &*dir.path
+    }
+
+    /// The size of all record batches in all directories.
     pub fn used_bytes(&self) -> u64 {
-        self.logs.values().map(|log| log.size_in_bytes()).sum::<u64>()
-            + self.bytes_awaiting_deletion()
-            + self.stray_bytes
+        self.dirs.all.iter().map(|dir| self.used_bytes_in(dir)).sum()
     }
 
-    /// Whether nothing more can be written.
-    pub fn is_full(&self) -> bool {
-        self.capacity.is_some_and(|capacity| self.used_bytes() + self.partial_write_bytes >= capacity)
+    /// The size of all record batches in a directory, including deleted, stray and future ones.
+    pub fn used_bytes_in(&self, dir: &LogDir) -> u64 {
+        let future_logs = self.dirs.future_logs.values().filter(|future| future.directory == dir.id);
+        self.logs_in(dir.id).map(|(_, log)| log.size_in_bytes()).sum::<u64>()
+            + future_logs.map(|future| future.bytes).sum::<u64>()
+            + self.bytes_awaiting_deletion(dir)
+            + dir.stray_bytes
     }
 
-    /// The size of the deleted logs and segments that `log.segment.delete.delay.ms` still keeps on the disk.
-    pub fn bytes_awaiting_deletion(&self) -> u64 {
-        let logs = self.logs_to_delete.iter().map(|(.., bytes)| bytes);
-        logs.chain(self.segments_to_delete.iter().map(|(_, bytes)| bytes)).sum()
+    /// Whether nothing more can be written to a directory.
+    pub fn is_full(&self, dir: &LogDir) -> bool {
+        dir.capacity.is_some_and(|capacity| self.used_bytes_in(dir) + dir.partial_write_bytes >= capacity)
+    }
+
+    pub fn bytes_awaiting_deletion(&self, dir: &LogDir) -> u64 {
+        let all = self.logs_to_delete.iter().chain(&self.segments_to_delete);
+        all.filter(|deleted| deleted.directory == dir.id).map(|deleted| deleted.bytes).sum()
     }
 
     /// The bytes that a start would have to scan. After an unclean stop, these are all segments from the one that

@@ -2,7 +2,7 @@
 //!
 //! A log survives a process crash, because appends go to the page cache. Only a power loss removes records, and only
 //! above `recovery_point`. The high watermark is not stored here: a broker keeps it in memory and checkpoints it
-//! (`disk.rs`). Segments and retention are in `segments.rs`.
+//! (`disk.rs`). Segments and retention are in `segments.rs`, and compaction is in `cleaner.rs`.
 //!
 //! Source: UnifiedLog, LocalLog.
 
@@ -11,7 +11,7 @@ use std::sync::Arc;
 use super::leader_epoch_cache::LeaderEpochCache;
 use super::producer_state_manager::{NOTHING_EXPIRES, ProducerStateManager};
 use super::record::BATCH_OVERHEAD;
-use super::record_batch::{RecordBatch, TransactionResult};
+use super::record_batch::{RecordBatch, TransactionResult, without_final_gap};
 use super::segments::Segment;
 use super::transaction_index::TransactionIndex;
 use crate::base::chunks;
@@ -42,6 +42,8 @@ pub struct Log {
     log_end_offset: Offset,
     /// Everything below it is flushed.
     recovery_point: Offset,
+    /// Where the cleaner's last pass ended: this log's entry in the file `cleaner-offset-checkpoint`.
+    pub(super) cleaned_below: Offset,
     pub epochs: LeaderEpochCache,
     /// Only its snapshots are on disk. The rest is rebuilt at start-up.
     pub producers: ProducerStateManager,
@@ -68,6 +70,7 @@ impl Log {
             log_start_offset: offset,
             log_end_offset: offset,
             recovery_point: offset,
+            cleaned_below: offset,
             epochs: LeaderEpochCache::default(),
             producers: ProducerStateManager::default(),
             aborted: TransactionIndex::default(),
@@ -117,7 +120,9 @@ impl Log {
     pub fn append(&mut self, batch: Arc<RecordBatch>) {
         assert!(batch.base_offset >= self.log_end_offset, "offsets only rise along a log");
         assert!(!batch.records.is_empty(), "a batch holds at least one record");
-        self.epochs.assign(batch.leader_epoch, batch.base_offset);
+        if !batch.is_gap() {
+            self.epochs.assign(batch.leader_epoch, batch.base_offset);
+        }
         self.log_end_offset = batch.next_offset();
         self.active_size += batch.size;
         self.size += batch.size;
@@ -132,9 +137,25 @@ impl Log {
         }
     }
 
+    /// Offers each batch below `end` to `rewrite`, oldest first, and replaces those for which it returns another.
+    pub(super) fn rewrite_batches(
+        &mut self,
+        end: Offset,
+        rewrite: &mut dyn FnMut(&RecordBatch) -> Option<RecordBatch>,
+    ) {
+        for chunk in std::iter::once(&mut self.hidden).chain(&mut self.chunks) {
+            for index in 0..chunk.partition_point(|batch| batch.base_offset < end) {
+                if let Some(rewritten) = rewrite(&chunk[index]) {
+                    Arc::make_mut(chunk)[index] = Arc::new(rewritten);
+                }
+            }
+        }
+    }
+
     /// Source: UnifiedLog.updateProducers, LogSegment.updateTxnIndex.
     fn update_producer_state(&mut self, batch: &RecordBatch, updates_aborted_index: bool) {
-        if let Some(completed) = self.producers.appended(batch)
+        if !batch.is_void()
+            && let Some(completed) = self.producers.appended(batch)
             && updates_aborted_index
             && completed.result == TransactionResult::Abort
         {
@@ -155,21 +176,25 @@ impl Log {
         at_least_one: bool,
     ) -> (Vec<Arc<RecordBatch>>, u32) {
         let mut found = Vec::new();
-        let mut bytes_left = max_bytes;
+        let (mut bytes_left, mut incomplete_bytes, mut is_first) = (max_bytes, 0, true);
         for batch in self.batches_from(from) {
             let is_too_large = batch.size_in_bytes() > bytes_left;
-            if batch.base_offset >= bound || (is_too_large && found.is_empty() && !at_least_one) {
+            if batch.base_offset >= bound || (is_too_large && is_first && !at_least_one) {
                 break;
             }
-            if found.is_empty() {
+            if is_too_large && !is_first {
+                incomplete_bytes = bytes_left.max(0) as u32;
+                break;
+            }
+            if is_first && !batch.is_gap() {
+                is_first = false;
                 bound = bound.min(self.segment_end(batch.base_offset));
-            } else if is_too_large {
-                return (found, bytes_left.max(0) as u32);
             }
             bytes_left -= batch.size_in_bytes();
             found.push(batch.clone());
         }
-        (found, 0)
+        found.truncate(without_final_gap(&found).len());
+        (found, incomplete_bytes)
     }
 
     /// The size of the batches from the one that contains `from` up to `bound`, capped at `enough`.
@@ -177,7 +202,7 @@ impl Log {
         let mut bytes = 0;
         for batch in self.batches_from(from).take_while(|batch| batch.base_offset < bound) {
             // Every batch has at least a header, so this one reaches the cap.
-            if bytes + BATCH_OVERHEAD >= enough {
+            if bytes + BATCH_OVERHEAD >= enough && !batch.is_gap() {
                 return enough;
             }
             bytes += batch.size_in_bytes();
@@ -221,6 +246,8 @@ impl Log {
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
             self.recount_segments();
+            // Source: LogManager.maybeTruncateCleanerCheckpointToActiveSegmentBaseOffset.
+            self.cleaned_below = self.cleaned_below.min(self.active_segment().base_offset);
             self.aborted.truncate_to(target);
             // If there was no producer state, the log is not replayed, so that expired producers do not come back.
             let had_no_state = self.producers.is_empty();
@@ -246,9 +273,14 @@ impl Log {
                 self.truncate_to(cut, NOTHING_EXPIRES);
             }
         }
-        // A truncation within a batch leaves the end above the last record, but only in memory.
-        let last = self.last_batch().or(self.hidden.last());
-        let end = last.map_or(self.segment_base_offset, |batch| batch.next_offset());
+        // A truncation within a batch or a gap leaves the end above the last record, but only in memory.
+        let active = self.active_segment();
+        let end = match self.last_batch().or(self.hidden.last()) {
+            Some(last) if last.is_gap() => {
+                self.stored_batches(active).last().map_or(active.base_offset, |batch| batch.next_offset())
+            }
+            last => last.map_or(self.segment_base_offset, |batch| batch.next_offset()),
+        };
         if end < self.log_end_offset {
             self.truncate_to(end, NOTHING_EXPIRES);
         }
@@ -256,7 +288,7 @@ impl Log {
             self.truncate_fully_and_start_at(checkpointed_start);
         }
         if !clean {
-            for batch in batches_from(&self.chunks, self.recovery_point) {
+            for batch in batches_from(&self.chunks, self.recovery_point).filter(|batch| !batch.is_gap()) {
                 if self.epochs.latest_epoch().is_none_or(|latest| batch.leader_epoch > latest) {
                     self.epochs.assign(batch.leader_epoch, batch.base_offset);
                 }

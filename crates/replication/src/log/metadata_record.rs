@@ -30,8 +30,8 @@ pub struct PartitionRegistration {
     /// Despite Kafka's name, only the last leader, kept while the partition has none. It may be elected again when ISR
     /// and ELR are empty.
     pub last_known_elr: Vec<BrokerId>,
-    /// Replicas assigned to a directory that their broker no longer has. Kafka keeps a directory id per replica and
-    /// compares it with the broker's registration (KIP-858). With one directory per broker, this list is enough.
+    /// The replicas in a directory that is not among their broker's online ones. Kafka works this out when it needs it;
+    /// here `quorum/directories.rs` keeps it up to date.
     pub in_lost_directory: Vec<BrokerId>,
     pub leader: Option<BrokerId>,
     pub leader_epoch: LeaderEpoch,
@@ -51,8 +51,8 @@ pub struct PartitionChange {
     pub elr: Option<Vec<BrokerId>>,
     pub last_known_elr: Option<Vec<BrokerId>>,
     pub leader_recovery_state: Option<LeaderRecoveryState>,
-    /// This replica is now assigned to the directory that its broker has registered.
-    pub new_directory_of: Option<BrokerId>,
+    /// This broker's replica is now in that directory.
+    pub directory: Option<(BrokerId, DirectoryId)>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -63,7 +63,8 @@ pub enum MetadataRecord {
         incarnation: IncarnationId,
         broker_epoch: BrokerEpoch,
         rack: Option<Arc<str>>,
-        directory: DirectoryId,
+        /// Its online log directories.
+        directories: Vec<DirectoryId>,
         fenced: bool,
         in_controlled_shutdown: bool,
     },
@@ -76,6 +77,11 @@ pub enum MetadataRecord {
         broker_epoch: BrokerEpoch,
         fenced: Option<bool>,
         in_controlled_shutdown: Option<bool>,
+    },
+    /// A log directory has failed, and these are left. In Kafka it is a BrokerRegistrationChangeRecord too.
+    BrokerDirectories {
+        broker: BrokerId,
+        online: Vec<DirectoryId>,
     },
     Topic {
         topic: TopicId,
@@ -148,7 +154,7 @@ impl PartitionRegistration {
         set(&mut merged.adding_replicas, &change.adding_replicas);
         set(&mut merged.elr, &change.elr);
         set(&mut merged.last_known_elr, &change.last_known_elr);
-        merged.in_lost_directory.retain(|id| merged.replicas.contains(id) && change.new_directory_of != Some(*id));
+        merged.in_lost_directory.retain(|id| merged.replicas.contains(id));
         if let Some(leader) = change.leader {
             merged.leader = leader;
             merged.leader_epoch = self.leader_epoch.next();

@@ -140,6 +140,15 @@ impl Record {
         self.payload.value_of(self.id)
     }
 
+    pub fn has_key(&self) -> bool {
+        self.payload.key.is_some()
+    }
+
+    /// In a compacted topic, a record with a key and a null value deletes that key.
+    pub fn is_tombstone(&self) -> bool {
+        self.has_key() && self.payload.value.is_none()
+    }
+
     pub fn headers(&self) -> &[Header] {
         &self.payload.headers
     }

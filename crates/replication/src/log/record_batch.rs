@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use super::coordinator_record::CoordinatorRecords;
 use super::record::{BATCH_OVERHEAD, Payload, Record};
+use crate::base::cause::Cleaning;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::offset::Offset;
@@ -37,10 +38,23 @@ pub struct RecordBatch {
     pub is_corrupt: bool,
     /// What its records mean, if a coordinator wrote them into an internal topic.
     pub coordinator: Option<Arc<CoordinatorRecords>>,
-    /// Never empty, and never replaced after `RecordBatch::of`, which computes `size` from it.
+    /// As they were written, so never empty. `kept_records` has those that compaction has left.
     pub records: Arc<[Record]>,
     /// In bytes, with the header.
     pub size: u64,
+    /// `None` until a cleaner changes the batch.
+    pub cleaned: Option<Arc<Cleaned>>,
+}
+
+/// What cleaners have done to a batch.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Cleaned {
+    /// For each record, why it was removed.
+    pub removed: Vec<Option<Cleaning>>,
+    /// From this time on, in ms, a pass removes its tombstones or its marker. Source: KIP-534.
+    pub delete_horizon: Option<i64>,
+    /// Not even its header is left. See `RecordBatch::is_gap`.
+    pub is_gap: bool,
 }
 
 /// How a transaction ended, as its coordinator writes it into every partition that took part.
@@ -60,6 +74,11 @@ pub enum TransactionResult {
 /// `base_sequence` of a batch without idempotence.
 /// Source: RecordBatch.NO_SEQUENCE.
 pub const NO_SEQUENCE: i32 = -1;
+
+/// These batches up to the last that is no gap. Only a later batch takes a reader across a gap.
+pub fn without_final_gap(batches: &[Arc<RecordBatch>]) -> &[Arc<RecordBatch>] {
+    &batches[..batches.iter().rposition(|batch| !batch.is_gap()).map_or(0, |last| last + 1)]
+}
 
 /// Adds to a sequence number, wrapping around to 0. Source: DefaultRecordBatch.incrementSequence.
 pub fn increment_sequence(sequence: i32, by: i32) -> i32 {
@@ -82,6 +101,7 @@ impl RecordBatch {
             attempt: 0,
             is_corrupt: false,
             coordinator: None,
+            cleaned: None,
             size: (BATCH_OVERHEAD + records.iter().map(Record::size_in_bytes).sum::<i64>()) as u64,
             records,
         }
@@ -120,7 +140,45 @@ impl RecordBatch {
 
     /// Source: RecordBatch.maxTimestamp.
     pub fn max_timestamp(&self) -> i64 {
-        self.records.iter().map(|record| record.timestamp()).max().unwrap_or(-1)
+        let of_kept = self.kept_records().map(|(_, record)| record.timestamp()).max();
+        // An emptied batch keeps the timestamp in its header.
+        of_kept.or_else(|| self.records.iter().map(Record::timestamp).max()).unwrap_or(-1)
+    }
+
+    /// Whether compaction has removed the whole batch. Kafka has nothing at its offsets. The model keeps it as a
+    /// placeholder without a size, which is copied along with the next real batch, so that an observer can tell what a
+    /// gap held. No decision of a process may depend on it.
+    pub fn is_gap(&self) -> bool {
+        self.cleaned.as_ref().is_some_and(|cleaned| cleaned.is_gap)
+    }
+
+    /// Why compaction has removed the record at this offset, if it has.
+    pub fn cleaning_at(&self, offset: Offset) -> Option<Cleaning> {
+        *self.cleaned.as_ref()?.removed.get(usize::try_from(offset.0 - self.base_offset.0).ok()?)?
+    }
+
+    /// The records as they were written, with their offsets.
+    pub fn written_records(&self) -> impl Iterator<Item = (Offset, &Record)> {
+        (self.base_offset.0..).map(Offset).zip(self.records.iter())
+    }
+
+    /// The records that a reader gets, with their offsets.
+    pub fn kept_records(&self) -> impl Iterator<Item = (Offset, &Record)> {
+        self.written_records().filter(|(offset, _)| self.cleaning_at(*offset).is_none())
+    }
+
+    pub fn kept_count(&self) -> usize {
+        self.records.len() - self.cleaned.as_ref().map_or(0, |cleaned| cleaned.removed.iter().flatten().count())
+    }
+
+    /// Whether a process can learn nothing of its producer from it: it is a gap, or a control batch without its marker.
+    pub fn is_void(&self) -> bool {
+        self.is_gap() || self.control.is_some() && self.kept_count() == 0
+    }
+
+    /// Whether both are copies of one append, however each was compacted since.
+    pub fn is_copy_of(&self, other: &RecordBatch) -> bool {
+        *self == RecordBatch { size: self.size, cleaned: self.cleaned.clone(), ..other.clone() }
     }
 }
 

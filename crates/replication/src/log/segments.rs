@@ -49,7 +49,7 @@ impl Log {
         !self.closed_segments.is_empty()
     }
 
-    fn active_segment(&self) -> Segment {
+    pub fn active_segment(&self) -> Segment {
         let base_offset = self.closed_segments.last().map_or(self.segment_base_offset(), |last| last.end_offset);
         Segment { base_offset, end_offset: self.log_end_offset(), bytes: self.active_size }
     }
@@ -63,12 +63,13 @@ impl Log {
     /// Rolls if an append of `bytes`, which ends with the batch `last`, does not belong in the active segment.
     /// A segment's age is measured by the timestamps of its records, so an idle log never rolls.
     pub fn maybe_roll(&mut self, bytes: u64, last: &RecordBatch, config: &TopicConfig) {
+        let max_age = config.max_segment_age();
         let is_too_old = || {
             let first = self.stored_batches(self.active_segment()).next();
-            first.is_some_and(|first| last.max_timestamp().saturating_sub(first.max_timestamp()) > config.segment_ms.0)
+            first.is_some_and(|first| last.max_timestamp().saturating_sub(first.max_timestamp()) > max_age.0)
         };
         // A run is far shorter than a week, so the age is checked only for a shorter `segment.ms`.
-        if self.active_size + bytes > config.segment_bytes as u64 || (config.segment_ms < WEEK && is_too_old()) {
+        if self.active_size + bytes > config.segment_bytes as u64 || (max_age < WEEK && is_too_old()) {
             self.roll();
         }
     }
@@ -104,6 +105,7 @@ impl Log {
                 && !(is_active && segment.bytes == 0)
                 && match cause {
                     DeletionCause::LogStart => !is_active && segment.end_offset <= self.log_start_offset(),
+                    DeletionCause::Size | DeletionCause::Time if !config.cleanup_policy.delete => false,
                     // Delete only while at least `retention.bytes` remain; a negative limit means none.
                     DeletionCause::Size => u64::try_from(config.retention_bytes).is_ok_and(|limit| remaining >= limit),
                     DeletionCause::Time => config.retention_ms.0 >= 0 && self.stored_batches(*segment).all(is_expired),
@@ -125,7 +127,7 @@ impl Log {
     pub fn stored_batches(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {
         let hidden = &self.hidden[self.hidden.partition_point(|batch| batch.last_offset() < segment.base_offset)..];
         let batches = hidden.iter().chain(self.batches_from(segment.base_offset));
-        batches.take_while(move |batch| batch.base_offset < segment.end_offset)
+        batches.take_while(move |batch| batch.base_offset < segment.end_offset).filter(|batch| !batch.is_gap())
     }
 
     /// Brings the segments and sizes up to date after batches were removed from either end of the log.

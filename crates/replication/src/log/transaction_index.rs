@@ -5,6 +5,7 @@
 //! Source: TransactionIndex, AbortedTxn.
 
 use super::producer_state_manager::CompletedTransaction;
+use super::record_batch::RecordBatch;
 use crate::base::offset::Offset;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -53,9 +54,21 @@ impl TransactionIndex {
         found
     }
 
+    /// Whether a batch belongs to one of these transactions.
+    pub fn covers(&self, batch: &RecordBatch) -> bool {
+        batch.producer.filter(|_| batch.is_transactional).is_some_and(|producer| {
+            self.collect(batch.base_offset, batch.next_offset()).iter().any(|txn| txn.producer_id == producer.id)
+        })
+    }
+
     pub(super) fn truncate_to(&mut self, end: Offset) {
         let kept = self.aborted.partition_point(|txn| txn.last_offset < end);
         self.aborted.truncate(kept);
+    }
+
+    /// Forgets the transactions whose markers are at these offsets, which are sorted.
+    pub(super) fn remove(&mut self, markers: &[Offset]) {
+        self.aborted.retain(|txn| markers.binary_search(&txn.last_offset).is_err());
     }
 
     pub(super) fn clear(&mut self) {

@@ -13,7 +13,8 @@ pub struct BrokerRegistrationRequest {
     pub rack: Option<Arc<str>>,
     /// Broker epoch in the clean-shutdown marker; unknown (-1) when there was none.
     pub previous_broker_epoch: BrokerEpoch,
-    pub directory: DirectoryId,
+    /// Its online log directories.
+    pub directories: Vec<DirectoryId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -30,6 +31,7 @@ pub struct BrokerHeartbeatRequest {
     pub current_metadata_offset: i64,
     pub want_fence: bool,
     pub want_shut_down: bool,
+    pub offline_directories: Vec<DirectoryId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -41,12 +43,12 @@ pub struct BrokerHeartbeatResponse {
     pub should_shut_down: bool,
 }
 
-/// These replicas are in the broker's one directory.
+/// The directories in which a broker has these replicas.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AssignReplicasToDirsRequest {
     pub broker: BrokerId,
     pub broker_epoch: BrokerEpoch,
-    pub partitions: Vec<TopicPartition>,
+    pub partitions: Vec<(TopicPartition, DirectoryId)>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

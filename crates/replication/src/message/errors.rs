@@ -17,7 +17,10 @@ impl Response {
             Response::ConsumerGroupHeartbeat(response) => add(response.error),
             Response::OffsetFetch(response) => add(response.error),
             Response::OffsetCommit(response) | Response::TxnOffsetCommit(response) => add(response.error),
-            Response::Heartbeat(error) | Response::LeaveGroup(error) | Response::DeleteGroups(error) => add(*error),
+            Response::Heartbeat(error)
+            | Response::LeaveGroup(error)
+            | Response::DeleteGroups(error)
+            | Response::AlterReplicaLogDirs(error) => add(*error),
             Response::Vote(vote) => add(vote.status.error),
             Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => add(status.error),
             Response::RaftFetch(fetched) => add(fetched.status.error),

@@ -103,7 +103,7 @@ impl FetchResponse {
 
     /// The number of records in all partitions.
     pub fn records(&self) -> usize {
-        self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.records.len()).sum()
+        self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.kept_count()).sum()
     }
 }
 

@@ -10,6 +10,7 @@ use crate::base::id::{BrokerId, ControllerId, TopicId};
 pub struct MetadataRequest {
     /// `None` asks for all topics.
     pub topics: Option<Vec<Arc<str>>>,
+    pub allow_auto_topic_creation: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

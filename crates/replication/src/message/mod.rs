@@ -105,6 +105,7 @@ apis! {
     AddPartitionsToTxn: Box<txn::AddPartitionsToTxnRequest> => txn::AddPartitionsToTxnResponse, "AddPartitionsToTxn";
     AddOffsetsToTxn: Box<txn::AddOffsetsToTxnRequest> => txn::AddOffsetsToTxnResponse, "AddOffsetsToTxn";
     EndTxn: txn::EndTxnRequest => txn::EndTxnResponse, "EndTxn";
+    AlterReplicaLogDirs: reassignment::AlterReplicaLogDirsRequest => ErrorCode, "AlterReplicaLogDirs";
 }
 
 impl Request {

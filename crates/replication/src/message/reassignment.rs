@@ -1,8 +1,11 @@
 //! AlterPartitionReassignments and ListPartitionReassignments: moving a partition to other brokers.
 
+use std::sync::Arc;
+
 use super::admin::NamedPartition;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
+use crate::base::id::TopicPartition;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AlterPartitionReassignmentsRequest {
@@ -42,4 +45,11 @@ pub struct OngoingReassignment {
     pub replicas: Vec<BrokerId>,
     pub adding_replicas: Vec<BrokerId>,
     pub removing_replicas: Vec<BrokerId>,
+}
+
+/// Asks a broker to move its replica to another of its log directories.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AlterReplicaLogDirsRequest {
+    pub partition: TopicPartition,
+    pub path: Arc<str>,
 }

@@ -15,7 +15,7 @@ use crate::base::rule::{Rule, Rules};
 use crate::base::why::{ProducerFault, Why};
 use crate::log::log::Log;
 use crate::log::producer_state_manager::{AppendOrigin, Validation};
-use crate::log::record_batch::{NO_SEQUENCE, RecordBatch};
+use crate::log::record_batch::{NO_SEQUENCE, RecordBatch, without_final_gap};
 
 /// The result of a leader's append.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -91,12 +91,18 @@ impl Partition {
             Some(_) => origin == AppendOrigin::Client,
             None => origin == AppendOrigin::Client && batch.producer.is_some() && batch.base_sequence == NO_SEQUENCE,
         };
+        // Source: LogValidator.validateKey.
+        let lacks_key = self.topic_config.cleanup_policy.compact
+            && batch.control.is_none()
+            && batch.records.iter().any(|record| !record.has_key());
         let error = if batch.base_offset != Offset::ZERO || batch.records.is_empty() || is_malformed {
             ErrorCode::InvalidRecord
         } else if batch.size_in_bytes() > i64::from(self.topic_config.max_message_bytes) {
             ErrorCode::MessageTooLarge
         } else if batch.is_corrupt {
             ErrorCode::CorruptMessage
+        } else if lacks_key {
+            ErrorCode::InvalidRecord
         } else if batch.size_in_bytes() > i64::from(self.topic_config.segment_bytes) {
             ErrorCode::RecordListTooLarge
         } else {
@@ -130,7 +136,11 @@ impl Partition {
         batches: &[Arc<RecordBatch>],
         rules: &Rules,
     ) -> Result<(), ErrorCode> {
-        let batches = self.of_known_epochs(batches, rules);
+        let batches = without_final_gap(self.of_known_epochs(batches, rules));
+        // A gap cannot overlap the log.
+        let overlapping_gaps =
+            batches.iter().take_while(|batch| batch.is_gap() && batch.base_offset < log.log_end_offset());
+        let batches = &batches[overlapping_gaps.count()..];
         let (Some(first), Some(last)) = (batches.first(), batches.last()) else { return Ok(()) };
         if batches.iter().any(|batch| batch.is_corrupt) {
             return Err(ErrorCode::CorruptMessage);

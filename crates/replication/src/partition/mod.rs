@@ -5,9 +5,6 @@
 //! (`high_watermark.rs`). As follower it appends what it fetched and truncates what its leader does not have
 //! (`truncation.rs`). The log itself lies on the broker's disk and is passed in.
 //!
-//! Simplified: one log directory per broker, so a replica is never offline by itself: a broker without its directory
-//! halts.
-//!
 //! Source: Partition.
 
 pub mod append;

@@ -323,8 +323,8 @@ fn diverges(requested: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: Ep
 
 /// The records of a batch from the offset `start` on.
 fn records_from(batch: &RecordBatch, start: Offset) -> impl Iterator<Item = FoundOffset> {
-    let all = batch.records.iter().zip(0..).map(|(record, n)| FoundOffset {
-        offset: batch.base_offset + n,
+    let all = batch.kept_records().map(|(offset, record)| FoundOffset {
+        offset,
         timestamp: record.timestamp(),
         leader_epoch: batch.leader_epoch,
     });

@@ -7,8 +7,9 @@
 
 use std::sync::Arc;
 
+use super::directories::BrokerDirectories;
 use crate::base::config::{BrokerConfig, ConfigResource, DynamicBrokerConfig, TopicConfig, has_cluster_default};
-use crate::base::id::{BrokerId, DirectoryId, TopicId, TopicPartition};
+use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::version::KafkaVersion;
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
@@ -23,16 +24,14 @@ pub const METADATA_VERSION_FEATURE: &str = "metadata.version";
 pub const TRANSACTION_VERSION_FEATURE: &str = "transaction.version";
 /// `metadata.version` 4.0-IV2: a cluster formatted with it has `transaction.version` 2.
 const TRANSACTION_V2_IS_DEFAULT: i16 = 24;
-/// `metadata.version` 3.7-IV2: from here on replicas are assigned to directories.
-const DIRECTORY_ASSIGNMENT_SUPPORTED: i16 = 17;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct MetadataImage {
     /// Records applied so far; the next one has this offset.
     pub end_offset: i64,
     pub brokers: Map<BrokerId, BrokerRegistration>,
-    /// The log directory that each broker registered last, even if the broker was unregistered since.
-    pub directories: Map<BrokerId, DirectoryId>,
+    /// The log directories of each broker, even of one that was unregistered since.
+    pub directories: Map<BrokerId, Arc<BrokerDirectories>>,
     pub topics: Map<TopicId, Arc<str>>,
     /// Differs: Kafka forgets these names. Here they label what a deleted topic leaves behind, and stand in for the name
     /// in a Produce request that has one.
@@ -56,11 +55,11 @@ impl MetadataImage {
                 incarnation,
                 broker_epoch,
                 rack,
-                directory,
+                directories,
                 fenced,
                 in_controlled_shutdown,
             } => {
-                self.register_directory(*broker, *directory);
+                self.set_online_directories(*broker, directories);
                 self.brokers.insert(
                     *broker,
                     BrokerRegistration {
@@ -85,6 +84,7 @@ impl MetadataImage {
                         in_controlled_shutdown.unwrap_or(registration.in_controlled_shutdown);
                 }
             }
+            MetadataRecord::BrokerDirectories { broker, online } => self.set_online_directories(*broker, online),
             MetadataRecord::Topic { topic, name } => {
                 self.topics.insert(*topic, name.clone());
                 self.topic_ids.insert(name.clone(), *topic);
@@ -95,6 +95,7 @@ impl MetadataImage {
             MetadataRecord::PartitionChange { partition, change } => {
                 if let Some(registration) = self.partitions.get_mut(partition) {
                     *registration = Arc::new(registration.merge(change));
+                    self.update_directories(*partition, change);
                 }
             }
             MetadataRecord::RemoveTopic { topic } => {
@@ -128,19 +129,6 @@ impl MetadataImage {
             MetadataRecord::NoOp | MetadataRecord::LeaderChange { .. } | MetadataRecord::Voters { .. } => {}
             MetadataRecord::FeatureLevel { name, level } => {
                 self.features.insert(name.clone(), *level);
-            }
-        }
-    }
-
-    /// A broker that comes back with another directory has lost the one its replicas are assigned to.
-    fn register_directory(&mut self, broker: BrokerId, directory: DirectoryId) {
-        let replaced = self.directories.insert(broker, directory).is_some_and(|old| old != directory);
-        if !replaced || self.metadata_version() < DIRECTORY_ASSIGNMENT_SUPPORTED {
-            return;
-        }
-        for partition in self.partitions.values_mut() {
-            if partition.replicas.contains(&broker) && !partition.in_lost_directory.contains(&broker) {
-                Arc::make_mut(partition).in_lost_directory.push(broker);
             }
         }
     }

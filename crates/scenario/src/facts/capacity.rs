@@ -2,6 +2,7 @@
 //!
 //! A *fact* is a named value that a story can test, as in `expect b1 disk=full`.
 
+use replication::base::cause::Halt;
 use replication::base::config::{FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
 use replication::base::id::{ClientId, NodeId};
 use replication::base::time::{Micros, SimTime};
@@ -27,7 +28,12 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
         "disk" => {
             let has_halted = cluster.node(node).is_none() && world.truth.last_end(node) == Some(End::Halted);
             let state_unless_halted = if cluster.log_recovery(broker).is_some() { "recovering" } else { "ok" };
-            Some(FactValue::text(if has_halted { "full" } else { state_unless_halted }))
+            let fault = if world.truth.last_halt(node) == Some((node, Halt::DiskBroken)) { "broken" } else { "full" };
+            Some(FactValue::text(if has_halted { fault } else { state_unless_halted }))
+        }
+        "offline-dirs" => {
+            let offline = cluster.log_dirs(broker).iter().filter_map(|dir| cluster.directory_failure(broker, dir));
+            cluster.node(node).map(|_| FactValue::Number(offline.count() as i64))
         }
         "disk-used" => Some(bytes(cluster.disk_usage(broker))),
         "leader-throttle" => throttle(LEADER_THROTTLED_RATE),

@@ -57,7 +57,7 @@ fn times_read(history: &History, consumer: ClientId, batch: &BatchTruth, index: 
     let delivered = appends(batch).filter(|append| !truth.has_skipped(consumer, partition, append.base_offset));
     let times = delivered.map(|append| {
         let offset = append.base_offset + i64::from(index);
-        reads.iter().filter(|read| read.epoch == append.epoch && (read.from..read.next).contains(&offset)).count()
+        reads.iter().filter(|read| read.epoch == append.epoch && read.has(offset)).count()
     });
     times.sum()
 }

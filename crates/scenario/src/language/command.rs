@@ -15,6 +15,7 @@ use replication::log::record_batch::EndTransactionMarker;
 use replication::message::Request;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
+use simulation::act::DirectoryAct;
 use simulation::raft::Setup;
 use simulation::restore::GivenTopic;
 
@@ -192,6 +193,12 @@ pub enum Command {
     Capacity {
         brokers: Vec<BrokerId>,
         bytes: Option<u64>,
+    },
+    /// Does something to the disk of one log directory on each of these brokers.
+    Directory {
+        brokers: Vec<BrokerId>,
+        path: String,
+        act: DirectoryAct,
     },
     /// Cuts every connection between the two sides.
     Split([Vec<NodeName>; 2]),
@@ -414,6 +421,9 @@ pub enum RawRequest {
         debugging: bool,
         max_wait: i64,
         min_bytes: i64,
+    },
+    AlterReplicaLogDirs {
+        path: String,
     },
     DeleteRecords {
         /// Records below this offset are deleted; -1 means the high watermark.

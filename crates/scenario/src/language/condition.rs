@@ -119,6 +119,9 @@ static REPLICA: &[FactSpec] = &[
         "error of the last AlterPartition answer it got; NONE if accepted, none before any",
     ),
     fact("log-start", FactKind::Number, "first offset it holds"),
+    fact("offsets", FactKind::Text, "the offsets of its records, which have gaps after compaction: 1,4,5"),
+    fact("values", FactKind::Text, "the last value of each key that is not deleted, sorted by key: a:1,b:2"),
+    fact("dir", FactKind::Text, "the log directory that it is in"),
     fact("flushed", FactKind::Number, "the offset below which all records are flushed to disk"),
     fact("epochs", FactKind::Epochs, "leader epoch cache"),
     fact("isr", FactKind::Brokers, "committed ISR, on a leader"),
@@ -177,9 +180,10 @@ static SERVER: &[FactSpec] = &[
     fact("restarts", FactKind::Number, "the number of times it has been restarted"),
     word_fact(
         "disk",
-        &["ok", "recovering", "full"],
-        "of a broker: recovering while it checks its logs after an unclean stop, full if it has halted for lack of space, else ok",
+        &["ok", "recovering", "full", "broken"],
+        "of a broker: recovering while it checks its logs after an unclean stop, full or broken if it has halted for that reason, else ok",
     ),
+    fact("offline-dirs", FactKind::Number, "of a running broker: how many log directories it has taken offline"),
     fact(
         "disk-used",
         FactKind::Bytes,

@@ -50,6 +50,10 @@ pub struct Declarations {
     pub cluster: Option<DeclaredCluster>,
     pub quorum: Option<Box<DeclaredQuorum>>,
     pub version: KafkaVersion,
+    /// The cluster is too old to assign replicas to log directories.
+    pub lacks_directories: bool,
+    /// A broker has `auto.create.topics.enable=true`, so a client may name a topic that no line has created.
+    pub creates_topics: bool,
     /// The rack of each broker that has one.
     pub racks: Map<i32, String>,
     /// How many brokers and connections the racks in the lines so far stand for.
@@ -90,6 +94,8 @@ impl Declarations {
         Declarations {
             tools,
             cluster: None,
+            lacks_directories: false,
+            creates_topics: false,
             quorum: None,
             version: KafkaVersion::default(),
             racks: Map::new(),

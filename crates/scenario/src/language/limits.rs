@@ -16,6 +16,8 @@ pub const BROKERS: i64 = 64;
 pub const CONTROLLERS: i64 = 9;
 /// Topics of a story.
 pub const TOPICS: usize = 300;
+/// Of one broker.
+pub const LOG_DIRS: usize = 64;
 /// Partitions of one topic.
 pub const PARTITIONS: i64 = 2_000;
 /// Partitions of all topics together.

@@ -46,6 +46,10 @@ pub enum When {
     NotPaused,
     /// A single controller, without a quorum, has no disk in the model.
     HasDisk,
+    /// The broker has several log directories.
+    SeveralDisks,
+    /// One of the broker's disks is broken.
+    BrokenDisk,
     /// The producer is transactional, and has no open transaction.
     ReadyForTransaction,
     InTransaction,
@@ -79,6 +83,8 @@ pub struct FormField {
 /// What a field holds at first, and the values that it offers as buttons (its presets).
 #[derive(Clone, Copy, Debug)]
 pub enum Prefill {
+    /// The path of a broken disk of the broker, or else of its last one.
+    LogDirectory,
     /// An empty `initial` leaves the argument out.
     Fixed {
         initial: &'static str,

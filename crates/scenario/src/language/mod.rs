@@ -33,7 +33,7 @@ pub mod token;
 pub mod txn;
 pub mod value;
 pub mod verb;
-pub(crate) mod version;
+pub mod version;
 
 pub use parse::line;
 pub(crate) use parse::split;

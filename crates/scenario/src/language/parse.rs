@@ -221,6 +221,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
                 "give it once",
             ));
         }
+        super::registry::expect_auto_created(args, arg.kind, &word.text, at)?;
         let value = args.read(arg.kind, &word.text, at)?;
         args.values.push((arg.name, value, at));
     }

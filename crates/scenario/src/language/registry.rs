@@ -10,6 +10,7 @@ mod checks;
 mod clients;
 mod cluster;
 mod connections;
+mod directories;
 mod given;
 mod groups;
 mod narration;
@@ -25,6 +26,8 @@ mod topics;
 mod transactions;
 mod verbs;
 
+pub(super) use topics::expect_auto_created;
+
 use std::sync::LazyLock;
 
 use super::spec::Spec;
@@ -38,6 +41,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         requests::COMMANDS,
         processes::COMMANDS,
         capacity::COMMANDS,
+        directories::COMMANDS,
         given::COMMANDS,
         connections::COMMANDS,
         admin::COMMANDS,

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use replication::base::config::BrokerConfig;
 use replication::base::config::ControllerConfig;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
+use replication::quorum::directories::DIRECTORY_ASSIGNMENT_SUPPORTED;
 
 use super::command::{Command, Line};
 use super::error::{Code, SourceLocation, StoryError};
+use super::limits;
 use super::spec::Args;
 
 /// The error for something that an older version lacks.
@@ -47,6 +50,40 @@ pub fn settle_cluster(args: &Args<'_>, controller: &mut ControllerConfig, dynami
         return Err(lacks(controller.version, "kraft.version=1", args.at, "dynamic voters"));
     }
     controller.limit_to_version();
+    Ok(())
+}
+
+/// Whether a cluster with these controllers assigns replicas to log directories. Source: KIP-858.
+pub fn has_directories(controller: &ControllerConfig) -> bool {
+    controller.metadata_version >= DIRECTORY_ASSIGNMENT_SUPPORTED.into()
+}
+
+pub fn require_directories(args: &Args<'_>) -> Result<(), StoryError> {
+    if !args.declared.lacks_directories {
+        return Ok(());
+    }
+    let expected = "in KRaft mode, single log directories need Kafka 3.7 or newer (metadata.version 17)";
+    Err(StoryError::new(Code::ConfigConflict, args.at, args.command.name, expected))
+}
+
+/// Checks the settings about log directories that a line has applied to `config`. On a cluster that is too old for
+/// them, they are left out with a remark.
+pub fn settle_directories(args: &mut Args<'_>, config: &mut BrokerConfig) -> Result<(), StoryError> {
+    if args.declared.lacks_directories {
+        (config.log_dirs, config.metadata_log_dir) = (None, None);
+        let names = ["log.dirs", "metadata.log.dir", "log.dir.failure.timeout.ms"];
+        let left_out = args.extra.extract_if(.., |(name, ..)| names.contains(&name.as_str()));
+        args.ignored.extend(left_out.map(|(name, _, at, _)| (name, at)));
+    }
+    if config.log_dirs.as_ref().is_some_and(|list| list.split(',').count() > limits::LOG_DIRS) {
+        let expected = format!("a broker has at most {} log directories", limits::LOG_DIRS);
+        return Err(StoryError::new(
+            Code::OutOfBounds,
+            args.extra_at("log.dirs").unwrap_or(args.at),
+            "log.dirs",
+            expected,
+        ));
+    }
     Ok(())
 }
 

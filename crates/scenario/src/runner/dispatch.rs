@@ -130,6 +130,9 @@ impl Runner {
             Command::Capacity { brokers, bytes } => {
                 brokers.iter().try_for_each(|&broker| self.operate(Operation::Capacity { broker, bytes: *bytes }, at))
             }
+            Command::Directory { brokers, path, act } => brokers.iter().try_for_each(|&broker| {
+                self.operate(Operation::Directory { broker, path: path.as_str().into(), act: *act }, at)
+            }),
             Command::Crash(names) => self.on_targets(names, command, line, &Operation::Crash),
             Command::Stop(names) => self.on_targets(names, command, line, &Operation::Stop),
             Command::Start(names) => {

@@ -36,6 +36,10 @@ impl Runner {
                 let action = format!("{verb} {}", node.label(cluster));
                 StoryError::new(Code::NotPossible, at, action, cause(operation, why, &|_| "it".into()))
             }
+            None if let Rejected::NoSuchDirectory(broker) = why => {
+                let paths = Vec::from_iter(cluster.log_dirs(*broker).iter().map(|dir| &*dir.path)).join(", ");
+                self.cannot_run(at, format!("the log directories of {broker} are {paths}"))
+            }
             None => self.cannot_run(at, cause(operation, why, &|node| node.label(cluster).to_string())),
         }
     }
@@ -86,6 +90,7 @@ fn cause(operation: &Operation, why: &Rejected, subject: &dyn Fn(NodeId) -> Stri
         (Rejected::NotPaused(node), _) => about(node, "is not paused"),
         (Rejected::Unknown(node), _) => about(node, "has not been added yet"),
         (Rejected::AlreadyThere(node), _) => about(node, "already exists"),
+        (Rejected::NoSuchDirectory(broker), _) => format!("{broker} has no such log directory"),
         (Rejected::NobodyToTalkTo, _) => "there is no controller yet".into(),
         (Rejected::NeedsQuorum, _) => {
             "this needs a controller quorum; add controllers=1 or controllers=3 to the cluster line".into()

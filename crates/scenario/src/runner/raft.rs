@@ -25,7 +25,7 @@ impl Runner {
                 let (id, cluster) = (resolve(controller)?, &self.history.world().cluster);
                 // Kafka identifies a voter by its id and the id of its log directory, which changes when the disk is
                 // wiped.
-                let directory_on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory);
+                let directory_on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory());
                 // An operator removes the voter that `describe` lists, whose disk may be gone.
                 let listed = cluster.voter_keys().iter().find(|voter| voter.id == id).and_then(|voter| voter.directory);
                 let request = match add {

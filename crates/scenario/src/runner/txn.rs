@@ -133,7 +133,7 @@ fn delivered_records(
     let logs = world.cluster.logs(partition);
     let record = |offset: Offset| {
         // Logs can differ at an offset, so look for the batch of the leader epoch that the consumer last read there.
-        let read = reads.iter().rfind(|read| (read.from..read.next).contains(&offset))?;
+        let read = reads.iter().rfind(|read| read.has(offset))?;
         let batch =
             logs.iter().filter_map(|(_, log)| log.batch_at(offset)).find(|batch| batch.leader_epoch == read.epoch)?;
         let is_left_out = batch.control.is_some() || world.truth.has_skipped(consumer, partition, batch.base_offset);

@@ -90,7 +90,9 @@ fn every_setting_has_the_default_bounds_and_notation_of_its_definition() {
     ] {
         for setting in settings.iter().filter(|setting| !FEATURES.contains(&setting.name)) {
             let (name, kafka) = (setting.name, Definition::of(scope, setting.name));
-            assert_eq!(setting.default, kafka.default, "the default of {name}");
+            // A story has to switch this on (docs/storage.md).
+            let default = if name == "auto.create.topics.enable" { "" } else { kafka.default };
+            assert_eq!(setting.default, default, "the default of {name}");
             assert_eq!(print(name, &format!(" {} ", kafka.default)).as_deref(), Some(kafka.default), "{name}");
             compare_values(scope, setting, &kafka, print);
             if scope == Scope::Broker {
@@ -118,11 +120,21 @@ fn compare_values(scope: Scope, setting: &Setting, kafka: &Definition, print: Pr
             assert_eq!(print(name, &(i128::from(least) - 1).to_string()), None, "{name}");
         }
         Kind::Bool => assert_eq!((kafka.kind, print(name, "TRUE").as_deref()), ("BOOLEAN", Some("true")), "{name}"),
-        Kind::Text => assert_eq!(kafka.kind, "STRING", "{name}"),
+        Kind::Text => assert_eq!(kafka.kind, if name == "log.dirs" { "LIST" } else { "STRING" }, "{name}"),
+        Kind::Ratio => {
+            assert_eq!((kafka.kind, kafka.validator), ("DOUBLE", "[0,...,1]"), "{name}");
+            assert_eq!(["-0.1", "0", "1", "1.1"].map(|it| print(name, it).is_some()), [false, true, true, false]);
+        }
         Kind::Replicas => assert_eq!(kafka.kind, "LIST", "{name}"),
         kind => {
             let words = kafka.words();
-            assert!(choices(kind).iter().all(|choice| words.iter().any(|word| word == choice)), "{name}");
+            assert!(
+                choices(kind)
+                    .iter()
+                    .flat_map(|list| list.split(','))
+                    .all(|choice| words.iter().any(|word| word == choice)),
+                "{name}"
+            );
             for word in words.iter().map(|word| word.replace("pndtnhnmn.ns", "PT1S")) {
                 assert!(print(name, &word).is_some(), "{name}={word}");
             }

@@ -104,7 +104,7 @@ fn errors_name_the_right_line_or_the_right_spelling() {
     for (line, expected) in [
         ("topic u log.retention.hours=1", "this is a setting of brokers; a topic has retention.ms"),
         ("config cluster log.retention.hours=1", "this setting belongs on a `cluster` line"),
-        ("config cluster log.dirs=/a", "this setting belongs on a `cluster` line, and is not modelled"),
+        ("config cluster log.dir=/a", "this setting belongs on a `cluster` line, and is not modelled"),
         ("produce t a linger.ms=0", "this setting belongs on a `producer` line"),
         ("consumer d consumer.session.timeout.ms=50000", "the settings of a single group are not modelled"),
         ("topic u cleanup.polcy=delete", "did you mean `cleanup.policy`?"),
@@ -117,15 +117,15 @@ fn errors_name_the_right_line_or_the_right_spelling() {
 #[test]
 fn a_setting_that_is_not_modelled_gets_a_remark_and_changes_nothing() {
     assert_eq!(
-        remarks("topic u Cleanup.Policy = compact, delete retention.ms=5 remote.storage.enable=true"),
-        ["line 5, column 9: not modelled: cleanup.policy, remote.storage.enable; without effect here"]
+        remarks("topic u Flush.Ms = 1 Cleanup.Policy = compact, delete retention.ms=5 remote.storage.enable=true"),
+        ["line 5, column 9: not modelled: flush.ms, remote.storage.enable; without effect here"]
     );
     assert_eq!(remarks("cluster brokers=1 listener.name.a.ssl.keystore.type=PEM log.retention.hours=1").len(), 1);
     assert!(remarks("producer q linger.ms=1").is_empty());
     let digest = |text: &str| run(&Story::parse(text, TOOLS).unwrap()).unwrap().history.world().state_digest();
     assert_eq!(
         digest(
-            "cluster brokers=1 log.dirs=/var/lib/kafka num.replica.fetchers=4\ntopic t cleanup.policy=delete as=made\n\
+            "cluster brokers=1 num.io.threads=16 num.replica.fetchers=4\ntopic t preallocate=true as=made\n\
              producer p buffer.memory=1\nconfig topic t compression.type=lz4\nconfig producer p client.id=a"
         ),
         digest("cluster brokers=1\ntopic t as=made\nproducer p")

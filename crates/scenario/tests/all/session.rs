@@ -137,7 +137,8 @@ fn every_story_opens_and_goes_back_to_its_begin() {
         assert_eq!(digest(&mut session, begin.position), first, "{}", story.name);
         assert_eq!(digest(&mut session, end.position), last, "{}", story.name);
         check_reopens(&mut session);
-        session.act((begin.position + end.position) / 2, "hold b2>b1").unwrap();
+        let hold = if story.text.contains("cluster brokers=1 ") { "hold c1>b1" } else { "hold b2>b1" };
+        session.act((begin.position + end.position) / 2, hold).unwrap();
         session.extend_by(3_000_000);
         check_reopens(&mut session);
     }

@@ -83,9 +83,9 @@ impl Cluster {
         Some(LogRecovery { bytes, bytes_left: bytes.min(time_left.0.saturating_mul(rate) / PER_BYTE), rate, time_left })
     }
 
-    /// The size of a broker's disk in bytes; `None` is unlimited.
+    /// The size of a broker's disks together, in bytes; `None` if one is unlimited.
     pub fn capacity(&self, broker: BrokerId) -> Option<u64> {
-        self.slot(NodeId::Broker(broker))?.disk.capacity
+        self.slot(NodeId::Broker(broker))?.disk.dirs.all.iter().map(|dir| dir.capacity).sum()
     }
 
     pub fn disk_usage(&self, broker: BrokerId) -> u64 {

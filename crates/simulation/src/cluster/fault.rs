@@ -15,6 +15,7 @@ use replication::client::consumer::Consumer;
 use replication::client::producer::Producer;
 use replication::controller::Controller;
 use replication::input::Input;
+use replication::log::directories::LogDirs;
 use replication::log::disk::Disk;
 use replication::log::producer_state_manager::NOTHING_EXPIRES;
 use replication::node::Node;
@@ -68,6 +69,9 @@ impl Cluster {
             Operation::Start(id) => {
                 if self.slot_mut(*id)?.process.is_some() {
                     return Err(Rejected::AlreadyRunning(*id));
+                }
+                if let Some(broker) = id.broker() {
+                    self.mount_directories(broker, context)?;
                 }
                 self.start(*id, context)
             }
@@ -131,9 +135,11 @@ impl Cluster {
             }
             Operation::Bandwidth { broker, device, rate } => self.limit(*broker, *device, *rate, context.chooser),
             Operation::Capacity { broker, bytes } => {
-                Arc::make_mut(&mut self.slot_mut(NodeId::Broker(*broker))?.disk).capacity = *bytes;
+                let disk = Arc::make_mut(&mut self.slot_mut(NodeId::Broker(*broker))?.disk);
+                disk.dirs.all.iter_mut().for_each(|dir| dir.capacity = *bytes);
                 Ok(())
             }
+            Operation::Directory { broker, path, act } => self.act_on_directory(*broker, path, *act, context),
             Operation::FormatQuorum(setup) => self.format_quorum(setup),
             // A controller flushes everything that it writes, so its disk loses nothing.
             Operation::ControllerDisk { id, fault: DiskFault::PowerLoss } => {
@@ -218,10 +224,14 @@ impl Cluster {
         if let ProcessConfig::Controller(config) = &process {
             self.rules.version = config.version;
         }
+        let dirs = match &process {
+            ProcessConfig::Broker(config) => LogDirs::new(&config.log_dir_paths()),
+            _ => LogDirs::default(),
+        };
         let config = NodeConfig { process, rules: self.rules.clone() };
         let slot = Slot {
             process: None,
-            disk: Arc::new(Disk::default()),
+            disk: Arc::new(Disk { dirs, ..Disk::default() }),
             config: Arc::new(config),
             incarnation: 0,
             paused: false,
@@ -280,7 +290,7 @@ impl Cluster {
         context.observer.ended(&self.step_time(), id, end);
     }
 
-    /// Ends a broker whose disk is full. On a combined node, the controller is in the same process.
+    /// Ends a broker whose disk is full or broken. On a combined node, the controller is in the same process.
     pub(crate) fn halt<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) {
         self.kill(id, End::Halted, context);
         if let Some(controller) = self.colocated_node(id).filter(|other| self.node(*other).is_some()) {
@@ -355,11 +365,7 @@ impl Cluster {
         if is_running {
             self.kill(id, End::DiskLost, context);
         }
-        let before = self.slot_mut(id)?.disk.clone();
-        let after = before.replacement();
-        context.observer.disk_damaged(&self.step_time(), broker, &before, &after);
-        self.slot_mut(id)?.disk = Arc::new(after);
-        Ok(())
+        self.change_disk(broker, context, &|disk| *disk = disk.replacement())
     }
 
     fn configure(&mut self, id: NodeId, name: &str, value: &str) -> Outcome {

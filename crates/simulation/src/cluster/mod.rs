@@ -9,6 +9,7 @@
 //! knows.
 
 mod capacity;
+mod directories;
 mod fault;
 mod feed;
 mod queries;

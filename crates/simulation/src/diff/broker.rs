@@ -114,7 +114,7 @@ fn log_changes(
     }
     // A running broker has given up its log: to delete it, or else as a stray that it found on starting.
     if before.is_some() && after.is_none() && new.process.is_some() {
-        changes.push(match new.disk.logs_to_delete.iter().any(|(renamed, ..)| *renamed == partition) {
+        changes.push(match new.disk.logs_to_delete.iter().any(|renamed| renamed.partition == partition) {
             true => Change::ReplicaDeleted { broker, partition },
             false => Change::StrayLogFound { broker, partition },
         });

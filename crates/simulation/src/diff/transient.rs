@@ -37,6 +37,25 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             Some(Change::DiskFull { broker, partition, used, capacity })
         }
         (&Why::LogRecoveryStarted { bytes }, NodeId::Broker(broker)) => Some(Change::RecoveryBegan { broker, bytes }),
+        (&Why::Compacted { partition, below, removed, tombstones }, NodeId::Broker(broker)) => {
+            Some(Change::Compacted { broker, partition, below, removed, tombstones })
+        }
+        (&Why::MissedTombstone { partition, ref key, offset }, NodeId::Broker(broker)) => {
+            Some(Change::TombstoneMissed { broker, partition, key: key.clone(), offset })
+        }
+        (&Why::MissedMarker { partition, offset, .. }, NodeId::Broker(broker)) => {
+            Some(Change::MarkerMissed { broker, partition, offset })
+        }
+        (Why::DirectoryFailureUnreported, NodeId::Broker(broker)) => Some(Change::DirectoryUnreported { broker }),
+        (Why::ReplicaMoved { partition, path }, NodeId::Broker(broker)) => {
+            Some(Change::DirectoryChanged { broker, partition: *partition, path: path.clone() })
+        }
+        (Why::TopicAutoCreated { topic, client }, NodeId::Broker(broker)) => {
+            Some(Change::TopicAutoCreated { broker, topic: topic.clone(), client: *client })
+        }
+        (Why::AutoCreationRefused { topic, client, error }, NodeId::Broker(broker)) => {
+            Some(Change::AutoCreationRefused { broker, topic: topic.clone(), client: *client, error: *error })
+        }
         (Why::LogRecoveryEnded, NodeId::Broker(broker)) => Some(Change::RecoveryEnded { broker }),
         (&Why::SegmentsDeleted { partition, segments, bytes, log_start_offset, because }, NodeId::Broker(broker)) => {
             Some(Change::RetentionDeleted { broker, partition, to: log_start_offset, segments, bytes, cause: because })
@@ -60,6 +79,9 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             Why::Txn(event) => txn::change(event, step.actor()),
             // A start has no actor either.
             &Why::StartedOnFullDisk { broker } => Some(Change::StartFailed { broker }),
+            &Why::DirectoryFailed { broker, ref path, replicas, because, is_fatal } => {
+                Some(Change::DirectoryFailed { broker, path: path.clone(), replicas, why: because, halts: is_fatal })
+            }
             _ => change(why),
         };
         if let Some(change) = found {
@@ -128,7 +150,7 @@ fn message_changes(envelope: &Envelope, changes: &mut Vec<Change>) {
                     reader,
                     partition: answer.partition,
                     base_offset: answer.records.first().map_or(Offset::UNKNOWN, |batch| batch.base_offset),
-                    records: answer.records.iter().map(|batch| batch.records.len() as u32).sum(),
+                    records: answer.records.iter().map(|batch| batch.kept_count() as u32).sum(),
                     high_watermark: answer.high_watermark,
                     diverging_epoch: answer.diverging_epoch,
                     error: answer.error,

@@ -35,6 +35,10 @@ pub struct Causes {
     pub metadata_losses: Vec<MetadataLoss>,
     /// The topics that vanished in such a loss.
     pub forgotten_topics: Set<TopicId>,
+    /// The tombstones that a follower with an older value of their key never got. This is a gap in Kafka's guarantees.
+    pub missed_tombstones: Arc<Set<(TopicPartition, Offset)>>,
+    /// The same for markers, by the id of their producer.
+    pub missed_markers: Arc<Set<(TopicPartition, i64)>>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -100,6 +104,15 @@ impl GroundTruth {
                     self.causes.recognised_retries.push((partition, base_offset, step.number));
                 }
                 Why::Raft(RaftEvent::Halted { node, because }) => self.note_halt(step, Some(node), because),
+                Why::MissedTombstone { partition, offset, .. } => {
+                    Arc::make_mut(&mut self.causes.missed_tombstones).insert((partition, offset));
+                }
+                Why::MissedMarker { partition, producer_id, .. } => {
+                    Arc::make_mut(&mut self.causes.missed_markers).insert((partition, producer_id));
+                }
+                Why::DirectoryFailed { broker, because, is_fatal: true, .. } => {
+                    self.note_halt(step, Some(NodeId::Broker(broker)), because.halt())
+                }
                 Why::DiskFull { .. } => self.note_halt(step, step.actor(), Halt::DiskFull),
                 Why::StartedOnFullDisk { broker } => self.note_halt(step, Some(NodeId::Broker(broker)), Halt::DiskFull),
                 _ => {}

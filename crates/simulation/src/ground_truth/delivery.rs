@@ -262,13 +262,23 @@ impl GroundTruth {
         let received_from = |earlier: &ClientId| {
             let reads =
                 self.reads.get(&(*earlier, id)).filter(|_| !self.has_skipped(*earlier, id, batch.base_offset))?;
-            let overlapping =
-                reads.iter().filter(|it| it.epoch == batch.leader_epoch && it.from < next && first < it.next);
+            let overlapping = reads
+                .iter()
+                .filter(|it| !it.is_gap && it.epoch == batch.leader_epoch && it.from < next && first < it.next);
             Some((overlapping.map(|read| read.from.max(first)).min()?, *earlier))
         };
         if let Some((first, earlier)) = frontier.readers.iter().filter_map(received_from).min() {
             let start = self.deliveries.start_since(reader, id, frontier.moved_in_step);
-            self.deliveries.push(reader, id, Irregularity::Repeated { earlier }, (first, next.0 - first.0), start);
+            let mut repeated = batch.kept_records().filter(|(offset, _)| *offset >= first);
+            if let Some((first, _)) = repeated.next() {
+                self.deliveries.push(
+                    reader,
+                    id,
+                    Irregularity::Repeated { earlier },
+                    (first, 1 + repeated.count() as i64),
+                    start,
+                );
+            }
         }
     }
 }

@@ -291,6 +291,15 @@ pub struct Read {
     pub from: Offset,
     pub next: Offset,
     pub epoch: LeaderEpoch,
+    /// Compaction had removed these records, so the consumer only passed their offsets.
+    pub is_gap: bool,
+}
+
+impl Read {
+    /// Whether the consumer was sent the record at this offset.
+    pub fn has(&self, offset: Offset) -> bool {
+        !self.is_gap && (self.from..self.next).contains(&offset)
+    }
 }
 
 /// A consumer's read began at `to`, although its previous read had ended at `from`.

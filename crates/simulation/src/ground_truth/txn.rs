@@ -100,7 +100,7 @@ pub(crate) fn note(truth: &mut GroundTruth, client: ClientId, effect: &Effect) {
             Arc::make_mut(truth).outcomes.insert(first, outcome);
         }
         Effect::Complete(Completion::Received { partition, batches, left_out, .. }) => {
-            for batch in batches.iter().filter(|batch| batch.control.is_none()) {
+            for batch in batches.iter().filter(|batch| batch.control.is_none() && batch.kept_count() > 0) {
                 if left_out.binary_search(&batch.base_offset).is_ok() {
                     Arc::make_mut(truth).skipped.insert((client, *partition, batch.base_offset));
                 }

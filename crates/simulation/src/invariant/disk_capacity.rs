@@ -18,12 +18,13 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
     for (broker, slot) in after.cluster.brokers() {
+        let dir = slot.disk.dirs.of(partition);
         // A follower that restarts at its leader's log start raises its log end without appending.
-        if let Some(capacity) = slot.disk.capacity
+        if let Some(capacity) = dir.capacity
             && let Some((old, log)) = before.replica(broker).zip(slot.disk.log(partition))
             && log.log_end_offset() > old.log_end_offset.max(log.log_start_offset())
         {
-            let used = slot.disk.used_bytes();
+            let used = slot.disk.used_bytes_in(dir);
             report.expect(used <= capacity, &[broker], &[("used", used as i64), ("capacity", capacity as i64)]);
         }
     }

@@ -42,7 +42,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         let from = deleted_below(world, partition).max(reused_below(world, partition));
         // After a mere append, the check resumes at the last batch that was there before, whose epoch needs no check.
         let unchecked = report.appended_from(&[broker]).max(from);
-        let mut previous = log.batch_at(unchecked).filter(|_| unchecked > from).map(|batch| batch.leader_epoch);
+        let resumed_at = log.batch_at(unchecked).filter(|_| unchecked > from);
+        let mut previous = resumed_at.map(|batch| batch.leader_epoch);
         for batch in log.batches_from(unchecked) {
             if previous != Some(batch.leader_epoch) {
                 let first = batch.base_offset.max(from);
@@ -56,8 +57,17 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 let is_late = entry.is_none_or(|entry| entry.start_offset > first);
                 let has_matching_entry =
                     has_matching_entry || is_late && world.truth.disk_lost_records(broker, partition);
+                // A follower that copies a compacted log learns of an epoch from its first batch that is left, if there is one.
+                let begins_in_gap = || {
+                    let of_epoch = log.batches_from(first).take_while(|it| it.leader_epoch == batch.leader_epoch);
+                    batch.is_gap()
+                        && is_late
+                        && of_epoch
+                            .take_while(|it| entry.is_none_or(|entry| it.base_offset < entry.start_offset))
+                            .all(|it| it.is_gap())
+                };
                 report.expect(
-                    has_matching_entry,
+                    has_matching_entry || begins_in_gap(),
                     &[broker],
                     &[("epoch", i64::from(batch.leader_epoch.0)), ("first_offset", first.0)],
                 );

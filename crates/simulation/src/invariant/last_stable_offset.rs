@@ -64,7 +64,7 @@ fn first_open_offset(log: &Log) -> Option<Offset> {
         };
         if batch.control.is_some() {
             open.remove(&producer.id);
-        } else {
+        } else if !batch.is_gap() {
             open.entry(producer.id).or_insert_with(|| batch.base_offset);
         }
     }

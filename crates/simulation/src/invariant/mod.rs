@@ -10,6 +10,7 @@ mod candidate_completeness;
 mod candidate_high_watermark;
 mod checker;
 mod committed_offset_is_kept;
+mod compaction;
 mod consistent_read;
 mod disk_capacity;
 mod epoch_cache;
@@ -131,6 +132,8 @@ pub const INVARIANTS: &[Invariant] = &[
     disk_capacity::INVARIANT,
     retention_bound::INVARIANT,
     throttle_is_kept::INVARIANT,
+    compaction::NEWEST_IS_KEPT,
+    compaction::DELETED_STAYS_DELETED,
 ];
 
 /// The part of an `Invariant` that a run needs.

@@ -98,7 +98,7 @@ fn committed_is_on_a_majority(cluster: &Cluster, quorum: &Quorum, report: &mut R
     // A replaced disk (directory id above 0) counts too, because its predecessor may have had the records.
     let may_have = |id: &_| {
         cluster.slot(NodeId::Controller(*id)).is_some_and(|slot| {
-            slot.disk.directory.0 > 0
+            slot.disk.directory().0 > 0
                 || slot.disk.raft.iter().any(|stored| stored.log.common_end(&quorum.committed) == committed)
         })
     };

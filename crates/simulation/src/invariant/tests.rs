@@ -55,7 +55,7 @@ fn an_append_above_the_capacity_violates_i_60() {
     let (before, mut after, _, leader) = around_an_append();
     let used = after.cluster.disk_usage(leader);
     for (capacity, is_violated) in [(used, false), (used - 1, true)] {
-        disk_of(&mut after, leader).capacity = Some(capacity);
+        disk_of(&mut after, leader).dirs.all[0].capacity = Some(capacity);
         assert_eq!(has(&check_touched(&before, &after, false), "I-60"), is_violated);
     }
 }

@@ -77,12 +77,14 @@ pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, r
         *of == partition && reads_committed(&world.cluster, *client) && !truth.read_uncommitted.contains(client)
     });
     for ((client, _), reads) in readers {
-        for TxnBatch { leader, batch, outcome, .. } in transactional_batches(world, partition) {
+        for TxnBatch { leader, batch, outcome, producer } in transactional_batches(world, partition) {
+            // On a replica that has missed a marker, the producer's next one decides. Source: observed on 4.3.1.
+            if world.truth.causes.missed_markers.contains(&(partition, producer.id)) {
+                continue;
+            }
             let offset = batch.last_offset();
             if outcome != Outcome::Committed && !truth.has_skipped(*client, partition, batch.base_offset) {
-                let was_read = reads
-                    .iter()
-                    .any(|read| read.epoch == batch.leader_epoch && (read.from..read.next).contains(&offset));
+                let was_read = reads.iter().any(|read| read.epoch == batch.leader_epoch && read.has(offset));
                 report.expect(!was_read, &[leader], &[("offset", offset.0), ("consumer", client.0.into())]);
             }
         }

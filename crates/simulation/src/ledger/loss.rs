@@ -8,6 +8,7 @@
 //!
 //! A *leadership* is one leader epoch of a partition. A *removal* takes a batch out of one replica's log.
 
+use replication::base::cause::Halt;
 use replication::base::config::{Acks, ProcessConfig, TopicConfig};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -250,13 +251,13 @@ impl Ledger<'_> {
     }
 
     /// How the broker that appended the record went down before the next election, if it did. A halt
-    /// because of the quorum is none of these ends.
+    /// counts only if its cause was a full disk.
     fn old_leaders_end(&self, append: &Append, leadership: &Leadership) -> Option<End> {
         let node = NodeId::Broker(append.broker);
         let between = |step| (append.step..=leadership.step).contains(&step);
         let mut ends = self.world.truth.ends.iter();
         let ended = ends.rfind(|ended| ended.node == node && between(ended.step))?;
-        (ended.halt.is_none() || ended.end == End::Halted).then_some(ended.end)
+        ended.halt.is_none_or(|(_, because)| because == Halt::DiskFull).then_some(ended.end)
     }
 
     /// The value of `LossExplanation::kept_with` for this cause.

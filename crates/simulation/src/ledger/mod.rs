@@ -13,6 +13,7 @@
 pub mod cost;
 pub mod loss;
 
+use replication::base::cause::Cleaning;
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -37,7 +38,8 @@ pub enum Fate {
     Waiting,
     /// It is in the leader's log, at or above the high watermark.
     Uncommitted,
-    /// It is in the leader's log, below the high watermark; or it was, until retention or DeleteRecords removed it.
+    /// It is in the leader's log, below the high watermark; or it was, until retention, DeleteRecords or compaction
+    /// removed it.
     Committed,
     /// The partition has no leader, and some disk holds the record. The next election decides.
     Undecided,
@@ -164,10 +166,20 @@ impl<'a> Ledger<'a> {
         crate::txn::outcome(log, log.batch_at(append_in(log, batch)?.base_offset)?)
     }
 
+    /// Why compaction has removed the `index`-th record of a batch from the leader's log or, while there is no leader,
+    /// from every log. Its fate stays what it was: a newer record has taken its place, and nothing is lost.
+    pub fn cleaning(&self, batch: &BatchTruth, index: i64) -> Option<Cleaning> {
+        let leader = self.acting_leader(batch.partition?).map(|(leader, _)| leader);
+        let logs = self.holders(batch).filter(|(broker, ..)| leader.is_none_or(|leader| leader == *broker));
+        let mut each =
+            logs.map(|(_, log, append)| log.batch_at(append.base_offset)?.cleaning_at(append.base_offset + index));
+        each.next()?.filter(|_| each.all(|other| other.is_some()))
+    }
+
     /// The consumers that have received a record.
     pub fn readers(&self, partition: TopicPartition, append: &Append, offset: Offset) -> Vec<ClientId> {
         let truth = &self.world.truth;
-        let covers = |read: &Read| read.epoch == append.epoch && (read.from..read.next).contains(&offset);
+        let covers = |read: &Read| read.epoch == append.epoch && read.has(offset);
         let mut readers = Vec::new();
         for (&(reader, of), reads) in &truth.reads {
             if of == partition && reads.iter().any(covers) && !truth.has_skipped(reader, partition, append.base_offset)

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use replication::base::cause::Halt;
+use replication::base::cause::{Halt, WriteError};
 use replication::base::config::ConfigResource;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::error_code::ErrorCode;
@@ -77,7 +77,7 @@ fields! {
     Arc<str> => "string", |text, _| Value::Text(Some(text.to_string()));
     Option<Arc<str>> => "string | null", |text, _| Value::Text(text.as_deref().map(String::from));
     Option<ClientId> => "string | null", |id, cluster| Value::Text(id.map(|id| id.label(cluster)));
-    GroupState, Halt, RebalanceCause => "string", |word, _| Value::Text(Some(word.name().into()));
+    GroupState, Halt, RebalanceCause, WriteError => "string", |word, _| Value::Text(Some(word.name().into()));
     DeletionCause => "string", |cause, _| Value::Text(Some(deletion_cause(*cause).into()));
     ErrorCode => "string", |error, _| Value::Text(Some(error.name().into()));
     ConfigResource => "string", |resource, _| Value::Text(Some(match resource {

@@ -608,7 +608,8 @@ impl Recorder<'_> {
             Completion::Received { partition, batches, left_out, from, next } => {
                 // `left_out` has the base offsets of the batches that the application does not get.
                 let delivered = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
-                let records: i64 = delivered.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
+                let records =
+                    delivered.flat_map(|batch| batch.kept_records()).filter(|(offset, _)| offset >= from).count();
                 *self.truth.received.entry(client).or_default() += records as u64;
                 let restarted = self.truth.restarted.remove(&(client, *partition));
                 let reads = self.truth.reads.entry((client, *partition)).or_default();
@@ -667,12 +668,20 @@ fn classify_election(
 
 /// Appends the offsets that a consumer received, merging adjacent ranges of one epoch.
 fn note_read(reads: &mut Vec<Read>, batches: &[Arc<RecordBatch>], from: Offset, next: Offset) {
+    let mut add = |read: Read| match reads.last_mut() {
+        Some(last) if (last.next, last.epoch, last.is_gap) == (read.from, read.epoch, read.is_gap) => {
+            last.next = read.next
+        }
+        _ => reads.push(read),
+    };
     for batch in batches {
-        let read =
-            Read { from: batch.base_offset.max(from), next: batch.next_offset().min(next), epoch: batch.leader_epoch };
-        match reads.last_mut() {
-            Some(last) if last.next == read.from && last.epoch == read.epoch => last.next = read.next,
-            _ => reads.push(read),
+        let (from, next, epoch) = (batch.base_offset.max(from), batch.next_offset().min(next), batch.leader_epoch);
+        if batch.cleaned.is_none() {
+            add(Read { from, next, epoch, is_gap: false });
+            continue;
+        }
+        for offset in (from.0..next.0).map(Offset) {
+            add(Read { from: offset, next: offset + 1, epoch, is_gap: batch.cleaning_at(offset).is_some() });
         }
     }
 }

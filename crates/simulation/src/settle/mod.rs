@@ -17,6 +17,7 @@ use replication::message::admin::NamedPartition;
 use replication::node::Node;
 use replication::quorum::image::MetadataImage;
 
+use crate::cluster::Slot;
 use crate::network::Link;
 use crate::queries::{Role, image_of};
 use crate::world::World;
@@ -53,6 +54,8 @@ pub enum NotSettled {
     SessionRuns(BrokerId),
     /// A broker is recovering its logs after an unclean stop.
     Recovering(BrokerId),
+    /// A broker has yet to notice a broken disk, or to tell the controller where a replica is.
+    Directories(BrokerId),
     /// A broker is up but still fenced.
     NotUnfenced(BrokerId),
     MetadataBehind {
@@ -97,12 +100,13 @@ impl NotSettled {
                 self,
                 SessionRuns(_)
                     | NotUnfenced(_)
+                    | Directories(_)
                     | MetadataBehind { .. }
                     | LeaderNotActing(_)
                     | ProposalPending(_)
                     | NotInIsr { .. }
                     | HighWatermarkBehind { .. }
-                    | TimerRuns(_, Timer::MetadataFetchRetry | Timer::AlterPartitionRetry)
+                    | TimerRuns(_, Timer::MetadataFetchRetry | Timer::AlterPartitionRetry | Timer::DirectoryMove)
             )
     }
 }
@@ -214,6 +218,9 @@ fn means_pending_work(timer: Timer) -> bool {
             | Timer::MetadataRefresh
             | Timer::ProducerIdRetry
             | Timer::AdminRetry(_)
+            | Timer::LogDirFailure
+            | Timer::LogDirFailureTimeout
+            | Timer::DirectoryMove
             | Timer::MetadataFetchRetry
     )
 }
@@ -237,6 +244,9 @@ fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
                 } else if !unfenced {
                     pending.push(NotSettled::NotUnfenced(broker));
                 }
+                if has_directory_work(slot) {
+                    pending.push(NotSettled::Directories(broker));
+                }
                 let applied = image_of(node).map_or(0, |image| image.end_offset);
                 if applied < world.cluster.metadata_changed_at() {
                     let end = image.end_offset;
@@ -245,6 +255,15 @@ fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
             }
         }
     }
+}
+
+fn has_directory_work(slot: &Slot) -> bool {
+    let (Some(Node::Broker(broker)), disk) = (slot.node(), &slot.disk) else { return false };
+    let mut unnoticed = disk.dirs.all.iter().filter(|dir| dir.is_broken && !broker.dirs.offline.contains_key(&dir.id));
+    unnoticed.any(|dir| disk.is_in_use(dir, slot.config.broker()))
+        || disk.dirs.are_several()
+            && slot.timers.contains_key(&Timer::DirectoryAssignment)
+            && !broker.unreported_replicas(disk).is_empty()
 }
 
 fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<NotSettled>) {
@@ -272,10 +291,17 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
     for broker in registration.replicas.iter().copied().filter(|broker| *broker != leader_id) {
         let slot = world.cluster.slots.get(&NodeId::Broker(broker));
         let is_up_and_unpaused = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
-        if !is_up_and_unpaused || world.cluster.is_held_back(broker, partition) {
+        if !is_up_and_unpaused
+            || world.cluster.is_held_back(broker, partition)
+            || world.cluster.offline_directory(broker, partition).is_some()
+        {
             continue;
         }
         let replica = world.cluster.replica(broker, partition);
+        let has_failed = || world.cluster.broker(broker).is_some_and(|it| it.failed_partitions.contains(&partition));
+        if replica.is_none() && has_failed() {
+            continue;
+        }
         let caught_up = replica.is_some_and(|replica| {
             replica.role == Role::Follower
                 && replica.log_end_offset == leader.log_end_offset

@@ -52,6 +52,8 @@ fn holds(board: &Board, condition: When, name: &str) -> bool {
         When::Paused => state() == Some(ProcessState::Paused),
         When::NotPaused => state() != Some(ProcessState::Paused),
         When::HasDisk => quorum.is_some() || is_broker(board, name),
+        When::SeveralDisks => board.log_dirs(name).len() > 1,
+        When::BrokenDisk => board.log_dirs(name).iter().any(|dir| dir.is_broken),
         When::ReadyForTransaction => transaction() == Some("ready"),
         When::InTransaction => transaction() == Some("in-transaction"),
         When::CanAbort => matches!(transaction(), Some("in-transaction" | "abortable-error")),

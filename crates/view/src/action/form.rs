@@ -154,6 +154,11 @@ fn prefill(context: Context<'_>, spec: &Spec, subject: &str, prefill: Prefill) -
             let count = context.partition_names().iter().filter(|name| topic_of(name) == subject).count();
             return Some(((count + 1).to_string(), strings([count + 1, count + 2, 2 * count + 2])));
         }
+        Prefill::LogDirectory => {
+            let dirs = board.log_dirs(subject);
+            let likeliest = dirs.iter().find(|dir| dir.is_broken).or(dirs.last())?;
+            return Some((likeliest.path.clone(), dirs.iter().map(|dir| dir.path.clone()).collect()));
+        }
         Prefill::UnusedTopicName => unused_name("topic", &context.topic_names()),
         Prefill::UnusedClientName => context.unused_client_name(spec.name),
         Prefill::FirstBroker => board.brokers.first()?.node.clone(),

@@ -348,8 +348,8 @@ impl PartCollector<'_> {
 
 /// Counts a batch's records, and keeps those that are among the first of the part.
 fn add_records(part: &mut MessagePartView, batch: &RecordBatch) {
-    part.records += batch.records.len() as u32;
-    for record in batch.records.iter().take(MAX_NAMED_RECORDS - part.first_records.len()) {
+    part.records += batch.kept_count() as u32;
+    for (_, record) in batch.kept_records().take(MAX_NAMED_RECORDS - part.first_records.len()) {
         part.first_records.push(record.clone());
     }
 }
@@ -476,7 +476,7 @@ impl Fields<'_> {
                 self.add("timeoutMs", produce.timeout.0);
                 for (partition, batch) in &produce.batches {
                     self.partition(*partition);
-                    self.add("records", batch.records.len());
+                    self.add("records", batch.kept_count());
                     self.add("sizeInBytes", batch.size_in_bytes());
                     if let Some(producer) = batch.producer {
                         self.producer_and_epoch(Some(producer));

@@ -73,6 +73,8 @@ pub enum MetadataChange {
     Voters,
     Registered,
     Unregistered,
+    /// One of a broker's log directories has failed.
+    Disks,
     Fenced,
     Unfenced,
     Stopping,

@@ -11,6 +11,7 @@ mod group;
 mod landmark;
 mod rack;
 mod raft;
+mod storage;
 mod txn;
 
 use replication::base::config::{Isolation, ProcessConfig};
@@ -40,6 +41,7 @@ use simulation::network::{Condition, Path};
 pub use self::capacity::{add_capacity, disk, has_halted};
 pub use self::closed::remove_closed_clients;
 pub use self::rack::{add_racks, add_splits};
+pub use self::storage::log_dirs;
 use crate::board::health;
 use crate::board::message::messages;
 use crate::board::viewport::{Viewport, VisiblePartition, VisiblePartitions};
@@ -170,6 +172,7 @@ impl BoardReader<'_> {
             disk: None,
             ended: None,
             halted: None,
+            dirs: None,
             recovery: None,
             throttle: None,
         }
@@ -293,6 +296,7 @@ impl BoardReader<'_> {
             ignored_by_leader: None,
             diverging_epoch: None,
             cut: None,
+            storage: None,
             log_bytes: None,
             backlog: None,
             records: self.newest_records(log, hosted, diverges_at, records),
@@ -400,6 +404,7 @@ impl BoardReader<'_> {
             name: None,
             mark: None,
             size: record.payload.value_size(),
+            cleaned: batch.cleaning_at(Offset(offset)).map(|why| why.name()),
             id: record.id,
             nature: (batch.is_transactional || batch.control.is_some()).then(|| txn::nature(log, batch)).flatten(),
             gist: batch.coordinator.as_deref().map(|content| match content {

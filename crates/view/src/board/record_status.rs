@@ -275,7 +275,7 @@ impl<'a> StatusReader<'a> {
     fn read(&self, consumer: ClientId, partition: TopicPartition, name: &str, lost: &[LostRecord]) -> Vec<ReadView> {
         let Some(runs) = self.world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
         let (mut delivered, mut searched) = (Vec::new(), 0);
-        'runs: for run in runs.iter().rev() {
+        'runs: for run in runs.iter().rev().filter(|run| !run.is_gap) {
             for offset in (run.from.0..run.next.0).rev().map(Offset) {
                 if searched == SEARCHED_READS {
                     break 'runs;
@@ -318,7 +318,7 @@ impl<'a> StatusReader<'a> {
         for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| delivered.iter().all(|it| it.0 != lost.0)) {
             // If the consumer read this offset in the lost record's epoch, it got that record. If it did so only in
             // another epoch, it missed it.
-            let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
+            let mut covering = runs.iter().filter(|run| run.has(offset));
             let mark = match covering.clone().any(|run| run.epoch == epoch) {
                 true => RecordMark::Lost,
                 false if covering.next().is_some() => RecordMark::Missed,

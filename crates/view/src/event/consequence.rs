@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use replication::base::cause::WriteError;
 use replication::base::cause::{Departure, Halt};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::group_event::RebalanceCause;
@@ -54,6 +55,12 @@ pub enum Kind {
     Halted,
     /// A controller leads the quorum without metadata that was committed.
     MetadataLost,
+    DirectoryFailed,
+    DirectoryUnreported,
+    TombstoneMissed,
+    MarkerMissed,
+    AutoCreated,
+    AutoCreationRefused,
     Leaderless,
     Elected,
     ControllerElected,
@@ -83,6 +90,8 @@ pub enum Kind {
     /// `retention.bytes` or `retention.ms` deleted segments.
     RetentionDeleted,
     Created,
+    DirectoryChanged,
+    Compacted,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -103,6 +112,11 @@ pub enum Reason {
     /// Its leader has found it caught up.
     CaughtUp,
     Halt(Halt),
+    FailedDirectory,
+    /// The path of a directory that has failed, and why it has.
+    Write(Arc<str>, WriteError),
+    /// The key, topic or path that the change is about.
+    About(Arc<str>),
     /// The application had not called `poll()` for `max.poll.interval.ms`.
     NotPolling,
     /// Why a coordinator removed a member.
@@ -298,7 +312,8 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
         match moment.kind {
             Transaction => transactions.insert(moment.position),
             Rebalance => rebalances.insert(moment.position),
-            Retention | FollowerRestarted => deletions.insert(moment.position),
+            DirectoryFailed | MissedInGap | TopicAutoCreated | AutoCreationRefused => elections.insert(moment.position),
+            Retention | FollowerRestarted | Compaction | DirectoryChanged => deletions.insert(moment.position),
             ControllerActivated | MetadataTruncated | ElrChanged | DiskFull | RaftHalted | LogRecovery => {
                 elections.insert(moment.position)
             }
@@ -393,6 +408,33 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
             }
             Change::DiskFull { broker: id, .. } | Change::StartFailed { broker: id } => {
                 add(Kind::Halted, None, broker(id), None, Reason::Halt(Halt::DiskFull))
+            }
+            Change::DirectoryFailed { broker: id, why, halts: true, .. } => {
+                add(Kind::Halted, None, broker(id), None, Reason::Halt(why.halt()))
+            }
+            Change::DirectoryFailed { broker: id, path, why, .. } => {
+                add(Kind::DirectoryFailed, None, broker(id), None, Reason::Write(path.clone(), *why))
+            }
+            Change::DirectoryUnreported { broker: id } => {
+                add(Kind::DirectoryUnreported, None, broker(id), None, Reason::None)
+            }
+            Change::DirectoryChanged { broker: id, partition, path } => {
+                add(Kind::DirectoryChanged, Some(partition), broker(id), None, Reason::About(path.clone()))
+            }
+            Change::Compacted { broker: id, partition, .. } => {
+                add(Kind::Compacted, Some(partition), broker(id), None, Reason::None)
+            }
+            Change::TombstoneMissed { broker: id, partition, key, .. } => {
+                add(Kind::TombstoneMissed, Some(partition), broker(id), None, Reason::About(key.clone()))
+            }
+            Change::MarkerMissed { broker: id, partition, .. } => {
+                add(Kind::MarkerMissed, Some(partition), broker(id), None, Reason::None)
+            }
+            Change::AutoCreationRefused { client, error: code, .. } => {
+                add(Kind::AutoCreationRefused, None, Some(*client), None, error(code.name()))
+            }
+            Change::TopicAutoCreated { topic, client, .. } => {
+                add(Kind::AutoCreated, None, Some(*client), None, Reason::About(topic.clone()))
             }
             Change::RaftHalted { node, why } => add(Kind::Halted, None, Some(*node), None, Reason::Halt(*why)),
             Change::RecoveryBegan { broker: id, .. } => add(Kind::RecoveryBegan, None, broker(id), None, Reason::None),
@@ -554,6 +596,7 @@ impl<'a> StepSummary<'a> {
             Some(Departure::Restarted) => Reason::Restarted,
             Some(Departure::Unregistered) => Reason::Unregistered,
             Some(Departure::Moved) => Reason::Moved,
+            Some(Departure::FailedDirectory) => Reason::FailedDirectory,
             Some(Departure::LostDirectory) => Reason::LostDirectory,
             Some(Departure::UncleanElection) => Reason::Unclean,
             Some(Departure::PreferredElection) => Reason::Preferred,

@@ -85,6 +85,7 @@ fn mentions_between<'a>(
 ) -> Option<Vec<Mention>> {
     sample_mentions(to.0 - from.0, &|index| {
         let offset = Offset(from.0 + index);
-        record_in(batch_at(offset)?, offset).map(|record| (record.id, record.key()))
+        record_in(batch_at(offset).filter(|batch| batch.cleaning_at(offset).is_none())?, offset)
+            .map(|record| (record.id, record.key()))
     })
 }

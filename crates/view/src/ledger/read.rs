@@ -151,6 +151,7 @@ impl<'a> LedgerReader<'a> {
         let text = text.cloned().unwrap_or_default();
         let index_in_batch = world.truth.index_in_batch(id);
         let partition = batch.and_then(|batch| batch.partition);
+        let cleaning = batch.and_then(|batch| self.facts.cleaning(batch, index_in_batch));
         let owned = |text: &Option<Arc<str>>| text.as_deref().map(String::from);
         LedgerRow {
             producer: name::node(self.cluster, NodeId::Client(id.producer)),
@@ -178,7 +179,9 @@ impl<'a> LedgerReader<'a> {
             committed_at: batch.and_then(|batch| batch.committed).map(|(at, _)| self.clock.time(at)),
             // A record that retention has deleted stays committed, so also check that the leader still has it.
             readable: self.is_readable(entry.fate)
+                && cleaning.is_none()
                 && batch.is_some_and(|batch| self.facts.appends_at_leader(batch).next().is_some()),
+            cleaned: cleaning.map(|why| why.name()),
             has_expired: batch.is_some_and(|batch| self.facts.has_expired(batch)),
             read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, index_in_batch)),
             removed: match (batch, partition) {
@@ -235,7 +238,11 @@ impl<'a> LedgerReader<'a> {
     /// One entry for each broker that is assigned the partition or still has the record.
     fn copies(&self, batch: &'a BatchTruth, partition: TopicPartition, index_in_batch: i64) -> Vec<LedgerCopy> {
         let leader = self.facts.acting_leader(partition).map(|(leader, _)| leader);
-        let holders: Vec<_> = self.facts.holders(batch).collect();
+        let mut holders: Vec<_> = self.facts.holders(batch).collect();
+        holders.retain(|(_, log, place)| {
+            log.batch_at(place.base_offset)
+                .is_some_and(|stored| stored.cleaning_at(place.base_offset + index_in_batch).is_none())
+        });
         let registration = self.facts.registration(partition);
         let assigned = registration.map_or(&[][..], |registration| &registration.replicas);
         let mut brokers: Set<_> = assigned.iter().copied().collect();

@@ -128,7 +128,7 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         name: setting.name,
         kind: match setting.kind {
             Kind::Millis { .. } | Kind::Int { .. } => ConfigKind::Number,
-            Kind::Text | Kind::Replicas => ConfigKind::Text,
+            Kind::Text | Kind::Replicas | Kind::Ratio => ConfigKind::Text,
             _ => ConfigKind::Choice,
         },
         unit: unit(setting),

@@ -71,7 +71,7 @@ fn named_processes(command: &Command) -> Vec<NodeName> {
             return all.clone();
         }
         Isolate(all) | Roll { brokers: all, .. } | SlowDisk { brokers: all, .. } => return all.clone(),
-        Bandwidth { brokers, .. } | Capacity { brokers, .. } => {
+        Bandwidth { brokers, .. } | Capacity { brokers, .. } | Directory { brokers, .. } => {
             return brokers.iter().map(|id| NodeName::Broker(id.0)).collect();
         }
         Split(sides) => return sides.concat(),

@@ -76,6 +76,21 @@ facts! {
             say "why-not-moving";
             with brokers = throttled;
         }
+        /// One of a broker's several log directories.
+        DirectoryUse { broker: i32, path: String, bytes: u64, replicas: u32 } => {
+            say "why-directory-use";
+            with used = Bytes(*bytes);
+        }
+        /// A running broker has taken a directory offline. `why` is `full` or `broken`.
+        DirectoryOffline { broker: i32, path: String, why: String } => { say "why-directory-offline"; }
+        /// The rule by which a broker with several directories places a new log.
+        PlacesByCount { broker: i32 } => { say "why-places-by-count"; }
+        /// Compaction has removed a record from the leader's log. `newer` is the offset of its successor.
+        Cleaned { broker: i32, partition: String, offset: i64, why: String, newer: Option<i64> } => { say "why-cleaned"; }
+        /// A log has this value of a deleted key, because it never got the tombstone.
+        Undeleted { broker: i32, key: String, offset: i64, tombstone: i64 } => { say "why-undeleted"; }
+        /// The cleaner has not been over a record yet. `why` is what keeps it from doing so, or `due`.
+        NotCleaned { broker: i32, offset: i64, why: String } => { say "why-not-cleaned"; }
         DiskUse { broker: i32, disk: DiskView } => {
             say "why-disk-use";
             with used = Bytes(disk.used),
@@ -87,6 +102,7 @@ facts! {
         LogKept { broker: i32, partition: String, bytes: u64, kept: Kept, limit: u64, segment: u64, every: i64 } => {
             say "why-log-size";
             match kept {
+                Kept::ByPolicy => "why-kept-by-policy",
                 Kept::WithoutLimit => "why-kept-without-limit",
                 Kept::BelowLimit => "why-kept-below-limit",
                 Kept::InWholeSegments => "why-kept-in-whole-segments",

@@ -494,7 +494,8 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
             continue;
         };
         let mine = |record: &&view::board::RecordView| (&record.producer, record.n) == (&row.producer, row.n);
-        let offsets: Vec<i64> = replica.records.iter().filter(mine).map(|record| record.offset).collect();
+        let offsets: Vec<i64> =
+            replica.records.iter().filter(mine).filter(|it| it.cleaned.is_none()).map(|record| record.offset).collect();
         let at = format!("{story} at {}: {row:?}", board.position);
         match copy.offset {
             Some(offset) => assert!(offsets.contains(&offset) && copy.flushed == (offset < replica.flushed), "{at}"),
@@ -505,6 +506,8 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
             && row.fate != Fate::Lost
         {
             assert!(row.has_expired && row.fate == Fate::Committed && !row.readable && offsets.is_empty(), "{at}");
+        } else if copy.leads && row.cleaned.is_some() {
+            assert!(row.fate == Fate::Committed && !row.readable && offsets.is_empty(), "{at}");
         } else if copy.leads {
             let in_log = matches!(row.fate, Fate::Committed | Fate::Uncommitted);
             assert_eq!(in_log, !offsets.is_empty(), "{at}");
@@ -551,4 +554,13 @@ fn a_record_is_not_lost_while_its_partition_moves() {
                  step b3>c1:metadata\nrun until t-0 leader=3\nrun 1s\nexpect b3.t-0 role=follower log=a\n";
     let ledger = at_end(&mut SessionView::open(story).unwrap());
     assert_eq!(of_key(&ledger, "a").fate, Fate::Undecided);
+}
+
+/// Kafka keeps offsets 1, 3 and 4 (the story's recording).
+#[test]
+fn a_compacted_record_is_replaced_and_not_lost() {
+    let mut rows = at_end(&mut shipped("a_compacted_log_skips_offsets")).rows;
+    rows.sort_by_key(|row| row.n);
+    let fates = Vec::from_iter(rows.iter().map(|row| (row.fate, row.cleaned)));
+    assert_eq!(fates, [Some("replaced"), None, Some("replaced"), None, None].map(|it| (Fate::Committed, it)));
 }

@@ -138,3 +138,10 @@ fn a_raw_clients_failure_is_outdated_once_a_later_record_is_written() {
     assert!(is_outdated(&[refused, written]));
     assert!(!is_outdated(&[refused, written, refused]));
 }
+
+/// Kafka's consumer gets offsets 1, 3 and 4 (the story's recording).
+#[test]
+fn a_consumer_has_not_read_what_compaction_had_removed() {
+    let story = scenario::catalog::find("a_compacted_log_skips_offsets").unwrap().text;
+    assert_eq!(at_consumer(&at_end(&story.replace("prices", "orders")).1), ["jam", "tea", "jam"]);
+}

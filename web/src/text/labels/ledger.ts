@@ -47,4 +47,5 @@ export const ledgerLabels = labelFile('ledger', ({ functions, selects, text }) =
   aborted: "stored, aborted",
   inOpenTransaction: ($: { fate: Value }) => (text`${$.fate}, transaction open`),
   duplicated: ($: { fate: Value }) => (text`${$.fate}, twice`),
+  cleaned: ($: { why: Value }) => ((selects($.why, 'replaced') ? "replaced by a newer record" : "removed by compaction")),
 }));

@@ -2,7 +2,7 @@
 
 import { labelFile, type Value } from '../label_file';
 
-export const resourceLabels = labelFile('resource', ({ functions, text }) => ({
+export const resourceLabels = labelFile('resource', ({ functions, selects, text }) => ({
   rackState: {
     up: "",
     'partly-down': "partly down",
@@ -39,4 +39,15 @@ export const resourceLabels = labelFile('resource', ({ functions, text }) => ({
   written: ($: { rate: Value }) => (text`written ${$.rate}/s`),
   copied: ($: { rate: Value }) => (text`copied ${$.rate}/s`),
   copiedInBursts: ($: { rate: Value }) => ([text`copied in bursts, up to ${$.rate}/s on average`, text`copied ≤ ${$.rate}/s`] as [string, string]),
+  directory: ($: { path: Value; count: Value }) => (text`${$.path}: ${(selects($.count, 'one') ? "1 replica" : text`${$.count} replicas`)}`),
+  directoryUse: ($: { path: Value; used: Value; capacity: Value }) => (text`${$.path}: ${$.used} of ${$.capacity}`),
+  directoryBroken: ($: { path: Value }) => (text`${$.path}: broken`),
+  directoryOffline: ($: { why: Value; path: Value }) => ((selects($.why, 'full') ? text`${$.path}: full, offline` : selects($.why, 'broken') ? text`${$.path}: broken, offline` : text`${$.path}: offline`)),
+  moreDirectories: ($: { count: Value }) => (text`+${$.count} more disks`),
+  inDirectory: ($: { path: Value }) => (text`in ${$.path}`),
+  movingTo: ($: { path: Value }) => (text`moving to ${$.path}`),
+  replicaOffline: ($: { path: Value }) => (text`${$.path} has failed`),
+  cleanedCell: "gone",
+  tombstoneCell: "null",
+  undeleted: "deleted, but still here",
 }));

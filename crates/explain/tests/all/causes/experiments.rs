@@ -11,6 +11,7 @@ use replication::base::why::Why;
 use replication::message::Request;
 use replication::message::application::Command;
 use replication::quorum::image::MetadataImage;
+use simulation::act::DirectoryAct;
 use simulation::act::Operation;
 use simulation::cluster::ScheduledTimer;
 use simulation::event::StepKind;
@@ -299,6 +300,9 @@ fn loss(original: &mut Original, said: &Said<'_>) -> Option<bool> {
         }
         ("loss-unflushed" | "loss-disk-lost", Operation::PowerLoss(broker) | Operation::LoseDisk(broker))
         | ("loss-metadata-lost", Operation::LoseDisk(broker)) => Some(Operation::Crash(NodeId::Broker(*broker))),
+        ("loss-unflushed" | "loss-disk-lost", Operation::Directory { broker, act: DirectoryAct::Replace, .. }) => {
+            Some(Operation::Crash(NodeId::Broker(*broker)))
+        }
         ("loss-disk-lost" | "loss-metadata-lost", Operation::ControllerDisk { id, fault: DiskFault::Lost }) => {
             Some(Operation::Crash(NodeId::Controller(*id)))
         }

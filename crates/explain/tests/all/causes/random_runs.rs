@@ -71,6 +71,7 @@ fn run_of(dice: &mut Dice) -> (SessionView, Position) {
         transactions: variant == 3,
         groups: variant == 4,
         capacity: variant == 5,
+        storage: variant == 7,
         versions: true,
     };
     let mut view = SessionView::open(&fuzzer::faults(dice.seed, &options)).unwrap();

@@ -158,6 +158,7 @@ impl Form<'_> {
             (_, "other") => words(&["b2,b3", "b3,careful"]),
             (_, "partition" | "plan") => user_partitions.map(|it| it.name.clone()).collect(),
             (_, "replicas") => words(&["2,3", "3,1,2", "2,3,4", "1"]),
+            (_, "dir") => words(&["/tmp/kafka-logs"]),
             (_, "group") => words(&["billing"]),
             (_, "name") if self.command == "topic" => words(&["payments"]),
             (_, "name") => vec![format!("extra-{}", self.dice.index_below(100))],

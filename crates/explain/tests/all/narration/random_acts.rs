@@ -225,6 +225,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
 fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
     let (dice, variant) = (&mut Dice::new(seed), seed / SEEDS_PER_FUZZER_STORY % 6);
     let options = FuzzOptions {
+        storage: false,
         length: FUZZER_STORY_MICROS,
         without: Vec::new(),
         controllers: (variant == 2).then_some(3),

@@ -220,7 +220,7 @@ fn without_a_limit_there_is_no_retention_timer() {
 #[test]
 fn a_leader_halts_at_the_append_that_does_not_fit() {
     let mut harness = leader(&[1], &[]);
-    harness.disk.capacity = Some(2 * BATCH_BYTES);
+    harness.disk.dirs.all[0].capacity = Some(2 * BATCH_BYTES);
     write(&mut harness, 2);
     let (_, refused) = harness.produce_batch(0, sized(2_000_000, harness.at), Acks::Leader);
     assert_eq!(refused.map(|answer| answer.error), Some(ErrorCode::MessageTooLarge));
@@ -233,7 +233,7 @@ fn a_leader_halts_at_the_append_that_does_not_fit() {
 #[test]
 fn a_follower_keeps_the_batches_that_fit_and_halts() {
     let mut harness = follower_of_2();
-    harness.disk.capacity = Some(2 * BATCH_BYTES - 1);
+    harness.disk.dirs.all[0].capacity = Some(2 * BATCH_BYTES - 1);
     copy(&mut harness, 2, 0);
     assert_eq!((harness.log_end_offset(), harness.effects.last()), (1, Some(&Effect::Halt)));
     assert_eq!(harness.asked_of(2).map(|asked| asked.offset), Some(0));

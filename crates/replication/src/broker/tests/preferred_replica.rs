@@ -12,7 +12,7 @@ use crate::message::fetch::Reader;
 
 fn in_rack(broker: i32, rack: &str) -> MetadataRecord {
     MetadataRecord::RegisterBroker {
-        directory: Default::default(),
+        directories: vec![Default::default()],
         broker: BrokerId(broker),
         incarnation: IncarnationId(1),
         broker_epoch: BrokerEpoch(100 + i64::from(broker)),

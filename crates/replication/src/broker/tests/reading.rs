@@ -214,7 +214,8 @@ fn metadata_shows_no_leader_that_is_fenced() {
     })]);
     // Topic "t" is the harness's topic; "u" does not exist.
     let names = ["t", "u"].map(Into::into).to_vec();
-    let (_, answer) = harness.request(Request::Metadata(MetadataRequest { topics: Some(names) }));
+    let (_, answer) =
+        harness.request(Request::Metadata(MetadataRequest { topics: Some(names), allow_auto_topic_creation: false }));
     let Some(Response::Metadata(answer)) = answer else { panic!("no answer") };
     assert_eq!(answer.brokers.iter().map(|b| b.0).collect::<Vec<_>>(), [1, 3, 4]);
     let partition = &answer.topics[0].partitions[0];

@@ -323,7 +323,7 @@ fn left_out(fetched: &FetchedPartition) -> Vec<Offset> {
         }
         match batch.control {
             Some(marker) => {
-                if marker.result == TransactionResult::Abort {
+                if marker.result == TransactionResult::Abort && !batch.is_void() {
                     aborted_producers.remove(&producer.id);
                 }
                 left_out.push(batch.base_offset);

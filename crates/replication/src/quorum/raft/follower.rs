@@ -69,7 +69,7 @@ impl RaftClient {
         };
         let request = RaftFetchRequest {
             epoch: stored.election.epoch,
-            directory: context.disk.directory,
+            directory: context.disk.directory(),
             log_end: stored.log.end(),
             high_watermark: self.high_watermark,
         };

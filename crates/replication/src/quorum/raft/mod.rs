@@ -127,7 +127,7 @@ impl<'a> RaftContext<'a> {
     }
 
     fn is_me(&self, voter: &Voter) -> bool {
-        voter.is(self.node, self.disk.directory)
+        voter.is(self.node, self.disk.directory())
     }
 
     fn is_voter(&self) -> bool {
@@ -143,7 +143,7 @@ impl<'a> RaftContext<'a> {
     }
 
     fn me(&self) -> Voter {
-        Voter { id: self.node.controller().expect("only controllers stand"), directory: Some(self.disk.directory) }
+        Voter { id: self.node.controller().expect("only controllers stand"), directory: Some(self.disk.directory()) }
     }
 
     fn status(&self, error: ErrorCode) -> RaftStatus {

@@ -22,6 +22,7 @@ pub const PARTITION_ARG: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "argument-max");
 /// The form field for `by=`, the latency that a fault adds.
 pub const DELAY_FIELD: FormField = field("by", "200ms", &["0ms", "20ms", "200ms", "2s"]);
+pub const RECORD_TOMBSTONE: Arg = optional("tombstone", Kind::Bool, "argument-produce-tombstone");
 pub const RECORD_COUNT: Arg = optional("count", count(1, limits::RECORDS_AT_ONCE), "argument-produce-count");
 pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "argument-produce-first");
 
@@ -115,9 +116,18 @@ pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
 /// Reads the key, value, headers and count of the records that a line sends.
 pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     let (key, size) = (args.text("key"), args.amount("size").flatten());
+    let is_tombstone = args.bool("tombstone") == Some(true);
+    if is_tombstone && (key.is_none() || size.is_some() || args.has("value")) {
+        let expected = "a tombstone has a key, and neither value= nor size=";
+        return Err(StoryError::new(Code::ConfigConflict, args.at, "tombstone=true", expected));
+    }
     let records = Records {
         // The value defaults to the key. With `size=` alone, it is an empty text that counts as that many bytes.
-        value: args.text("value").or_else(|| key.clone()).or_else(|| size.map(|_| String::new())),
+        value: args
+            .text("value")
+            .or_else(|| key.clone())
+            .or_else(|| size.map(|_| String::new()))
+            .filter(|_| !is_tombstone),
         size,
         key,
         headers: args.headers("headers").unwrap_or_default(),
@@ -125,7 +135,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
         first: args.number("first").unwrap_or(0),
         digits: args.number("digits").unwrap_or(1) as u8,
     };
-    if records.value.is_none() {
+    if records.value.is_none() && !is_tombstone {
         let expected = "expected a key or a value, such as k1 or value=v1";
         return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
     }
@@ -193,6 +203,8 @@ fn describe_setting_kind(kind: SettingKind) -> String {
         SettingKind::MigrationPolicy => "expected bidirectional, upgrade, downgrade or disabled".into(),
         SettingKind::Replicas => "expected pairs of partition and broker such as 0:1,0:2, or *".into(),
         SettingKind::Word(words) => format!("expected one of {}", choices(words)),
+        SettingKind::CleanupPolicy => "expected delete, compact or compact,delete".into(),
+        SettingKind::Ratio => "expected a number from 0 to 1, such as 0.5".into(),
         SettingKind::Text => "expected a text".into(),
     }
 }

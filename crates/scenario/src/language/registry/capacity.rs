@@ -1,7 +1,9 @@
 //! The story commands that limit the bandwidth and the disk space of brokers.
 
 use replication::base::id::BrokerId;
+use simulation::act::DirectoryAct;
 
+use super::directories::on_directory;
 use crate::language::amount::Amount;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::limits;
@@ -11,7 +13,7 @@ use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[BANDWIDTH, CAPACITY];
 
-const BROKERS: Arg = repeated("broker", Kind::Broker, "");
+pub(super) const BROKERS: Arg = repeated("broker", Kind::Broker, "");
 const BYTES_OR_OFF: Amount = Amount { least: 1, most: limits::BYTES, is_rate: false, may_be_off: true };
 
 const BANDWIDTH: Spec = Spec {
@@ -46,16 +48,22 @@ const CAPACITY: Spec = Spec {
     name: "capacity",
     group: Group::Processes,
     positional: &[BROKERS, required("size", Kind::Amount(BYTES_OR_OFF), "argument-capacity-size")],
-    named: &[],
+    named: &[optional("dir", Kind::Text, "argument-capacity-dir")],
     extra: Extra::Nothing,
     example: "capacity b1 100MB",
     menu: Menu::of(&[MenuTarget::Broker, MenuTarget::Rack])
         .form(&[field("size", "100MB", &["10MB", "100MB", "1GB", "off"])])
         .rare(),
     lab: Lab::Runs,
-    build: |args| Ok(Command::Capacity { brokers: brokers(args), bytes: unwrap_required(args.amount("size")) }),
+    build: |args| {
+        let bytes = unwrap_required(args.amount("size"));
+        match args.has("dir") {
+            true => on_directory(args, DirectoryAct::Resize(bytes)),
+            false => Ok(Command::Capacity { brokers: brokers(args), bytes }),
+        }
+    },
 };
 
-fn brokers(args: &mut Args<'_>) -> Vec<BrokerId> {
+pub(super) fn brokers(args: &mut Args<'_>) -> Vec<BrokerId> {
     std::iter::from_fn(|| args.broker("broker")).collect()
 }

@@ -9,7 +9,8 @@ use replication::base::coordinator::CoordinatorType;
 use replication::message::application::StartPosition;
 
 use super::arguments::{
-    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, apply_settings, conflict, records, resolve_producer,
+    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, RECORD_TOMBSTONE, apply_settings, conflict, records,
+    resolve_producer,
 };
 use super::groups::no_group_id;
 use crate::language::command::{ClientRef, Command, Group, Lab, Produce, Records};
@@ -118,6 +119,7 @@ const PRODUCE: Spec = Spec {
     named: &[
         optional("key", Kind::Text, ""),
         optional("value", Kind::Text, "argument-produce-value"),
+        RECORD_TOMBSTONE,
         optional("headers", Kind::Headers, ""),
         optional("partition", count(0, u16::MAX as i64), "argument-produce-partition"),
         optional("acks", Kind::Acks, "argument-produce-acks"),

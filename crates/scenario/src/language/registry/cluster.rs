@@ -77,6 +77,9 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
     version::settle_cluster(args, &mut controller, quorum.as_ref().is_some_and(|setup| setup.dynamic))?;
     args.declared.version = controller.version;
+    args.declared.lacks_directories = !version::has_directories(&controller);
+    version::settle_directories(args, &mut broker)?;
+    args.declared.creates_topics = broker.auto_create_topics == Some(true);
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     check_broker(&broker).map_err(|found| conflict(args, found))?;
     args.declared.racks.clear();

@@ -54,6 +54,7 @@ const GIVEN_PARTITION: Spec = Spec {
         optional("last-known-elr", Kind::Ids, "argument-given-partition-last-known-elr"),
         optional("adding", Kind::Ids, "argument-given-partition-adding"),
         optional("removing", Kind::Ids, "argument-given-partition-removing"),
+        optional("offline", Kind::Ids, "argument-given-partition-offline"),
     ],
     extra: Extra::Nothing,
     example: "given partition payments-0 leader=2 replicas=1,2,3 isr=2,3",
@@ -72,6 +73,12 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
     let isr = take_ids_among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
     let outside_isr: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
+    if args.has("offline")
+        && args.declared.cluster.as_ref().is_none_or(|cluster| cluster.broker.log_dir_paths().len() < 2)
+    {
+        let expected = "this needs several log directories, such as log.dirs=/data/1,/data/2 on the cluster line";
+        return Err(StoryError::new(Code::ConfigConflict, at, "offline=", expected));
+    }
     let partition = GivenPartition {
         number,
         leader: take_leader(args, &isr)?,
@@ -79,6 +86,7 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
         last_known_elr: take_ids_among(args, "last-known-elr", &replicas)?.unwrap_or_default(),
         adding: take_ids_among(args, "adding", &replicas)?.unwrap_or_default(),
         removing: take_ids_among(args, "removing", &replicas)?.unwrap_or_default(),
+        offline: take_ids_among(args, "offline", &replicas)?.unwrap_or_default(),
         replicas,
         isr,
     };

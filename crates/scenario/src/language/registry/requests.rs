@@ -25,7 +25,7 @@ pub static COMMANDS: &[Spec] = &[
 const DEFAULT_TIMEOUT_MS: i64 = 30_000;
 const LEADER_EPOCH: Arg = optional("epoch", count(0, i32::MAX as i64), "argument-request-epoch");
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
-const REQUEST_NAME: Arg = optional("as", Kind::Name, "argument-request-as");
+pub(super) const REQUEST_NAME: Arg = optional("as", Kind::Name, "argument-request-as");
 const ISOLATION: Arg = optional("isolation", Kind::Isolation, "argument-request-fetch-isolation");
 const TO_NODE: Arg = required("node", Kind::Broker, "argument-request-node");
 
@@ -37,6 +37,7 @@ const REQUEST_PRODUCE: Spec = Spec {
         optional("acks", Kind::Text, "argument-request-produce-acks"),
         optional("key", Kind::Text, ""),
         optional("value", Kind::Text, "argument-produce-value"),
+        super::arguments::RECORD_TOMBSTONE,
         RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
@@ -227,7 +228,7 @@ fn request_epoch_end(args: &mut Args<'_>) -> BuildResult {
 }
 
 /// The command that sends `request` to the line's broker and partition. Declares the name of its answer.
-fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
+pub(super) fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
     Ok(Command::Request {
         name: answer_name(args)?,
         to: unwrap_required(args.node("node")),

@@ -98,10 +98,16 @@ fn config_process(args: &mut Args<'_>) -> BuildResult {
     let process = unwrap_required(args.node("process"));
     version::check_settings(args, args.declared.version)?;
     // This only checks the settings, on a configuration that is thrown away.
+    let mut broker = BrokerConfig::default();
     apply_settings(args, &mut |name, text| match process {
         NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
-        _ => BrokerConfig::default().set(name, text),
+        _ => broker.set(name, text),
     })?;
+    args.declared.creates_topics |= broker.auto_create_topics == Some(true);
+    version::settle_directories(args, &mut broker)?;
+    if args.extra.is_empty() && !args.ignored.is_empty() {
+        return Ok(Command::Each(Vec::new()));
+    }
     Ok(Command::Configure { process, settings: given_settings(args)? })
 }
 

@@ -13,6 +13,7 @@ use replication::message::admin::{
 
 use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids};
 use crate::language::command::{Group, Lab};
+use crate::language::error::SourceLocation;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
 use crate::language::menu::{Menu, MenuTarget, Prefill, field, prefilled};
@@ -161,4 +162,23 @@ fn check_partition_limit(args: &Args<'_>, more: i32) -> Result<(), StoryError> {
 
 fn assigned_brokers(assignment: &[Vec<i32>]) -> Vec<Vec<BrokerId>> {
     assignment.iter().map(|ids| broker_ids(ids)).collect()
+}
+
+/// Declares the topic that a client's line names, if the brokers would create it. A later `topic` line may still take
+/// its name.
+pub fn expect_auto_created(args: &mut Args<'_>, kind: Kind, text: &str, at: SourceLocation) -> Result<(), StoryError> {
+    let name = match (args.command.name, kind) {
+        ("produce" | "subscribe", Kind::Topic) => text,
+        ("consume", Kind::Partition) => text.rsplit_once('-').map_or(text, |(topic, _)| topic),
+        _ => return Ok(()),
+    };
+    let Some(cluster) = args.declared.cluster.as_ref().filter(|_| args.declared.creates_topics) else { return Ok(()) };
+    let partitions = cluster.num_partitions;
+    if !args.declared.topics.contains_key(name) {
+        Kind::NewTopic.read(name, at, args.declared)?;
+        check_partition_limit(args, partitions)?;
+        args.declared.topics.insert(name.into(), partitions);
+        args.declared.deleted_topics.insert(name.into());
+    }
+    Ok(())
 }

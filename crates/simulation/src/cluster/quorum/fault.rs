@@ -13,6 +13,7 @@ use replication::log::raft::{Election, RaftDisk, RaftLog};
 use replication::message::Purpose;
 use replication::message::application::Command;
 
+use crate::act::DirectoryAct;
 use crate::act::Operation;
 use crate::cluster::{Cluster, End, Observer, StepContext};
 use crate::event::{Deferred, Event, Rejected};
@@ -48,7 +49,8 @@ impl Cluster {
         for (&node, slot) in &mut self.slots {
             if node.client().is_none() && slot.disk.raft.as_ref().is_none_or(|stored| stored.bootstrap != bootstrap) {
                 let disk = Arc::make_mut(&mut Arc::make_mut(slot).disk);
-                let stored = disk.raft.get_or_insert_with(|| Arc::new(setup.format(node, disk.directory)));
+                let directory = disk.directory();
+                let stored = disk.raft.get_or_insert_with(|| Arc::new(setup.format(node, directory)));
                 Arc::make_mut(stored).bootstrap = bootstrap.clone();
             }
         }
@@ -103,6 +105,17 @@ impl Cluster {
             Operation::PowerLoss(id) => on_disks(NodeId::Broker(id), DiskFault::PowerLoss),
             Operation::LoseDisk(id) => on_disks(NodeId::Broker(id), DiskFault::Lost),
             Operation::SlowDisk { broker, per_append } => on_disks(NodeId::Broker(broker), DiskFault::Slow(per_append)),
+            Operation::Directory { broker, ref path, act: DirectoryAct::Replace }
+                if self.log_dirs(broker).iter().any(|dir| dir.path == *path) =>
+            {
+                let on_controller = self.colocated_node(NodeId::Broker(broker)).and_then(|node| {
+                    match self.has_metadata_in(broker, path) {
+                        true => Some(Operation::on_disk(node, DiskFault::Lost)),
+                        false => self.node(node).map(|_| Operation::Crash(node)),
+                    }
+                });
+                on_controller.into_iter().chain([operation.clone()]).collect()
+            }
             Operation::ControllerDisk { id, fault } => on_disks(NodeId::Controller(id), fault),
             // The two roles of a combined node do not talk over the network.
             Operation::Cut(links)

@@ -80,7 +80,7 @@ impl Cluster {
     /// observer.
     pub fn has_its_disk(&self, voter: &Voter) -> bool {
         let node = NodeId::Controller(voter.id);
-        self.slot(node).is_some_and(|slot| voter.is(node, slot.disk.directory))
+        self.slot(node).is_some_and(|slot| voter.is(node, slot.disk.directory()))
     }
 
     /// Whether both processes are running and messages of this purpose pass in both directions.

@@ -1,11 +1,14 @@
 //! Adds rates, disk space, recovery and backlogs to a board, the snapshot of the cluster that the page draws.
 
+use replication::base::cause::Halt;
+use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, NodeId};
 use simulation::bandwidth::{Resource, TransferKind, TransferStatus};
-use simulation::cluster::{Cluster, End};
+use simulation::cluster::Cluster;
 use simulation::ground_truth::{GroundTruth, Outcome};
 use simulation::world::World;
 
+use super::storage;
 use crate::board::backlog::{self, Follower, Forecast};
 use crate::board::{BandwidthView, Board, DiskView, RecoveryView, ResourceView};
 use crate::process::process_end;
@@ -23,6 +26,7 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
         let broker = BrokerId(view.id);
         view.bandwidth = bandwidth(cluster, broker, &transfers);
         view.disk = disk(cluster, broker);
+        view.dirs = storage::log_dirs(cluster, broker);
         let node = NodeId::Broker(broker);
         view.ended = world.truth.last_end(node).filter(|_| cluster.node(node).is_none()).map(process_end);
         view.halted = has_halted(cluster, &world.truth, broker).then_some(true);
@@ -43,6 +47,10 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
     let Some(image) = cluster.metadata() else { return };
     for partition in &mut board.partitions {
         let Some(id) = cluster.partition_named(&partition.topic, partition.partition) else { continue };
+        let is_compacted = !is_internal_topic(&partition.topic) && image.topic_config(id.topic).cleanup_policy.compact;
+        for replica in &mut partition.replicas {
+            replica.storage = storage::of_replica(world, BrokerId(replica.broker), id, is_compacted);
+        }
         let mut configs = partition.replicas.iter().map(|it| image.topic_config_on(BrokerId(it.broker), id.topic));
         if !has_limits && !configs.any(|config| config.has_retention_limit() || config.has_segment_limit()) {
             continue;
@@ -71,14 +79,20 @@ fn latest_latency(world: &World, producer: &str, clock: Clock) -> Option<i64> {
 /// Whether a broker is down because its disk was full.
 pub fn has_halted(cluster: &Cluster, truth: &GroundTruth, broker: BrokerId) -> bool {
     let node = NodeId::Broker(broker);
-    cluster.node(node).is_none() && truth.last_end(node) == Some(End::Halted)
+    cluster.node(node).is_none() && truth.last_halt(node) == Some((node, Halt::DiskFull))
 }
 
-/// `None` if the disk's size is unlimited.
+/// The disk with the least free space. `None` if no disk's size is limited.
 pub fn disk(cluster: &Cluster, broker: BrokerId) -> Option<DiskView> {
     let disk = &cluster.slot(NodeId::Broker(broker))?.disk;
-    let capacity = disk.capacity?;
-    Some(DiskView { used: disk.used_bytes(), capacity, awaiting_deletion: disk.bytes_awaiting_deletion() })
+    let limited = disk.dirs.all.iter().filter_map(|dir| {
+        Some(DiskView {
+            capacity: dir.capacity?,
+            used: disk.used_bytes_in(dir),
+            awaiting_deletion: disk.bytes_awaiting_deletion(dir),
+        })
+    });
+    limited.min_by_key(|view| view.capacity.saturating_sub(view.used))
 }
 
 fn bandwidth(cluster: &Cluster, broker: BrokerId, transfers: &[TransferStatus]) -> Option<BandwidthView> {

@@ -98,6 +98,7 @@ fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange,
             (Voters, name::id_list(&Vec::from_iter(voters.iter().map(|voter| voter.id.0))))
         }
         MetadataRecord::RegisterBroker { broker, .. } => (Registered, node_name(broker)),
+        MetadataRecord::BrokerDirectories { broker, .. } => (Disks, node_name(broker)),
         MetadataRecord::UnregisterBroker { broker, .. } => (Unregistered, node_name(broker)),
         MetadataRecord::BrokerRegistrationChange { broker, fenced, .. } => {
             (fenced.map_or(Stopping, |fenced| if fenced { Fenced } else { Unfenced }), node_name(broker))

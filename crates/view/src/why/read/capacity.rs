@@ -232,6 +232,9 @@ impl WhyContext<'_> {
     /// A broker's disk use, followed by its halt or its recovery, if any. A disk that has filled, or is at least half
     /// full, is explained by its logs.
     pub(super) fn disk(&self, broker: BrokerId) -> Chain {
+        if let Some(chain) = self.directories(broker) {
+            return chain;
+        }
         let (usage, halt) = (disk(self.cluster, broker), self.halt(broker));
         let is_filling = usage.as_ref().is_some_and(|disk| halt.is_some() || disk.used >= disk.capacity / 2);
         let head = usage.map_or_else(Chain::new, |disk| fact(CapacityFact::DiskUse { broker: broker.0, disk }));

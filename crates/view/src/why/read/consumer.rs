@@ -4,6 +4,7 @@
 
 use replication::base::config::{ConsumerConfig, Isolation, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
 use replication::base::timer::Timer;
 use replication::base::why::{NodeNotReady, NotRead};
 use replication::client::consumer::{Consumer, SentRequest as ConsumerRequest};
@@ -146,8 +147,16 @@ impl<'a> WhyContext<'a> {
         let position = position.map(|position| position.offset.0);
         if let Some(position) = position.filter(|position| *position > offset) {
             let reads = self.truth.reads.get(&(client, id));
-            let has_read =
-                reads.is_some_and(|reads| reads.iter().any(|range| range.from.0 <= offset && offset < range.next.0));
+            let has_read = reads.is_some_and(|reads| reads.iter().any(|range| range.has(Offset(offset))));
+            let crossed_gap =
+                reads.is_some_and(|reads| reads.iter().any(|it| it.is_gap && (it.from.0..it.next.0).contains(&offset)));
+            if crossed_gap
+                && !has_read
+                && let Some(cleaned) =
+                    self.cluster.logs(id).iter().find_map(|(broker, _)| self.cleaned(id, *broker, offset))
+            {
+                return Some(one(cleaned));
+            }
             // A range that was read may include markers and aborted records, which the application never got.
             if has_read
                 && self.truth.txn.is_some()

@@ -35,8 +35,9 @@ impl WhyContext<'_> {
     fn log_kept(&self, broker: BrokerId, id: TopicPartition, log: &Log, every: i64) -> CapacityFact {
         let (config, bytes) = (self.image.topic_config_on(broker, id.topic), log.size_in_bytes());
         let oldest = log.segments().next().map_or(0, |segment| segment.bytes);
-        let limit = u64::try_from(config.retention_bytes).ok();
+        let limit = u64::try_from(config.retention_bytes).ok().filter(|_| config.cleanup_policy.delete);
         let kept = match limit {
+            None if !config.cleanup_policy.delete => Kept::ByPolicy,
             None => Kept::WithoutLimit,
             Some(limit) if bytes <= limit => Kept::BelowLimit,
             Some(limit) if bytes - oldest < limit => Kept::InWholeSegments,

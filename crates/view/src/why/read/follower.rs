@@ -30,7 +30,13 @@ impl WhyContext<'_> {
         };
         let epoch = self.leader_epoch_on(leader, id);
         let partition = self.partition_name(id);
+        if let Some(offline) = self.offline_directory(id, follower) {
+            return one(offline);
+        }
         let at_follower = broker.partitions.get(&id);
+        if at_follower.is_none() && broker.failed_partitions.contains(&id) {
+            return one(Fact::FetchingStopped { broker: follower.0, partition });
+        }
         if at_follower.is_none_or(|held| held.leader() != Some(leader) || held.leader_epoch.0 != epoch) {
             let acts = Fact::ActsInEpoch {
                 broker: follower.0,

@@ -139,6 +139,9 @@ impl<'a> WhyContext<'a> {
     /// The condition for joining the ISR that a replica does not meet, according to the leader's own check.
     fn why_out_of_isr(&self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
         let leader = acting.broker.id;
+        if let Some(offline) = self.offline_directory(id, replica) {
+            return one(offline);
+        }
         let why = acting.broker.why_not_in_isr(id, replica, self.now(), &acting.slot.config);
         let Some(Why::NotYetInSync { because, .. }) = why else {
             let joins = one(Fact::JoinsWithNextFetch { broker: replica.0, partition: self.partition_name(id) });

@@ -23,6 +23,7 @@ mod record;
 mod refusal;
 mod request;
 mod retry;
+mod storage;
 #[cfg(test)]
 mod tests;
 #[cfg(test)]

@@ -32,19 +32,21 @@ impl<'a> WhyContext<'a> {
         let high_watermark = self.high_watermark_on(leader, id);
         if offset < high_watermark {
             let committed = Fact::RecordCommitted { partition, offset, high_watermark };
-            return one(committed).then(one(self.stored_on(id, offset))).then(maybe(self.capped_min_isr(id)));
+            return one(committed)
+                .then(one(self.stored_on(id, offset)))
+                .then(maybe(self.capped_min_isr(id)))
+                .then(maybe(self.not_cleaned(id, leader, offset)));
         }
         self.not_committed(id, leader, offset)
     }
 
-    /// The fact that an offset is below the leader's log start offset, if it is.
+    /// The fact that an offset is below the leader's log start offset, or that its record was compacted away.
     pub(super) fn deleted(&self, id: TopicPartition, leader: BrokerId, offset: i64) -> Option<Fact> {
         let log_start_offset = self.cluster.log(leader, id)?.log_start_offset().0;
-        (offset < log_start_offset).then(|| Fact::RecordDeleted {
-            partition: self.partition_name(id),
-            offset,
-            log_start_offset,
-        })
+        match offset < log_start_offset {
+            true => Some(Fact::RecordDeleted { partition: self.partition_name(id), offset, log_start_offset }),
+            false => self.cleaned(id, leader, offset),
+        }
     }
 
     /// Explains an offset at or above the leader's high watermark: either no record is there, or followers lack it.
@@ -77,6 +79,7 @@ impl<'a> WhyContext<'a> {
 
     /// `holders` are the brokers that have the record, each with whether it is flushed there.
     fn holders_fact(&self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Fact {
+        let holders = Vec::from_iter(holders.iter().filter(|(broker, _)| self.cleaned(id, *broker, offset).is_none()));
         if holders.is_empty() {
             return Fact::LiesNowhere { partition: self.partition_name(id), offset };
         }
@@ -185,7 +188,8 @@ impl<'a> WhyContext<'a> {
             .map(|(broker, log, place)| (broker, log.recovery_point() > place.base_offset))
             .collect();
         let location = self.holders_fact(partition, offset, &holders);
-        one(stored).then(one(location))
+        let cleaned = ledger.holders(batch).find_map(|(broker, ..)| self.cleaned(partition, broker, offset));
+        one(stored).then(maybe(cleaned)).then(one(location))
     }
 }
 

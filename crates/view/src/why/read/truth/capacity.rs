@@ -34,7 +34,9 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &CapacityFact) -> Option<bool> {
                     _ => user.from == node || user.to == node,
                 })
         }
-        CapacityFact::Halted { broker } => snapshot.process(*broker).is_none() && disk(*broker).capacity.is_some(),
+        CapacityFact::Halted { broker } => {
+            snapshot.process(*broker).is_none() && disk(*broker).dirs.all.iter().any(|dir| dir.capacity.is_some())
+        }
         CapacityFact::Recovering { broker, bytes, bytes_left, .. } => {
             snapshot.process(*broker)?.partitions.is_empty()
                 && bytes_left <= bytes

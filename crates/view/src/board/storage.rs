@@ -1,0 +1,31 @@
+//! What the board says about log directories and compaction. A cluster that uses neither has none of it.
+
+use serde::Serialize;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LogDirView {
+    pub path: String,
+    pub used: u64,
+    pub capacity: Option<u64>,
+    pub replicas: u32,
+    /// Its disk takes no write, whether or not the broker has noticed.
+    pub is_broken: bool,
+    /// `full` or `broken`, if its running broker has taken it offline.
+    pub offline: Option<&'static str>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug, Default)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ReplicaStorage {
+    /// Its log directory, if its broker has several.
+    pub dir: Option<String>,
+    pub moving_to: Option<String>,
+    /// The failed directory that keeps it offline.
+    pub failed_dir: Option<String>,
+    pub is_compacted: bool,
+    /// The first few deleted keys of which it still has a value, because it never got their tombstones.
+    pub undeleted_keys: Vec<String>,
+}
