@@ -47,6 +47,8 @@ export const boxLooks = {
   unsent: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet' },
   dormant: { ...record, fill: 'hatch', stroke: 'hatch', colour: 'quiet' },
   aborted: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet', struck: true },
+  cleaned: { ...record, fill: 'card', stroke: 'hatch', colour: 'quiet', dashed: true },
+  tombstone: { ...record, fill: 'ink', stroke: 'ink', colour: 'paper', struck: true },
   marker: { ...record, fill: 'card', stroke: 'ink', colour: 'ink' },
   anomalous: { ...record, fill: 'warning', stroke: 'warning', colour: 'paper' },
   diverging: { ...record, fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },

@@ -118,8 +118,8 @@ test('the search for settings and the story editor know the settings that only K
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await openTool(page, 'Story text');
-    await text(page).fill('cluster brokers=1\ntopic t cleanup.policy=delete\n');
-    await page.locator('.story-text').getByText('not modelled: cleanup.policy').waitFor();
+    await text(page).fill('cluster brokers=1\ntopic t preallocate=true\n');
+    await page.locator('.story-text').getByText('not modelled: preallocate').waitFor();
     await page.locator('.story-text').getByRole('status').getByText('No syntax errors.').waitFor();
   });
 });

@@ -55,16 +55,17 @@ function describedMarks({ frame, labelFiles: files }: StagePlan, { name }: Parti
 function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
   const { words } = frame;
   const marked = markedConsumers(frame);
+  const withLags = drawsLags(frame) ? describedPartition(frame, partition.name) : undefined;
   const marks = partition.replicas
     .flatMap((replica) => consumerPositionsOn(frame.board, partition, replica))
     .filter(({ node }) => marked.includes(node))
     .map(({ node, position: offset }): Mark => {
       const wordings = stageLabels(words).position({ node: processName(words, node), offset });
       const isLit = isHighlighted(frame, node);
-      return { kind: 'position', offset, wordings, isLit, question: { kind: 'consumer', node } };
+      const mark: Mark = { kind: 'position', offset, wordings, isLit, question: { kind: 'consumer', node } };
+      return withLags === undefined ? mark : withConsumerLag(frame, withLags, node, mark);
     });
-  if (!drawsLags(frame)) return marks;
-  return [...marks.map((mark) => withConsumerLag(frame, partition, mark)), ...replicationLagMarks(frame, partition)];
+  return withLags === undefined ? marks : [...marks, ...replicationLagMarks(frame, withLags)];
 }
 
 function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {

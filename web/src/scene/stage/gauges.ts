@@ -29,6 +29,8 @@ function interactive(gauge: Note, id: number, { words, canAct }: Frame): Note {
 }
 
 export const gauges: Extension = {
+  labelFiles: files,
+
   plan(plan) {
     const { frame, brokers, partitions } = plan;
     const counts = brokers.map(({ id }) => {

@@ -14,7 +14,7 @@ import { isCaptionAbout, isLayerDrawn } from './subjects';
 const FAULT = { look: 'fault', priority: PRIORITY.important, startsLine: true } as const;
 
 const notesAt = ({ plan, grid }: Panel, notes: readonly (engine.Note | undefined)[] = []) =>
-  shownNotes(plan.frame, notes, { isInSight: (offset) => isInSight(grid, offset) });
+  shownNotes(plan.frame, notes, { files: plan.labelFiles, isInSight: (offset) => isInSight(grid, offset) });
 
 /** The role, and the details that follow it. */
 export const roleNotes = (panel: Panel): Note[] =>

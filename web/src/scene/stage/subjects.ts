@@ -81,10 +81,12 @@ export function racksOnStage(frame: Frame): RackView[] {
   return racks.some(({ brokers }) => brokers.length > 1 || captions.length === 0 || isAboutRacks()) ? racks : [];
 }
 
-/** Whether the frame has racks, a network split, or a limit on bandwidth or disk space. */
+/** Whether the frame has racks, a network split, a limit on bandwidth or disk space, several disks or compaction. */
 export function needsResources(frame: Frame): boolean {
-  const hasLimit = frame.board.brokers.some(({ bandwidth, disk, throttle }) => bandwidth ?? disk ?? throttle);
-  return hasLimit || frame.board.splits !== undefined || racksOnStage(frame).length > 0;
+  const { brokers, partitions } = frame.board;
+  const hasLimit = brokers.some(({ bandwidth, disk, throttle, dirs }) => bandwidth ?? disk ?? throttle ?? dirs);
+  const hasStorage = partitions.some(({ replicas }) => replicas.some(({ storage }) => storage));
+  return hasLimit || hasStorage || frame.board.splits !== undefined || racksOnStage(frame).length > 0;
 }
 
 /** The id of the first broker that the caption mentions. */
