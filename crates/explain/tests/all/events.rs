@@ -267,3 +267,14 @@ fn a_halt_names_its_recorded_cause() {
     let halt = "Broker 1 halted: the quorum's leader lacks metadata that it knows to be committed.";
     assert!(all.iter().any(|line| line == halt), "{all:?}");
 }
+
+/// KafkaProducer.doSend throws outside a transaction, before the record is queued.
+#[test]
+fn a_send_that_fails_within_its_call_is_an_event() {
+    let story = "cluster brokers=3\ntopic t assignment=1\nproducer w transactional.id=x\nrun 3s\n\
+        produce t a from=w\nrun 1s\nbegin\nproduce t b from=w";
+    let mut session = SessionView::open(story).unwrap();
+    let told = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
+    // One sentence for the call, and one for the record.
+    assert_eq!(told.iter().filter(|line| line.contains("IllegalStateException")).count(), 2, "{told:?}");
+}

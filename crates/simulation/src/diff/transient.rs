@@ -4,6 +4,7 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::NodeId;
 use replication::base::offset::Offset;
 use replication::base::why::Why;
+use replication::message::application::{Completion, SendOutcome};
 use replication::message::{Body, Envelope, Request, Response};
 
 use super::{group, raft, txn};
@@ -92,11 +93,13 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
 
 /// The results that a client returned to its application.
 pub(super) fn completion_changes(step: &Step, changes: &mut Vec<Change>) {
-    let Some(client) = step.actor().and_then(NodeId::client) else {
-        return;
-    };
     for completion in &step.completed {
-        changes.push(Change::Completed { client, completion: completion.clone() });
+        let client = step.actor().and_then(NodeId::client).or_else(|| match completion {
+            // A send can fail within the application's own call, a step that has no actor.
+            Completion::Sent { records, outcome: SendOutcome::Failed { .. }, .. } => Some(records.first()?.producer),
+            _ => None,
+        });
+        changes.extend(client.map(|client| Change::Completed { client, completion: completion.clone() }));
     }
 }
 
