@@ -86,6 +86,10 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
             });
         }
     }
+    if run.storage {
+        // The same holds for the topics that were created automatically.
+        run.wait_until(PREFERRED_LEADER_CHECK_MICROS, |_, world| liveness_failure(world).is_none());
+    }
     // A cancellation is refused while it would leave the ISR empty, so the cancellation above may have failed.
     cancel_contradictory_moves(run);
     txn::await_timeouts(run);

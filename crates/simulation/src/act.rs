@@ -42,6 +42,7 @@ pub enum Direction {
 
 /// An operation on the cluster, by a user, a story or the fuzzer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[expect(clippy::large_enum_variant, reason = "only the lines of a story make operations, so there are few")]
 pub enum Operation {
     /// Adds a controller and starts it.
     AddController {

@@ -99,7 +99,8 @@ impl Replay {
                 .flat_map(|batch| self.entries(batch))
                 .filter(|(offset, ..)| *offset >= start)
                 .collect(),
-            leo: log.map_or(0, |log| log.log_end_offset().0),
+            // Of a broker that is down, the lab can only read the files.
+            leo: log.map_or(0, |log| if hosted.is_some() { log.log_end_offset().0 } else { log.end_of_files().0 }),
             hw: hosted.map_or(Value::Null, |partition| json!(partition.high_watermark.0)),
             // The checkpoint is not compared with Kafka's.
             hw_checkpoint: None,

@@ -781,6 +781,7 @@ impl NodeConfig {
 
 /// One variant per kind of process.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[expect(clippy::large_enum_variant, reason = "a process has one, and reads it in every step")]
 pub enum ProcessConfig {
     Broker(BrokerConfig),
     Controller(ControllerConfig),

@@ -273,14 +273,7 @@ impl Log {
                 self.truncate_to(cut, NOTHING_EXPIRES);
             }
         }
-        // A truncation within a batch or a gap leaves the end above the last record, but only in memory.
-        let active = self.active_segment();
-        let end = match self.last_batch().or(self.hidden.last()) {
-            Some(last) if last.is_gap() => {
-                self.stored_batches(active).last().map_or(active.base_offset, |batch| batch.next_offset())
-            }
-            last => last.map_or(self.segment_base_offset, |batch| batch.next_offset()),
-        };
+        let end = self.end_of_files();
         if end < self.log_end_offset {
             self.truncate_to(end, NOTHING_EXPIRES);
         }
@@ -298,6 +291,17 @@ impl Log {
         self.maybe_increment_log_start_offset(checkpointed_start);
         self.epochs.truncate_from_start(self.log_start_offset);
         self.load_producers(clean, expired_until);
+    }
+
+    /// A truncation within a batch or a gap leaves the log end offset above this, but only in memory.
+    pub fn end_of_files(&self) -> Offset {
+        let active = self.active_segment();
+        match self.last_batch().or(self.hidden.last()) {
+            Some(last) if last.is_gap() => {
+                self.stored_batches(active).last().map_or(active.base_offset, |batch| batch.next_offset())
+            }
+            last => last.map_or(self.segment_base_offset, |batch| batch.next_offset()),
+        }
     }
 
     /// The log start offset lives in memory. After a crash it is the checkpointed one, so records deleted since are

@@ -40,7 +40,9 @@ fn violated_with(world: &World, change: impl FnOnce(&mut PartitionTruth)) -> Vec
 fn each_gap_is_reached_by_its_story_and_is_not_reported() {
     // Whether a partition has hit the gap that the story stands for.
     type IsOpen = fn(Gaps) -> bool;
-    let stories: [(&str, IsOpen); 15] = [
+    let stories: [(&str, IsOpen); 17] = [
+        ("lab/stories/compaction_hides_where_a_follower_diverges", |gaps| gaps.hidden_epoch_start),
+        ("lab/stories/compaction_leaves_a_truncated_log_ending_in_a_gap", |gaps| gaps.ended_in_gap),
         (DIVERGENT_TAIL, |gaps| gaps.divergent_deleted_tail),
         (REUSED_OFFSETS, |gaps| gaps.divergent_deleted_tail),
         ("scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| gaps.stale_log_start),

@@ -4,6 +4,7 @@
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::offset::Offset;
+use replication::log::log::Log;
 
 /// Which of these situations have arisen for one partition since it was last healthy: in sync, with no log that differs
 /// from the leader's.
@@ -45,6 +46,12 @@ pub struct Gaps {
     /// Its predecessor had dropped the epochs that would have revealed the divergence. The followers now truncate below
     /// the highest high watermark. Source: observed on 4.3.1; LeaderEpochFileCache.endOffsetFor.
     pub divergent_deleted_tail: bool,
+    /// A leader had copied a compacted log in which an epoch's first records were gone. It takes their offsets for the
+    /// epoch before, so a follower that diverges among them does not truncate. Source: observed on 4.3.1.
+    pub hidden_epoch_start: bool,
+    /// A replica was truncated into a stretch that compaction had emptied, and restarted before its next append. Its log
+    /// then ends where that stretch begins. Source: observed on 4.3.1; LogSegment.readNextOffset.
+    pub ended_in_gap: bool,
 }
 
 /// A leader accepted a batch without any state of its producer, after records had been deleted. It takes any sequence
@@ -61,6 +68,17 @@ pub struct UncheckedSequence {
 impl Gaps {
     /// Whether replicas may hold different records that no comparison of leader epochs reveals.
     pub fn logs_may_differ(&self) -> bool {
-        self.lost_epochs || self.reused_offsets
+        self.lost_epochs || self.reused_offsets || self.hidden_epoch_start
     }
+}
+
+/// Whether a log's epoch cache has an older epoch for some compacted offsets than the one that wrote them.
+pub(crate) fn hides_epoch_start(log: &Log) -> bool {
+    let mut previous = None;
+    log.epochs.entries().iter().any(|entry| {
+        let believed = previous.replace(entry.epoch);
+        let before = log.batch_at(Offset(entry.start_offset.0 - 1));
+        entry.start_offset > log.log_start_offset()
+            && before.is_some_and(|batch| batch.is_gap() && Some(batch.leader_epoch) > believed)
+    })
 }

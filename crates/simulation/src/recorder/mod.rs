@@ -35,6 +35,7 @@ pub(crate) use self::recovery::end_if_recovered;
 use crate::cluster::{End, Observer, StepTime};
 use crate::ground_truth::causes::MetadataLoss;
 use crate::ground_truth::delivery::Reader;
+use crate::ground_truth::gaps::hides_epoch_start;
 use crate::ground_truth::{
     Election, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Refusal, Rejection,
 };
@@ -308,6 +309,11 @@ impl Recorder<'_> {
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
         if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
             self.truth.on_became_leader(partition, broker, log, &after);
+            if hides_epoch_start(log)
+                && let Some(tracked) = self.truth.partition_mut(partition)
+            {
+                tracked.gaps.hidden_epoch_start = true;
+            }
             // It was still leading in an earlier epoch.
             let led = before.filter(|before| before.role == Role::Leader);
             if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {
@@ -331,6 +337,10 @@ impl Recorder<'_> {
             tracked.gaps.stale_checkpoint |= tracked.has_stale_high_watermark(broker, &after);
             let checkpoint = disk.log_start_offset_checkpoint.get(&partition);
             tracked.gaps.stale_log_start |= tracked.has_stale_log_start(checkpoint, &after);
+            tracked.gaps.ended_in_gap |= new_end < old_end
+                && old_log
+                    .as_deref()
+                    .is_some_and(|old| old.batch_at(Offset(old_end.0 - 1)).is_some_and(|last| last.is_gap()));
         }
         // Records without any leader epoch are the gap `lost_epochs` (`gaps.rs`). Loading a log and truncating it can
         // be one step, so a log that was wholly deleted and then cut counts too.

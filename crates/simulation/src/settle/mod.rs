@@ -302,6 +302,14 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
         if replica.is_none() && has_failed() {
             continue;
         }
+        // If compaction has left the leader nothing to send, the follower stays behind until the next write.
+        let lacks_only_gap = replica.zip(world.cluster.log(leader_id, partition)).is_some_and(|(replica, log)| {
+            let mut lacking = log.batches_from(replica.log_end_offset).peekable();
+            lacking.peek().is_some() && lacking.all(|batch| batch.is_gap())
+        });
+        if lacks_only_gap {
+            continue;
+        }
         let caught_up = replica.is_some_and(|replica| {
             replica.role == Role::Follower
                 && replica.log_end_offset == leader.log_end_offset
