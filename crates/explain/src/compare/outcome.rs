@@ -53,15 +53,18 @@ impl Outcome {
         // The longest wait so far, its record, and whether that still waits.
         let mut slowest: Option<(u64, RecordId, bool)> = None;
         for (producer, sender) in &world.truth.senders {
-            // By partition: the highest offset that an earlier batch of this producer has.
-            let mut highest = Map::new();
-            let batches = Vec::from_iter(sender.batches.iter().map(|batch| {
-                let offset = ledger.appends_at_leader(&batch).next().map(|(place, _)| place.base_offset);
-                let highest = highest.entry(batch.partition).or_default();
-                let is_reordered = offset.is_some() && offset < *highest;
-                *highest = offset.max(*highest);
+            // By partition: the lowest offset that a later batch of this producer has.
+            let mut lowest = Map::new();
+            let newest_first = Vec::from_iter(sender.batches.iter()).into_iter().rev();
+            let mut batches = Vec::from_iter(newest_first.map(|batch| {
+                let is_reordered = ledger.appends_at_leader(&batch).next().is_some_and(|(place, _)| {
+                    let lowest = lowest.entry(batch.partition).or_insert_with(|| place.base_offset);
+                    *lowest = place.base_offset.min(*lowest);
+                    *lowest < place.base_offset
+                });
                 (harms(&ledger, &batch, is_reordered), batch.result, batch.partition)
             }));
+            batches.reverse();
             // Stands in for the entry of `batches` (harms, result, partition) if a record is in no batch yet.
             let unsent = (HARMS.map(|harm| harm == "unanswered"), None, None);
             for (record, n) in sender.records.iter().zip(0..) {

@@ -360,3 +360,14 @@ fn a_topic_is_not_internal_because_of_its_underscores() {
     let changed = &report(story, "min.insync.replicas=2").sides[1].story;
     assert!(changed.contains("topic __mine assignment=1,2,3 min.insync.replicas=2"), "{changed}");
 }
+
+/// The first record is refused and retried, and the second is written in between.
+#[test]
+fn the_overtaken_record_is_named_and_not_the_one_that_overtook_it() {
+    let story = "cluster brokers=2\ntopic t assignment=1,2 min.insync.replicas=2\n\
+        producer p enable.idempotence=false linger.ms=0\nproduce t warm from=p\nsettle\nstop b2\nsettle\nbegin\n\
+        hold p>b1\nproduce t early from=p\nproduce t late from=p\nrun 10ms\nstep p>b1\nrun 10ms\n\
+        config topic t min.insync.replicas=1\nrun 1s\nrelease all\nsettle\nexpect t-0 log=warm,late,early";
+    let [original, _] = outcomes(&report(story, "enable.idempotence=true"));
+    assert!(original.contains("early is stored after a record that was sent later"), "{original}");
+}
