@@ -374,6 +374,6 @@ narration-steady-unknown-partitions = The producer has yet to learn that the top
 narration-steady-stopped = The producer has stopped sending.
 narration-steady-stopped-text = It still tries to deliver the records that are under way.
 narration-steady-fewer-copies = { $partitions ->
-    [1] One partition lacks a copy in sync.
-   *[other] { $partitions } partitions lack a copy in sync.
+    [1] One partition is short of copies.
+   *[other] { $partitions } partitions are short of copies.
 }

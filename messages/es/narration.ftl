@@ -501,7 +501,7 @@ narration-steady-unknown-partitions = El productor todavía no sabe que el topic
 narration-steady-stopped = El productor ha dejado de enviar.
 # en: 35990017
 narration-steady-stopped-text = Aún intenta entregar los registros que están en camino.
-# en: cdeedc6d
+# en: 334f9fc0
 narration-steady-fewer-copies = { $partitions ->
     [1] A una partición le falta una copia sincronizada.
    *[other] A { $partitions } particiones les falta una copia sincronizada.

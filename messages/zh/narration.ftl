@@ -467,5 +467,5 @@ narration-steady-unknown-partitions = 生产者还不知道主题增加了 { nar
 narration-steady-stopped = 生产者已停止发送。
 # en: 35990017
 narration-steady-stopped-text = 它仍会尝试送达途中的记录。
-# en: cdeedc6d
-narration-steady-fewer-copies = { $partitions } 个分区缺少同步副本。
+# en: 334f9fc0
+narration-steady-fewer-copies = { $partitions } 个分区的同步副本不足。

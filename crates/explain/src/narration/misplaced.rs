@@ -21,6 +21,10 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
 
 /// Adds the first duplicates and the first overtaken records to the headline, and their cause to the text.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
+    // The headline of a busy cluster is about the cluster, and has no room for single records.
+    if situation.steady.is_some() {
+        return caption.text.extend(sentences(situation).into_iter().next());
+    }
     // The caption of the user's own record already says that it is a duplicate, and why.
     let has_duplicate = caption.headline[0].id == "narration-duplicate";
     if let Some(all) = by_partition(situation, Misplaced::is_duplicated).first().filter(|_| !has_duplicate) {

@@ -112,6 +112,8 @@ export class StageView {
       this.#requestViewport(frame, scene.grids);
       // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
       if (this.#frame !== frame) return;
+      const isFolded = scene.grids.some(({ spans }) => spans.some(({ isFold }) => isFold));
+      this.#root.toggleAttribute('data-folded', isFolded);
       this.#draw(scene, scripts);
       // Turning transitions on restyles every record. The picture that answers a press need not wait for that.
       if (frame.animates && before?.animates) this.#root.toggleAttribute('data-animates', true);

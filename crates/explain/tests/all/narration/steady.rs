@@ -28,7 +28,7 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
         "Broker 1 is down. The controller has not noticed yet. | Writes to one partition wait for a leader. With acks=all, \
          writes to 2 partitions wait for a follower that is down."
     );
-    assert!(user.captions.last().unwrap().ends_with("Nothing was lost. 3 partitions lack a copy in sync."));
+    assert!(user.captions.last().unwrap().ends_with("Nothing was lost. 3 partitions are short of copies."));
     assert_eq!(user.view.ledger(0).counts.lost, 0);
 
     // No partition answers until the session has ended.
@@ -52,7 +52,7 @@ fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
     user.assert_last_caption("Rack a is down. 2 partitions have new leaders.");
-    assert!(user.captions.last().unwrap().contains("Nothing was lost. 6 partitions lack a copy in sync."));
+    assert!(user.captions.last().unwrap().contains("Nothing was lost. 6 partitions are short of copies."));
     user.acts("crash rack=b", 14).assert_last_caption("Rack a and rack b are down.");
     assert!(user.captions.last().unwrap().contains("Writes to 6 partitions are refused"), "{:#?}", user.captions);
 }
