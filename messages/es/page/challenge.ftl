@@ -89,13 +89,13 @@ askWhy = Todas las causas
 unmadeMove = No has hecho la jugada «{ $move }».
 # en: 6d6dc198
 ownSolutionWasReplayed = Objetivo alcanzado. Esa era tu propia solución.
-# en: 53099a22
+# en: 4af7e784
 mistakes =
     .harmful = «{ $move }» fue el error: sin esa jugada, este intento gana.
     .wrongChoice = «{ $move }» fue el error: con otra jugada en su lugar, este intento gana.
     .breaksRule = «{ $move }» fue un error.
     .tooEarly = «{ $move }» llegó demasiado pronto: más tarde, gana.
-    .tooLate = «{ $move }» llegó demasiado tarde: antes, gana.
+    .tooLate = «{ $move }» llegó demasiado tarde: tras una espera más corta, gana.
     .unprepared = «{ $move }» llegó demasiado pronto: antes hace falta otra jugada.
     .unfinished = Tras «{ $move }» pasó demasiado tiempo: la siguiente jugada tiene que llegar antes.
     .needless = «{ $move }» no hace falta para ganar.

@@ -55,7 +55,7 @@ export const challengeLabels = labelFile('challenge', ({ functions, text }) => (
     wrongChoice: text`“${$.move}” was the mistake: with another move in its place, this try wins.`,
     breaksRule: text`“${$.move}” was a mistake.`,
     tooEarly: text`“${$.move}” came too early: made later, it wins.`,
-    tooLate: text`“${$.move}” came too late: made sooner, it wins.`,
+    tooLate: text`“${$.move}” came too late: after a shorter wait, it wins.`,
     unprepared: text`“${$.move}” came too early: another move has to come before it.`,
     unfinished: text`After “${$.move}”, too much time passed: another move has to follow sooner.`,
     needless: text`“${$.move}” is not needed to win.`,
