@@ -30,6 +30,7 @@ event-acted = { $command ->
        *[other] The disk space of { NODE($nodes) } was set to { $value }.
     }
     [retention] Retention ran on { NODE($nodes) } for the records of { $name } below offset { $value }.
+    [move-replica] { event-actors } was asked to move { $name } to another of its disks.
     [hold-replica] { event-actors } stopped fetching { narration-followed }.
     [release-replica] { event-actors } may fetch { narration-followed } again.
     [add-broker] { event-actors } was added to the cluster.

@@ -2,7 +2,7 @@
 event-tool-run = Un operador ejecutó { $program }.
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: 86b44866
+# en: b11fcdac
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->
@@ -45,6 +45,7 @@ event-acted = { $command ->
        *[other] Cada escritura en { NODE($nodes) } tarda ahora { DURATION($value) } más.
     }
     [retention] Se aplicó la retención en { NODE($nodes) } a los registros de { $name } anteriores al offset { $value }.
+    [move-replica] { event-actors } recibió la petición de mover { $name } a otro de sus discos.
     [hold-replica] { event-actors } dejó de copiar { narration-followed }.
     [release-replica] { event-actors } puede volver a copiar { narration-followed }.
     [add-broker] { event-actors } se añadió al clúster.

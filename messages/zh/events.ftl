@@ -2,7 +2,7 @@
 event-tool-run = 运维人员运行了 { $program }。
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: 86b44866
+# en: b11fcdac
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。
@@ -27,6 +27,7 @@ event-acted = { $command ->
        *[other] { NODE($nodes) } 的每次追加现在多花 { DURATION($value) }。
     }
     [retention] { NODE($nodes) } 对 { $name } 中偏移量 { $value } 之前的记录执行了保留策略。
+    [move-replica] { event-actors } 被要求把 { $name } 迁移到自己的另一块磁盘。
     [hold-replica] { event-actors } 停止拉取 { narration-followed }。
     [release-replica] { event-actors } 可以继续拉取 { narration-followed }。
     [add-broker] { event-actors } 被加入集群。

@@ -27,8 +27,7 @@ delete-topic orders
 run 4s
 say gone "With its last client closed, the topic stays deleted." "Stop every client first, or switch automatic creation off. A consumer can also set allow.auto.create.topics=false."
 focus b1
-kafka-topics.sh --bootstrap-server localhost:9092 --list
-expect printed "audit"
+expect c1 GlobalTopicCount=1
 run 20ms
 ---
    0.000000    -- orders is about to be deleted, but billing still reads it.
@@ -50,5 +49,3 @@ run 20ms
    4.040823  b1 deletes its replica of orders-0
    4.040830  admin has the answer to DeleteTopics
    8.040000    -- With its last client closed, the topic stays deleted.
-   8.040000  > kafka-topics.sh --bootstrap-server localhost:9092 --list
-audit

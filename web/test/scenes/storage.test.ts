@@ -1,6 +1,7 @@
 // The words by which the stage shows compaction and log directories.
 
 import { expect, it } from 'vitest';
+import { allShapes } from '../../src/scene/shape';
 import { newStore, picturesOf, untilComputed } from './picture';
 
 it.each([
@@ -14,7 +15,7 @@ it.each([
   await untilComputed(store);
   store.send({ kind: 'at', at });
   const shapes = picturesOf(store).flatMap((picture) => picture.shapes);
-  const texts = shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : []));
+  const texts = allShapes(shapes).flatMap(({ text }) => text ?? []);
   expect(texts.join(' ')).toContain(words);
   store.close();
 });

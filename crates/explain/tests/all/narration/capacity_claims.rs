@@ -48,6 +48,15 @@ impl Checker<'_> {
         };
         let is_cut = |from, to| cluster.network.condition_of(Path { from, to, purpose: None }).cut;
         let holds = match short_id(message) {
+            "event-disk-failed" | "event-disk-repaired" | "event-disk-replaced" => {
+                let (nodes, path) = (words(message, "nodes"), word(message, "path")?);
+                let mut named = cluster.brokers().filter(|(id, _)| nodes.contains(&id.to_string())).peekable();
+                named.peek().is_some()
+                    && named.all(|(_, slot)| {
+                        slot.disk.dirs.at_path(&path).map(|dir| dir.is_broken)
+                            == Some(message.id == "event-disk-failed")
+                    })
+            }
             "halted" => brokers.iter().all(|id| {
                 let node = NodeId::Broker(*id);
                 happened("halted", Some(*id))

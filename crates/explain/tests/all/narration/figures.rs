@@ -292,6 +292,9 @@ impl<'a> Figures<'a> {
                 let log = cluster.log(BrokerId(*broker), id)?;
                 let configured = cluster.metadata()?.topic_config(id.topic).retention_bytes;
                 let stored: u64 = log.segments().map(|segment| segment.bytes).sum();
+                if *kept == Kept::ByPolicy {
+                    return Some(stored == *bytes && !cluster.metadata()?.topic_config(id.topic).cleanup_policy.delete);
+                }
                 stored == *bytes
                     && (*kept == Kept::WithoutLimit) == (configured < 0)
                     && (configured < 0

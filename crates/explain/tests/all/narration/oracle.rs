@@ -9,6 +9,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::raft::RaftEvent;
 use replication::base::why::{DeletionCause, Why};
 use replication::log::metadata_record::PartitionRegistration;
+use simulation::act::DirectoryAct;
 
 use replication::message::Api;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
@@ -262,14 +263,28 @@ impl Oracle {
             if !is_up && observed.step.explained.iter().any(is_full) {
                 self.add(after, "halted", Some(node), None).reasons.push("disk-full".into());
             }
+            let has_failed = observed
+                .step
+                .explained
+                .iter()
+                .any(|why| matches!(why, Why::DirectoryFailed { broker: of, .. } if *of == broker));
+            if !is_up && has_failed && slot.disk.dirs.all.iter().any(|dir| dir.is_broken) {
+                self.add(after, "halted", Some(node), None).reasons.push("disk-broken".into());
+            }
             match [before, after].map(|cluster| cluster.log_recovery(broker).is_some()) {
                 [false, true] => _ = self.add(after, "recovery-began", Some(node), None),
                 [true, false] if is_up => _ = self.add(after, "recovery-ended", Some(node), None),
                 _ => {}
             }
             for (id, log) in slot.disk.logs.keys().map(|id| (*id, before.log(broker, *id).unwrap())) {
-                let is_disk_lost =
-                    matches!(observed.act, Act::Operate(Operation::LoseDisk(_) | Operation::ControllerDisk { .. }));
+                let is_disk_lost = matches!(
+                    observed.act,
+                    Act::Operate(
+                        Operation::LoseDisk(_)
+                            | Operation::ControllerDisk { .. }
+                            | Operation::Directory { act: DirectoryAct::Replace, .. }
+                    )
+                );
                 let end = match after.log(broker, id) {
                     Some(log) => log.log_end_offset().0,
                     None if is_disk_lost => 0,
