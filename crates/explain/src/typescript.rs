@@ -98,6 +98,7 @@ fn declarations() -> String {
         crate::stage::Isr,
         crate::stage::IsrToken,
         crate::stage::Water,
+        crate::stage::Lag,
         crate::stage::Mark,
         crate::stage::MarkKind,
         crate::stage::ReplicaNotes,

@@ -26,6 +26,8 @@ fn declarations() -> String {
         BandwidthView,
         ResourceView,
         DiskView,
+        crate::board::storage::LogDirView,
+        crate::board::storage::ReplicaStorage,
         RecoveryView,
         ThrottleView,
         BacklogView,

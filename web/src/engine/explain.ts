@@ -509,6 +509,12 @@ label: Arg,
  */
 explanation: Arg | null, };
 
+export type Lag = { 
+/**
+ * `None` for a follower.
+ */
+consumer: string | null, follower: number | null, from: number, records: number, };
+
 export type Mark = { kind: MarkKind, offset: number, 
 /**
  * A bar runs from `offset` to here, such as over the offsets of a lag.

@@ -76,6 +76,30 @@ export type DiskView = { used: number, capacity: number,
  */
 awaitingDeletion: number, };
 
+export type LogDirView = { path: string, used: number, capacity: number | null, replicas: number, 
+/**
+ * Its disk takes no write, whether or not the broker has noticed.
+ */
+isBroken: boolean, 
+/**
+ * `full` or `broken`, if its running broker has taken it offline.
+ */
+offline: string | null, };
+
+export type ReplicaStorage = { 
+/**
+ * Its log directory, if its broker has several.
+ */
+dir: string | null, movingTo: string | null, 
+/**
+ * The failed directory that keeps it offline.
+ */
+failedDir: string | null, isCompacted: boolean, 
+/**
+ * The first few deleted keys of which it still has a value, because it never got their tombstones.
+ */
+undeletedKeys: Array<string>, };
+
 export type RecoveryView = { bytes: number, bytesLeft: number, endsAt: number, };
 
 export type ThrottleView = { leader: number | null, follower: number | null, };

@@ -30,7 +30,7 @@ pub use self::fetch::{Fetch, FetchPhase};
 pub use self::group::{GroupCard, MemberNotes};
 pub use self::log::{Hole, RecordRun, Truncation};
 pub use self::note::{BarPart, Chip, Countdown, Detail, Look, Note, Stress};
-pub use self::partition::{Isr, IsrToken, Mark, MarkKind, PartitionNotes, Water};
+pub use self::partition::{Isr, IsrToken, Lag, Mark, MarkKind, PartitionNotes, Water};
 pub use self::quorum::VoterNotes;
 pub use self::replica::ReplicaNotes;
 pub use self::speech::{Speech, Wait};
