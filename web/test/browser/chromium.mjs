@@ -20,7 +20,9 @@ let users = 0;
 /** Starts Chromium unless it runs. It ends when every caller has called `release`. */
 export async function useChromium() {
   users += 1;
-  launched ??= chromium.launch(testLaunchOptions());
+  const launch = () => chromium.launch(testLaunchOptions());
+  // On a busy machine Chromium can crash while it starts, before any page exists.
+  launched ??= launch().catch(launch);
   const browser = await launched;
   return {
     browser,
