@@ -101,7 +101,7 @@ it('explains each field that `kafka-topics --describe` prints', async () => {
 it.each([
   ['kafka-to', 'kafka-topics '],
   ['docker exec k bin/kafka-conso', 'kafka-console-'],
-  ['kafka-configs --add-config flush.messages=1,min', 'min.insync.replicas='],
+  ['kafka-configs --add-config flush.messages=1,min.i', 'min.insync.replicas='],
 ])('Tab completes %j with %j', (typed, inserted) => {
   expect(completionText(open().terminal.complete(typed).candidates)).toBe(inserted);
 });
