@@ -16,9 +16,18 @@ export function fitsIn(width: number, { measure, small }: Type, isBold = false, 
   return (line) => measure(line, fontSize, isBold) <= width;
 }
 
-/** A line may break after a space, hyphen, dot or underscore, after a Chinese character, and within CamelCase. */
-const BREAK =
-  /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$)|(?<= )(?=\d)|(?<=[\u2e80-\ud7ff，：])(?![，：、）])|(?<=[a-z]{2})(?=[A-Z])/;
+const BREAKS = [
+  // After a space, hyphen, dot or underscore, but not before a final number or within a decimal one.
+  /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$|(?<=\d\.)\d)/,
+  /(?<= )(?=\d)/,
+  // After a Chinese character.
+  /(?<=[\u2e80-\ud7ff，：])(?![，：、）])/,
+  // Within CamelCase.
+  /(?<=[a-z]{2})(?=[A-Z])/,
+];
+
+/** Where a line may break. */
+const BREAK = new RegExp(BREAKS.map(({ source }) => source).join('|'));
 
 const ERROR_NAME = /(?<= )([A-Z]+(?:_[A-Z]+)+)(?= |$)/;
 
