@@ -79,7 +79,7 @@ test('the five settings withstand every accident, and each guards against its ow
   walk.free();
   assert.deepEqual(harm[''], []);
   assert.ok(harm['replication factor']?.includes('A disk dies'));
-  assert.ok(harm['min.insync.replicas']?.includes('The leader is left alone'));
+  assert.ok(harm['min.insync.replicas']?.includes('A lone leader’s disk dies'));
   assert.ok(harm['unclean election']?.includes('A stale replica returns'));
   assert.ok(harm['acks,enable.idempotence']?.includes('A crash in mid-write'));
   assert.ok(harm['enable.idempotence']?.includes('An answer is lost'));
