@@ -8,7 +8,7 @@ use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::event::Step;
 use crate::ground_truth::GroundTruth;
-use crate::recorder::{StepNotes, end_if_recovered};
+use crate::recorder::{StepNotes, end_if_recovered, note_hidden_divergence};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct World {
@@ -34,6 +34,9 @@ impl World {
         let step = self.cluster.apply_observed(act, chooser, &mut recorder);
         self.truth.note_causes(&step);
         self.truth.deliveries.note_replaced_records(&self.cluster);
+        while let Some((partition, leader)) = notes.may_hide_divergence.pop() {
+            note_hidden_divergence(&mut self.truth, &self.cluster, partition, leader);
+        }
         // Kafka's guarantees are suspended for a partition after an unclean election, for example. That period, an
         // exemption, ends once the partition is healthy again.
         while let Some(partition) = notes.may_have_recovered.pop() {

@@ -31,7 +31,7 @@ use replication::node::Node;
 use replication::outbox::Effect;
 use replication::quorum::image::MetadataImage;
 
-pub(crate) use self::recovery::end_if_recovered;
+pub(crate) use self::recovery::{end_if_recovered, note_hidden_divergence};
 use crate::cluster::{End, Observer, StepTime};
 use crate::ground_truth::causes::MetadataLoss;
 use crate::ground_truth::delivery::Reader;
@@ -50,6 +50,8 @@ pub struct StepNotes {
     pub(crate) sent_on: Vec<Connection>,
     /// Partitions whose exemption may have ended in this step.
     pub(crate) may_have_recovered: Vec<TopicPartition>,
+    /// The new leaders of this step that do not know where an epoch began (`Gaps::hidden_epoch_start`).
+    pub(crate) may_hide_divergence: Vec<(TopicPartition, BrokerId)>,
     /// The number of inputs that brokers handled in this step. `affected` belongs to the last of them.
     broker_inputs: u32,
     /// The partitions that a broker's input can change, sorted.
@@ -309,11 +311,7 @@ impl Recorder<'_> {
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
         if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
             self.truth.on_became_leader(partition, broker, log, &after);
-            if hides_epoch_start(log)
-                && let Some(tracked) = self.truth.partition_mut(partition)
-            {
-                tracked.gaps.hidden_epoch_start = true;
-            }
+            self.notes.may_hide_divergence.extend(hides_epoch_start(log).then_some((partition, broker)));
             // It was still leading in an earlier epoch.
             let led = before.filter(|before| before.role == Role::Leader);
             if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {

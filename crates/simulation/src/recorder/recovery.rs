@@ -44,6 +44,23 @@ pub(crate) fn end_if_recovered(truth: &mut GroundTruth, cluster: &Cluster, parti
     (tracked.failures, tracked.worst_failures) = (FailureCount::default(), FailureCount::default());
 }
 
+/// Opens `Gaps::hidden_epoch_start`, but only if another log does diverge within a gap of this leader's.
+pub(crate) fn note_hidden_divergence(
+    truth: &mut GroundTruth,
+    cluster: &Cluster,
+    partition: TopicPartition,
+    leader: BrokerId,
+) {
+    let Some(leaders_log) = cluster.log(leader, partition) else { return };
+    let logs = cluster.logs(partition);
+    let mut differing = logs.iter().filter_map(|(_, log)| leaders_log.batch_at(first_difference(log, leaders_log)?));
+    if differing.any(|batch| batch.is_gap())
+        && let Some(tracked) = truth.partition_mut(partition)
+    {
+        tracked.gaps.hidden_epoch_start = true;
+    }
+}
+
 /// The leader, if every ISR member has all committed records and every running replica is in its epoch.
 fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Replica> {
     let registration = cluster.registration(partition)?;
