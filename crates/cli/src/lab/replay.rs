@@ -92,14 +92,14 @@ pub async fn replay(args: &Args) -> LabResult<()> {
 }
 
 /// The story with the changes, and without its expectations, which are those of the original. `None` if it does not
-/// change, or if the engine or the lab cannot run it then.
+/// change, or if the lab cannot run it then. A story that gets stuck on the engine still counts: Kafka may get further.
 fn changed_story(name: &str, text: &str, changes: &[String]) -> Option<String> {
     let mut text = scenario::rebuild::without_expectations(text);
     for (index, change) in changes.iter().enumerate() {
         // A later change only refines the first, which has to make a difference.
         text = explain::compare::with_change(&text, change).ok()?.or((index > 0).then_some(text))?;
     }
-    scenario::runner::run(&runnable_story(name, &text).ok()?).ok()?;
+    runnable_story(name, &text).ok()?;
     Some(text)
 }
 
