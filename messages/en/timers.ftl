@@ -58,6 +58,7 @@ timer-name = { $kind ->
     [producer-id-expiration] expiry of producer ids
     [log-start-checkpoint] checkpoint of the log start offsets
     [directory-assignment] report of a new disk
+    [leader-scan] check for unreachable leaders
     [rebootstrap] check for overdue metadata
     [admin-retry] retry of an admin call
     [feed] next record
@@ -114,6 +115,7 @@ timer-effect = { $kind ->
     [producer-id-expiration] Producers that have not written for producer.id.expiration.ms are removed: producer.id.expiration.check.interval.ms.
     [log-start-checkpoint] They are written to disk: log.flush.start.offset.checkpoint.interval.ms.
     [directory-assignment] The broker tells the controller which replicas it has recreated, unless the controller already knows.
+    [leader-scan] librdkafka asks for metadata if the leader has still not accepted its connection.
     [rebootstrap] The client would start again from its bootstrap brokers: metadata.recovery.rebootstrap.trigger.ms.
     [admin-retry] It is sent again until default.api.timeout.ms is over.
     [feed] The application hands it to its producer.

@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) } ({ $partition })
 }
-# en: 7d082a5b
+# en: e3a3efdc
 timer-name = { $kind ->
     [broker-heartbeat] latido
     [initial-registration] fin de initial.broker.registration.timeout.ms
@@ -59,13 +59,14 @@ timer-name = { $kind ->
     [producer-id-expiration] caducidad de ids de productor
     [log-start-checkpoint] checkpoint de los offsets iniciales
     [directory-assignment] aviso de un disco nuevo
+    [leader-scan] revisión de líderes inalcanzables
     [rebootstrap] revisión de metadatos que no llegan
     [admin-retry] reintento de una llamada de administración
     [feed] próximo registro
     [late] llamada aplazada
    *[other] { $kind }
 }
-# en: 8b312356
+# en: 4eab0835
 timer-effect = { $kind ->
     [broker-heartbeat] El broker envía uno cada broker.heartbeat.interval.ms.
     [initial-registration] Un broker que no se haya registrado para entonces termina.
@@ -116,6 +117,7 @@ timer-effect = { $kind ->
     [producer-id-expiration] Se quitan los productores que llevan producer.id.expiration.ms sin escribir: producer.id.expiration.check.interval.ms.
     [log-start-checkpoint] Se escriben en disco: log.flush.start.offset.checkpoint.interval.ms.
     [directory-assignment] El broker dice al controlador qué réplicas recreó, salvo que este ya lo sepa.
+    [leader-scan] librdkafka pide metadatos si el líder aún no ha aceptado su conexión.
     [rebootstrap] El cliente volvería a empezar por sus brokers de bootstrap: metadata.recovery.rebootstrap.trigger.ms.
     [admin-retry] Se reenvía hasta que pase default.api.timeout.ms.
     [feed] La aplicación lo entrega a su productor.

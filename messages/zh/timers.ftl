@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) }（{ $partition }）
 }
-# en: 7d082a5b
+# en: e3a3efdc
 timer-name = { $kind ->
     [broker-heartbeat] 心跳
     [initial-registration] initial.broker.registration.timeout.ms 到期
@@ -59,13 +59,14 @@ timer-name = { $kind ->
     [producer-id-expiration] 生产者 ID 过期
     [log-start-checkpoint] 写日志起始偏移量检查点
     [directory-assignment] 报告新磁盘
+    [leader-scan] 检查无法连接的 Leader
     [rebootstrap] 检查迟迟未到的元数据
     [admin-retry] 重试管理调用
     [feed] 下一条记录
     [late] 延后的调用
    *[other] { $kind }
 }
-# en: 8b312356
+# en: 4eab0835
 timer-effect = { $kind ->
     [broker-heartbeat] Broker 每隔 broker.heartbeat.interval.ms 发送一次。
     [initial-registration] 届时还没有注册的 Broker 会退出。
@@ -116,6 +117,7 @@ timer-effect = { $kind ->
     [producer-id-expiration] 超过 producer.id.expiration.ms 没有写入的生产者被移除：producer.id.expiration.check.interval.ms。
     [log-start-checkpoint] 把它们写入磁盘：log.flush.start.offset.checkpoint.interval.ms。
     [directory-assignment] Broker 告诉控制器它重建了哪些副本，除非控制器已经知道。
+    [leader-scan] 如果 Leader 仍未接受连接，librdkafka 就请求元数据。
     [rebootstrap] 客户端会从引导 Broker 重新开始：metadata.recovery.rebootstrap.trigger.ms。
     [admin-retry] 持续重发，直到 default.api.timeout.ms 结束。
     [feed] 应用把它交给生产者。

@@ -13,7 +13,7 @@ pub mod editing;
 pub mod facts;
 pub mod free_play;
 pub mod language;
-mod raw_request;
+pub mod raw_request;
 pub mod rebuild;
 pub mod recording;
 pub mod runner;

@@ -17,12 +17,22 @@ use replication::message::offset_for_leader_epoch::{OffsetForLeaderEpochRequest,
 use replication::message::produce::ProduceRequest;
 use replication::message::reassignment::AlterReplicaLogDirsRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
+use simulation::cluster::Cluster;
+use simulation::names::Label;
 use simulation::world::World;
 
 use crate::language::command::{RawRequest, Records};
 
 /// A fetch size that does not limit the response.
 const NO_LIMIT: i32 = i32::MAX;
+
+/// `ProduceRequest::topic_names` for one batch, in the newest version of the request that the cluster has.
+pub fn topic_names(cluster: &Cluster, partition: TopicPartition) -> Vec<Arc<str>> {
+    match cluster.rules.version.has_topic_ids_in_produce() {
+        true => Vec::new(),
+        false => vec![partition.topic.label(cluster).into()],
+    }
+}
 
 /// The request that a line asks for, sent by `sender`.
 pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, request: &RawRequest) -> Request {
@@ -36,7 +46,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                 ..batch(world, sender, records, timestamp.unwrap_or(world.cluster.now.as_millis()))
             };
             Request::Produce(ProduceRequest {
-                names_topics: false,
+                topic_names: topic_names(&world.cluster, partition),
                 transactional_id: None,
                 acks: *acks,
                 timeout: Millis(*timeout),

@@ -245,7 +245,7 @@ fn produce(partitions: &Partitions<'_>, keys: &[&str], next: &mut RecordId, time
     let request = |(leader, led): (BrokerId, Vec<TopicPartition>)| {
         let batches = led.into_iter().map(|id| (id, RecordBatch::of(keys.iter().map(&mut record).collect()))).collect();
         let request = Box::new(Request::Produce(ProduceRequest {
-            names_topics: false,
+            topic_names: Vec::new(),
             transactional_id: None,
             acks: Acks::All,
             timeout: Millis(30_000),

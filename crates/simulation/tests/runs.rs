@@ -246,7 +246,7 @@ fn request(run: &mut Workload, to: NodeId, request: Request) {
 
 fn produce(partition: TopicPartition, batch: RecordBatch) -> Request {
     Request::Produce(ProduceRequest {
-        names_topics: false,
+        topic_names: Vec::new(),
         transactional_id: None,
         acks: Acks::All,
         timeout: Millis(1_000),

@@ -33,11 +33,19 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let subcommand = options.subcommand()?;
-    if subcommand == "unregister" {
-        return context.finish_with_request(&format!("unregister b{}", options.int_argument("id")?));
-    }
     if subcommand == "list-endpoints" && options.has("bootstrap-controller") {
         return Err(Failure::not_modelled("the endpoints of controllers"));
+    }
+    if let Err(exception) = metadata::check_bootstrap_controller(options, context) {
+        return match subcommand {
+            "unregister" => {
+                context.finish(Ok("The target cluster does not support the broker unregistration API.\n".into()))
+            }
+            _ => Err(Failure::line(&exception.message_and_trace())),
+        };
+    }
+    if subcommand == "unregister" {
+        return context.finish_with_request(&format!("unregister b{}", options.int_argument("id")?));
     }
     context.announce(Effect::Query(None))?;
     let cluster = context.cluster();
@@ -54,6 +62,9 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 /// The table of `list-endpoints`.
 /// The columns for host and rack are as wide as their longest value, even if the heading is wider.
 fn endpoints(cluster: &Cluster, includes_fenced: bool) -> String {
+    if includes_fenced && let version @ ..2 = cluster.rules.version.describe_cluster_version() {
+        return format!("Attempted to write a non-default includeFencedBrokers at version {version}\n");
+    }
     let Some(image) = cluster.metadata() else { return String::new() };
     let listed = image.brokers.iter().filter(|(_, broker)| includes_fenced || !broker.fenced).map(|(id, _)| *id);
     let listed = hash_order::broker_set(listed.collect());

@@ -121,7 +121,9 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
                 && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
         })
         .collect();
-    let output = groups::without_brokers(context.cluster()).unwrap_or_else(|| groups::list(&listed, state, protocol));
+    let cluster = context.cluster();
+    let refusal = groups::without_brokers(cluster).or_else(|| groups::unsupported_types(cluster, &types));
+    let output = refusal.unwrap_or_else(|| groups::list(cluster, &listed, state, protocol));
     context.finish(Ok(output))
 }
 

@@ -67,7 +67,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ],
     report: |exception, while_parsing| match while_parsing {
         true => format!("Exception in thread \"main\" {}", exception.trace()),
-        false => format!("Error: {}", exception.message_and_trace()),
+        false => format!("Error: {}\n", exception.message_and_trace()),
     },
     run,
     ..KafkaTool::DEFAULT
@@ -96,6 +96,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             *name == action || is_listed(permitted, name) || is_listed("bootstrap-server command-config", name);
         options.check(!is_permitted, &format!("Option \"[{name}]\" can't be used with action \"[{action}]\""))?;
     }
+    metadata::check_bootstrap_controller(options, context)?;
     match action {
         "list" => {
             context.announce_broker_query(Some(Tool::ReassignmentList))?;

@@ -53,6 +53,27 @@ fn list_endpoints_has_fenced_brokers_only_on_request() {
     assert_eq!(all, unfenced.to_string() + "3          b3 9092       east fenced     broker         \n");
 }
 
+/// Observed on 3.6.2 and 3.9.1.
+#[test]
+fn older_brokers_cannot_list_the_fenced_ones() {
+    for (kafka, version) in [("3.6", 0), ("3.9", 1)] {
+        let mut terminal = Terminal::open(&format!("cluster brokers=1 kafka={kafka}\nbegin"));
+        let refusal = format!("Attempted to write a non-default includeFencedBrokers at version {version}\n");
+        assert_eq!(terminal.enter("kafka-cluster.sh list-endpoints --include-fenced-brokers"), ok(&refusal));
+    }
+}
+
+/// Observed on 3.6.2. The message has the broker's address.
+#[test]
+fn kafka_3_6_cannot_list_groups_of_the_consumer_protocol() {
+    let mut terminal = Terminal::open("cluster brokers=1 kafka=3.6\nbegin");
+    assert_contains(
+        &terminal.enter("kafka-consumer-groups.sh --list --type consumer").output,
+        "UnsupportedVersionException: Error listing groups on b1:9092 (id: 1 rack: null isFenced: false): The broker only \
+         supports ListGroups v4, but we need v5 or newer to request groups by type. Requested group types: [Consumer].",
+    );
+}
+
 /// Source: metadata_print in kcat.c.
 #[test]
 fn kcat_lists_brokers_and_partitions() {

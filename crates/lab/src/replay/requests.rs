@@ -42,7 +42,7 @@ impl Replay {
                 let partition = self.partition(partition)?;
                 let (client, closed_before) = (self.add_client(), self.closed_connections);
                 let request = Request::Produce(ProduceRequest {
-                    names_topics: false,
+                    topic_names: scenario::raw_request::topic_names(self.cluster(), partition),
                     transactional_id: None,
                     acks: acks_of(*acks),
                     timeout: Millis((*timeout_ms).into()),

@@ -52,6 +52,8 @@ impl Replay {
                 let output = self.runner.executed.last().and_then(|done| done.printed.clone()).unwrap_or_default();
                 return Ok(self.tool_result(Printout::of(command.command_line().unwrap_or_default(), Ok(output))));
             }
+            // librdkafka starts at once, so the next line comes before its first metadata.
+            Command::Producer { config, .. } if config.is_librdkafka() => return Ok(Value::Null),
             _ => {
                 self.run_for(CALL_DURATION);
                 return Ok(Value::Null);

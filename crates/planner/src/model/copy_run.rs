@@ -208,7 +208,7 @@ impl CopyRun {
         self.next_record.n += 1;
         self.sent += u64::from(partition == COPIED_PARTITION);
         let request = Box::new(Request::Produce(ProduceRequest {
-            names_topics: false,
+            topic_names: Vec::new(),
             transactional_id: None,
             acks: Acks::Leader,
             timeout: Millis(30_000),

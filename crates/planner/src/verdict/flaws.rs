@@ -2,6 +2,7 @@
 //! error, a contradiction or an unreadable entry. The notes that name the lines are shown above the verdict.
 
 use paste::layout::Gap;
+use replication::base::version::KafkaVersion;
 
 use super::Draft;
 use super::gaps::describe_gap;
@@ -87,6 +88,12 @@ impl Planner {
              controller.quorum.voters or controller.quorum.bootstrap.servers names them.",
             None,
         );
+        if self.layout.older_kafka.and_then(KafkaVersion::named).is_some_and(|it| !it.serves_tools_on_controllers()) {
+            return answer.lookup(
+                "Read the controllers' logs. If one of them leads, check the network between the brokers and it.",
+                None,
+            );
+        }
         answer.lookup(
             "Ask a controller directly, with its address in $CONTROLLER. If this names a leader, check the network \
              between the brokers and that controller.",

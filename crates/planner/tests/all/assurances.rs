@@ -240,6 +240,14 @@ fn on_3_9_a_move_waits_for_every_target() {
     assert!(printed.contains("Not while broker 2 is down."), "{printed}");
 }
 
+/// The lab story kafka_3_6_lacks_what_newer_tools_ask_for shows the flag fail.
+#[test]
+fn a_controller_of_3_6_is_not_asked_directly() {
+    let text = crate::pastes::input("15-controllers-unreachable");
+    let printed = |kafka| with_options(&text, json!({"kafka": kafka, "health": true})).stdout;
+    assert_eq!(["3.6", "3.9"].map(|kafka| printed(kafka).contains("--bootstrap-controller")), [false, true]);
+}
+
 /// PartitionLeaderElectionAlgorithms.offlinePartitionLeaderElection in 3.6.
 #[test]
 fn with_zookeeper_3_6_obeys_unclean_election() {

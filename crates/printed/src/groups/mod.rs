@@ -69,7 +69,7 @@ impl GroupsTool {
             return timeout;
         }
         match self {
-            GroupsTool::List { state, protocol } => list(&existing(cluster), *state, *protocol),
+            GroupsTool::List { state, protocol } => list(cluster, &existing(cluster), *state, *protocol),
             GroupsTool::Describe { group: None, show, verbose } => {
                 let describe = |group| notice(group) + &details(cluster, group, *show, *verbose);
                 existing(cluster).iter().map(describe).collect()
@@ -87,6 +87,22 @@ impl GroupsTool {
 pub fn without_brokers(cluster: &Cluster) -> Option<String> {
     let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
     all_down.then(|| execution_failed(ErrorCode::RequestTimedOut, "Timed out waiting for a node assignment."))
+}
+
+/// What the tool prints when the brokers cannot filter by these types. Such brokers have only classic groups, so the
+/// client drops a filter that includes them. Source: ListGroupsRequest.Builder.build; observed on 3.6.2.
+pub fn unsupported_types(cluster: &Cluster, types: &[&str]) -> Option<String> {
+    if cluster.rules.version.lists_group_types() || types.is_empty() || types.contains(&"Classic") {
+        return None;
+    }
+    let (id, broker) = cluster.metadata()?.brokers.iter().find(|(_, broker)| !broker.fenced)?;
+    let message = format!(
+        "Error listing groups on {id}:9092 (id: {} rack: {} isFenced: false): The broker only supports ListGroups v4, \
+         but we need v5 or newer to request groups by type. Requested group types: [Consumer].",
+        id.0,
+        broker.rack.as_deref().unwrap_or("null"),
+    );
+    Some(execution_failed(ErrorCode::UnsupportedVersion, &message))
 }
 
 /// The groups that a coordinator knows, sorted by name.
@@ -123,14 +139,15 @@ pub fn type_name(group: &GroupSummary) -> &'static str {
 
 /// What `--list` prints; `state` and `protocol` add those columns. The order is that of the Admin client's hash map.
 /// Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
-pub fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> String {
+pub fn list(cluster: &Cluster, groups: &[GroupSummary], state: bool, protocol: bool) -> String {
     let names = hash_order::string_set(groups.iter().map(|group| &*group.name).collect());
     if !state && !protocol {
         return join_lines(&names);
     }
     let groups = names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name));
+    let listed_type = |group| if cluster.rules.version.lists_group_types() { type_name(group) } else { "Unknown" };
     let rows: Vec<_> =
-        groups.map(|group| row(&[&group.name, &type_name(group), &group.state.unwrap_or_default().name()])).collect();
+        groups.map(|group| row(&[&group.name, &listed_type(group), &group.state.unwrap_or_default().name()])).collect();
     // The first column is 10 wider than the longest name, which counts as at least 15 characters.
     let columns = [("GROUP", width(&rows, 0).max(15) + 10, true), ("TYPE", 20, protocol), ("STATE", 20, state)];
     // `[1..]` drops the empty line with which a table begins.

@@ -46,7 +46,8 @@ impl Cluster {
                 }
             }
             // A Fetch at the leader's log end returns no records, only offsets. `on` has each broker's replica.
-            for (name, state) in partitions.iter().filter(|(_, state)| state.leader == broker) {
+            let led = partitions.iter().filter(|(_, state)| state.leader == broker);
+            for (name, state) in led.filter(|(_, state)| !state.on[&broker].hw.is_null()) {
                 let answer = fetch(port, name, FetchParams::at(state.on[&broker].leo)).await.unwrap_or_default();
                 if answer["error"] == "NONE" {
                     let offset = answer["last_stable_offset"].to_string();

@@ -101,9 +101,9 @@ impl Cluster {
             let mut record = record.clone();
             for broker in record.replicas.clone() {
                 let mut replica = self.replica(broker, &name).await?;
-                // A broker that is down may still have a deleted topic's log under this name.
+                // A broker that is down or behind may still have a deleted topic's log under this name.
                 if disk::is_of_another_topic(&self.processes.replica(broker, topic, number), log.topics[topic]) {
-                    replica = Replica { log: Vec::new(), leo: 0, epochs: Vec::new(), ..replica };
+                    replica = Replica { log: Vec::new(), leo: 0, hw: Value::Null, epochs: Vec::new(), ..replica };
                 }
                 record.on.insert(broker, replica);
             }

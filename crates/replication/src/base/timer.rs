@@ -107,6 +107,8 @@ pub enum Timer {
     LogDirFailureTimeout,
     /// A broker copies the next part of a replica to another of its directories.
     DirectoryMove,
+    /// librdkafka asks for metadata, because a leader has not accepted its connection.
+    LeaderScan,
 }
 
 /// The key of a parked request in the broker's purgatory, or the id of a coordinator's pending write.

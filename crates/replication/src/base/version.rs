@@ -137,6 +137,12 @@ impl KafkaVersion {
         self >= V3_9
     }
 
+    /// Whether a follower whose first Fetch brings nothing goes on sending its last epoch. That of 3.6 sends none until
+    /// it has appended a record. Source: AbstractFetcherThread.processFetchRequest; observed on 3.6.2.
+    pub fn keeps_last_epoch_after_empty_fetch(self) -> bool {
+        self >= V3_9
+    }
+
     /// Whether a Fetch within a batch counts as one at the batch's first offset. Source: LogSegment.read.
     pub fn counts_fetch_from_batch_start(self) -> bool {
         self == V4_3
@@ -161,6 +167,31 @@ impl KafkaVersion {
     /// Whether a refusal of UnregisterBroker has a message. Source: ControllerApis.handleUnregisterBroker.
     pub fn explains_unregister_errors(self) -> bool {
         self == V4_3
+    }
+
+    /// Whether creating `__cluster_metadata` is refused as prohibited, and not as unauthorized.
+    /// Source: ControllerApis.createTopics.
+    pub fn explains_reserved_topic(self) -> bool {
+        self >= V3_9
+    }
+
+    /// Whether a list of groups has their types. Source: ListGroupsRequest, version 5.
+    pub fn lists_group_types(self) -> bool {
+        self >= V3_9
+    }
+
+    /// The highest version of DescribeCluster. Version 2 can list fenced brokers. Source: DescribeClusterRequest.
+    pub fn describe_cluster_version(self) -> i16 {
+        match self {
+            V3_6 => 0,
+            V3_9 => 1,
+            V4_3 => 2,
+        }
+    }
+
+    /// Whether tools can connect to a controller, with `--bootstrap-controller`. Source: KIP-919.
+    pub fn serves_tools_on_controllers(self) -> bool {
+        self >= V3_9
     }
 
     /// The highest version of ListOffsets. Source: ListOffsetsRequest.

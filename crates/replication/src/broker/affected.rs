@@ -76,7 +76,7 @@ impl Broker {
     fn affected_by_message(&self, disk: &Disk, body: &Body, affected: &mut Vec<TopicPartition>) -> bool {
         match body {
             Body::Request(Request::Produce(produce)) => {
-                affected.extend(produce.batches.iter().map(|(id, _)| self.partition_of_same_name(*id)))
+                affected.extend((0..produce.batches.len()).map(|index| self.produce_target(produce, index)))
             }
             // Only a follower's Fetch can change a replica.
             Body::Request(Request::Fetch(fetch)) if !matches!(fetch.reader, Reader::Replica { .. }) => {}

@@ -539,8 +539,9 @@ fn process_partition(
     let made_progress = log.log_end_offset() != state.fetch_offset || state.lag.is_none();
     state.reported_lag = (fetched.high_watermark.0 - log.log_end_offset().0).max(0);
     if made_progress {
+        let knows_epoch = fitting_batches > 0 || context.config.rules.version.keeps_last_epoch_after_empty_fetch();
         state.fetch_offset = log.log_end_offset();
-        state.last_fetched_epoch = log.latest_epoch();
+        state.last_fetched_epoch = log.latest_epoch().filter(|_| knows_epoch);
         state.lag = Some(state.reported_lag);
         state.was_delayed = false;
         fetcher.move_to_end(id);

@@ -440,7 +440,7 @@ impl BrokerHarness {
         acks: Acks,
     ) -> (u64, Option<ProducedPartition>) {
         let (number, answer) = self.request(Request::Produce(ProduceRequest {
-            names_topics: false,
+            topic_names: Vec::new(),
             transactional_id: None,
             acks,
             timeout: Millis(30_000),

@@ -172,7 +172,10 @@ impl Broker {
         let image = self.metadata.image.clone();
         if context.config.rules.version.deletes_stray_logs_late() {
             // The log of a deleted topic is in the way of a new topic of that name, until its partition changes again.
-            let successors = context.disk.logs.keys().map(|id| self.partition_of_same_name(*id));
+            let successors = context.disk.logs.keys().filter_map(|id| {
+                let topic = image.topic_ids.get(image.deleted_topics.get(&id.topic)?)?;
+                Some(TopicPartition::new(*topic, id.partition))
+            });
             self.failed_partitions = successors.filter(|id| context.disk.log(*id).is_none()).collect();
         }
         self.set_stray_logs_aside(context);

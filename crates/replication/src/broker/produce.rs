@@ -31,9 +31,9 @@ impl Broker {
     ) {
         let mut partitions = Vec::with_capacity(request.batches.len());
         let mut appends = Vec::with_capacity(request.batches.len());
-        let is_by_name = request.names_topics || !context.config.rules.version.has_topic_ids_in_produce();
-        for (sent_to, batch) in &request.batches {
-            let partition = if is_by_name { self.partition_of_same_name(*sent_to) } else { *sent_to };
+        let is_by_name = !request.topic_names.is_empty();
+        for (index, (sent_to, batch)) in request.batches.iter().enumerate() {
+            let partition = self.produce_target(request, index);
             let result = match unverified.iter().find(|(other, _)| other == sent_to) {
                 Some((_, error)) => Err(*error),
                 None if is_by_name && self.check_known(partition).is_err() => Err(ErrorCode::UnknownTopicOrPartition),
@@ -50,12 +50,12 @@ impl Broker {
         self.complete_after_appends(context, appends);
     }
 
-    /// The partition that a request reaches which names its topic: that of a new topic, if the one that the client knows
-    /// was deleted and created again. Source: KafkaApis.handleProduceRequest.
-    pub(super) fn partition_of_same_name(&self, partition: TopicPartition) -> TopicPartition {
-        let image = &self.metadata.image;
-        let successor = image.deleted_topics.get(&partition.topic).and_then(|name| image.topic_ids.get(name));
-        successor.map_or(partition, |topic| TopicPartition::new(*topic, partition.partition))
+    /// The partition that a batch of the request reaches. If its topic was deleted and created again, a name can mean
+    /// another topic to this broker than to the client, whichever of them is behind. Source: KafkaApis.handleProduceRequest.
+    pub fn produce_target(&self, request: &ProduceRequest, index: usize) -> TopicPartition {
+        let (sent_to, _) = request.batches[index];
+        let named = request.topic_names.get(index).and_then(|name| self.metadata.image.topic_ids.get(name));
+        named.map_or(sent_to, |topic| TopicPartition::new(*topic, sent_to.partition))
     }
 
     /// Checks the requests that wait on these partitions; each flag says whether the append raised the high watermark.

@@ -25,6 +25,8 @@ pub struct ClientSettings {
     /// librdkafka keeps a topic's leaders and their epochs when the topic is reported missing, or comes back with another
     /// id. Source: rd_kafka_topic_metadata_update, rd_kafka_toppar_leader_update; observed on 2.16.2.
     pub keeps_topics_by_name: bool,
+    /// librdkafka's way to open connections, which `network/sparse.rs` describes.
+    pub has_sparse_connections: bool,
     /// A consumer's `allow.auto.create.topics`. Java's producer cannot switch it off.
     pub allows_auto_topic_creation: bool,
 }
@@ -46,6 +48,7 @@ impl From<&ProducerConfig> for ClientSettings {
             rebootstrap_trigger: config.metadata_recovery_rebootstrap_trigger,
             max_in_flight: config.max_in_flight,
             keeps_topics_by_name: config.is_librdkafka(),
+            has_sparse_connections: config.is_librdkafka(),
             allows_auto_topic_creation: true,
         }
     }
@@ -67,6 +70,7 @@ impl From<&ConsumerConfig> for ClientSettings {
             rebootstrap_trigger: config.metadata_recovery_rebootstrap_trigger,
             max_in_flight: 100,
             keeps_topics_by_name: false,
+            has_sparse_connections: false,
             allows_auto_topic_creation: config.allow_auto_create_topics,
         }
     }

@@ -47,8 +47,12 @@ impl Controller {
             } else if is_duplicate {
                 Err((ErrorCode::InvalidRequest, "Duplicate topic name.".into()))
             } else if &*topic.name == "__cluster_metadata" {
-                // Source: ControllerApis.createTopics.
-                Err((ErrorCode::InvalidRequest, format!("Creation of internal topic {} is prohibited.", topic.name)))
+                Err(match context.config.version.explains_reserved_topic() {
+                    true => {
+                        (ErrorCode::InvalidRequest, format!("Creation of internal topic {} is prohibited.", topic.name))
+                    }
+                    false => (ErrorCode::TopicAuthorizationFailed, "Authorization failed.".into()),
+                })
             } else {
                 self.create_topic(next_topic, topic, context.config)
             };

@@ -14,8 +14,9 @@ use super::metadata::CurrentLeader;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ProduceRequest {
     pub transactional_id: Option<Arc<str>>,
-    /// The client uses a version of the request that has the names of topics in place of their ids, as librdkafka does.
-    pub names_topics: bool,
+    /// The topic of each batch, if this version of the request has names in place of ids: that of librdkafka, and of any
+    /// client of Kafka 3. Otherwise empty.
+    pub topic_names: Vec<Arc<str>>,
     pub acks: Acks,
     /// How long the broker may park an acks=all request.
     pub timeout: Millis,

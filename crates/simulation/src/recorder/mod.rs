@@ -493,15 +493,17 @@ impl Recorder<'_> {
         if let Input::Message(envelope) = input
             && let Body::Request(Request::Produce(produce)) = &envelope.body
             && produce.acks == Acks::None
+            && let Node::Broker(process) = node
         {
-            for (partition, batch) in &produce.batches {
-                let index = self.notes.affected.binary_search(partition);
-                let end = disk.log(*partition).map_or(Offset::ZERO, Log::log_end_offset);
+            for (position, (_, batch)) in produce.batches.iter().enumerate() {
+                let partition = process.produce_target(produce, position);
+                let index = self.notes.affected.binary_search(&partition);
+                let end = disk.log(partition).map_or(Offset::ZERO, Log::log_end_offset);
                 // The log did not grow, so the batch was refused.
                 if index.is_ok_and(|index| self.notes.before[index].log_end_offset == end)
                     && let Some(tracked) = self.truth.batch_mut(batch.records[0].id)
                 {
-                    let replica = replica_of(node, disk, *partition);
+                    let replica = replica_of(node, disk, partition);
                     let led = replica.is_some_and(|replica| replica.role == Role::Leader);
                     tracked.rejected_by = Some(Rejection { broker, led });
                 }

@@ -91,6 +91,7 @@ fn timer_name(timer: Timer) -> (&'static str, bool) {
         Timer::LogDeletion => ("log-deletion", true),
         Timer::DirectoryAssignment => ("directory-assignment", false),
         Timer::Rebootstrap => ("rebootstrap", true),
+        Timer::LeaderScan => ("leader-scan", false),
         Timer::AdminRetry(_) => ("admin-retry", false),
         Timer::MetadataMaxAge => ("metadata-max-age", true),
         Timer::Reconnect(_) => ("reconnect", false),

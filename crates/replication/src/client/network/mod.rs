@@ -12,6 +12,8 @@
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
+mod sparse;
+
 use super::backoff::{exponential_backoff, is_capped};
 use super::metadata::Metadata;
 use super::settings::ClientSettings;
@@ -136,6 +138,10 @@ impl<A> NetworkClient<A> {
 
     pub fn connections(&self) -> &Map<BrokerId, BrokerConnection<A>> {
         &self.connections
+    }
+
+    pub fn state(&self, broker: BrokerId) -> ConnectionState {
+        self.connections.get(&broker).map_or(ConnectionState::Disconnected, |connection| connection.state)
     }
 
     /// The application's unanswered requests with the time each was sent, by broker and then in that order.
@@ -483,13 +489,31 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<LostRequests<A>> {
+        let broker = node_of(connection)?;
+        if settings.has_sparse_connections && self.state(broker) == ConnectionState::Ready {
+            return self.lose_sparse_connection(broker, at, settings, out);
+        }
         let timed_out = false;
-        self.process_disconnection(node_of(connection)?, timed_out, at, settings, out)
+        self.process_disconnection(broker, timed_out, at, settings, out)
+    }
+
+    /// Like `drop_connection`, and asks for new metadata. Source: NetworkClient.processDisconnection.
+    fn process_disconnection(
+        &mut self,
+        broker: BrokerId,
+        timed_out: bool,
+        at: SimTime,
+        settings: &ClientSettings,
+        out: &mut Outbox,
+    ) -> Option<LostRequests<A>> {
+        let lost = self.drop_connection(broker, timed_out, at, settings, out)?;
+        self.metadata.request_update(false);
+        Some(lost)
     }
 
     /// Starts the reconnect back-off and returns the requests that were in flight. `None` if there was no connection.
-    /// Source: NetworkClient.processDisconnection, cancelInFlightRequests; ClusterConnectionStates.disconnected.
-    fn process_disconnection(
+    /// Source: NetworkClient.cancelInFlightRequests, ClusterConnectionStates.disconnected.
+    fn drop_connection(
         &mut self,
         broker: BrokerId,
         timed_out: bool,
@@ -523,7 +547,6 @@ impl<A> NetworkClient<A> {
         if metadata_failed {
             self.metadata.failed(at);
         }
-        self.metadata.request_update(false);
         Some(LostRequests { broker, requests, timed_out })
     }
 

@@ -93,6 +93,8 @@ pub struct Producer {
     accumulator: RecordAccumulator,
     /// The name of every topic id it has seen in metadata, deleted topics included.
     topic_names: Map<TopicId, Arc<str>>,
+    /// Its Produce requests have the ids of topics, and not their names.
+    sends_topic_ids: bool,
     /// Sequence numbers and epochs, with or without transactions; the name is Kafka's. `None` without idempotence,
     /// and with librdkafka.
     transactions: Option<TransactionManager>,
@@ -143,6 +145,7 @@ impl Producer {
             client: NetworkClient::new(id, Metadata::new(bootstrap, asks_for_new_topics_alone)),
             accumulator: RecordAccumulator::default(),
             topic_names: Map::new(),
+            sends_topic_ids: config.rules.version.has_topic_ids_in_produce(),
             transactions: None,
             librdkafka: Librdkafka::default(),
             txn: None,
@@ -155,6 +158,7 @@ impl Producer {
             producer.txn = config.transactional_id.as_deref().map(|name| TxnSession::new(id, name));
             if config.is_librdkafka() {
                 producer.librdkafka = Librdkafka::new(config);
+                producer.sends_topic_ids = false;
             } else if config.enable_idempotence {
                 producer.transactions = Some(TransactionManager::new(producer.txn.is_some()));
             }
@@ -178,6 +182,7 @@ impl Producer {
         match input {
             Input::Message(envelope) => {
                 let metadata_version = self.client.metadata.update_version();
+                let was_bootstrapping = self.client.metadata.snapshot().is_bootstrap;
                 if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
                     match answered.kind {
                         SentRequest::Produce(batches) => {
@@ -191,6 +196,9 @@ impl Producer {
                     self.follow_recreated_topics();
                     if config.is_librdkafka() && self.client.metadata.update_version() != metadata_version {
                         self.update_topics(at, config, out);
+                        if was_bootstrapping {
+                            self.leave_bootstrap_broker(out);
+                        }
                     }
                 }
             }
@@ -225,6 +233,7 @@ impl Producer {
         match timer {
             Timer::Linger(partition) => self.accumulator.linger_is_over(partition),
             Timer::RetryBackoff(partition) => self.accumulator.backoff_is_over(partition),
+            Timer::LeaderScan => self.scan_leaders(at, settings, out),
             Timer::ProducerIdRetry if self.id_state() == Some(IdState::BackingOff) => {
                 self.set_id_state(IdState::Wanted)
             }

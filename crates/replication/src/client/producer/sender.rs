@@ -232,9 +232,10 @@ impl Producer {
         out: &mut Outbox,
     ) {
         let is_transactional = self.txn.is_some();
+        let names = batches.iter().filter_map(|batch| self.topic_names.get(&batch.partition.topic).cloned());
         let request = Request::Produce(ProduceRequest {
             transactional_id: self.txn.as_ref().map(|txn| txn.transactional_id.clone()),
-            names_topics: config.is_librdkafka(),
+            topic_names: if self.sends_topic_ids { Vec::new() } else { names.collect() },
             acks: config.acks,
             timeout: config.request_timeout,
             batches: batches

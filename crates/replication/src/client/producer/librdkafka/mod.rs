@@ -12,6 +12,7 @@
 //! Source: rdkafka_request.c, rdkafka_broker.c, rdkafka_idempotence.c, rdkafka_topic.c and rdkafka_msg.c of librdkafka
 //! 2.16.
 
+mod connections;
 mod idempotence;
 mod partitioner;
 mod results;
@@ -29,6 +30,10 @@ use self::topics::TopicState;
 use crate::base::config::ProducerConfig;
 use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::map::Map;
+use crate::base::time::Millis;
+
+/// How often librdkafka looks at its topics. Source: rd_kafka_1s_tmr_cb.
+const SCAN_INTERVAL: Millis = Millis(1_000);
 
 /// The state that only librdkafka has. It stays empty in Java's producer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -39,6 +44,8 @@ pub(super) struct Librdkafka {
     pub(super) idempotence: Option<Idempotence>,
     /// For each broker, the partition of its last request. Its partitions take turns.
     last_served: Map<BrokerId, TopicPartition>,
+    /// `Timer::LeaderScan` is running.
+    awaits_scan: bool,
 }
 
 impl Librdkafka {

@@ -20,18 +20,6 @@ use crate::message::application::LibrdkafkaError;
 use crate::outbox::Outbox;
 
 impl Producer {
-    /// Gives up the requests to brokers that the metadata no longer lists, such as fenced ones. Java's producer waits.
-    /// Source: rd_kafka_metadata_decommission_unavailable_brokers.
-    fn leave_unlisted_brokers(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
-        let known = self.client.metadata.snapshot();
-        let asked = self.client.in_flight().map(|(broker, ..)| broker);
-        for broker in Vec::from_iter(asked.filter(|broker| !known.is_bootstrap && !known.nodes.contains(broker))) {
-            if let Some(lost) = self.client.close(broker, at, &ClientSettings::from(config), out) {
-                self.handle_lost_requests(lost, at, config, out);
-            }
-        }
-    }
-
     pub(in crate::client::producer) fn serve(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         self.leave_unlisted_brokers(at, config, out);
         self.expire_records(at, config, out);
@@ -101,7 +89,7 @@ impl Producer {
         }
         self.client.maybe_update_metadata(at, &settings, out);
         let mut sent = false;
-        for leader in ready.nodes {
+        for &leader in &ready.nodes {
             if self.client.ready(leader, at, &settings, out).is_ok()
                 && let Some(partition) = self.next_in_turn(leader, at, config)
                 && let Some(mut batch) = self.accumulator.take_first(partition, at)
@@ -116,6 +104,7 @@ impl Producer {
                 sent = true;
             }
         }
+        self.watch_leaders(&ready.nodes, out);
         sent
     }
 

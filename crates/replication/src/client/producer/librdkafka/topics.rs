@@ -9,7 +9,7 @@
 //!
 //! Source: rd_kafka_producev, rd_kafka_msg_partitioner, rd_kafka_topic_set_notexists, rd_kafka_topic_scan_all.
 
-use super::partition_for_key;
+use super::{SCAN_INTERVAL, partition_for_key};
 use crate::base::config::ProducerConfig;
 use crate::base::id::{TopicId, TopicPartition};
 use crate::base::time::{Millis, SimTime};
@@ -21,8 +21,6 @@ use crate::outbox::Outbox;
 
 /// The default of `topic.metadata.propagation.max.ms`.
 const PROPAGATION_TIME: Millis = Millis(30_000);
-/// How often librdkafka looks at its topics. Source: rd_kafka_1s_tmr_cb.
-const SCAN_INTERVAL: Millis = Millis(1_000);
 /// What a record counts towards `message.max.bytes`, besides key, value and headers.
 /// Source: RD_KAFKAP_MESSAGE_V2_MAX_OVERHEAD; observed on 2.16.
 const RECORD_OVERHEAD: usize = 36;

@@ -1,0 +1,16 @@
+# Broker 2 has not heard that the topic was created again, and a request has only its name.
+cluster brokers=2
+topic t assignment=2
+begin
+hold c1>b2:metadata
+delete-topic t
+run 2s
+kafka-topics.sh --create --topic t --replica-assignment 2 --bootstrap-server b1
+run 2s
+producer app client=librdkafka
+produce t a from=app
+run 3s
+expect app acknowledged=1
+release all
+settle
+expect t-0 leo=0
