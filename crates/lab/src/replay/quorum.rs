@@ -16,6 +16,7 @@ use replication::base::id::{ControllerId, NodeId};
 use replication::base::raft::Voter;
 use replication::log::metadata_record::MetadataRecord;
 use replication::message::{Purpose, Request};
+use scenario::printed::raft::node_id;
 
 use super::Replay;
 use super::metadata::changes;
@@ -79,14 +80,18 @@ impl Replay {
         self.recorded_id(self.cluster().active_controller()?)
     }
 
-    /// Replaces the engine's controller ids (100 to 109) in kafka-metadata-quorum's output by the recording's. An
-    /// offset in that range is replaced too, which is harmless because offsets are not compared.
+    /// Replaces the engine's controller ids in kafka-metadata-quorum's output by the recording's: 100 to 109, or 3001 for
+    /// a single controller. Such an offset is replaced too, which is harmless because offsets are not compared.
     pub(super) fn with_recorded_ids(&self, text: &str) -> String {
         let rename = |found: &Captures<'_>| {
-            let recorded = found[0].parse().ok().and_then(|id| self.recorded_id(ControllerId(id)));
+            let recorded = self
+                .cluster()
+                .controllers()
+                .find(|id| node_id(self.cluster(), NodeId::Controller(*id)).to_string() == found[0])
+                .and_then(|id| self.recorded_id(id));
             recorded.map_or(found[0].to_string(), |id| id.to_string())
         };
-        Regex::new(r"\b10\d\b").expect("a valid pattern").replace_all(text, rename).into_owned()
+        Regex::new(r"\b(10\d|3001)\b").expect("a valid pattern").replace_all(text, rename).into_owned()
     }
 
     /// The request that adds or removes a voter. A removal names the directory that the voter set lists, which may be
