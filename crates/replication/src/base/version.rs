@@ -89,6 +89,12 @@ impl KafkaVersion {
         self >= V3_9
     }
 
+    /// Whether the checks for preferred and unclean elections run even while no partition needs them.
+    /// Source: QuorumController.registerElectPreferred, registerElectUnclean.
+    pub fn checks_elections_periodically(self) -> bool {
+        self == V4_3
+    }
+
     /// Whether a broker that refuses a Produce or Fetch names the current leader. Source: KIP-951.
     pub fn gives_leader_hints(self) -> bool {
         self >= V3_9

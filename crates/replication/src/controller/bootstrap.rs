@@ -8,6 +8,7 @@
 //!
 //! Source: ActivationRecordsGenerator, ClusterControlManager.activate, QuorumController.registerPeriodicTasks.
 
+use super::election_schedule::ElectionCheck;
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
 use crate::base::config::{ControllerConfig, TopicConfig};
@@ -46,9 +47,11 @@ impl Controller {
         }
         context.out.set_timer(Timer::FenceStaleBroker, context.session_check_interval());
         if context.config.auto_leader_rebalance {
-            context.out.set_timer(Timer::PreferredLeaderCheck, context.imbalance_check_interval());
+            self.schedule_check(ElectionCheck::Preferred, context);
         }
-        context.out.set_timer(Timer::UncleanElectionCheck, context.config.unclean_election_interval);
+        if context.config.version.obeys_unclean_election_setting() {
+            self.schedule_check(ElectionCheck::Unclean, context);
+        }
     }
 }
 

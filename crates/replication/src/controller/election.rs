@@ -6,14 +6,13 @@
 //!
 //! Source: ReplicationControlManager.electLeaders, maybeBalancePartitionLeaders, maybeElectUncleanLeaders; KIP-460.
 
+use super::election_schedule::ElectionCheck;
 use super::fencing::{NEXT_PASS_DELAY, change_rules, election_allowed};
 use super::partition_change::{AcceptableLeaders, BuildResult, Election, ElectionResult, PartitionChangeBuilder};
 use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::TopicPartition;
 use crate::base::rule::Rules;
-use crate::base::time::Millis;
-use crate::base::timer::Timer;
 use crate::base::why::Why;
 use crate::log::metadata_record::PartitionRegistration;
 use crate::message::admin::{ElectLeadersRequest, ElectLeadersResponse, ElectionType, NamedPartition};
@@ -92,11 +91,9 @@ impl Controller {
     /// Source: ReplicationControlManager.maybeBalancePartitionLeaders.
     pub(super) fn maybe_balance_partition_leaders(&mut self, context: &mut ControllerContext<'_>) {
         let elections = run_election_pass(&self.image, context.rules, &|_, partition| {
-            (partition.leader != partition.preferred_leader()).then_some(Election::Preferred)
+            ElectionCheck::Preferred.concerns(partition).then_some(Election::Preferred)
         });
-        let period = context.imbalance_check_interval();
-        context.out.set_timer(Timer::PreferredLeaderCheck, elections.next_pass(period));
-        self.write(elections, context);
+        self.finish_pass(ElectionCheck::Preferred, elections, context);
     }
 
     /// Source: ReplicationControlManager.maybeElectUncleanLeaders.
@@ -107,9 +104,17 @@ impl Controller {
                 partition.leader.is_none() && election_allowed(image, rules, id.topic) == Election::Unclean;
             needs_election.then_some(Election::Unclean)
         });
-        let period = context.config.unclean_election_interval;
-        context.out.set_timer(Timer::UncleanElectionCheck, elections.next_pass(period));
+        self.finish_pass(ElectionCheck::Unclean, elections, context);
+    }
+
+    /// Writes a pass's elections. The next pass follows soon if this one reached its limit. Source: PeriodicTask.
+    fn finish_pass(&mut self, check: ElectionCheck, elections: Batch, context: &mut ControllerContext<'_>) {
+        let has_more = elections.is_full();
         self.write(elections, context);
+        match has_more {
+            true => context.out.set_timer(check.timer(), NEXT_PASS_DELAY),
+            false => self.schedule_check(check, context),
+        }
     }
 }
 
@@ -135,12 +140,6 @@ fn run_election_pass(
 impl Batch {
     fn is_full(&self) -> bool {
         self.records.len() >= MAX_ELECTIONS_PER_IMBALANCE
-    }
-
-    /// The delay until the next pass, which is short if this one reached its limit. Source: ReplicationControlManager,
-    /// PeriodicTask.
-    fn next_pass(&self, period: Millis) -> Millis {
-        if self.is_full() { NEXT_PASS_DELAY } else { period }
     }
 }
 
@@ -198,6 +197,7 @@ mod tests {
     use super::*;
     use crate::base::cause::{Departure, Fencing};
     use crate::base::id::BrokerId;
+    use crate::base::timer::Timer;
     use crate::base::why::{ElectionGround, NotElected};
     use crate::controller::harness::{CLEAN, ControllerHarness, Wants};
     use ElectionType::{Preferred, Unclean};

@@ -57,8 +57,9 @@ impl Controller {
             context.out.set_timer(Timer::FenceStaleBroker, next_check);
             return;
         };
-        let registered = self.image.brokers.get(&broker).is_some_and(|r| r.broker_epoch == epoch);
-        if registered {
+        let registered = self.image.brokers.get(&broker).filter(|known| known.broker_epoch == epoch);
+        // Only 4.3 fences a broker that has shut down a second time, which repeats the elections in its partitions.
+        if registered.is_some_and(|known| !(known.fenced && context.config.version.ties_session_to_fencing())) {
             let mut batch = fence(&self.image, context.rules, broker, Some(Fencing::SessionExpired));
             batch.reasons.insert(0, Why::SessionExpired { broker, last_contact });
             self.write(batch, context);

@@ -17,6 +17,7 @@ mod config_control;
 mod create_partitions;
 mod directory;
 mod election;
+mod election_schedule;
 mod fencing;
 #[cfg(test)]
 mod harness;
@@ -50,6 +51,7 @@ use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 use crate::quorum::image::MetadataImage;
 
+use self::election_schedule::ElectionCheck;
 pub use broker_heartbeat::{BrokerControlState, BrokerHeartbeatState};
 pub use election::why_leader;
 use metadata_fetch::ParkedMetadataFetch;
@@ -72,6 +74,8 @@ pub struct Controller {
     next_topic: TopicId,
     /// The random numbers for automatic replica placement.
     placement_draws: Random,
+    /// The checks that wait until a partition needs them. Only Kafka 3 has such.
+    idle_checks: Vec<ElectionCheck>,
     meters: metrics::Meters,
     /// `None` for the single controller that a story has by default.
     pub quorum: Option<Box<raft::Member>>,
@@ -101,6 +105,15 @@ impl Batch {
     fn append(&mut self, other: Batch) {
         self.records.extend(other.records);
         self.reasons.extend(other.reasons);
+    }
+
+    fn changed_partitions(&self) -> Vec<TopicPartition> {
+        Vec::from_iter(self.records.iter().filter_map(|record| match record {
+            MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
+                Some(*partition)
+            }
+            _ => None,
+        }))
     }
 
     /// Adds the result of a partition change builder, with the reasons for a new leader and for each departure.
@@ -144,6 +157,7 @@ impl Controller {
             parked_fetches: Map::new(),
             next_topic: TopicId(0),
             placement_draws: Random::default(),
+            idle_checks: Vec::new(),
             meters: metrics::Meters::default(),
             quorum: None,
         }
@@ -255,6 +269,12 @@ impl Controller {
     /// Appends records to the metadata log and applies them. In a quorum they still have to be committed.
     /// Source: QuorumController.ControllerWriteEvent.
     fn write(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
+        let changed = if self.idle_checks.is_empty() { Vec::new() } else { batch.changed_partitions() };
+        self.append(batch, context);
+        self.wake_checks(&changed, context);
+    }
+
+    fn append(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         if self.quorum.is_some() && !batch.records.is_empty() {
             return self.propose(batch, context);
         }
