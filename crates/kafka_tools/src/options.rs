@@ -6,6 +6,7 @@
 //! Source: CommandDefaultOptions, CommandLineUtils.
 
 use replication::base::config::Setting;
+use replication::base::error_code::ErrorCode;
 
 use crate::context::{Context, Mode, ignored};
 use crate::failure::{Failure, Outcome};
@@ -148,7 +149,10 @@ impl KafkaTool {
         if self.subcommands.is_empty() && !self.takes_operands && !options.operands.is_empty() {
             context.note(&format!("Kafka ignores words that belong to no flag: {}.", options.operands.join(", ")));
         }
-        context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
+        // On an old controller `--bootstrap-controller` does have an effect: the tool fails.
+        if options.check_bootstrap_controller(context).is_ok() {
+            context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
+        }
         let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
         let while_parsing = false;
         outcome.map_err(|failure| self.reported(failure, while_parsing))
@@ -260,6 +264,18 @@ impl<'a> Options<'a> {
             options.leading += usize::from(options.operands.is_empty());
         }
         Ok(options)
+    }
+
+    /// Fails with the Admin client's exception if `--bootstrap-controller` names a controller that is too old for it.
+    pub fn check_bootstrap_controller(&self, context: &Context<'_>) -> Outcome {
+        let connects = context.mode != Mode::Check && self.has("bootstrap-controller");
+        if connects && !context.cluster().rules.version.serves_tools_on_controllers() {
+            return Err(Failure::execution(
+                ErrorCode::UnsupportedVersion,
+                "The node does not support DESCRIBE_CLUSTER",
+            ));
+        }
+        Ok(())
     }
 
     /// Fails if a flag with a value is given twice and is not repeatable. Tools with subcommands allow that, and the

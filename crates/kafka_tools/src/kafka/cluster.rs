@@ -36,7 +36,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     if subcommand == "list-endpoints" && options.has("bootstrap-controller") {
         return Err(Failure::not_modelled("the endpoints of controllers"));
     }
-    if let Err(exception) = metadata::check_bootstrap_controller(options, context) {
+    if let Err(exception) = options.check_bootstrap_controller(context) {
         return match subcommand {
             "unregister" => {
                 context.finish(Ok("The target cluster does not support the broker unregistration API.\n".into()))

@@ -71,8 +71,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let action = options.action("describe alter")?;
     options.forbid("describe", "add-config delete-config")?;
     let entities = parse_entities(options)?;
-    super::metadata::check_bootstrap_controller(options, context)
-        .map_err(|it| error_heading(&options.args.join(" ")) + &it.trace())?;
+    options.check_bootstrap_controller(context).map_err(|it| error_heading(&options.args.join(" ")) + &it.trace())?;
     if action == "alter" {
         return alter(&entities, options, context);
     }

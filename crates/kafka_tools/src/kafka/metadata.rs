@@ -2,15 +2,13 @@
 
 pub use printed::partitions::{partitions, registration, topic_names};
 use printed::{PartitionName, topics};
-use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
 use simulation::queries::is_running;
 
-use crate::context::{Context, Mode, wait_for_last_change};
+use crate::context::{Context, wait_for_last_change};
 use crate::failure::{Failure, Outcome};
-use crate::options::Options;
 use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
 use crate::text::quoted;
 
@@ -21,15 +19,6 @@ const FILTER_FUEL: usize = 20_000_000;
 /// The first broker that serves clients.
 pub fn running_broker(cluster: &Cluster) -> Option<BrokerId> {
     cluster.brokers().find(|(_, slot)| !slot.paused && slot.node().is_some_and(is_running)).map(|(id, _)| id)
-}
-
-/// Fails with the Admin client's exception if `--bootstrap-controller` names a controller that is too old for it.
-pub fn check_bootstrap_controller(options: &Options<'_>, context: &Context<'_>) -> Outcome {
-    let connects = context.mode != Mode::Check && options.has("bootstrap-controller");
-    if connects && !context.cluster().rules.version.serves_tools_on_controllers() {
-        return Err(Failure::execution(ErrorCode::UnsupportedVersion, "The node does not support DESCRIBE_CLUSTER"));
-    }
-    Ok(())
 }
 
 /// The broker that an address such as `b2` names.

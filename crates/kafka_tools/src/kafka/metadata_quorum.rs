@@ -36,8 +36,7 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let subcommand = options.subcommand()?;
-    super::metadata::check_bootstrap_controller(options, context)
-        .map_err(|it| Failure::line(&it.message_and_trace()))?;
+    options.check_bootstrap_controller(context).map_err(|it| Failure::line(&it.message_and_trace()))?;
     match subcommand {
         _ if options.has("dry-run") => Err(Failure::not_modelled("--dry-run")),
         "describe" => context.query(Tool::DescribeQuorum(parse_report(options).map_err(Failure::line)?)),

@@ -96,7 +96,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             *name == action || is_listed(permitted, name) || is_listed("bootstrap-server command-config", name);
         options.check(!is_permitted, &format!("Option \"[{name}]\" can't be used with action \"[{action}]\""))?;
     }
-    metadata::check_bootstrap_controller(options, context)?;
+    options.check_bootstrap_controller(context)?;
     match action {
         "list" => {
             context.announce_broker_query(Some(Tool::ReassignmentList))?;

@@ -63,6 +63,14 @@ fn older_brokers_cannot_list_the_fenced_ones() {
     }
 }
 
+#[test]
+fn a_flag_that_fails_on_kafka_3_6_is_not_called_ignored() {
+    let mut terminal = Terminal::open("cluster brokers=1 kafka=3.6\nbegin");
+    let printed = terminal.enter("kafka-cluster.sh cluster-id --bootstrap-controller c1:9093");
+    assert_contains(&printed.output, "The node does not support DESCRIBE_CLUSTER");
+    assert_eq!(printed.notes, "");
+}
+
 /// Observed on 3.6.2. The message has the broker's address.
 #[test]
 fn kafka_3_6_cannot_list_groups_of_the_consumer_protocol() {
