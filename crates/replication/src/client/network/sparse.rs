@@ -12,7 +12,7 @@ use crate::base::id::BrokerId;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
 use crate::client::settings::ClientSettings;
-use crate::outbox::Outbox;
+use crate::outbox::{Delay, Outbox};
 
 impl<A> BrokerConnection<A> {
     fn was_lost_after(&self, time: SimTime) -> bool {
@@ -40,10 +40,8 @@ impl<A> NetworkClient<A> {
             false => self.connect_any(at, settings, out),
         }
         // The back-off counts from the last attempt to connect. Source: rd_kafka_broker_update_reconnect_backoff.
-        if opened + settings.reconnect_backoff <= at {
-            out.cancel_timer(Timer::Reconnect(broker));
-            self.reconnect_backoff_is_over(broker);
-        }
+        let due = (opened + settings.reconnect_backoff).max(at);
+        out.set_timer(Timer::Reconnect(broker), Delay::Exactly(due.since(at)));
         lost
     }
 
