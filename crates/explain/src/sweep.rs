@@ -50,7 +50,7 @@ pub struct SweepStretch {
         ts(type = r#""lost" | "duplicated" | "reordered" | "failed" | "undecided" | "safe" | "impossible""#)
     )]
     pub outcome: &'static str,
-    /// Selects a sentence of the label `reason` in messages/en/page/sweep.ftl.
+    /// Selects a sentence of the label `reason` in messages/en/page/figures.ftl.
     pub reason: &'static str,
     /// The name of a record that the reason applies to, and its partition.
     pub record: Option<String>,

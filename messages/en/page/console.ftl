@@ -1,5 +1,7 @@
-### Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output
-### fields.
+### The console.
+
+## Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output
+## fields.
 
 tool = Tool
 otherTool = Other tools
@@ -71,3 +73,24 @@ consumerOptions =
     .keys = keys and values
     .offsets = with offsets
     .all = all fields
+
+## The labels of the console. Its remarks on a command come from the engine, with the command's output.
+
+command = Kafka command
+placeholder = Type or paste a Kafka command
+record = Record to send
+recordPlaceholder = Each line is a record
+run = Run
+send = Send
+stop = Stop
+suggestions = Suggestions
+transcript = Commands and their output
+runningOutput = Output of { $command }
+waitingForRecords = Waiting for records. The prompt is free meanwhile.
+failed = failed
+notInEffect = undone, or later than the moment shown
+save = Save
+saveAndRun = Save and run
+cancel = Cancel
+earlierLines = { $count } earlier lines are not shown. Narrow the output with grep or head.
+stopped = Stopped. This line changed nothing, and the lines after it were not run.

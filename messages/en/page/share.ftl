@@ -1,4 +1,6 @@
-### The Share dialog.
+### Sharing a run as a link, an embed or a picture.
+
+## The Share dialog.
 
 title = Share
 tabs =
@@ -52,3 +54,75 @@ otherFormats =
     .story = Story
     .text = Text
     .diagram = Sequence
+
+## The Embed tab of the Share dialog.
+
+format = Format
+formats =
+    .html = HTML
+    .mdx = MDX
+    .markdown = Markdown fence
+    .iframe = iframe
+folder = Where does your site serve the files?
+
+# Followed by two commands.
+install = To add them to your site, run this in its folder:
+
+# Like `install`, where the package has no address to be installed from.
+installLocal = To add them to your site, make the package with npm run package in Highwater’s source folder. Put that
+    file into your site’s folder, and run:
+otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe needs no such
+    permission.
+onlyLocal = This address works only on your computer. Your readers need one on your site, such as /highwater/.
+minimalControls = With the time bar only
+withScript = With the script tag
+
+## Shown before a run with names from the user's real cluster is shared.
+
+warning = This run has the names of your topics and racks. Whoever gets a link, an embed or an export can read them.
+offer = They can be replaced with topic1, rack1 and so on. Broker ids, placement and settings stay.
+replace = Replace the names
+keep = Share with my names
+pastedNamesTitle = Your cluster, with other names
+
+## The Picture tab of the Share dialog.
+
+extent = What to show
+moment = This moment
+interval = An interval
+dark = Dark background
+speed = Speed of the GIF
+gifDuration = The GIF plays for { $seconds } s; the limit is { $most } s. SVG and PNG show one picture for each caption.
+intervalReversed = The interval ends before it begins.
+download = Download { $format }
+downloadGif = Animated GIF …
+loading = Loading the encoder …
+encoding = Making the file
+stop = Stop
+stopped = Stopped.
+saved = Downloaded { $name }, { $kilobytes } KB.
+encoderNotLoaded = The encoder could not be loaded. Try again.
+
+# For a PNG or GIF the browser must draw the picture on a canvas, which can fail. An SVG needs no canvas.
+failed = The browser could not draw the picture. SVG works without that.
+
+## Texts of an exported picture. `story` is the story's title.
+
+footer = { $story } · at { CLOCK($time) } s · Highwater
+
+# The SVG's `<title>`, without and with a caption in the picture.
+pictureTitle = { $story }, at { CLOCK($time) } s
+outcome = In the end: { $outcome }
+clusterSize = { $brokers ->
+    [1] { $partitions } partitions on { $brokers } broker.
+   *[other] { $partitions } partitions on { $brokers } brokers.
+}
+titleWithHeadline = { $story }, at { CLOCK($time) } s: { $headline }
+
+## Errors for an export that exceeds a limit. `most` is that limit; `millions` is the limit in millions of pixels.
+
+tooManyCaptions = An SVG or PNG shows at most { $most } captions, and this interval has more. Choose a shorter one.
+gifTooLong = The GIF would play for { $seconds } s, and the limit is { $most } s. Choose a shorter interval or a higher
+    speed.
+tooManyPixels = The picture would have { $width } × { $height } pixels, and the limit is { $millions } million. An SVG
+    has no such limit.

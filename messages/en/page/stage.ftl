@@ -318,3 +318,36 @@ folded = { $count ->
 # In the place of a record that a log lacks, although it has later ones.
 hole = hole
     .short = ∅
+
+## Labels for requests and responses on the stage, in everyday words. The inspector shows Kafka's names.
+
+# By API name. An empty text means no label.
+requests =
+    .AlterPartition = change the ISR
+    .AlterPartitionReassignments = move the partition
+    .ApiVersions = hello
+    .BeginQuorumEpoch = I lead
+    .BrokerHeartbeat = heartbeat
+    .BrokerRegistration = I have started
+    .EndQuorumEpoch = I step down
+    .AllocateProducerIds = I need producer ids
+    .InitProducerId = I need a producer id
+    .ListOffsets = which offset?
+    .Metadata = who leads?
+    .OffsetForLeaderEpoch = where did my epoch end?
+responses =
+    .AlterPartition = ISR changed
+    .AlterPartitionReassignments = accepted
+    .ApiVersions = hello
+    .BeginQuorumEpoch = { "" }
+    .BrokerHeartbeat = { "" }
+    .BrokerRegistration = registered
+    .EndQuorumEpoch = { "" }
+    .AllocateProducerIds = producer ids
+    .InitProducerId = producer id
+    .ListOffsets = this offset
+    .Metadata = the leaders
+    .OffsetForLeaderEpoch = at this offset
+
+# The response of any other API.
+answer = answer

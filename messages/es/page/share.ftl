@@ -72,3 +72,96 @@ otherFormats =
     .story = Historia
     .text = Texto
     .diagram = Secuencia
+
+# en: ace99c53
+format = Formato
+# en: 41c07f5d
+formats =
+    .html = HTML
+    .mdx = MDX
+    .markdown = Bloque Markdown
+    .iframe = iframe
+# en: 5a0b07b2
+folder = ¿Dónde sirve tu sitio los archivos?
+# en: 3d9b5b0a
+otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo permite (CORS). Un iframe no necesita
+    ese permiso.
+# en: 814ae3d9
+onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
+# en: cb04d4a7
+minimalControls = Solo con la barra de tiempo
+# en: 688cd092
+withScript = Con la etiqueta script
+# en: 996a23f6
+install = Para añadirlos a tu sitio, ejecuta esto en su carpeta:
+# en: bc7a4101
+installLocal = Para añadirlos a tu sitio, crea el paquete con npm run package en la carpeta del código fuente de Highwater. Pon ese
+    archivo en la carpeta de tu sitio y ejecuta:
+
+# en: 39c38631
+warning = Esta ejecución tiene los nombres de tus topics y racks. Quien reciba un enlace, un código insertado o una
+    exportación podrá leerlos.
+# en: e66ecabf
+offer = Pueden sustituirse por topic1, rack1, etc. Los ids de broker, la distribución y los ajustes se mantienen.
+# en: 92114b30
+replace = Sustituir los nombres
+# en: bb28e72f
+keep = Compartir con mis nombres
+# en: 028851df
+pastedNamesTitle = Tu clúster, con otros nombres
+
+# en: ff9b8429
+extent = Qué mostrar
+# en: 122dc0fd
+moment = Este momento
+# en: 5d10c450
+interval = Un intervalo
+# en: fe57f106
+dark = Fondo oscuro
+# en: f92f78ef
+speed = Velocidad del GIF
+# en: e4e22410
+gifDuration = El GIF dura { $seconds } s; el límite es { $most } s. SVG y PNG muestran una imagen por cada explicación.
+# en: 2279e732
+intervalReversed = El intervalo termina antes de empezar.
+# en: 9281a443
+download = Descargar { $format }
+# en: ede1aa31
+downloadGif = GIF animado …
+# en: ab36563c
+loading = Cargando el codificador …
+# en: 129fdfe0
+encoding = Creando el archivo
+# en: f4a1cabd
+stop = Detener
+# en: ed3e82b1
+stopped = Detenido.
+# en: c34a00ad
+saved = Descargado { $name }, { $kilobytes } KB.
+# en: 9455bbf1
+encoderNotLoaded = No se pudo cargar el codificador. Inténtalo de nuevo.
+# en: 58d28482
+failed = El navegador no pudo dibujar la imagen. SVG funciona sin eso.
+
+# en: 7639fbfe
+footer = { $story } · a los { CLOCK($time) } s · Highwater
+# en: 4213286f
+pictureTitle = { $story }, a los { CLOCK($time) } s
+# en: 12e0b837
+outcome = Al final: { $outcome }
+# en: 5ffdc5b3
+clusterSize = { $brokers ->
+    [1] { $partitions } particiones en { $brokers } broker.
+   *[other] { $partitions } particiones en { $brokers } brokers.
+}
+# en: 9de874c7
+titleWithHeadline = { $story }, a los { CLOCK($time) } s: { $headline }
+
+# en: eff0ee97
+tooManyCaptions = Un SVG o PNG muestra como máximo { $most } explicaciones, y este intervalo tiene más. Elige uno más
+    corto.
+# en: 8861280b
+gifTooLong = El GIF duraría { $seconds } s, y el límite es { $most } s. Elige un intervalo más corto o más velocidad.
+# en: 93c9fbd0
+tooManyPixels = La imagen tendría { $width } × { $height } píxeles, y el límite es { $millions } millones. Un SVG no
+    tiene ese límite.

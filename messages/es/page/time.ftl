@@ -75,3 +75,176 @@ acts =
     .heal = reparado
 # en: f9e8b12f
 internals = Interior
+
+# en: 4f324594
+shortenedWait = { $isBackwards ->
+    [true] espera acortada: { DURATION($micros) } antes
+   *[false] espera acortada: { DURATION($micros) } después
+}
+# en: b7c1a20c
+eventBurst = { $micros ->
+    [0] { $count } × { $event }
+   *[other] { $count } × { $event }, en { DURATION($micros) }
+}
+# en: 9838865f
+nothingScheduled = Reproducción detenida: no queda nada programado. Inicia un proceso o produce un registro.
+# en: 75b75922
+runLimitReached = Reproducción detenida: una ejecución se limita a una hora de tiempo simulado o un millón de pasos.
+# en: c4e490b0
+clusterAtRest = El clúster está en reposo. Reproducir muestra sus latidos y sus fetches vacíos.
+# en: f1980b4d
+nextTimer = Próximo temporizador:
+# en: 2c75788b
+goToTimer = Ir allí
+# en: ffdfb23f
+processActs =
+    .crash = tumbar { $processes }
+    .stop = detener { $processes }
+    .start = iniciar { $processes }
+    .pause = pausar { $processes }
+    .resume = reanudar { $processes }
+    .isolate = aislar { $processes }
+    .roll = reiniciar { $processes }
+    .power-loss = corte de luz en { $processes }
+    .lose-disk = perder el disco de { $processes }
+# en: 49c0019e
+processMoments =
+    .add-broker = alta de { $processes }
+    .crash = caída de { $processes }
+    .stop = parada de { $processes }
+    .start = inicio de { $processes }
+    .pause = pausa de { $processes }
+    .resume = reanudación de { $processes }
+    .isolate = aislamiento de { $processes }
+    .roll = reinicio de { $processes }
+    .power-loss = corte de luz en { $processes }
+    .lose-disk = disco perdido en { $processes }
+# en: 994915cb
+processCount = { $count } procesos
+# en: 20d48ea7
+controllers = controladores { AND($ids) }
+# en: abac9703
+sendingAtRunLimit = El envío se detuvo, porque una ejecución está limitada a una hora de tiempo simulado o un millón de pasos. Retrocede
+    en la línea de tiempo, o empieza de nuevo.
+# en: e09f8bb6
+sendingAtStreamLimit = El envío se detuvo en su límite de { $records } registros por topic. Vuelve a activar Seguir enviando para
+    continuar.
+
+# en: 6b9268f5
+isr = ISR
+# en: 33eff620
+offsets = HW / LEO
+# en: 55bbc417
+clients = clientes
+# en: 1b723ec0
+actions = acciones
+# en: 9bb23156
+actsAndViolations = acciones, avisos
+# en: ce19b527
+legend = Símbolos
+# en: 82323bf3
+legendTitle = Qué muestran los carriles
+# en: 4ff914dc
+bandLane =
+    .leader = Quién lidera { $partition }
+    .isr = Quién está en el ISR de { $partition }
+# en: ee1ae8f1
+clientLane = Qué hicieron y qué recibieron los clientes en { $partition }
+# en: ce18236b
+originalRun = original
+# en: 235f569e
+actLane = Acciones, ramas e invariantes violados
+# en: d5890ee3
+otherPartitions = Otras particiones
+# en: ec413355
+showInFull = Mostrar { $partition } completa
+# en: 663ab935
+leaderBand = { $leader ->
+    [none] sin líder, época { $epoch }
+   *[other] broker { $leader }, época { $epoch }
+}
+# en: 666201c2
+interval = { $to ->
+    [none] desde { CLOCK($from) } s en adelante
+   *[other] desde { CLOCK($from) } s hasta { CLOCK($to) } s
+}
+# en: f56d5451
+leaderDescription = { $hasLeader ->
+    [true] { $band }, lidera { $interval }.
+   *[false] { $band } { $interval }.
+}
+# en: d98b0e4a
+isrDescription = ISR { $isr }, { $interval }.
+# en: 96ce203e
+clientEvents =
+    .sent = { $records ->
+        [0] Un productor envió registros
+        [1] Un productor envió { $records } registro
+       *[other] Un productor envió { $records } registros
+    }
+    .acknowledged = { $records ->
+        [1] Un productor supo que se guardó 1 registro
+        [0] Un productor supo que se guardaron registros
+       *[other] Un productor supo que se guardaron { $records } registros
+    }
+    .refused = Un broker rechazó registros; el productor puede reintentar
+    .failed = { $records ->
+        [0] Una llamada falló definitivamente, registros
+        [1] Una llamada falló definitivamente, { $records } registro
+       *[other] Una llamada falló definitivamente, { $records } registros
+    }
+    .read = { $records ->
+        [0] Un consumidor leyó registros
+        [1] Un consumidor leyó { $records } registro
+       *[other] Un consumidor leyó { $records } registros
+    }
+# en: 06862936
+clientMark = { $count ->
+    [1] { $event }, { CLOCK($time) } s.
+   *[other] { $event }, { $count } veces a partir de aquí, { CLOCK($time) } s.
+}
+# en: 984d01ac
+act = { $byHand ->
+    [true] Tu comando a los { CLOCK($time) } s: { $line }
+   *[false] Comando de la historia a los { CLOCK($time) } s: { $line }
+}
+# en: 2831a8b6
+violation = { $invariant } no se cumple en { $partition }: { $statement }, { CLOCK($time) } s.
+# en: 06b3b9f6
+fork = La ejecución «{ $name }» se separa a los { CLOCK($time) } s.
+# en: 75a3f45f
+ledBy = { $leader ->
+    [none] { $partition }, liderada por nadie
+   *[other] { $partition }, liderada por el broker { $leader }
+}
+# en: c39d830e
+thenLedBy = { $leader ->
+    [none] { $earlier }, desde { CLOCK($time) } s por nadie
+   *[other] { $earlier }, desde { CLOCK($time) } s por el broker { $leader }
+}
+# en: ca83717e
+moreChanges = { $count ->
+    [1] { $earlier }, y { $count } cambio más
+   *[other] { $earlier }, y { $count } cambios más
+}
+# en: 88328ed7
+noOffsets = Sin offsets.
+# en: a2550d56
+offsetsDescription = High watermark de { $firstHw } a { $lastHw }, offset final de { $firstEnd } a { $lastEnd }.
+# en: 3284a4f1
+symbols =
+    .leader = quién lidera, en el color de su época de líder
+    .nobody = sin líder
+    .isr = las réplicas sincronizadas
+    .offsets = high watermark, y offset final (punteado) donde va por delante
+    .sent = registros enviados
+    .acknowledged = ack al productor
+    .read = registros leídos por un consumidor
+    .refused = rechazo de un broker
+    .failed = fallo definitivo
+    .by-hand = lo que hiciste tú
+    .told = lo que hizo la historia
+    .fork = se separa otra ejecución
+    .finding = se violó un invariante
+    .shrunk = otra partición, cuyo ISR se redujo
+    .wait = una espera larga, que la reproducción acorta

@@ -67,3 +67,88 @@ otherFormats =
     .story = 故事
     .text = 文本
     .diagram = 时序图
+
+# en: ace99c53
+format = 格式
+# en: 41c07f5d
+formats =
+    .html = HTML
+    .mdx = MDX
+    .markdown = Markdown 代码块
+    .iframe = iframe
+# en: 5a0b07b2
+folder = 你的站点在哪里提供这些文件？
+# en: 3d9b5b0a
+otherOrigin = 其他站点的页面只有在本服务器允许（CORS）时才能加载它们。iframe 不需要这种许可。
+# en: 814ae3d9
+onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上的地址，例如 /highwater/。
+# en: cb04d4a7
+minimalControls = 只带时间栏
+# en: 688cd092
+withScript = 包含 script 标签
+# en: 996a23f6
+install = 要把它们添加到你的网站，请在网站的文件夹中运行：
+# en: bc7a4101
+installLocal = 要把它们添加到你的网站，请在 Highwater 的源码文件夹中用 npm run package 打包。把生成的文件放进网站的文件夹，然后运行：
+
+# en: 39c38631
+warning = 本次运行含有你的主题名和机架名。拿到链接、嵌入代码或导出内容的人都能看到它们。
+# en: e66ecabf
+offer = 可以把它们替换为 topic1、rack1 等。Broker ID、副本分布和设置保持不变。
+# en: 92114b30
+replace = 替换名称
+# en: bb28e72f
+keep = 保留名称分享
+# en: 028851df
+pastedNamesTitle = 你的集群（已替换名称）
+
+# en: ff9b8429
+extent = 显示内容
+# en: 122dc0fd
+moment = 此刻
+# en: 5d10c450
+interval = 一个区间
+# en: fe57f106
+dark = 深色背景
+# en: f92f78ef
+speed = GIF 的速度
+# en: e4e22410
+gifDuration = GIF 播放 { $seconds } s，上限是 { $most } s。SVG 和 PNG 为每条解说显示一张图。
+# en: 2279e732
+intervalReversed = 区间的终点早于起点。
+# en: 9281a443
+download = 下载 { $format }
+# en: ede1aa31
+downloadGif = GIF 动图 …
+# en: ab36563c
+loading = 正在加载编码器 …
+# en: 129fdfe0
+encoding = 正在生成文件
+# en: f4a1cabd
+stop = 停止
+# en: ed3e82b1
+stopped = 已停止。
+# en: c34a00ad
+saved = 已下载 { $name }，{ $kilobytes } KB。
+# en: 9455bbf1
+encoderNotLoaded = 无法加载编码器。请重试。
+# en: 58d28482
+failed = 浏览器无法绘制图片。SVG 不需要这一步。
+
+# en: 7639fbfe
+footer = { $story } · { CLOCK($time) } s · Highwater
+# en: 4213286f
+pictureTitle = { $story }，{ CLOCK($time) } s
+# en: 12e0b837
+outcome = 最终：{ $outcome }
+# en: 5ffdc5b3
+clusterSize = { $brokers } 个 Broker 上的 { $partitions } 个分区。
+# en: 9de874c7
+titleWithHeadline = { $story }，{ CLOCK($time) } s：{ $headline }
+
+# en: eff0ee97
+tooManyCaptions = SVG 或 PNG 最多显示 { $most } 条解说，而这个区间更多。请选择更短的区间。
+# en: 8861280b
+gifTooLong = GIF 将播放 { $seconds } s，而上限是 { $most } s。请选择更短的区间或更快的速度。
+# en: 93c9fbd0
+tooManyPixels = 图片将有 { $width } × { $height } 像素，而上限是 { $millions } 百万像素。SVG 没有这个限制。

@@ -72,3 +72,168 @@ acts =
     .heal = 已恢复
 # en: f9e8b12f
 internals = 内部细节
+
+# en: 4f324594
+shortenedWait = { $isBackwards ->
+    [true] 等待已缩短：{ DURATION($micros) } 之前
+   *[false] 等待已缩短：{ DURATION($micros) } 之后
+}
+# en: b7c1a20c
+eventBurst = { $micros ->
+    [0] { $count } × { $event }
+   *[other] { $count } × { $event }，{ DURATION($micros) } 内
+}
+# en: 9838865f
+nothingScheduled = 播放已停止：没有待发生的事了。请启动一个进程，或生产一条记录。
+# en: 75b75922
+runLimitReached = 播放已停止：一次运行最多一小时模拟时间或一百万步。
+# en: c4e490b0
+clusterAtRest = 集群已平静下来。点“播放”可观看它的心跳和空闲拉取。
+# en: f1980b4d
+nextTimer = 下一个定时器：
+# en: 2c75788b
+goToTimer = 前往
+# en: ffdfb23f
+processActs =
+    .crash = 崩溃 { $processes }
+    .stop = 停止 { $processes }
+    .start = 启动 { $processes }
+    .pause = 暂停 { $processes }
+    .resume = 恢复 { $processes }
+    .isolate = 孤立 { $processes }
+    .roll = 重启 { $processes }
+    .power-loss = 断电： { $processes }
+    .lose-disk = 磁盘丢失： { $processes }
+# en: 49c0019e
+processMoments =
+    .add-broker = { $processes } 加入
+    .crash = { $processes } 崩溃
+    .stop = { $processes } 停止
+    .start = { $processes } 启动
+    .pause = { $processes } 暂停
+    .resume = { $processes } 恢复
+    .isolate = { $processes } 被孤立
+    .roll = { $processes } 重启
+    .power-loss = { $processes } 断电
+    .lose-disk = { $processes } 磁盘丢失
+# en: 994915cb
+processCount = { $count } 个进程
+# en: 20d48ea7
+controllers = 控制器 { AND($ids) }
+# en: abac9703
+sendingAtRunLimit = 发送已停止，因为一次运行最多只有一小时模拟时间或一百万步。请在时间线上回退，或重新开始。
+# en: e09f8bb6
+sendingAtStreamLimit = 发送已达到每个主题 { $records } 条记录的上限而停止。再次打开“持续发送”即可继续。
+
+# en: 6b9268f5
+isr = ISR
+# en: 33eff620
+offsets = HW / LEO
+# en: 55bbc417
+clients = 客户端
+# en: 1b723ec0
+actions = 操作
+# en: 9bb23156
+actsAndViolations = 操作、告警
+# en: ce19b527
+legend = 轨道图例
+# en: 82323bf3
+legendTitle = 各轨道显示的内容
+# en: 4ff914dc
+bandLane =
+    .leader = 谁是 { $partition } 的 Leader
+    .isr = 谁在 { $partition } 的 ISR 中
+# en: ee1ae8f1
+clientLane = 客户端在 { $partition } 上的操作和得到的答复
+# en: ce18236b
+originalRun = 原始
+# en: 235f569e
+actLane = 操作、分支和被违反的不变式
+# en: d5890ee3
+otherPartitions = 其他分区
+# en: ec413355
+showInFull = 完整显示 { $partition }
+# en: 663ab935
+leaderBand = { $leader ->
+    [none] 无 Leader，epoch { $epoch }
+   *[other] Broker { $leader }，epoch { $epoch }
+}
+# en: 666201c2
+interval = { $to ->
+    [none] 从 { CLOCK($from) } s 起
+   *[other] 从 { CLOCK($from) } s 到 { CLOCK($to) } s
+}
+# en: f56d5451
+leaderDescription = { $hasLeader ->
+    [true] { $band }，担任 Leader { $interval }.
+   *[false] { $band } { $interval }.
+}
+# en: d98b0e4a
+isrDescription = ISR { $isr }, { $interval }.
+# en: 96ce203e
+clientEvents =
+    .sent = { $records ->
+        [0] 生产者发送了 记录
+       *[other] 生产者发送了 { $records } 条记录
+    }
+    .acknowledged = { $records ->
+        [1] 生产者得知 1 条记录已存储
+        [0] 生产者得知 记录已存储
+       *[other] 生产者得知 { $records } 条记录已存储
+    }
+    .refused = Broker 拒绝了记录；生产者可以重试
+    .failed = { $records ->
+        [0] 一次调用彻底失败, 记录
+       *[other] 一次调用彻底失败, { $records } 条记录
+    }
+    .read = { $records ->
+        [0] 消费者读取了 记录
+       *[other] 消费者读取了 { $records } 条记录
+    }
+# en: 06862936
+clientMark = { $count ->
+    [1] { $event }, { CLOCK($time) } s.
+   *[other] { $event }，从这里起共 { $count } 次, { CLOCK($time) } s.
+}
+# en: 984d01ac
+act = { $byHand ->
+    [true] { CLOCK($time) } s 时你的命令：{ $line }
+   *[false] { CLOCK($time) } s 时故事的命令：{ $line }
+}
+# en: 2831a8b6
+violation = { $invariant } 在 { $partition } 中不成立：{ $statement }，{ CLOCK($time) } s。
+# en: 06b3b9f6
+fork = 运行“{ $name }”在 { CLOCK($time) } s 分出。
+# en: 75a3f45f
+ledBy = { $leader ->
+    [none] { $partition }，Leader：无
+   *[other] { $partition }，Leader：Broker { $leader }
+}
+# en: c39d830e
+thenLedBy = { $leader ->
+    [none] { $earlier }，{ CLOCK($time) } s 起：无
+   *[other] { $earlier }，{ CLOCK($time) } s 起：Broker { $leader }
+}
+# en: ca83717e
+moreChanges = { $earlier }，另有 { $count } 次变更
+# en: 88328ed7
+noOffsets = 没有偏移量。
+# en: a2550d56
+offsetsDescription = 高水位从 { $firstHw } 到 { $lastHw }，日志末端偏移量从 { $firstEnd } 到 { $lastEnd }。
+# en: 3284a4f1
+symbols =
+    .leader = 谁是 Leader，颜色表示其 Leader epoch
+    .nobody = 无 Leader
+    .isr = 同步副本
+    .offsets = 高水位，以及领先于它时的日志末端偏移量（点线）
+    .sent = 已发送的记录
+    .acknowledged = 已向生产者确认
+    .read = 消费者读取的记录
+    .refused = 被 Broker 拒绝
+    .failed = 彻底失败
+    .by-hand = 你的操作
+    .told = 故事的操作
+    .fork = 另一次运行由此分出
+    .finding = 不变式被违反
+    .shrunk = 另一个分区，其 ISR 已收缩
+    .wait = 较长的等待，播放时会缩短

@@ -8,7 +8,7 @@ import type { Store } from '../model/store/store';
 import { button } from '../panel/controls';
 import type { DrawPanel, OnDemand } from '../panel/on_demand';
 import { adoptStyle } from '../render/nodes';
-import { problemLabels } from '../text/labels/problem';
+import { pageLabels } from '../text/labels/page';
 import { partLoading } from '../text/problem';
 import type { Words } from '../text/words';
 
@@ -76,10 +76,10 @@ export function createPanels(root: ShadowRoot, store: Store) {
 /** Starts the download, and says how it stands. */
 function downloadNotice(words: Words): unknown {
   void fetchPanels(words);
-  const { upgraded, recoveries } = problemLabels(words);
+  const { upgraded, recoveries } = pageLabels(words);
   if (needsReload)
     return html`<p class="loading for-panel"
       role="status">${upgraded({ keepsWork: true }).title} ${button(recoveries.reload, reloadPage)}</p>`;
   return html`<p class="loading for-panel"
-    role="status">${hasDownloadFailed ? problemLabels(words).panelMissing : partLoading(words, 'panel')}</p>`;
+    role="status">${hasDownloadFailed ? pageLabels(words).panelMissing : partLoading(words, 'panel')}</p>`;
 }

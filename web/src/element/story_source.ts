@@ -3,7 +3,7 @@
 import { withTimeout } from '../engine/download';
 import type { StoryRequest } from '../model/store/story_opener';
 import { decodeText } from '../text/file_text';
-import { storyFileLabels } from '../text/labels/story_file';
+import { pageLabels } from '../text/labels/page';
 import { type Problem, partMissing, problemText } from '../text/problem';
 import { withTranslatedTitles } from '../text/translation';
 import type { Words } from '../text/words';
@@ -33,7 +33,7 @@ async function fetchStoryFile(words: Words, src: string): Promise<{ text: string
 }
 
 async function fetchText(words: Words, address: string): Promise<{ text: string } | { problem: string }> {
-  const labels = storyFileLabels(words);
+  const labels = pageLabels(words);
   try {
     const response = await fetch(address);
     if (!response.ok) return { problem: labels.httpError({ address: response.url, status: response.status }) };

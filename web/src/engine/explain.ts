@@ -185,7 +185,7 @@ marks: Array<[string, number]>, stretches: Array<SweepStretch>, };
 
 export type SweepStretch = { from: number, outcome: "lost" | "duplicated" | "reordered" | "failed" | "undecided" | "safe" | "impossible", 
 /**
- * Selects a sentence of the label `reason` in messages/en/page/sweep.ftl.
+ * Selects a sentence of the label `reason` in messages/en/page/figures.ftl.
  */
 reason: string, 
 /**

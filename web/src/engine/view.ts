@@ -2107,7 +2107,7 @@ isSend: boolean, };
 
 export type Mistake = { 
 /**
- * Selects an attribute of the label `mistakes` in messages/en/page/challenge.ftl.
+ * Selects an attribute of the label `mistakes` in messages/en/page/course.ftl.
  */
 kind: "harmful" | "wrongChoice" | "breaksRule" | "tooEarly" | "tooLate" | "unprepared" | "unfinished" | "needless" | "incomplete", 
 /**

@@ -10,7 +10,7 @@ import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { acksNames } from '../text/board';
 import { pageLabels } from '../text/labels/page';
-import { playbackLabels } from '../text/labels/playback';
+import { timeLabels } from '../text/labels/time';
 import { describeProcessAct } from '../text/playback';
 import { withThousandsSeparators } from '../text/quantity';
 import type { Words } from '../text/words';
@@ -104,7 +104,7 @@ function changesPopover(words: Words, { narration }: ShownRun): OptionalTemplate
 
 /** Says which limit has ended steady sending: that of the run, or that of one stream. */
 function sendingLimitNote({ words, idleNotice, shownRun: { board } }: StateWithRun): TemplateResult | null {
-  const labels = playbackLabels(words);
+  const labels = timeLabels(words);
   const note = (text: string) => html`<p class="note" role="status">${text}</p>`;
   if (isSendingSteadily(board) && idleNotice?.searchedMicros === null) return note(labels.sendingAtRunLimit);
   const records = board.sendingEndedAt;
@@ -115,7 +115,7 @@ function sendingLimitNote({ words, idleNotice, shownRun: { board } }: StateWithR
 
 /** Says why playback stopped by itself. With the dock or the lanes open, it also offers to go to the next timer. */
 function idleStopNote({ words, idleNotice, lanesOpen, sideOpen }: State, send: Send): OptionalTemplate {
-  const labels = playbackLabels(words);
+  const labels = timeLabels(words);
   if (idleNotice === null) return nothing;
   const { next: timer, searchedMicros } = idleNotice;
   const isAtRunLimit = searchedMicros === null;

@@ -6,7 +6,7 @@ import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { allTerms, definitionOf, headingOf } from '../text/glossary';
 import { type KeyHelp, keyHelp } from '../text/help';
-import { helpLabels } from '../text/labels/help';
+import { panelsLabels } from '../text/labels/panels';
 import { pageLabels } from '../text/labels/page';
 import { leftOut } from '../text/left_out';
 import { sitePage } from '../text/site_pages';
@@ -24,7 +24,7 @@ export function helpDialog({ words, helpOpen }: State, send: Send, hasSite: bool
 }
 
 function helpContent(words: Words, close: () => void, hasSite: boolean): TemplateResult {
-  const labels = helpLabels(words);
+  const labels = panelsLabels(words);
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
   const glossary = allTerms.map(

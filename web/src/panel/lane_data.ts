@@ -5,7 +5,7 @@ import { wallMsAt } from '../model/playback/schedule';
 import { isSameStory } from '../model/run/branch';
 import { drawnLanes } from '../model/run/lanes';
 import type { ShownRun, State } from '../model/store/state';
-import { laneLabels } from '../text/labels/lane';
+import { timeLabels } from '../text/labels/time';
 import { describe, runName } from '../text/time_line';
 import type { StateWithRun } from './controls';
 
@@ -43,7 +43,7 @@ export function laneDataOf(state: StateWithRun): LaneData {
 
 function computeLaneData(state: StateWithRun): LaneData {
   const { words } = state;
-  const labels = laneLabels(words);
+  const labels = timeLabels(words);
   const { schedule, timeline, lanes, laneRows } = state.shownRun;
   const xOf = (moment: Place) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
   const partitionAt = (index: number | null) => ({

@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from 'lit/html.js';
 import { storedLanguage, storeLanguage } from '../model/saved/language';
-import { languageLabels } from '../text/labels/language';
+import { panelsLabels } from '../text/labels/panels';
 import { pageLabels } from '../text/labels/page';
 import { translations } from '../text/languages';
 import type { Words } from '../text/words';
@@ -13,7 +13,7 @@ import { allLanguages, switchTo } from './language_menu';
  * whose author chooses the language.
  */
 export function languageChoice(words: Words, hasSite: boolean): unknown {
-  const labels = languageLabels(words);
+  const labels = panelsLabels(words);
   if (translations.length === 0) return nothing;
   if (hasSite)
     return words.code === 'en' ? nothing : html`<div class="language-choice"><p>${labels.modelMade}</p></div>`;

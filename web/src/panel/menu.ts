@@ -10,7 +10,7 @@ import { isServer } from '../model/subjects/entity';
 import { CONNECTION_FIELDS, runsWithoutForm } from '../model/subjects/form_values';
 import { type MenuTarget, nodeOf } from '../model/subjects/target';
 import { labelFor } from '../text/label_file';
-import { menuLabels } from '../text/labels/menu';
+import { panelsLabels } from '../text/labels/panels';
 import { pageLabels } from '../text/labels/page';
 import { stageLabels } from '../text/labels/stage';
 import { connectionTitle, entryLabel, peerLabel, sectionTitle } from '../text/menu';
@@ -84,7 +84,7 @@ function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, menu: Sho
   const { words } = state;
   const formEntry = menu.form?.entry;
   return html`<div class="menu-head">
-      ${formEntry && iconButton('backwards', menuLabels(words).back, () => send({ kind: 'menu-form', key: null }))}
+      ${formEntry && iconButton('backwards', panelsLabels(words).back, () => send({ kind: 'menu-form', key: null }))}
       <h2 id="menu-title">${formEntry ? entryLabel(formEntry) : menuTitle(words, open.target, menu)}</h2>
       ${closeButton(words, () => send({ kind: 'menu', target: null }))}
     </div>
@@ -97,12 +97,12 @@ function menuTitle(words: Words, target: MenuTarget, { sections: [firstSection] 
   if (target.kind === 'several') return words.nodeTitle(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(words, target.kind, target.name);
   if ('node' in target) return words.nodeTitle(target.node);
-  return firstSection === undefined ? menuLabels(words).actions : words.nodeTitle(firstSection.name);
+  return firstSection === undefined ? panelsLabels(words).actions : words.nodeTitle(firstSection.name);
 }
 
 function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu, menu: ShownMenu, send: Send) {
   const { words } = state;
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   const { sections, node, peers } = menu;
   // The last one stands for all its connections.
   const connections =
@@ -145,7 +145,7 @@ function row([label, help = '']: readonly string[], intent: Intent, send: Send, 
 
 /** The row of one command. If it runs at once but has options, a second button opens its form. */
 function commandRow(words: Words, entry: MenuEntry, intent: Intent, send: Send): TemplateResult {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   const runsAtOnce = intent.kind === 'act';
   const restriction =
     entry.applicableNodes.length === 0 ? '' : ` (${labels.appliesOnlyTo({ nodes: entry.applicableNodes })})`;
@@ -184,7 +184,7 @@ function clusterAndGroupRows(
   target: MenuTarget,
   send: Send,
 ): unknown {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   const { controllers, quorum } = board;
   const actRow = (texts: Record<string, string>, line: string | null) =>
     line === null ? nothing : row(Object.values(texts), { kind: 'act', line }, send);
@@ -208,7 +208,7 @@ function trafficFilter(
   to: string,
   send: Send,
 ): TemplateResult {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   const { direction: directionKey, traffic: trafficKey } = CONNECTION_FIELDS;
   const setField = (key: string) => (value: string) => send({ kind: 'menu-input', key, value });
   return html`<div class="ways">
@@ -232,7 +232,7 @@ export function selectionBar(
   { words, shownRun, selected, alsoSelected, isAddingToSelection }: State,
   send: Send,
 ): unknown {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   if (shownRun === null || selected === null) return nothing;
   const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shownRun.board, entity) ?? []);
   const openMenu = (event: Event) => send({ kind: 'menu', target: { kind: 'several', nodes }, at: controlRect(event) });

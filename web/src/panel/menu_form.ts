@@ -6,7 +6,7 @@ import type { FormFieldView, MenuEntry, StoryError } from '../engine/view';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { fieldValue, formValueKey, runsWithoutForm } from '../model/subjects/form_values';
-import { menuLabels } from '../text/labels/menu';
+import { panelsLabels } from '../text/labels/panels';
 import { asSentence, fieldLabel } from '../text/menu';
 import type { Words } from '../text/words';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './controls';
@@ -22,7 +22,7 @@ export function entryForm(
   { entry, line }: { entry: MenuEntry; line: string },
   send: Send,
 ): TemplateResult {
-  const labels = menuLabels(state.words);
+  const labels = panelsLabels(state.words);
   // Uncommon fields are collapsed, unless the entry could run without a form: then the user came for exactly those
   // fields.
   const collapsedFields = runsWithoutForm(entry) ? [] : entry.fields.filter(({ isCommon }) => !isCommon);
@@ -67,5 +67,5 @@ function brokerToggles(
 ): TemplateResult {
   const chosen = list.match(/\d+/g) ?? ([] as string[]);
   const toggle = (id: string) => (chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id]);
-  return choiceButtons(menuLabels(words).brokers, asOptions(brokers), chosen, (id) => setValue(toggle(id).join(',')));
+  return choiceButtons(panelsLabels(words).brokers, asOptions(brokers), chosen, (id) => setValue(toggle(id).join(',')));
 }

@@ -4,9 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLocalAddress } from '../engine/package_url';
 import type { Send } from '../model/store/intent';
-import { copyLinkLabels } from '../text/labels/copy_link';
 import { pageLabels } from '../text/labels/page';
-import { problemLabels } from '../text/labels/problem';
 import { type Correction, type Problem, problemText } from '../text/problem';
 import type { Words } from '../text/words';
 import { button, copyText, iconButton, type OptionalTemplate } from './controls';
@@ -24,7 +22,7 @@ export function problemBanner(
     <div><h2>${title}</h2><p>${text}</p>
       ${corrections.length === 0 ? nothing : correctionList(words, corrections)}
       ${panicLink === null ? nothing : panicLinkField(words, panicLink)}</div>
-    ${recovery === null ? nothing : button(problemLabels(words).recoveries[recovery], onRecover, 'primary')}
+    ${recovery === null ? nothing : button(pageLabels(words).recoveries[recovery], onRecover, 'primary')}
     ${onDismiss === null ? nothing : iconButton('close', pageLabels(words).close, onDismiss, 'plain')}
   </section>`;
 }
@@ -34,7 +32,7 @@ function correctionList(words: Words, corrections: Correction[]): TemplateResult
     text.split('`').map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
   const item = ({ runs, text }: Correction) => html`<dt>${withCode(runs)}</dt><dd>${withCode(text)}</dd>`;
   return html`<details class="corrections">
-    <summary>${problemLabels(words).corrections}</summary>
+    <summary>${pageLabels(words).corrections}</summary>
     <dl lang="en" tabindex="0">${corrections.map(item)}</dl>
   </details>`;
 }
@@ -44,7 +42,7 @@ function correctionList(words: Words, corrections: Correction[]): TemplateResult
  * allow copying.
  */
 function panicLinkField(words: Words, link: string): TemplateResult {
-  const labels = copyLinkLabels(words);
+  const labels = pageLabels(words);
   const copy = async (event: Event) => {
     const field = (event.currentTarget as HTMLElement).parentElement as HTMLElement;
     const status = field.lastElementChild as HTMLElement;
@@ -66,13 +64,13 @@ function panicLinkField(words: Words, link: string): TemplateResult {
 export function embedFallback(words: Words, problem: Problem, retry: (() => void) | null): TemplateResult {
   const { title, text, recovery } = problemText(words, problem);
   if (recovery === 'reload' && retry !== null)
-    return html`<slot></slot><p role="status">${title} ${button(problemLabels(words).recoveries.reload, retry)}</p>`;
+    return html`<slot></slot><p role="status">${title} ${button(pageLabels(words).recoveries.reload, retry)}</p>`;
   return html`<slot></slot>
     <details class="for-writer" ?open=${isLocalAddress(location.href)}>
       <summary>${pageLabels(words).cannotPlayEmbed}</summary>
       <p role="alert">${title} ${text}</p>
     </details>
-    ${retry === null ? nothing : button(problemLabels(words).recoveries['try-again'], retry)}`;
+    ${retry === null ? nothing : button(pageLabels(words).recoveries['try-again'], retry)}`;
 }
 
 export function loadingNote(words: Words, text = pageLabels(words).loadingEngine({ acts: 0 })): TemplateResult {

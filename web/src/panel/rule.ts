@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
 import type { ScreenRect, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { ruleLabels } from '../text/labels/rule';
+import { panelsLabels } from '../text/labels/panels';
 import { closeButton, placeNear, whenChanged } from './controls';
 
 /**
@@ -17,7 +17,7 @@ export function rulePopover(state: State, send: Send): TemplateResult {
   const eventRules = state.rules.statement;
   const rule = eventRules.find(({ name }) => name === request?.name);
   const onToggle = ({ newState }: ToggleEvent) => newState === 'closed' && send({ kind: 'rule', rule: null });
-  return html`<div class="definition rule" popover role="dialog" aria-label=${ruleLabels(state.words).title}
+  return html`<div class="definition rule" popover role="dialog" aria-label=${panelsLabels(state.words).ruleTitle}
     @toggle=${onToggle}
     ${whenChanged([request], (popover) => request && openAt(popover, request.at))}>
     ${rule && ruleContent(rule, state)}
@@ -26,7 +26,7 @@ export function rulePopover(state: State, send: Send): TemplateResult {
 
 /** A rule's switches are the parts of it that the user can switch off. */
 function ruleContent(rule: EventRule, { words, rules, shownRun }: State): TemplateResult {
-  const labels = ruleLabels(words);
+  const labels = panelsLabels(words);
   const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
   const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) => {
@@ -35,7 +35,7 @@ function ruleContent(rule: EventRule, { words, rules, shownRun }: State): Templa
       <p>${statement}
         ${effectWhenOff}${offNote}</p></li>`;
   };
-  return html`<div class="rule-head"><strong>${labels.title}</strong>${closeButton(words, close)}</div>
+  return html`<div class="rule-head"><strong>${labels.ruleTitle}</strong>${closeButton(words, close)}</div>
     <p>${rule.says}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${labels.source} <code>${rule.source}</code></p>`}
     ${

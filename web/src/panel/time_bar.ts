@@ -12,7 +12,6 @@ import type { Intent, Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
 import { pageLabels } from '../text/labels/page';
-import { playbackLabels } from '../text/labels/playback';
 import { timeLabels } from '../text/labels/time';
 import { eventBurstNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
@@ -147,7 +146,7 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
 function playbackNote({ words, skipNotice, playing, shownRun, pace }: StateWithRun): string {
   const labels = timeLabels(words);
   if (skipNotice?.waitMicros != null)
-    return playbackLabels(words).shortenedWait({ micros: skipNotice.waitMicros, isBackwards: playing === 'backwards' });
+    return timeLabels(words).shortenedWait({ micros: skipNotice.waitMicros, isBackwards: playing === 'backwards' });
   if (skipNotice?.group != null) return eventBurstNote(words, skipNotice.group);
   if (isLive(shownRun)) return freePlayNote(words, shownRun, pace);
   const { captions } = shownRun.timeline;

@@ -2,7 +2,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { menuLabels } from '../text/labels/menu';
+import { panelsLabels } from '../text/labels/panels';
 import type { Words } from '../text/words';
 import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 
@@ -34,7 +34,7 @@ export function valueField(
   if (choices.length > MAX_BUTTONS) return dropDown(label, asOptions([...dropDownValues]), chosen, setValue);
   if (choices.length > 0) return choiceButtons(label, asOptions(choices), [chosen], toggle);
   return html`<div class="value-field">
-    ${presets.length === 0 ? nothing : choiceButtons(menuLabels(words).presets, asOptions(presets), [chosen], setValue)}
+    ${presets.length === 0 ? nothing : choiceButtons(panelsLabels(words).presets, asOptions(presets), [chosen], setValue)}
     <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false"
       autocapitalize="off"
       enterkeyhint="done" @input=${(event: Event) => setValue(inputValue(event))} />

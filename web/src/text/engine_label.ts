@@ -3,7 +3,6 @@
 
 import type { Arg, Message } from '../engine/explain';
 import { labelFor, type Value } from './label_file';
-import { apiLabels } from './labels/api';
 import { boardLabels } from './labels/board';
 import { stageLabels } from './labels/stage';
 import { processName } from './process_name';
@@ -66,9 +65,9 @@ function builtIn({ id, args = {} }: Message, context: LabelContext): string[] {
     case 'duration':
       return [words.duration(Number(args.micros))];
     case 'request':
-      return [labelFor(apiLabels(words).requests, String(args.api)) ?? inWords(String(args.api))];
+      return [labelFor(stageLabels(words).requests, String(args.api)) ?? inWords(String(args.api))];
     case 'response':
-      return [labelFor(apiLabels(words).responses, String(args.api)) ?? apiLabels(words).answer];
+      return [labelFor(stageLabels(words).responses, String(args.api)) ?? stageLabels(words).answer];
     default:
       throw new Error(`The engine names the label ${id}, which the page does not have.`);
   }

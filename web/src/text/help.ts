@@ -1,12 +1,12 @@
 // The keys that the Help dialog lists.
 
-import { helpLabels } from './labels/help';
+import { panelsLabels } from './labels/panels';
 import type { Words } from './words';
 
 export type KeyHelp = { keys: readonly string[]; effect: string };
 
 export function keyHelp(words: Words): Record<'global' | 'stage' | 'timeBar', readonly KeyHelp[]> {
-  const { globalEffects: global, stageEffects: stage, timeBarEffects: timeBar } = helpLabels(words);
+  const { globalEffects: global, stageEffects: stage, timeBarEffects: timeBar } = panelsLabels(words);
   return {
     global: [
       { keys: ['PageDown', '→'], effect: global.nextStep },

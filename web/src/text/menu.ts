@@ -2,18 +2,18 @@
 // story, such as b1.
 
 import { labelFor } from './label_file';
-import { menuLabels } from './labels/menu';
+import { panelsLabels } from './labels/panels';
 import { sentenceCase } from './quantity';
 import type { Words } from './words';
 
 /** Null stands for all other processes. */
 export function connectionTitle(words: Words, from: string, to: string | null): string {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   return to === null ? labels.allConnectionsOf({ node: from }) : labels.connection({ from, to });
 }
 
 export function peerLabel(words: Words, node: string | null): string {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   return node === null ? labels.allItsConnections : labels.connectionWith({ node });
 }
 
@@ -21,7 +21,7 @@ export function peerLabel(words: Words, node: string | null): string {
  * The label for the argument `name`. One that has none is made from the name; a Kafka setting keeps its spelling.
  */
 export function fieldLabel(words: Words, command: string, name: string): string {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
   const fromName = isSetting ? name : sentenceCase(name.replaceAll('-', ' '));
   return labelFor(labels.fields, `${command} ${name}`) ?? labelFor(labels.fields, name) ?? fromName;
@@ -29,7 +29,7 @@ export function fieldLabel(words: Words, command: string, name: string): string 
 
 /** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(words: Words, kind: string, name: string): string {
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   if (kind === 'controller') return labels.quorumSection;
   if (kind === 'broker' || kind === 'connection') return words.nodeTitle(name);
   return labelFor(labels.sections({ name }), kind) ?? `${sentenceCase(kind)} ${name}`;

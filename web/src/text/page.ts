@@ -1,7 +1,6 @@
 // Titles of stories, and the hint of the Produce form.
 
 import { pageLabels } from './labels/page';
-import { produceLabels } from './labels/produce';
 import type { Words } from './words';
 
 export function changedStoryTitle(words: Words, title: string): string {
@@ -20,7 +19,7 @@ export function storyTitle(title: string): string {
 
 /** Says where a record with this key goes. `partition` is the one that the key hashes to, if known. */
 export function partitionHint(words: Words, key: string, partition: number | null): string {
-  const labels = produceLabels(words);
+  const labels = pageLabels(words);
   if (key === '') return labels.noKeyHint;
   return partition === null ? '' : labels.hashedKeyHint({ partition });
 }

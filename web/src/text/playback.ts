@@ -4,14 +4,14 @@ import type { LogLine } from '../engine/explain';
 import type { ActView, Caption } from '../engine/view';
 import { labelFor } from './label_file';
 import { momentLabels } from './labels/moment';
-import { playbackLabels } from './labels/playback';
+import { timeLabels } from './labels/time';
 import { formatSeconds } from './quantity';
 import type { CaptionText, Words } from './words';
 
 /** Summarises a burst of similar events: "24 × connection lost, within 12.6 s". */
 export function eventBurstNote(words: Words, burst: { kind: string; count: number; durationMicros: number }): string {
   const event = labelFor(momentLabels(words), burst.kind) ?? burst.kind;
-  return playbackLabels(words).eventBurst({ count: burst.count, event, micros: burst.durationMicros });
+  return timeLabels(words).eventBurst({ count: burst.count, event, micros: burst.durationMicros });
 }
 
 /** For example "crash broker 1" or "stop controllers 1 and 2". Null for a command that does not act on processes. */
@@ -19,7 +19,7 @@ export function describeProcessAct(
   words: Words,
   { command, processes }: Pick<ActView, 'command' | 'processes'>,
 ): string | null {
-  return labelFor(playbackLabels(words).processActs({ processes: processNames(words, processes) }), command) ?? null;
+  return labelFor(timeLabels(words).processActs({ processes: processNames(words, processes) }), command) ?? null;
 }
 
 /** The same act as a moment of the time line, such as "broker 1 crashed". */
@@ -27,11 +27,11 @@ export function describeProcessMoment(
   words: Words,
   { command, processes }: Pick<ActView, 'command' | 'processes'>,
 ): string | null {
-  return labelFor(playbackLabels(words).processMoments({ processes: processNames(words, processes) }), command) ?? null;
+  return labelFor(timeLabels(words).processMoments({ processes: processNames(words, processes) }), command) ?? null;
 }
 
 function processNames(words: Words, processes: readonly string[]): string {
-  const labels = playbackLabels(words);
+  const labels = timeLabels(words);
   if (processes.length > 3) return labels.processCount({ count: processes.length });
   const areControllers = processes.length > 1 && processes.every((node) => /^c\d+$/.test(node));
   if (areControllers) return labels.controllers({ ids: processes.map((node) => node.slice(1)) });

@@ -1,7 +1,7 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
 import type { FailedLine, StoryError } from '../engine/view';
-import { problemLabels } from './labels/problem';
+import { pageLabels } from './labels/page';
 import { withThousandsSeparators } from './quantity';
 import type { Words } from './words';
 
@@ -39,21 +39,21 @@ export interface Correction {
 
 /** For a link or saved work that ends before one of its lines. */
 export const failedLineNotice = (words: Words, line: FailedLine): ProblemText => ({
-  ...problemLabels(words).failedLine(line),
+  ...pageLabels(words).failedLine(line),
   recovery: null,
 });
 
 /** *Keep sending* could not be switched, as at a limit of the run. */
 export const sendingUnchanged = (words: Words, { reason }: StoryError): Problem => ({
   kind: 'link',
-  text: { ...problemLabels(words).sendingUnchanged({ reason }), recovery: null, isNotice: true },
+  text: { ...pageLabels(words).sendingUnchanged({ reason }), recovery: null, isNotice: true },
 });
 
 /** A part of the page that is downloaded when it is needed. */
-export type LazyPart = keyof ReturnType<typeof problemLabels>['parts'];
+export type LazyPart = keyof ReturnType<typeof pageLabels>['parts'];
 
 export const partLoading = (words: Words, part: LazyPart): string =>
-  problemLabels(words).partLoading({ part: problemLabels(words).parts[part] });
+  pageLabels(words).partLoading({ part: pageLabels(words).parts[part] });
 
 /**
  * The problem that a part's script failed to load. Its kind is `link`, because embedding pages rely on that name in
@@ -61,17 +61,17 @@ export const partLoading = (words: Words, part: LazyPart): string =>
  */
 export const partMissing = (words: Words, part: LazyPart): Problem => ({
   kind: 'link',
-  text: { ...problemLabels(words).partMissing({ part: problemLabels(words).parts[part] }), recovery: 'try-again' },
+  text: { ...pageLabels(words).partMissing({ part: pageLabels(words).parts[part] }), recovery: 'try-again' },
 });
 
 /** Takes the place of a failed download once it is known that the server has another build. */
 export const upgradeNotice = (words: Words, isFullPage: boolean): Problem => ({
   kind: 'link',
-  text: { ...problemLabels(words).upgraded({ keepsWork: isFullPage }), recovery: 'reload', isNotice: true },
+  text: { ...pageLabels(words).upgraded({ keepsWork: isFullPage }), recovery: 'reload', isNotice: true },
 });
 
 export function problemText(words: Words, problem: Problem): ProblemText {
-  const labels = problemLabels(words);
+  const labels = pageLabels(words);
   switch (problem.kind) {
     case 'link':
       return problem.text;

@@ -1,7 +1,7 @@
 // Chooses the texts for the controller quorum on the stage, where each batch of the metadata log is drawn as a cell.
 
 import type { MetadataBatchView } from '../engine/view';
-import { quorumLabels } from './labels/quorum';
+import { layersLabels } from './labels/layers';
 import type { Words } from './words';
 
 function changeOf(words: Words, { change, subject }: MetadataBatchView) {
@@ -10,13 +10,13 @@ function changeOf(words: Words, { change, subject }: MetadataBatchView) {
 }
 
 export function cellLines(words: Words, batch: MetadataBatchView): string[] {
-  const labels = quorumLabels(words);
+  const labels = layersLabels(words);
   const change = changeOf(words, batch);
   return [labels.firstLine(change), labels.secondLine(change)];
 }
 
 export function batchDescription(words: Words, batch: MetadataBatchView): string {
-  const labels = quorumLabels(words);
+  const labels = layersLabels(words);
   const { offset, records, epoch } = batch;
   const change = labels.change(changeOf(words, batch));
   return labels.batchDescription({ offset, records, epoch, change, state: commitState(batch) });

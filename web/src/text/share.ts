@@ -1,6 +1,6 @@
 // The problems and notices about links.
 
-import { linkLabels } from './labels/link';
+import { panelsLabels } from './labels/panels';
 import type { ProblemText } from './problem';
 import { formatSeconds } from './quantity';
 import type { Words } from './words';
@@ -10,15 +10,15 @@ const badLink = (texts: { title: string; text: string }): ProblemText => ({ ...t
 
 /** What is wrong with a link, and what to do about it. */
 export const linkProblems = {
-  damaged: (words: Words) => badLink(linkLabels(words).damaged),
-  tooLong: (words: Words) => badLink(linkLabels(words).tooLong),
-  newerFormat: (words: Words, version: number) => badLink(linkLabels(words).newerFormat({ version })),
-  invalidField: (words: Words, field: string) => badLink(linkLabels(words).invalidField({ field })),
-  cannotDecompress: (words: Words) => badLink(linkLabels(words).cannotDecompress),
-  storyUnknown: (words: Words, name: string) => badLink(linkLabels(words).storyUnknown({ name })),
-  storyBroken: (words: Words, message: string) => badLink({ title: linkLabels(words).storyBroken, text: message }),
+  damaged: (words: Words) => badLink(panelsLabels(words).damaged),
+  tooLong: (words: Words) => badLink(panelsLabels(words).tooLong),
+  newerFormat: (words: Words, version: number) => badLink(panelsLabels(words).newerFormat({ version })),
+  invalidField: (words: Words, field: string) => badLink(panelsLabels(words).invalidField({ field })),
+  cannotDecompress: (words: Words) => badLink(panelsLabels(words).cannotDecompress),
+  storyUnknown: (words: Words, name: string) => badLink(panelsLabels(words).storyUnknown({ name })),
+  storyBroken: (words: Words, message: string) => badLink({ title: panelsLabels(words).storyBroken, text: message }),
   slowToPlay: (words: Words): ProblemText => ({
-    ...linkLabels(words).slowToPlay,
+    ...panelsLabels(words).slowToPlay,
     recovery: 'play-anyway',
   }),
 };
@@ -35,7 +35,7 @@ export function linkDifferenceNotice(
     isSameOutcome: boolean;
   },
 ): ProblemText | null {
-  const labels = linkLabels(words);
+  const labels = panelsLabels(words);
   const { made, here, isSameStory, isSameOutcome } = link;
   const isSameVersion = made === here;
   if (isSameStory && isSameOutcome) return null;
@@ -50,5 +50,5 @@ export function linkDifferenceNotice(
 /** The run has changed, but it still has the link's result. The times are in µs since the story's begin. */
 export function movedMomentNotice(words: Words, before: number, now: number): ProblemText {
   const times = { before: formatSeconds(before), now: formatSeconds(now) };
-  return { ...linkLabels(words).moved(times), recovery: null, isNotice: true };
+  return { ...panelsLabels(words).moved(times), recovery: null, isNotice: true };
 }

@@ -3,13 +3,13 @@
 
 import type { ActView, Band, LaneOffsets } from '../engine/view';
 import { labelFor } from './label_file';
-import { laneLabels } from './labels/lane';
+import { timeLabels } from './labels/time';
 import { formatSeconds } from './quantity';
 import type { Words } from './words';
 
 /** The label of a leader's band: "broker 2, epoch 1". */
 export const leaderLabel = (words: Words, { leader, leaderEpoch: epoch }: Band): string =>
-  laneLabels(words).leaderBand({ leader, epoch });
+  timeLabels(words).leaderBand({ leader, epoch });
 
 /** A run's name: the `title` that the user gave it, or else its first action. The original run has no `firstAct`. */
 export function runName(
@@ -19,12 +19,12 @@ export function runName(
   const { title, firstAct } = run;
   return (
     title ??
-    (firstAct === null ? laneLabels(words).originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`)
+    (firstAct === null ? timeLabels(words).originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`)
   );
 }
 
 /** Without `to`, the interval lasts to the end of the run. */
-const intervalText = (words: Words, from: number, to?: number) => laneLabels(words).interval({ from, to: to ?? null });
+const intervalText = (words: Words, from: number, to?: number) => timeLabels(words).interval({ from, to: to ?? null });
 
 const MAX_SPOKEN_LEADER_CHANGES = 3;
 
@@ -32,25 +32,25 @@ const MAX_SPOKEN_LEADER_CHANGES = 3;
 export const describe = {
   leader(words: Words, band: Band, end?: number) {
     const interval = intervalText(words, band.time, end);
-    return laneLabels(words).leaderDescription({
+    return timeLabels(words).leaderDescription({
       band: leaderLabel(words, band),
       hasLeader: band.leader !== null,
       interval,
     });
   },
   isr: (words: Words, isr: string, start: number, end?: number) =>
-    laneLabels(words).isrDescription({ isr, interval: intervalText(words, start, end) }),
+    timeLabels(words).isrDescription({ isr, interval: intervalText(words, start, end) }),
   /** One mark stands for `count` events with `records` records in all. `sign` is their kind. */
   clientEvent(
     words: Words,
     { sign, count, records, time }: { sign: string; count: number; records: number; time: number },
   ) {
-    const labels = laneLabels(words);
+    const labels = timeLabels(words);
     return labels.clientMark({ event: labelFor(labels.clientEvents({ records }), sign) ?? sign, count, time });
   },
   /** Describes the one-line lane of a partition that is not shown in full. */
   thinLane(words: Words, partition: string, bands: readonly Band[]) {
-    const labels = laneLabels(words);
+    const labels = timeLabels(words);
     if (bands[0] === undefined) return partition;
     const changes = bands.filter((band, i) => i > 0 && band.leader !== bands[i - 1]?.leader);
     let earlier = labels.ledBy({ partition, leader: bands[0].leader });
@@ -60,7 +60,7 @@ export const describe = {
     return count > 0 ? labels.moreChanges({ earlier, count }) : earlier;
   },
   offsets(words: Words, points: readonly LaneOffsets[]) {
-    const labels = laneLabels(words);
+    const labels = timeLabels(words);
     const first = points[0];
     const last = points.at(-1);
     if (first === undefined || last === undefined) return labels.noOffsets;

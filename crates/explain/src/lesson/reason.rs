@@ -123,7 +123,7 @@ pub fn reason(view: &mut SessionView, at: Place, questions_for: &dyn Fn(usize) -
             continue;
         }
         let Some(question) = wanted.question.clone().or_else(|| about_newest_record(view, place, wanted)) else {
-            return Some(Reason { sentences: vec![ReasonSentence::Label(label!("challenge.nothingSent"))], ..reason });
+            return Some(Reason { sentences: vec![ReasonSentence::Label(label!("course.nothingSent"))], ..reason });
         };
         view.seek(place.position);
         let answer = why::ask(view, &question);
@@ -188,9 +188,9 @@ fn summary(chain: &[Step], wanted: &GoalQuestion) -> Vec<ReasonSentence> {
 fn plainly(message: &Message) -> Option<Wording> {
     let (partition, broker) = (message.arg("partition"), message.arg("broker"));
     match &*message.id {
-        "why-leads" => Some(label!("challenge.leads", broker, partition)),
-        "why-not-elected-eligible" => Some(label!("challenge.notItsTurn", broker)),
-        "why-no-leader" | "why-no-candidates" => Some(label!("challenge.nobodyLeads", partition)),
+        "why-leads" => Some(label!("course.leads", broker, partition)),
+        "why-not-elected-eligible" => Some(label!("course.notItsTurn", broker)),
+        "why-no-leader" | "why-no-candidates" => Some(label!("course.nobodyLeads", partition)),
         _ => None,
     }
 }
@@ -221,7 +221,7 @@ fn missing_move(view: &mut SessionView, place: Place, wanted: &GoalQuestion) -> 
 fn narration_at(view: &mut SessionView, at: Place) -> Vec<ReasonSentence> {
     view.seek(at.position);
     let Some(mut narration) = narration::narrate(view, Audience::Page) else {
-        return vec![ReasonSentence::Label(label!("challenge.moveCount", moves = 0))];
+        return vec![ReasonSentence::Label(label!("course.moveCount", moves = 0))];
     };
     let newest_changes = narration.changes.split_off(narration.changes.len().saturating_sub(2));
     narration.headline.into_iter().chain(newest_changes).map(ReasonSentence::Message).collect()

@@ -201,7 +201,7 @@ fn producer_card(board: &Board, producer: &ProducerView, has_problem_of_stream: 
     match &producer.transaction {
         // Every transactional producer has acks=all, so that is not said.
         Some(transaction) => {
-            let state = transaction.state.map(|key| label!("transaction.state", key));
+            let state = transaction.state.map(|key| label!("layers.transactionState", key));
             card.transaction.extend(state.map(|state| Note::new(Look::Marker, MEMBER, state)));
             let exception = transaction.exception.as_deref().map(verbatim);
             card.transaction.extend(exception.map(|it| Note::new(Look::Loss, MEMBER, it).on_new_line()));

@@ -32,12 +32,12 @@ fn of_directories(broker: &BrokerView, dirs: &[LogDirView]) -> Vec<Note> {
     let mut notes = Vec::from_iter(listed.iter().map(|dir| {
         let (path, whole) = (&dir.path, dir.capacity.unwrap_or(u64::MAX));
         let wording = match (dir.offline, dir.capacity) {
-            (Some(why), _) => label!("resource.directoryOffline", path, why),
-            _ if dir.is_broken => label!("resource.directoryBroken", path),
+            (Some(why), _) => label!("layers.directoryOffline", path, why),
+            _ if dir.is_broken => label!("layers.directoryBroken", path),
             (_, Some(capacity)) => {
-                label!("resource.directoryUse", path, used = bytes(dir.used), capacity = bytes(capacity))
+                label!("layers.directoryUse", path, used = bytes(dir.used), capacity = bytes(capacity))
             }
-            (_, None) => label!("resource.directory", path, count = dir.replicas),
+            (_, None) => label!("layers.directory", path, count = dir.replicas),
         };
         let mut note =
             gauge(wording, has_failed(dir) || dir.used >= whole / 100 * DISK_WARNING_PERCENT, dir.used, whole);
@@ -45,7 +45,7 @@ fn of_directories(broker: &BrokerView, dirs: &[LogDirView]) -> Vec<Note> {
         Note { question: question.clone(), ..note }
     }));
     if let count @ 1.. = dirs.len() - listed.len() {
-        notes.push(Note { bar: Vec::new(), question, ..gauge(label!("resource.moreDirectories", count), false, 0, 1) });
+        notes.push(Note { bar: Vec::new(), question, ..gauge(label!("layers.moreDirectories", count), false, 0, 1) });
     }
     notes
 }
@@ -54,15 +54,15 @@ pub(super) fn of_broker(broker: &BrokerView, time: i64) -> Vec<Note> {
     let mut gauges = Vec::new();
     if let Some(recovery) = &broker.recovery {
         let micros = whole_seconds(recovery.ends_at - time);
-        let wording = label!("resource.recovery", bytes = bytes(recovery.bytes_left), micros);
+        let wording = label!("layers.recovery", bytes = bytes(recovery.bytes_left), micros);
         gauges.push(gauge(wording, true, recovery.bytes.saturating_sub(recovery.bytes_left), recovery.bytes));
     }
     if let Some(dirs) = &broker.dirs {
         gauges.extend(of_directories(broker, dirs));
     } else if let Some(disk) = &broker.disk {
-        let usage = label!("resource.usage", used = bytes(disk.used), capacity = bytes(disk.capacity));
+        let usage = label!("layers.usage", used = bytes(disk.used), capacity = bytes(disk.capacity));
         let has_halted = broker.halted.is_some();
-        let wording = if has_halted { label!("resource.halted", usage) } else { label!("resource.disk", usage) };
+        let wording = if has_halted { label!("layers.halted", usage) } else { label!("layers.disk", usage) };
         let is_warning =
             has_halted || disk.used.saturating_mul(100) >= disk.capacity.saturating_mul(DISK_WARNING_PERCENT);
         let question = Some(Question::Disk { broker: broker.id });
@@ -72,7 +72,7 @@ pub(super) fn of_broker(broker: &BrokerView, time: i64) -> Vec<Note> {
         return gauges;
     }
     if let Some(rate) = broker.throttle.iter().flat_map(|it| [it.leader, it.follower]).flatten().min() {
-        let wording = label!("resource.throttle", rate = bytes(rate));
+        let wording = label!("layers.throttle", rate = bytes(rate));
         gauges.push(Note::new(Look::Marker, IMPORTANT, wording).part("gauge").on_new_line());
     }
     if broker.recovery.is_none() {
@@ -96,11 +96,11 @@ fn bandwidth(all: &BandwidthView) -> Option<Note> {
     let percent = |rate: u64| (rate.saturating_mul(100) + limit / 2) / limit;
     let (clients, replication) = (percent(of_clients), percent(resource.replication));
     let wording = if used(resource) > 0 {
-        let name = label!("resource.resources", key = kind);
-        label!("resource.inUse", name, limit = bytes(limit), clients, replication, used = clients + replication)
+        let name = label!("layers.resources", key = kind);
+        label!("layers.inUse", name, limit = bytes(limit), clients, replication, used = clients + replication)
     } else {
-        let name = label!("resource.resources", key = if kind == "disk" { kind } else { "both" });
-        label!("resource.idle", name, limit = bytes(limit))
+        let name = label!("layers.resources", key = if kind == "disk" { kind } else { "both" });
+        label!("layers.idle", name, limit = bytes(limit))
     };
     let mut note = gauge(wording, false, of_clients, limit);
     note.bar.push(BarPart { amount: resource.replication, of: limit, look: Look::InkBar });
@@ -109,11 +109,11 @@ fn bandwidth(all: &BandwidthView) -> Option<Note> {
 
 pub(super) fn backlog(Replica { board, partition, broker, view, .. }: Replica<'_>) -> Vec<Note> {
     let Some(backlog) = view.backlog.as_ref().filter(|_| broker.state != ProcessState::Down) else { return Vec::new() };
-    let behind = label!("resource.behind", bytes = bytes(backlog.bytes));
+    let behind = label!("layers.behind", bytes = bytes(backlog.bytes));
     let mut note = Note { bar: Vec::new(), priority: OUTCOME, ..gauge(behind.clone(), true, 0, 1) };
     let outlook = match (backlog.outlook, backlog.ends_at) {
-        (Outlook::NotCatchingUp, _) => Some(label!("resource.notCatchingUp")),
-        (_, Some(ends_at)) => Some(label!("resource.timeLeft", micros = whole_seconds(ends_at - board.time))),
+        (Outlook::NotCatchingUp, _) => Some(label!("layers.notCatchingUp")),
+        (_, Some(ends_at)) => Some(label!("layers.timeLeft", micros = whole_seconds(ends_at - board.time))),
         (_, None) => None,
     };
     let mut notes = Vec::new();
@@ -131,11 +131,11 @@ fn rates(backlog: &BacklogView) -> Vec<Note> {
     // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict it.
     let limit = backlog.bottleneck.filter(|it| backlog.throttled && it.kind.is_throttle()).map(|it| it.limit);
     let (copied, wording) = match limit.filter(|limit| backlog.rate > *limit) {
-        Some(limit) => (limit, label!("resource.copiedInBursts", rate = bytes(limit))),
-        None => (backlog.rate, label!("resource.copied", rate = bytes(backlog.rate))),
+        Some(limit) => (limit, label!("layers.copiedInBursts", rate = bytes(limit))),
+        None => (backlog.rate, label!("layers.copied", rate = bytes(backlog.rate))),
     };
     let (written, scale) = (backlog.write_rate, backlog.write_rate.max(copied));
-    let mut written = gauge(label!("resource.written", rate = bytes(written)), false, written, scale);
+    let mut written = gauge(label!("layers.written", rate = bytes(written)), false, written, scale);
     written.bar[0].look = Look::InkBar;
     let copied = gauge(wording, backlog.outlook == Outlook::NotCatchingUp, copied, scale);
     vec![Note { priority: OUTCOME, ..written }, Note { priority: OUTCOME, is_attached: true, ..copied }]
@@ -145,5 +145,5 @@ fn rates(backlog: &BacklogView) -> Vec<Note> {
 pub(super) fn record_size(view: &ReplicaView) -> Option<Note> {
     let size = view.records.first()?.size?;
     let is_shown = view.is_recorded_leader && view.records.iter().all(|record| record.size == Some(size));
-    is_shown.then(|| Note::quiet(label!("resource.sizeOfEach", size = bytes(size.into()))).on_new_line())
+    is_shown.then(|| Note::quiet(label!("layers.sizeOfEach", size = bytes(size.into()))).on_new_line())
 }

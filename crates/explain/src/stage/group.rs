@@ -39,19 +39,19 @@ pub struct MemberNotes {
 pub(super) fn card(board: &Board, group: &GroupView) -> GroupCard {
     let note = |look, wording| Note::new(look, MEMBER - 2, wording);
     let lag = match group.offsets.iter().all(|it| it.saved.is_none()) {
-        true => label!("group.nothingSaved"),
-        false => label!("group.lag", lag = group.lag),
+        true => label!("layers.nothingSaved"),
+        false => label!("layers.groupLag", lag = group.lag),
     };
     let state = match group.state {
         None | Some("Stable") => None,
-        Some("Empty") => Some(label!("group.noMembers")),
-        Some(_) => Some(label!("group.rebalancing")),
+        Some("Empty") => Some(label!("layers.noMembers")),
+        Some(_) => Some(label!("layers.rebalancing")),
     };
-    let coordinator = label!("group.coordinator", coordinator = group.coordinator, loading = group.loading);
+    let coordinator = label!("layers.coordinator", coordinator = group.coordinator, loading = group.loading);
     let mut notes =
         vec![note(if group.coordinator.is_some() { Look::Quiet } else { Look::Fault }, coordinator.clone())];
     notes.extend(state.clone().map(|state| Note { priority: MEMBER - 1, ..note(Look::Anomalous, state) }));
-    let epoch = label!("group.epochLabel", protocol = group.protocol, epoch = group.epoch);
+    let epoch = label!("layers.epochLabel", protocol = group.protocol, epoch = group.epoch);
     notes.push(note(Look::Quiet, epoch).when(Detail::EverAboutGeneration));
     let members = group.members.iter().filter_map(|member| {
         let consumer = board.consumers.iter().find(|consumer| consumer.node == member.node)?;
@@ -64,7 +64,7 @@ pub(super) fn card(board: &Board, group: &GroupView) -> GroupCard {
         lag: Note { question: Some(lag_question(group)), ..note(Look::Plain, lag.clone()).part("lag") },
         notes,
         members: members.collect(),
-        summary: joined(vec![state.unwrap_or_else(|| label!("group.members", count)), lag, coordinator], " · "),
+        summary: joined(vec![state.unwrap_or_else(|| label!("layers.members", count)), lag, coordinator], " · "),
     }
 }
 
@@ -80,17 +80,17 @@ fn lag_question(view: &GroupView) -> Question {
 /// A member reads some partitions, and the coordinator thinks that it holds some. The two differ when it is unwell.
 fn member_notes(consumer: &ConsumerView, member: &MemberView) -> Vec<Note> {
     let note = |look, wording| Note::new(look, MEMBER - 1, wording);
-    let trouble = consumer.state.map(process_state).or_else(|| (!member.polling).then(|| label!("group.doesNotPoll")));
+    let trouble = consumer.state.map(process_state).or_else(|| (!member.polling).then(|| label!("layers.doesNotPoll")));
     let read = Vec::from_iter(consumer.partitions.iter().map(|it| it.partition.clone()));
     let mut notes = match trouble {
         Some(trouble) if member.owns.is_empty() => vec![note(Look::Anomalous, trouble)],
         Some(trouble) => {
-            let holds = label!("group.holds", partitions = partition_list(&member.owns));
+            let holds = label!("layers.holds", partitions = partition_list(&member.owns));
             vec![note(Look::Anomalous, trouble), note(Look::Fault, holds)]
         }
-        None if !read.is_empty() => vec![note(Look::Plain, label!("group.reads", partitions = partition_list(&read)))],
-        None if member.listed => vec![note(Look::Plain, label!("group.hasNoPartition"))],
-        None => vec![note(Look::Plain, label!("group.notAMember"))],
+        None if !read.is_empty() => vec![note(Look::Plain, label!("layers.reads", partitions = partition_list(&read)))],
+        None if member.listed => vec![note(Look::Plain, label!("layers.hasNoPartition"))],
+        None => vec![note(Look::Plain, label!("layers.notAMember"))],
     };
     if consumer.isolation == "read_committed" {
         notes.push(Note::quiet(verbatim(&consumer.isolation)));
@@ -105,7 +105,7 @@ fn partition_list(names: &[String]) -> Wording {
         Some((topic, _)) if names.len() <= 3 && split.iter().all(|(other, _)| other == topic) => {
             verbatim(&format!("{topic}-{}", Vec::from_iter(split.iter().map(|(_, number)| *number)).join(", ")))
         }
-        _ => label!("group.partitionCount", count = names.len()),
+        _ => label!("layers.partitionCount", count = names.len()),
     }
 }
 
@@ -113,7 +113,7 @@ pub(super) fn coordinator_note(Replica { board, partition, broker, view, .. }: R
     let is_store = board.groups.iter().flatten().any(|group| group.stored_in.as_ref() == Some(&partition.name));
     (is_store && view.is_recorded_leader).then(|| {
         let look = if broker.state == ProcessState::Down { Look::Fault } else { Look::StrongAccent };
-        Note { is_large: true, ..Note::new(look, OUTCOME + 2, label!("group.coordinatorRole")).on_new_line() }
+        Note { is_large: true, ..Note::new(look, OUTCOME + 2, label!("layers.coordinatorRole")).on_new_line() }
     })
 }
 
@@ -127,16 +127,16 @@ pub(super) fn marks(board: &Board, partition: &str) -> Vec<Mark> {
             marks.push(Mark { kind, offset, end: offset + length, note: Note { question, ..note } });
         };
         if let Some(offset) = offsets.saved {
-            let mut saved = Note::quiet(label!("group.saved", offset, group));
+            let mut saved = Note::quiet(label!("layers.saved", offset, group));
             if let Some(lag) = offsets.lag {
-                let note = Note::new(Look::Strong, 0, label!("group.savedWithLag", offset, group, lag));
+                let note = Note::new(Look::Strong, 0, label!("layers.savedWithLag", offset, group, lag));
                 add(MarkKind::Lag, offset, lag, note.when(Detail::EverAboutSavedOffsets));
                 saved = saved.unless(Detail::EverAboutSavedOffsets);
             }
             add(MarkKind::Saved, offset, 0, saved);
         }
         if let Some(offset) = offsets.pending {
-            add(MarkKind::Pending, offset, 0, Note::fault(label!("group.pending", offset)));
+            add(MarkKind::Pending, offset, 0, Note::fault(label!("layers.pending", offset)));
         }
     }
     marks

@@ -21,14 +21,14 @@ pub(super) fn of_replica(replica: Replica<'_>) -> Vec<Note> {
 }
 
 fn offsets(view: &ReplicaView) -> Vec<Wording> {
-    let mut all = vec![label!("internals.logEnd", offset = view.log_end_offset)];
+    let mut all = vec![label!("layers.logEnd", offset = view.log_end_offset)];
     all.extend(view.high_watermark.map(|offset| label!("board.highWatermark", offset)));
     if let Some(offset) = view.last_stable_offset.filter(|stable| Some(*stable) != view.high_watermark) {
-        all.push(label!("internals.lastStable", offset));
+        all.push(label!("layers.lastStable", offset));
     }
     all.push(label!("board.epoch", epoch = view.leader_epoch));
     if view.log_start_offset > 0 {
-        all.push(label!("internals.logStart", offset = view.log_start_offset));
+        all.push(label!("layers.logStart", offset = view.log_start_offset));
     }
     if view.preferred {
         all.push(label!("board.preferred"));
@@ -42,17 +42,17 @@ fn leader_knowledge(Replica { board, partition, view, .. }: Replica<'_>) -> Opti
         let awaited = partition.replicas.iter().filter(|it| it.counts_for_high_watermark);
         let mut ids = Vec::from_iter(awaited.map(|it| it.broker));
         sort_by_key(&mut ids, |id| *id);
-        return (view.role_status == RoleStatus::Leads).then(|| label!("internals.highWatermarkWaitsFor", ids));
+        return (view.role_status == RoleStatus::Leads).then(|| label!("layers.highWatermarkWaitsFor", ids));
     };
     // The leader knows -1 before the follower's first fetch.
-    let known = if offset >= 0 { label!("stage.leaderKnows", offset) } else { label!("internals.notHeardYet") };
+    let known = if offset >= 0 { label!("stage.leaderKnows", offset) } else { label!("layers.notHeardYet") };
     Some(match view.behind_since.filter(|since| board.time - since >= MIN_LATENESS) {
-        Some(since) => joined(vec![known, label!("internals.followerLag", micros = micros_since(since))], " · "),
+        Some(since) => joined(vec![known, label!("layers.followerLag", micros = micros_since(since))], " · "),
         None => known,
     })
 }
 
 pub(super) fn metadata_lag(broker: &BrokerView) -> Option<Note> {
     let is_behind = broker.state != ProcessState::Down && broker.metadata_behind > 0;
-    is_behind.then(|| internal(Look::Fault, label!("internals.metadataBehind", count = broker.metadata_behind)))
+    is_behind.then(|| internal(Look::Fault, label!("layers.metadataBehind", count = broker.metadata_behind)))
 }

@@ -119,10 +119,10 @@ fn is_tombstone(view: &ReplicaView, record: &RecordView) -> bool {
 
 fn cell_label(view: &ReplicaView, record: &RecordView) -> Option<Wording> {
     if record.cleaned.is_some() {
-        return Some(label!("resource.cleanedCell"));
+        return Some(label!("layers.cleanedCell"));
     }
     if is_tombstone(view, record) {
-        return Some(label!("resource.tombstoneCell"));
+        return Some(label!("layers.tombstoneCell"));
     }
     // The records of a key have one name, so their values tell them apart.
     if is_compacted(view) && record.nature.is_none() && record.value != record.key {
@@ -130,14 +130,14 @@ fn cell_label(view: &ReplicaView, record: &RecordView) -> Option<Wording> {
     }
     if let Some(gist) = &record.gist {
         return Some(match gist.strip_prefix("at ") {
-            Some(offset) => label!("group.savedAt", offset),
-            None => label!("group.recordKinds", key = gist),
+            Some(offset) => label!("layers.savedAt", offset),
+            None => label!("layers.recordKinds", key = gist),
         });
     }
     match record.nature? {
-        RecordNature::CommitMarker => Some(label!("transaction.commitCell")),
-        RecordNature::AbortMarker => Some(label!("transaction.abortCell")),
-        RecordNature::Open => Some(label!("transaction.openCell")),
+        RecordNature::CommitMarker => Some(label!("layers.commitCell")),
+        RecordNature::AbortMarker => Some(label!("layers.abortCell")),
+        RecordNature::Open => Some(label!("layers.openCell")),
         RecordNature::Committed | RecordNature::Aborted => None,
     }
 }
@@ -150,11 +150,11 @@ pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
     let mut notes = Vec::from_iter(refusal_note(replica));
     if let Some(storage) = &replica.view.storage {
         notes.extend(
-            storage.failed_dir.as_ref().map(|path| outcome(Look::Fault, label!("resource.replicaOffline", path))),
+            storage.failed_dir.as_ref().map(|path| outcome(Look::Fault, label!("layers.replicaOffline", path))),
         );
-        notes.extend(storage.moving_to.as_ref().map(|path| outcome(Look::Strong, label!("resource.movingTo", path))));
+        notes.extend(storage.moving_to.as_ref().map(|path| outcome(Look::Strong, label!("layers.movingTo", path))));
         let place = storage.dir.as_ref().filter(|_| storage.failed_dir.is_none() && storage.moving_to.is_none());
-        notes.extend(place.map(|path| Note::new(Look::Quiet, 0, label!("resource.inDirectory", path)).on_new_line()));
+        notes.extend(place.map(|path| Note::new(Look::Quiet, 0, label!("layers.inDirectory", path)).on_new_line()));
         if !storage.undeleted_keys.is_empty() {
             let chips = storage.undeleted_keys.iter().map(|key| Chip {
                 name: key.clone(),
@@ -164,7 +164,7 @@ pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
             notes.push(Note {
                 chips: chips.collect(),
                 is_large: true,
-                ..outcome(Look::Fault, label!("resource.undeleted"))
+                ..outcome(Look::Fault, label!("layers.undeleted"))
             });
         }
     }

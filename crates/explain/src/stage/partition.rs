@@ -195,11 +195,11 @@ fn stable_mark(partition: &PartitionView) -> Option<Mark> {
     let leader = partition.replicas.iter().find(|replica| replica.role_status == RoleStatus::Leads)?;
     let (holder, offset) = (leader.holder.as_ref()?, leader.last_stable_offset?);
     let who =
-        holder.node.as_deref().map_or_else(|| label!("transaction.producerId", id = holder.producer_id), verbatim);
-    let label = label!("transaction.lastStableLabels", who, isHanging = holder.hanging);
+        holder.node.as_deref().map_or_else(|| label!("layers.producerId", id = holder.producer_id), verbatim);
+    let label = label!("layers.lastStableLabels", who, isHanging = holder.hanging);
     let note = Note {
         question: Some(Question::LastStableOffset { partition: partition.name.clone() }),
-        ..Note::fault(label!("transaction.safeToReadEnds", label)).or(label)
+        ..Note::fault(label!("layers.safeToReadEnds", label)).or(label)
     };
     Some(Mark { kind: MarkKind::Stable, offset, end: offset, note })
 }

@@ -38,12 +38,12 @@ fn voter(board: &Board, quorum: &QuorumView, controller: &ControllerView, member
     let is_stuck = member.uncommitted > 0 && !is_in_touch;
     let mut faults = Vec::from_iter(cut_off(board, &member.node));
     if is_stuck {
-        faults.push(label!("quorum.uncommitted", count = member.uncommitted));
+        faults.push(label!("layers.uncommitted", count = member.uncommitted));
     }
     let role = match member.role.filter(|_| controller.state == ProcessState::Running) {
         None => process_state(controller.state),
         Some(role) => label!(
-            "quorum.role",
+            "layers.role",
             role,
             isActive = is_working(controller),
             votes = member.votes,
@@ -73,8 +73,8 @@ fn cut_off(board: &Board, node: &str) -> Option<Wording> {
     let is_isolated = |node: &str| unreachable_peers(board, node).len() + 1 == board.controllers.len();
     let peers = unreachable_peers(board, node);
     if !peers.is_empty() && is_isolated(node) {
-        return Some(label!("quorum.isolated"));
+        return Some(label!("layers.voterIsolated"));
     }
     let names = Vec::from_iter(peers.into_iter().filter(|peer| !is_isolated(peer)).map(node_name));
-    (!names.is_empty()).then(|| label!("quorum.cutOff", names))
+    (!names.is_empty()).then(|| label!("layers.cutOff", names))
 }

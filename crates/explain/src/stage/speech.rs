@@ -8,7 +8,7 @@ use super::is_default;
 use super::note::{Look, Note};
 use crate::label::{Wording, api, bytes, verbatim};
 
-/// The APIs of coordinators, which have labels in `messages/en/page/coordination.ftl`.
+/// The APIs of coordinators, which have labels in `messages/en/page/layers.ftl`.
 const COORDINATOR_APIS: [&str; 13] = [
     "FindCoordinator",
     "JoinGroup",
@@ -156,16 +156,16 @@ fn coordination_label(message: &MessageView) -> Wording {
     let is_set = |name| field(message, name) == Some("true");
     let key = &*message.api;
     match (message.kind, is_response(message)) {
-        (_, true) if key == "Vote" => label!("coordination.voteAnswer", isGranted = is_set("voteGranted")),
-        (_, false) if key == "Vote" => label!("coordination.vote", isPreVote = is_set("preVote")),
-        (MessageKind::MetadataFetch, _) => label!("coordination.fetch", offset = field(message, "fetchOffset")),
+        (_, true) if key == "Vote" => label!("layers.voteAnswer", isGranted = is_set("voteGranted")),
+        (_, false) if key == "Vote" => label!("layers.vote", isPreVote = is_set("preVote")),
+        (MessageKind::MetadataFetch, _) => label!("layers.fetch", offset = field(message, "fetchOffset")),
         (MessageKind::MetadataFetchAnswer, _) => match field(message, "divergingEpoch") {
-            Some(_) => label!("coordination.diverging"),
-            None => label!("coordination.metadata"),
+            Some(_) => label!("layers.diverging"),
+            None => label!("layers.metadataRequest"),
         },
         (_, is_response) if !COORDINATOR_APIS.contains(&key) => api(key, is_response),
-        (_, true) => label!("coordination.responses", key),
-        (_, false) => label!("coordination.requests", key),
+        (_, true) => label!("layers.responses", key),
+        (_, false) => label!("layers.requests", key),
     }
 }
 

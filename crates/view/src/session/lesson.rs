@@ -188,7 +188,7 @@ pub fn verdict(view: &SessionView) -> Option<Verdict> {
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Mistake {
-    /// Selects an attribute of the label `mistakes` in messages/en/page/challenge.ftl.
+    /// Selects an attribute of the label `mistakes` in messages/en/page/course.ftl.
     #[cfg_attr(
         test,
         ts(

@@ -9,7 +9,7 @@ import { topicsOf } from '../../model/subjects/partition_name';
 import { asOptions, button, choiceButtons, copyText, dropDown } from '../../panel/controls';
 import { labelFor } from '../../text/label_file';
 import { consoleLabels } from '../../text/labels/console';
-import { dockLabels } from '../../text/labels/dock';
+import { inspectLabels } from '../../text/labels/inspect';
 import type { Words } from '../../text/words';
 import { type ConsoleState, type ConsoleView, clientsOf, hasReassigned } from './console_state';
 import { TOOLS, type Tool, toolOptions } from './tools';
@@ -34,7 +34,7 @@ export function consolePane(
   return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title"
     @click=${showMeaning} @focusin=${showMeaning}>
     <div class="console-head">
-      <h2 id="console-title">${dockLabels(words).tabs.console}</h2>
+      <h2 id="console-title">${inspectLabels(words).tabs.console}</h2>
       ${button(consoleLabels(words).copy, (event) => copyOutput(words, event, actions))}
     </div>
     ${toolBar(words, view, shownRun, actions.choose)}

@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Candidate } from '../../engine/view';
 import { button } from '../../panel/controls';
-import { terminalLabels } from '../../text/labels/terminal';
+import { consoleLabels } from '../../text/labels/console';
 import type { Words } from '../../text/words';
 import type { Terminal } from './terminal';
 
@@ -30,7 +30,7 @@ export function completionText([first, ...others]: readonly Candidate[]): string
 }
 
 export function createPrompt(words: Words, terminal: Terminal, view: PromptView) {
-  const labels = terminalLabels(words);
+  const labels = consoleLabels(words);
   let text = '';
   /** A candidate replaces the text from index `wordStart` up to the cursor. */
   let completion = { wordStart: 0, candidates: [] as Candidate[] };

@@ -18,7 +18,7 @@ import type {
 import { lastUserAct } from '../../model/run/branch';
 import { timeToAdvanceTo } from '../../model/store/actions';
 import type { Store } from '../../model/store/store';
-import { terminalLabels } from '../../text/labels/terminal';
+import { consoleLabels } from '../../text/labels/console';
 
 const MAX_ENTRIES = 200;
 /** The shell counts its entries from 1. */
@@ -236,7 +236,7 @@ export class Terminal {
     const onStopped = () => {
       this.#isComputing = false;
       this.#queue = [];
-      fail(terminalLabels(this.store.words).stopped);
+      fail(consoleLabels(this.store.words).stopped);
     };
     this.#isComputing = this.store.actInSlices(line, onDone, onStopped);
   }

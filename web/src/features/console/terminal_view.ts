@@ -6,7 +6,7 @@ import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ConsoleEditor } from '../../engine/view';
 import type { Store } from '../../model/store/store';
 import { button, changeDetector, inputValue } from '../../panel/controls';
-import { terminalLabels } from '../../text/labels/terminal';
+import { consoleLabels } from '../../text/labels/console';
 import type { ConsoleState } from './console_state';
 import { createPrompt } from './prompt';
 import { Terminal } from './terminal';
@@ -14,7 +14,7 @@ import { transcript } from './transcript';
 
 export function createTerminalView(root: ShadowRoot, store: Store, pane: ConsoleState, drawPane: () => void) {
   const { words } = store;
-  const labels = terminalLabels(words);
+  const labels = consoleLabels(words);
   /** The panel removes this element from the page when it closes. */
   let container: HTMLElement | null = null;
   const hasChanged = changeDetector();

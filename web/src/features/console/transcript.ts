@@ -7,7 +7,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ConsoleJob } from '../../engine/view';
 import { button } from '../../panel/controls';
-import { terminalLabels } from '../../text/labels/terminal';
+import { consoleLabels } from '../../text/labels/console';
 import type { Words } from '../../text/words';
 import { explainedOutput } from './pane';
 import type { Entry, Terminal } from './terminal';
@@ -16,7 +16,7 @@ import type { Entry, Terminal } from './terminal';
 const MAX_SHOWN_LINES = 400;
 
 export function transcript(words: Words, terminal: Terminal, stop: (job: ConsoleJob) => void): TemplateResult {
-  const labels = terminalLabels(words);
+  const labels = consoleLabels(words);
   const { jobs, entries } = terminal;
   const foreground = jobs.findLast(({ takesInput }) => takesInput);
   const background = jobs.filter((job) => job !== foreground);
@@ -63,7 +63,7 @@ function lastLines(words: Words, text: string, annotator: Terminal | null): Temp
   return html`<pre>${annotator === null ? shownText : explainedOutput(words, annotator.annotate(shownText))}</pre>
     ${
       lines.length > MAX_SHOWN_LINES
-        ? note(terminalLabels(words).earlierLines({ count: lines.length - MAX_SHOWN_LINES }))
+        ? note(consoleLabels(words).earlierLines({ count: lines.length - MAX_SHOWN_LINES }))
         : nothing
     }`;
 }

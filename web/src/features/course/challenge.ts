@@ -9,7 +9,7 @@ import { Run } from '../../model/run/run';
 import type { Intent } from '../../model/store/intent';
 import type { ShownRun } from '../../model/store/state';
 import type { Move } from '../../model/subjects/moves';
-import { challengeLabels } from '../../text/labels/challenge';
+import { courseLabels } from '../../text/labels/course';
 import { endOfWait, hurryTo, isDecided, playToNextMoment } from './challenge_time';
 import type { LessonContext } from './lesson_context';
 import { type Reason, wordedReason } from './reason';
@@ -218,7 +218,7 @@ export class ChallengePlay {
     this.#waitEnd = null;
     this.context.steer((presenter, player) => {
       if (!playToNextMoment(presenter, player))
-        this.showNotice(challengeLabels(this.context.store.words).nothingHappens);
+        this.showNotice(courseLabels(this.context.store.words).nothingHappens);
     });
   }
 

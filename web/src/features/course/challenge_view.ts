@@ -10,7 +10,7 @@ import type { ShownRun } from '../../model/store/state';
 import type { Move } from '../../model/subjects/moves';
 import { withTerms } from '../../panel/terms';
 import type { Term } from '../../text/glossary';
-import { challengeLabels } from '../../text/labels/challenge';
+import { courseLabels } from '../../text/labels/course';
 import { pageLabels } from '../../text/labels/page';
 import { formatSeconds } from '../../text/quantity';
 import type { Words } from '../../text/words';
@@ -29,7 +29,7 @@ export const withGlossaryTerms = (words: Words, text: string) => guard([text], (
 
 export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigation: unknown): unknown {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
   const invitation = challenge.ending === null ? labels.timeIsPaused : labels.beforeTest;
@@ -59,7 +59,7 @@ export function statusLine(words: Words, { caption, narration }: ShownRun): unkn
 }
 
 function goalList({ context, challenge }: ChallengePlay, { parts, failed }: Verdict): TemplateResult {
-  const labels = challengeLabels(context.store.words);
+  const labels = courseLabels(context.store.words);
   const goalItem = (text: string, index: number) => {
     // A goal that is still open after a failed ending can no longer be reached.
     const isMissed = failed && challenge.ending !== null && parts[index] === 'open' && !parts.includes('broken');
@@ -76,10 +76,10 @@ function goalList({ context, challenge }: ChallengePlay, { parts, failed }: Verd
 /** The verdict with its closing remark or its reason, and what can be done next. */
 function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun): TemplateResult {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const { outcome, reason, challenge, context } = play;
   const isSolved = outcome === 'solved';
-  const score = `${labels.solvedIn({ moves })} ${comparedWithFewest(words, challenge, moves)}`.trim();
+  const score = `${labels.challengeSolvedIn({ moves })} ${comparedWithFewest(words, challenge, moves)}`.trim();
   const notOwnText = play.isReplayingOwnSolution ? labels.ownSolutionWasReplayed : labels.solutionWasShown;
   const solvedText = play.isOwnWork ? score : notOwnText;
   const headline = outcome && (isSolved ? solvedText : labels.outcomes[outcome]);
@@ -121,7 +121,7 @@ function reasonView(
   { goal, mistake, sentences, place }: Reason,
   { position, timeline }: ShownRun,
 ) {
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const seconds = formatSeconds(place.time - timeline.begin.time);
   const when = place.position < position ? labels.earlier({ seconds }) : '';
   const markedTerms = new Set<Term>();
@@ -138,7 +138,7 @@ function reasonView(
  * Null only states it.
  */
 function comparedWithFewest(words: Words, { fewest, isShortest }: Challenge, moves: number | null): string {
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? labels.isFewest : '';
   return isShortest ? labels.fewest({ moves: fewest }) : labels.bestKnown({ moves: fewest });
@@ -146,7 +146,7 @@ function comparedWithFewest(words: Words, { fewest, isShortest }: Challenge, mov
 
 function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const moveButton = ({ label, line, isAvailable }: Move) => {
     const refusal = isDecided(verdict) ? labels.outcomes.failed : labels.moveUnavailable;
     // A no-break space keeps "broker" and its number on one line. A setting's name may break after its dots.
@@ -166,7 +166,7 @@ function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
 /** The one button that leads to the verdict. After a lost try it starts over. */
 function mainButton(play: ChallengePlay): TemplateResult {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const { store } = play.context;
   const { ending } = play.challenge;
   if (store.state.playing !== null) return actionButton(labels.pause, 'primary', () => store.send({ kind: 'pause' }));
@@ -177,7 +177,7 @@ function mainButton(play: ChallengePlay): TemplateResult {
 
 function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const waitButton = (micros: number) =>
     html`<button type="button" class="plain" aria-label=${labels.waitFor({ micros })}
       @click=${() => play.wait(micros)}>${words.duration(micros)}</button>`;
@@ -191,7 +191,7 @@ function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): Templa
 /** The hints are shown one by one. A count above the number of hints means that the solution is shown instead. */
 function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResult {
   const { words } = play.context.store;
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const { hints, solution } = play.challenge;
   const { store, notes, saveNotes, progress } = play.context;
   const shownCount = notes.hints;
@@ -228,7 +228,7 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
 
 /** The solution in the words of the buttons. A story line without a button is shown unchanged. */
 function solutionSteps(words: Words, { solutionSteps: steps, moves, ending }: Challenge): TemplateResult[] {
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const labelOf = (step: SolutionStep) => {
     if ('wait' in step) return labels.waitFor({ micros: step.wait });
     return step.line === ending ? labels.startTest : (moves.find(({ line }) => line === step.line)?.label ?? step.line);

@@ -9,7 +9,7 @@ import { storageKey } from '../../model/saved/tab_storage';
 import type { Store } from '../../model/store/store';
 import { button, closeButton, copyText } from '../../panel/controls';
 import { adoptStyle } from '../../render/nodes';
-import { copyLinkLabels } from '../../text/labels/copy_link';
+import { pageLabels } from '../../text/labels/page';
 import { courseLabels } from '../../text/labels/course';
 import { chapterEnd } from './chapter_end';
 import style from './course.css?inline';
@@ -157,7 +157,7 @@ export class CoursePage {
   }
 
   async #copyProgressLink(): Promise<void> {
-    const labels = copyLinkLabels(this.#store.words);
+    const labels = pageLabels(this.#store.words);
     const address = this.#addressOf('') + PROGRESS_LINK + (await pack(writeProgress(this.progress.all)));
     const copyStatus = (await copyText(address)) ? labels.copied : labels.notCopied;
     this.#progressLink = { address, copyStatus };

@@ -5,14 +5,14 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ChoiceView, VerbText } from '../../engine/view';
 import type { ShownRun } from '../../model/store/state';
 import { choiceField, collapsible } from '../../panel/controls';
-import { designLabels } from '../../text/labels/design';
+import { courseLabels } from '../../text/labels/course';
 import { pageLabels } from '../../text/labels/page';
 import { actionButton, statusLine, withGlossaryTerms } from './challenge_view';
 import type { DesignPlay, DesignVerdict } from './design';
 
 export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unknown): TemplateResult {
   const { words } = play.context.store;
-  const labels = designLabels(words);
+  const labels = courseLabels(words);
   const { design, outline, verdict, cost } = play;
   const task = words.caption(design.task);
   const isAffordable = cost <= design.budget;
@@ -23,7 +23,7 @@ export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unk
       <p class="situation">${withGlossaryTerms(words, task.text)}</p>
       <p class="now">${statusLine(words, shownRun)}</p>
     </section>
-    <section class="lesson-card challenge design" part="lesson" aria-label=${labels.title}>
+    <section class="lesson-card challenge design" part="lesson" aria-label=${labels.designTitle}>
       <div class="design-choices">
         ${outline.choices.map((choice, index) => choiceView(play, choice, index))}
         <p class=${isAffordable ? 'quiet' : 'error'}>${labels.budget({ cost, budget: design.budget })}</p>
@@ -32,7 +32,7 @@ export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unk
           ${play.error}${verdict && verdictView(play, verdict)}
         </div>
       </div>
-      <div class="lesson-help">${collapsible(labels.moves({ presses: design.presses }), moves)}${navigation}</div>
+      <div class="lesson-help">${collapsible(labels.attackerMoves({ presses: design.presses }), moves)}${navigation}</div>
     </section>`;
 }
 
@@ -43,7 +43,7 @@ function choiceView(play: DesignPlay, { options }: ChoiceView, choice: number): 
   const { words } = play.context.store;
   const named = options.map(({ label, cost }) => ({ ...words.caption(label), cost }));
   const buttons = named.map(
-    ({ text, cost }, index) => [`${index}`, cost === 0 ? text : designLabels(words).option({ text, cost })] as const,
+    ({ text, cost }, index) => [`${index}`, cost === 0 ? text : courseLabels(words).option({ text, cost })] as const,
   );
   return choiceField(named[0]?.headline ?? '', buttons, [`${play.options[choice]}`], (index) =>
     play.choose(choice, Number(index)),
@@ -53,7 +53,7 @@ function choiceView(play: DesignPlay, { options }: ChoiceView, choice: number): 
 function verdictView(play: DesignPlay, { runs, attack }: DesignVerdict): TemplateResult {
   const { store, progress, openNextLevel } = play.context;
   const { words } = store;
-  const labels = designLabels(words);
+  const labels = courseLabels(words);
   if (attack === null)
     return html`<p class="verdict">${labels.held}</p>
       <p class="quiet">${labels.searched({ runs, presses: play.design.presses })}</p>

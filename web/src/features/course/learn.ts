@@ -14,7 +14,6 @@ import { iconButton } from '../../panel/controls';
 import { isTyping } from '../../panel/keys';
 import { adoptStyle } from '../../render/nodes';
 import { StagePopover } from '../../render/stage/popover';
-import { challengeLabels } from '../../text/labels/challenge';
 import { courseLabels } from '../../text/labels/course';
 import { isOnSite, sitePage } from '../../text/site_pages';
 import { withTranslatedTitles } from '../../text/translation';
@@ -252,7 +251,7 @@ export class Learn implements Driver {
     if (actions.length > 0 && at) {
       this.#store.send({ kind: 'pause' });
       this.#root.append(this.#movesMenu.element);
-      this.#movesMenu.show({ label: challengeLabels(words).moves, actions }, at);
+      this.#movesMenu.show({ label: courseLabels(words).moves, actions }, at);
     } else if (isEntity(target)) this.#store.send({ kind: 'select', entity: target });
     return true;
   }

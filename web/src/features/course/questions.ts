@@ -9,7 +9,7 @@ import type { Ask } from '../../engine/view';
 import { previousStop } from '../../model/playback/playback_plan';
 import type { ShownRun } from '../../model/store/state';
 import { withTerms } from '../../panel/terms';
-import { questionLabels } from '../../text/labels/question';
+import { courseLabels } from '../../text/labels/course';
 import { translatedQuestion } from '../../text/translation';
 import type { LessonContext } from './lesson_context';
 
@@ -98,7 +98,7 @@ export class Questions {
 
   view(shownRun: ShownRun, navigation: unknown): unknown {
     const { words } = this.context.store;
-    const labels = questionLabels(words);
+    const labels = courseLabels(words);
     if (this.#questions.length === 0 && navigation === nothing) return nothing;
     const ask = this.#visibleQuestion(shownRun);
     const isRevealed = ask !== undefined && shownRun.position >= ask.reveal.position;
@@ -110,9 +110,9 @@ export class Questions {
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
     const all = this.#questions.length;
     const text = ask?.question ?? labels.beforeQuestion;
-    const heading = all === 1 ? labels.predict : labels.numbered({ number, all });
+    const heading = all === 1 ? labels.prediction : labels.numbered({ number, all });
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast}
-      aria-label=${labels.predict}>
+      aria-label=${labels.prediction}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${heading}</h3>
         <p class=${ask ? 'question-text' : 'quiet'} role="status">${guard([text], () => withTerms(words, text))}</p>
@@ -123,7 +123,7 @@ export class Questions {
   }
 
   #answers(ask: Ask, isRevealed: boolean): TemplateResult {
-    const labels = questionLabels(this.context.store.words);
+    const labels = courseLabels(this.context.store.words);
     const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.context.notes.answers[ask.id] as number];
     const item = (answer: Ask['answers'][number], index: number) => {
       // If no answer was chosen, because the question was skipped, every answer is explained.

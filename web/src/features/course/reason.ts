@@ -3,7 +3,7 @@
 import type * as engine from '../../engine/explain';
 import type { Challenge, Mistake } from '../../engine/view';
 import { longestWording } from '../../text/engine_label';
-import { challengeLabels } from '../../text/labels/challenge';
+import { courseLabels } from '../../text/labels/course';
 import type { Words } from '../../text/words';
 
 /** `mistake` is about the moves, and empty if no replay has shown one. `sentences` are about the state. */
@@ -13,15 +13,15 @@ export type Reason = Omit<engine.Reason, 'sentences' | 'mistake'> & { mistake: s
 export function wordedReason(words: Words, challenge: Challenge, reason: engine.Reason): Reason {
   const sentences = reason.sentences.map((sentence) => {
     if ('message' in sentence) return words.say(sentence.message);
-    if ('label' in sentence) return longestWording(sentence.label, { words, files: { challenge: challengeLabels } });
-    return challengeLabels(words).unmadeMove({ move: challenge.moves[sentence.unmade]?.label ?? '' });
+    if ('label' in sentence) return longestWording(sentence.label, { words, files: { course: courseLabels } });
+    return courseLabels(words).unmadeMove({ move: challenge.moves[sentence.unmade]?.label ?? '' });
   });
   return { ...reason, sentences, mistake: reason.mistake ? wordedMistake(words, challenge, reason.mistake) : [] };
 }
 
 /** The move, the rule that it broke, and the story's own sentence about it. */
 function wordedMistake(words: Words, { moves, goals }: Challenge, { kind, move, rule }: Mistake): string[] {
-  const labels = challengeLabels(words);
+  const labels = courseLabels(words);
   const { label = '', mistake = '' } = moves[move ?? -1] ?? {};
   const brokenRule = rule === null ? '' : labels.brokenRule({ goal: goals[rule] ?? '' });
   return [labels.mistakes({ move: label })[kind], brokenRule, mistake].filter(Boolean);

@@ -10,7 +10,7 @@ import type { Store } from '../../model/store/store';
 import { TabbedDialog } from '../../panel/modal';
 import { progressBar } from '../../panel/notices';
 import { adoptStyle } from '../../render/nodes';
-import { editLabels } from '../../text/labels/edit';
+import { editorsLabels } from '../../text/labels/editors';
 import style from './edit.css?inline';
 import { createRulesTab } from './rules_tab';
 import { createSettingsTab } from './settings_tab';
@@ -36,7 +36,7 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
     rules: createRulesTab(store, draw),
   };
   const dialog = new TabbedDialog<Tab>(words, root, {
-    ...{ name: 'edit', labels: editLabels(words), style, onClose },
+    ...{ name: 'edit', labels: editorsLabels(words), style, onClose },
     onTabChange: showTab,
     panel: (tab) =>
       html`${progressBar(words, drawnProgressPercent, (intent) => store.send(intent))}${tabs[tab].template()}`,

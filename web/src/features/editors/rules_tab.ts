@@ -4,11 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { RuleListing, StoryError } from '../../engine/view';
 import type { Store } from '../../model/store/store';
 import { errorNote } from '../../panel/menu_form';
-import { ruleSwitchLabels } from '../../text/labels/rule_switch';
+import { editorsLabels } from '../../text/labels/editors';
 import { matchesQuery, searchField } from './search';
 
 export function createRulesTab(store: Store, redraw: () => void) {
-  const labels = ruleSwitchLabels(store.words);
+  const labels = editorsLabels(store.words);
   let query = '';
   let lastToggle: { rule: string; error: StoryError | null } | null = null;
 
@@ -39,9 +39,9 @@ export function createRulesTab(store: Store, redraw: () => void) {
       query = text;
       redraw();
     };
-    return html`<p class="edit-about">${labels.introduction}</p>
-      <div class="edit-ways">${searchField(labels.search, query, search)}</div>
-      ${matches.length === 0 ? html`<p class="quiet">${labels.noMatch}</p>` : nothing}
+    return html`<p class="edit-about">${labels.rulesIntroduction}</p>
+      <div class="edit-ways">${searchField(labels.searchRules, query, search)}</div>
+      ${matches.length === 0 ? html`<p class="quiet">${labels.noRuleMatches}</p>` : nothing}
       <ul class="edit-rules">${matches.map(ruleItem)}</ul>`;
   }
 

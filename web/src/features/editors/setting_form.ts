@@ -11,7 +11,7 @@ import { button } from '../../panel/controls';
 import { errorNote } from '../../panel/menu_form';
 import { valueField } from '../../panel/value_field';
 import { appliedNote, defaultLabel, rangeLabel } from '../../text/edit';
-import { settingLabels } from '../../text/labels/setting';
+import { editorsLabels } from '../../text/labels/editors';
 import { effectiveValues, isSetExplicitly, setupLineOwner } from './setting_values';
 
 /** Why a value was rejected. `source` is the changed story, if running that is what failed. */
@@ -41,7 +41,7 @@ export class SettingForm {
   ) {}
 
   template(configs: readonly ConfigView[]): TemplateResult {
-    const labels = settingLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     const { setting, owner, presets } = this;
     const pendingValue = this.#valueInFlight();
     const values = pendingValue === undefined ? effectiveValues(configs, setting, owner) : [pendingValue];
@@ -88,7 +88,7 @@ export class SettingForm {
 
   /** Unlike Kafka, the model can also change some static settings while it runs. A second button offers that. */
   #applyButtons(value: string): TemplateResult {
-    const labels = settingLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     const { setting } = this;
     const canChangeMidRun = this.#configLine(value) !== null;
     const offersApplyFromHere = !setting.dynamic && canChangeMidRun;
@@ -102,7 +102,7 @@ export class SettingForm {
 
   /** What to offer after a failed rerun. If the user has acted, those acts may be the cause, so offer to drop them. */
   #recoveryButton(): unknown {
-    const labels = settingLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     if (!this.#failure?.source) return nothing;
     const { source, error } = this.#failure;
     if (source.userActsText === '') return button(labels.openInEditor, () => this.tab.openInEditor(source.text, error));
@@ -153,7 +153,7 @@ export class SettingForm {
    * them.
    */
   async #rerun(source: RunSource): Promise<void> {
-    const labels = settingLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     // The name and title for the rerun. Once changed, a shipped story counts as the user's own.
     const storyHeading = metadataOfChangedStory(this.store.words, this.store.state.story);
     let error = await this.store.rerun(source, storyHeading, 'here');

@@ -8,7 +8,7 @@ import type { Store } from '../../model/store/store';
 import { choiceButtons, collapsible, dropDown } from '../../panel/controls';
 import { ownerName } from '../../text/edit';
 import { translatedSetting } from '../../text/help_texts';
-import { settingLabels } from '../../text/labels/setting';
+import { editorsLabels } from '../../text/labels/editors';
 import type { Words } from '../../text/words';
 import { matchesQuery, searchField } from './search';
 import { type FormHost, SettingForm } from './setting_form';
@@ -40,7 +40,7 @@ const MAX_NOT_MODELLED = 12;
 
 /** Says of each of these settings of Kafka that the model has it by another name, or lacks it. */
 function otherSettingNotes(words: Words, settings: readonly OtherConfig[]): string[] {
-  const labels = settingLabels(words);
+  const labels = editorsLabels(words);
   const notes = settings.flatMap(({ name, defaultOf }) =>
     defaultOf === null ? [] : [labels.defaultOf({ name, setting: defaultOf })],
   );
@@ -56,7 +56,7 @@ export function createSettingsTab(
   openInEditor: (text: string, error: StoryError) => void,
 ) {
   const { words } = store;
-  const labels = settingLabels(words);
+  const labels = editorsLabels(words);
   const forms: Record<string, SettingForm> = {};
   const formHost: FormHost = { showStatus: (status) => update({ status }), openInEditor };
   /** What the user has chosen to see. `owners` has the chosen owner for each scope. */

@@ -2,14 +2,14 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../../model/store/store';
-import { storyLabels } from '../../text/labels/story';
+import { editorsLabels } from '../../text/labels/editors';
 
 /** Replaces a range of the editor's text. */
 type InsertAt = (text: string, start: number, end: number) => void;
 
 /** The usage of the command at the caret, and a button for each word that could be typed there. */
 export function completions(store: Store, beforeCaret: string, insertAt: InsertAt): TemplateResult {
-  const labels = storyLabels(store.words);
+  const labels = editorsLabels(store.words);
   const completion = store.read(({ engine }) => engine.complete(beforeCaret));
   const command = store.state.commands.find(({ name }) => name === completion?.command);
   const usage = command

@@ -4,7 +4,7 @@
 import type { StoryError } from '../../engine/view';
 import type { Store } from '../../model/store/store';
 import { readTextFiles } from '../../text/file_text';
-import { storyLabels } from '../../text/labels/story';
+import { editorsLabels } from '../../text/labels/editors';
 import { withThousandsSeparators } from '../../text/quantity';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
@@ -59,7 +59,7 @@ export class StoryDraft {
   }
 
   async loadFile(file: File): Promise<void> {
-    const labels = storyLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     const { name, size } = file;
     if (size > MAX_FILE_BYTES) {
       const bytes = withThousandsSeparators(size);
@@ -76,7 +76,7 @@ export class StoryDraft {
   /** Puts the text on the stage, unless it has errors. */
   async run(): Promise<void> {
     const { store, text } = this;
-    const labels = storyLabels(store.words);
+    const labels = editorsLabels(store.words);
     this.#setAndCheck(text);
     if (this.errors.length > 0) return;
     const summary = store.read(({ engine }) => engine.storySummary(text)) ?? '';

@@ -8,7 +8,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../../engine/view';
 import type { Store } from '../../model/store/store';
 import { button, inputValue } from '../../panel/controls';
-import { storyLabels } from '../../text/labels/story';
+import { editorsLabels } from '../../text/labels/editors';
 import { completions } from './story_completion';
 import { StoryDraft } from './story_draft';
 import { highlightedLines, selectError } from './story_highlight';
@@ -43,12 +43,12 @@ export class StoryTab {
 
   template(): TemplateResult {
     const { store, redraw } = this;
-    const labels = storyLabels(store.words);
+    const labels = editorsLabels(store.words);
     const { text, errors, remarks } = this.#draft;
     const caret = this.#textArea?.selectionStart ?? 0;
     const notes = [...errors, ...remarks].map((note) => this.#errorItem(note));
     const lines = guard([text, errors], () => highlightedLines(store, text, errors));
-    return html`<p class="edit-about">${labels.introduction}</p>
+    return html`<p class="edit-about">${labels.storyIntroduction}</p>
       <div class="editor ${this.#isFileDraggedOver ? 'over' : ''}"
         @dragover=${this.#onDrag} @dragleave=${this.#onDrag} @drop=${this.#onDrag}>
         <div class="editor-page">
@@ -66,7 +66,7 @@ export class StoryTab {
   }
 
   #foot(): TemplateResult {
-    const labels = storyLabels(this.store.words);
+    const labels = editorsLabels(this.store.words);
     const { text, loadedRunText, errors, hasRunFailed, message } = this.#draft;
     const runText = this.store.storyText ?? '';
     const checkResult = errors.length > 0 ? labels.errorCount({ count: errors.length }) : labels.noErrors;
@@ -86,7 +86,7 @@ export class StoryTab {
   }
 
   #errorItem(error: StoryError): TemplateResult {
-    const location = storyLabels(this.store.words).errorLocation({ line: error.line, column: error.column });
+    const location = editorsLabels(this.store.words).errorLocation({ line: error.line, column: error.column });
     return html`<li>
       <button type="button" class="plain" @click=${() => this.#select(error)}>${location}</button>
       <span class=${this.#draft.remarks.includes(error) ? 'quiet' : 'error'}>${error.reason}</span></li>`;

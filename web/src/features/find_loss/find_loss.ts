@@ -8,7 +8,7 @@ import { KAFKA_VERSIONS, type LossSearchStart, PRODUCER_CLIENTS } from '../../mo
 import { asOptions, choiceField, dropDown, inputValue } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
 import { readTextFiles } from '../../text/file_text';
-import { lossLabels } from '../../text/labels/loss';
+import { findLossLabels } from '../../text/labels/find_loss';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 
@@ -19,7 +19,7 @@ const FAULT_KINDS: FaultKind[] = ['isolate', 'crash', 'power-loss', 'lose-disk']
 const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
 
 interface Form {
-  tab: keyof ReturnType<typeof lossLabels>['tabs'];
+  tab: keyof ReturnType<typeof findLossLabels>['tabs'];
   paste: string;
   /** What was chosen for that paste on the page "Your cluster". */
   facts: LossRequest['facts'];
@@ -51,7 +51,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
     const onTabChange = (tab: Form['tab']) => this.#change({ tab });
     super(store.words, root, {
       name: 'loss',
-      labels: lossLabels(store.words),
+      labels: findLossLabels(store.words),
       style,
       onTabChange,
       onClose,
@@ -94,7 +94,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
   }
 
   #panel(): TemplateResult {
-    const labels = lossLabels(this.#store.words);
+    const labels = findLossLabels(this.#store.words);
     const { tab, acks, client, kafka, allowedFaults, maxFaults } = this.#form;
     const chooseClient = (client: string) => this.#change({ client });
     const unchanged = ['', labels.asConfigured] as const;
@@ -126,7 +126,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
   }
 
   #pasteField(): TemplateResult {
-    const labels = lossLabels(this.#store.words);
+    const labels = findLossLabels(this.#store.words);
     // Dropped text has no files, and is left to the text area.
     const readFiles = async (event: Event, files: FileList | null | undefined) => {
       if (!files?.length) return;

@@ -6,7 +6,7 @@ import type { LossRequest } from '../../engine/plan';
 import type { Store } from '../../model/store/store';
 import { asOptions, button, choiceField } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
-import { levelLabels } from '../../text/labels/level';
+import { findLossLabels } from '../../text/labels/find_loss';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 
@@ -43,7 +43,7 @@ interface LevelEvents {
 
 export function openLossLevel(root: ShadowRoot, store: Store, { onSolved, onNext }: LevelEvents): void {
   const { words } = store;
-  const labels = levelLabels(words);
+  const labels = findLossLabels(words);
   // The level may have been chosen twice while this script was loading.
   if (root.querySelector('.loss-level') !== null) return;
   const onClose = () => {
@@ -65,7 +65,7 @@ export function openLossLevel(root: ShadowRoot, store: Store, { onSolved, onNext
     });
   };
   // If no loss is found, the settings either solve the level or avoid the loss only by refusing writes.
-  const noLossHeadline = () => (search.areSettingsSound ? labels.solved : labels.refusesWrites);
+  const noLossHeadline = () => (search.areSettingsSound ? labels.solved : labels.levelRejectsWrites);
   const finish = () => {
     onClose();
     onNext();
@@ -77,7 +77,7 @@ export function openLossLevel(root: ShadowRoot, store: Store, { onSolved, onNext
     ${search.areSettingsSound ? closing() : nothing}`;
   const dialog = new TabbedDialog(words, root, {
     name: 'loss-level',
-    labels: labels,
+    labels: { title: labels.levelTitle, tabs: labels.levelTabs },
     style,
     onTabChange: () => {},
     onClose,

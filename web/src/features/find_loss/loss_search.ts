@@ -8,8 +8,8 @@ import type { Basis, LossReport, LossRequest } from '../../engine/plan';
 import { InvalidInputError } from '../../engine/worker_client';
 import type { Store } from '../../model/store/store';
 import { button, collapsible } from '../../panel/controls';
-import { factLabels } from '../../text/labels/fact';
-import { lossLabels } from '../../text/labels/loss';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
+import { findLossLabels } from '../../text/labels/find_loss';
 import { partLoading } from '../../text/problem';
 
 type Dialog = { redraw(): void; close(): void };
@@ -55,7 +55,7 @@ export class LossSearch {
         this.#error =
           error instanceof InvalidInputError
             ? error.message
-            : lossLabels(this.store.words).failed({ detail: String(error) });
+            : findLossLabels(this.store.words).failed({ detail: String(error) });
     }
     if (isCurrent()) this.#stop();
     this.root.querySelector('dialog[open] .loss-result')?.scrollIntoView({ block: 'nearest' });
@@ -77,16 +77,16 @@ export class LossSearch {
    * One button both starts and stops the search, so that the focus stays on it. `noLossHeadline` is shown if no loss is
    * found.
    */
-  view(startLabel: string, start: () => void, noLossHeadline = lossLabels(this.store.words).notFound): TemplateResult {
+  view(startLabel: string, start: () => void, noLossHeadline = findLossLabels(this.store.words).notFound): TemplateResult {
     const { outcome, runs: runCount = 0 } = this.#report ?? {};
     const progress = outcome?.kind === 'searching' ? outcome : null;
     const status = progress
-      ? lossLabels(this.store.words).progress({ faults: progress.faults, runs: runCount })
+      ? findLossLabels(this.store.words).progress({ faults: progress.faults, runs: runCount })
       : partLoading(this.store.words, 'loss');
     const progressBar = html`<label>${status}
       <progress max=${progress?.total || 1} value=${progress?.done ?? 0}></progress></label>`;
     const [label, onClick] = this.#isRunning
-      ? [lossLabels(this.store.words).stop, () => this.#stop()]
+      ? [findLossLabels(this.store.words).stop, () => this.#stop()]
       : [startLabel, start];
     return html`<div class="loss-run">
         ${button(label, onClick, outcome?.kind === 'lost' ? 'quiet-button' : 'primary')}
@@ -96,7 +96,7 @@ export class LossSearch {
   }
 
   #factTable(facts: Basis[]): TemplateResult {
-    const labels = factLabels(this.store.words);
+    const labels = yourClusterLabels(this.store.words);
     const source = ({ origin, line }: Pick<Basis, 'origin' | 'line'>) =>
       origin === 'assumed' && line !== null ? labels.hint({ line }) : labels.origins({ line: line ?? 0 })[origin];
     const row = ({ fact, value, origin, line }: Basis) => html`<tr>
@@ -108,7 +108,7 @@ export class LossSearch {
   }
 
   #result(noLossHeadline: string): unknown {
-    const labels = lossLabels(this.store.words);
+    const labels = findLossLabels(this.store.words);
     const request = this.#request;
     const report = this.#report;
     if (this.#error !== null) return html`<p class="error">${this.#error}</p>`;

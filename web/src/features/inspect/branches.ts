@@ -8,8 +8,8 @@ import type { Intent, Send } from '../../model/store/intent';
 import type { State } from '../../model/store/state';
 import type { OptionalTemplate } from '../../panel/controls';
 import { icon } from '../../panel/icon';
-import { branchLabels } from '../../text/labels/branch';
-import { laneLabels } from '../../text/labels/lane';
+import { inspectLabels } from '../../text/labels/inspect';
+import { timeLabels } from '../../text/labels/time';
 import { storyTitle } from '../../text/page';
 import { runName } from '../../text/time_line';
 
@@ -18,7 +18,7 @@ const MIN_NAME_FIELD_CHARACTERS = 8;
 
 export function branchControls(state: State, send: Send): OptionalTemplate {
   const { words, branches, currentBranch, comparedBranch, actToUndo, branchToRedo, story } = state;
-  const labels = branchLabels(words);
+  const labels = inspectLabels(words);
   if (actToUndo === null && branches.length < 2) return nothing;
   const previous = branches.find(({ id }) => id === comparedBranch);
   const canCompare = previous !== undefined && previous.id !== currentBranch && isSameStory(previous.story, story);
@@ -47,7 +47,7 @@ function branchList(state: State, send: Send): TemplateResult {
   const ofThisStory = branches.filter((branch) => isSameStory(branch.story, story));
   const ofOtherStories = branches.filter((branch) => !ofThisStory.includes(branch));
   return html`<details class="branches" part="branches">
-    <summary><span>${branchLabels(words).runCount({ count: branches.length })}
+    <summary><span>${inspectLabels(words).runCount({ count: branches.length })}
       <strong>${current && runName(words, current)}</strong></span></summary>
     <ul>${[...ofThisStory, ...ofOtherStories].map((branch) => branchItem(branch, state, send))}</ul>
   </details>`;
@@ -55,12 +55,12 @@ function branchList(state: State, send: Send): TemplateResult {
 
 function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const { words } = state;
-  const labels = branchLabels(words);
+  const labels = inspectLabels(words);
   const { id, forkPoint, story } = branch;
   const name = runName(words, branch);
   const isCurrent = id === state.currentBranch;
   const parent = state.branches.find(({ id }) => id === forkPoint?.from);
-  const parentName = parent === undefined ? laneLabels(words).originalRun : runName(words, parent);
+  const parentName = parent === undefined ? timeLabels(words).originalRun : runName(words, parent);
   const originNote =
     forkPoint === null ? labels.originalDescription : labels.forkedFrom({ from: parentName, time: forkPoint.time });
   const storyName = story?.title ? storyTitle(story.title) : labels.ownStory;

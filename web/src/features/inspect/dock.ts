@@ -16,7 +16,7 @@ import {
   whenChanged,
 } from '../../panel/controls';
 import { labelFor } from '../../text/label_file';
-import { dockLabels } from '../../text/labels/dock';
+import { inspectLabels } from '../../text/labels/inspect';
 import { pageLabels } from '../../text/labels/page';
 import { branchControls } from './branches';
 import type { DockState } from './dock_state';
@@ -34,7 +34,7 @@ const PAUSING_TABS: readonly Tab[] = ['metrics', 'story'];
 /** The events, the answer, the selection and the form are drawn in every tab, because printing shows several. */
 export function dock(state: StateWithRun, dockState: DockState, send: Send): TemplateResult {
   const { words, shownRun, tab, selected } = state;
-  const labels = dockLabels(words);
+  const labels = inspectLabels(words);
   const isOffered: Partial<Record<Tab, boolean>> = {
     inspector: selected !== null,
     produce: shownRun.lesson !== 'challenge',
@@ -72,8 +72,8 @@ const TAB_CONTENTS: Partial<Record<Tab, (state: StateWithRun, send: Send, dockSt
 };
 
 function internalsTab(state: StateWithRun, send: Send): TemplateResult {
-  const labels = dockLabels(state.words);
-  const layer = (kind: keyof ReturnType<typeof dockLabels>['layerNames'], isOn: boolean) =>
+  const labels = inspectLabels(state.words);
+  const layer = (kind: keyof ReturnType<typeof inspectLabels>['layerNames'], isOn: boolean) =>
     layerCheckbox(labels.layerNames[kind], kind, isOn, send);
   return html`<fieldset class="layers">
       <legend>${labels.layers}</legend>
@@ -86,11 +86,11 @@ function internalsTab(state: StateWithRun, send: Send): TemplateResult {
 
 /** A challenge allows only its own moves, so it has no entry that acts. */
 function changeTab({ words, shownRun }: StateWithRun, send: Send): TemplateResult {
-  const entry = (name: keyof ReturnType<typeof dockLabels>['changeHints'], intentOf: (event: Event) => Intent) =>
+  const entry = (name: keyof ReturnType<typeof inspectLabels>['changeHints'], intentOf: (event: Event) => Intent) =>
     html`<li>
       <button type="button" class="plain" aria-describedby="change-${name}"
         @click=${(event: Event) => send(intentOf(event))}>${pageLabels(words)[name]}</button>
-      <p id="change-${name}" class="quiet">${dockLabels(words).changeHints[name]}</p>
+      <p id="change-${name}" class="quiet">${inspectLabels(words).changeHints[name]}</p>
     </li>`;
   const acts = [
     entry('cluster', (event) => ({ kind: 'menu', target: { kind: 'cluster' }, at: controlRect(event) })),

@@ -9,8 +9,7 @@ import { partitionInView } from '../../model/subjects/question';
 import { controlRect, type StateWithRun } from '../../panel/controls';
 import { withTerms } from '../../panel/terms';
 import type { Term } from '../../text/glossary';
-import { dockLabels } from '../../text/labels/dock';
-import { eventLogLabels } from '../../text/labels/event_log';
+import { inspectLabels } from '../../text/labels/inspect';
 import { formatSeconds } from '../../text/quantity';
 import type { Words } from '../../text/words';
 import { tabVisibilityClass } from './tab_parts';
@@ -22,7 +21,7 @@ export function eventLog(state: StateWithRun, log: readonly LogLine[], send: Sen
   const drawLines = () => logLines(words, log, shownRun.position, currentPartition, send);
   return html`<section class="happened ${tabVisibilityClass(state, 'happened')}" part="what-happened"
     aria-labelledby="happened-title">
-    <h3 id="happened-title">${eventLogLabels(words).title}</h3>
+    <h3 id="happened-title">${inspectLabels(words).eventsTitle}</h3>
     <div class="log">
       ${guard([log, isAtNewestEvent, currentPartition], drawLines)}
     </div>
@@ -36,7 +35,7 @@ function logLines(
   currentPartition: string | undefined,
   send: Send,
 ): TemplateResult {
-  const labels = eventLogLabels(words);
+  const labels = inspectLabels(words);
   if (log.length === 0) return html`<p class="quiet">${labels.empty}</p>`;
   const markedTerms = new Set<Term>();
   const lineItem = ({ position, lastPosition, time, message, rule, refused, partition }: LogLine) => {
@@ -45,7 +44,7 @@ function logLines(
       @click=${(event: Event) => send({ kind: 'rule', rule: { name: rule, at: controlRect(event) } })}>§</button>`;
     const whyButton = html`<button type="button" class="plain ask-here" aria-label=${labels.whyRefused}
       @click=${() => send({ kind: 'ask', question: { kind: 'refusal', position } })}
-      >${dockLabels(words).tabs.why}?</button>`;
+      >${inspectLabels(words).tabs.why}?</button>`;
     const isOfOtherPartition = partition !== null && partition !== currentPartition;
     const partitionName = isOfOtherPartition ? html` <code>${partition}</code>` : nothing;
     const sentence = withTerms(words, words.say(message), markedTerms);

@@ -6,9 +6,8 @@ import type { Send } from '../../model/store/intent';
 import { button, collapsible, controlRect, type StateWithRun } from '../../panel/controls';
 import { glossaryButton, withTerms } from '../../panel/terms';
 import { findTerm } from '../../text/glossary';
-import { dockLabels } from '../../text/labels/dock';
-import { menuLabels } from '../../text/labels/menu';
-import { metricLabels } from '../../text/labels/metric';
+import { inspectLabels } from '../../text/labels/inspect';
+import { panelsLabels } from '../../text/labels/panels';
 import type { Words } from '../../text/words';
 import type { Explanation } from './dock_state';
 import { tabVisibilityClass } from './tab_parts';
@@ -16,7 +15,7 @@ import { questionButtons } from './why';
 
 export function inspectorPanel(state: StateWithRun, { inspectorContent, metrics }: Explanation, send: Send): unknown {
   const { words, selected } = state;
-  const labels = menuLabels(words);
+  const labels = panelsLabels(words);
   if (selected === null) return nothing;
   const { inspection = null, questions = [] } = inspectorContent ?? {};
   const isEngineLoaded = inspectorContent !== null;
@@ -28,7 +27,7 @@ export function inspectorPanel(state: StateWithRun, { inspectorContent, metrics 
   const clearButton = button(labels.clearSelection, () => send({ kind: 'select', entity: null }));
   return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector"
     aria-labelledby="inspector-title">
-    <h3 id="inspector-title">${words.say(inspection?.title ?? dockLabels(words).tabs.inspector)}</h3>
+    <h3 id="inspector-title">${words.say(inspection?.title ?? inspectLabels(words).tabs.inspector)}</h3>
     <div class="inspector-actions">
       ${isSelectionGone ? nothing : menuButton}${clearButton}
     </div>
@@ -65,13 +64,13 @@ function inspectionDetails(words: Words, { notes, sections }: Inspection, questi
 
 /** The metrics of a broker or controller, under a heading for each MBean. */
 function jmxMetrics(words: Words, metrics: readonly ExplainedMetric[]): unknown {
-  const labels = metricLabels(words);
+  const labels = inspectLabels(words);
   if (metrics.length === 0) return nothing;
   const row = ({ mbean, name, value, meaning }: ExplainedMetric, i: number) =>
     html`${mbean === metrics[i - 1]?.mbean ? nothing : html`<h4>${mbean}</h4>`}<dl class="facts">
       ${factRow(name, String(value), words.say(meaning))}
     </dl>`;
-  return collapsible(labels.title, html`<p class="quiet hint">${labels.note}</p>${metrics.map(row)}`);
+  return collapsible(labels.metricsTitle, html`<p class="quiet hint">${labels.note}</p>${metrics.map(row)}`);
 }
 
 function factRow(name: unknown, value: string, meaning: unknown): TemplateResult {

@@ -12,7 +12,7 @@ import type { ShownRun } from '../../model/store/state';
 import { moveFocus } from '../../panel/controls';
 import type { LaneData } from '../../panel/lane_data';
 import { remOf } from '../../render/sheet';
-import { laneLabels } from '../../text/labels/lane';
+import { timeLabels } from '../../text/labels/time';
 import { formatSeconds } from '../../text/quantity';
 import { describe, leaderLabel } from '../../text/time_line';
 import type { Words } from '../../text/words';
@@ -33,7 +33,7 @@ export function lanes(
   laneData: LaneData,
   send: Send,
 ): TemplateResult {
-  const labels = laneLabels(words);
+  const labels = timeLabels(words);
   const { partition, lane, clients, acts, xOf } = laneData;
   // Screen readers skip a lane's name where its content has a fuller label.
   const row = (kind: keyof typeof LANE_HEIGHTS, name: unknown, content: unknown) =>
@@ -58,7 +58,7 @@ export function lanes(
     }
     ${row(
       'acts',
-      timeline.findings.length > 0 ? labels.actsAndViolations : labels.acts,
+      timeline.findings.length > 0 ? labels.actsAndViolations : labels.actions,
       markRow(acts, labels.actLane, LANE_HEIGHTS.acts, send),
     )}
     ${row('axis', '', timeAxis(schedule))}`;
@@ -110,7 +110,7 @@ function bands(
       <title>${description}</title>
     </svg>`;
   });
-  return seekingToolbar('bands', laneLabels(words).bandLane({ partition })[kind], states, nodes, send);
+  return seekingToolbar('bands', timeLabels(words).bandLane({ partition })[kind], states, nodes, send);
 }
 
 /** A step chart of the log end offset and the high watermark. */
@@ -140,7 +140,7 @@ function otherPartitionList(
   { otherPartitions, xOf }: LaneData,
   send: Send,
 ): TemplateResult {
-  const labels = laneLabels(words);
+  const labels = timeLabels(words);
   const onScroll = (event: Event) => {
     const { scrollTop, scrollHeight } = event.currentTarget as HTMLElement;
     send({ kind: 'lane-rows', first: Math.floor(scrollTop / (scrollHeight / count)) });
@@ -224,7 +224,7 @@ const LEGEND_SAMPLES: Record<string, SVGTemplateResult> = {
 };
 
 export function laneLegend(words: Words): TemplateResult {
-  const labels = laneLabels(words);
+  const labels = timeLabels(words);
   const sample = (sign: string) =>
     LEGEND_SAMPLES[sign] ?? svg`<g class="mark ${sign}" transform="translate(18 9)">${MARK_SHAPES[sign]}</g>`;
   const item = ([sign, meaning]: [string, string]) =>

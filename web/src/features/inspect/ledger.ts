@@ -11,7 +11,7 @@ import type { State } from '../../model/store/state';
 import { choiceButtons, optionsFromLabels } from '../../panel/controls';
 import { withTerms } from '../../panel/terms';
 import type { Term } from '../../text/glossary';
-import { ledgerLabels } from '../../text/labels/ledger';
+import { inspectLabels } from '../../text/labels/inspect';
 import type { Words } from '../../text/words';
 import { costTables } from './ledger_costs';
 import type { LedgerState } from './ledger_state';
@@ -19,7 +19,7 @@ import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells } from 
 import { layerCheckbox } from './tab_parts';
 
 export function ledgerPanel({ words, diskLayer }: State, view: LedgerState | null, send: Send): unknown {
-  const labels = ledgerLabels(words);
+  const labels = inspectLabels(words);
   if (!view?.content) return nothing;
   const { content } = view;
   const body = () =>
@@ -28,7 +28,7 @@ export function ledgerPanel({ words, diskLayer }: State, view: LedgerState | nul
       : recordTable(words, content, view, diskLayer, send);
   return html`<section class="ledger" part="ledger" aria-labelledby="ledger-title">
     <div class="ledger-head">
-      <h3 id="ledger-title">${labels.title}</h3>
+      <h3 id="ledger-title">${labels.ledgerTitle}</h3>
       <p class="quiet ledger-summary">${words.say(content.summary)}</p>
       ${choiceButtons(labels.viewSelector, optionsFromLabels(labels.views), [view.part], (part) => view.showPart(part))}
     </div>
@@ -43,7 +43,7 @@ function recordTable(
   diskLayer: boolean,
   send: Send,
 ): TemplateResult {
-  const labels = ledgerLabels(words);
+  const labels = inspectLabels(words);
   const { ledger, omitted: omittedRowsNote, history } = content;
   if (ledger.rows.length === 0) return html`<p class="quiet ledger-note">${labels.noneYet}</p>`;
   const headings = Object.entries(labels.columns).map(
@@ -106,7 +106,7 @@ function recordHistory(words: Words, row: LedgerRow, { problems, steps }: Histor
     <p class="kept-with">${words.say(title)}</p>
       ${remedies.length === 0 ? nothing : html`<ul class="remedies">${remedies.map(remedy)}</ul>`}</div>`;
   return html`<div class="became" role="group"
-    aria-label=${ledgerLabels(words).historyLabel({ record: ledgerCells.name(row) })}>
+    aria-label=${inspectLabels(words).historyLabel({ record: ledgerCells.name(row) })}>
     ${problems.map(problem)}
     <ol class="chain">${steps.map((step) => html`<li>${withTerms(words, words.say(step), markedTerms)}</li>`)}</ol>
   </div>`;

@@ -3,17 +3,17 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Costs } from '../../engine/view';
 import { collapsible } from '../../panel/controls';
-import { costLabels } from '../../text/labels/cost';
+import { inspectLabels } from '../../text/labels/inspect';
 import { withThousandsSeparators } from '../../text/quantity';
 import type { Words } from '../../text/words';
 
 export function costTables(words: Words, costs: Costs): TemplateResult {
-  const labels = costLabels(words);
+  const labels = inspectLabels(words);
   const { waited: latencies, brokers, replicas, replicasFolded: omittedCount } = costs;
   const latencyRows = latencies.map(({ acks, records, least, median, most }) => {
     return [html`<code>${acks}</code>`, records, ...[least, median, most].map(words.duration)];
   });
-  const byteColumns = Object.keys(labels.byteColumns) as (keyof ReturnType<typeof costLabels>['byteColumns'])[];
+  const byteColumns = Object.keys(labels.byteColumns) as (keyof ReturnType<typeof inspectLabels>['byteColumns'])[];
   const byteRows = brokers.map((broker) => byteColumns.map((column) => broker[column]));
   const sizeRows = replicas.map(({ partition, broker, bytes, flushed }) => [partition, String(broker), bytes, flushed]);
   const noLatencies = html`<h4>${labels.latencyTitle}</h4><p class="quiet">${labels.noLatencies}</p>`;

@@ -2,7 +2,7 @@
 // record's fate is what has become of it, such as committed or lost.
 
 import type { Fate, LedgerCopy, LedgerRow } from '../../engine/view';
-import { ledgerLabels } from '../../text/labels/ledger';
+import { inspectLabels } from '../../text/labels/inspect';
 import { isolated } from '../../text/names';
 import type { Words } from '../../text/words';
 
@@ -31,11 +31,11 @@ export const ledgerCells = {
     const offsets = (placesInLog.length > 0 ? placesInLog : places.slice(-1)).map(({ offset }) => offset);
     if (partition === null || offsets[0] === undefined) return partition ?? '–';
     return fate === 'lost'
-      ? ledgerLabels(words).formerPlace({ partition, offset: offsets[0] })
+      ? inspectLabels(words).formerPlace({ partition, offset: offsets[0] })
       : `${partition} @ ${offsets.join(', ')}`;
   },
   producerResult(words: Words, { told: result }: LedgerRow): string {
-    const labels = ledgerLabels(words);
+    const labels = inspectLabels(words);
     if (result.kind === 'acknowledged') return labels.acknowledged({ micros: result.after });
     if (result.kind === 'failed') return labels.failed({ error: result.error, micros: result.after });
     if (result.kind === 'timed-out') return labels.timedOut({ micros: result.after });
@@ -43,13 +43,13 @@ export const ledgerCells = {
   },
   /** The tooltip of one broker's copy of a record. */
   copy: (words: Words, copy: LedgerCopy) =>
-    ledgerLabels(words).copy({
+    inspectLabels(words).copy({
       broker: copy.broker,
-      place: ledgerLabels(words)[copyPlace(copy)],
+      place: inspectLabels(words)[copyPlace(copy)],
       process: copy.process,
     }),
   fate(words: Words, row: LedgerRow): string {
-    const labels = ledgerLabels(words);
+    const labels = inspectLabels(words);
     const fate = row.cleaned === undefined ? labels.fates[row.fate] : labels.cleaned({ why: row.cleaned });
     if (row.transaction === 'aborted') return labels.aborted;
     if (row.transaction === 'open') return labels.inOpenTransaction({ fate });

@@ -7,12 +7,12 @@ import type { ShownRun } from '../../model/store/state';
 import type { Store } from '../../model/store/store';
 import { button, changeDetector, choiceButtons, optionsFromLabels } from '../../panel/controls';
 import { adoptStyle } from '../../render/nodes';
-import { chartLabels } from '../../text/labels/chart';
+import { inspectLabels } from '../../text/labels/inspect';
 import { formatSeconds } from '../../text/quantity';
 import style from './metric_charts.css?inline';
 import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from './metric_history';
 
-type Tab = keyof ReturnType<typeof chartLabels>['tabs'];
+type Tab = keyof ReturnType<typeof inspectLabels>['chartTabs'];
 
 const ALERT_METRICS = [
   'UnderReplicatedPartitions',
@@ -87,7 +87,7 @@ export class MetricCharts {
   }
 
   #panel(shownRun: ShownRun): TemplateResult {
-    const labels = chartLabels(this.store.words);
+    const labels = inspectLabels(this.store.words);
     if (!this.#reading?.history) return html`<p role="status">${labels.reading}</p>`;
     const { timeline, history } = this.#reading;
     const all = [...history.series.values()];
@@ -96,7 +96,7 @@ export class MetricCharts {
       this.#tab = tab;
       this.update();
     };
-    return html`${choiceButtons(labels.title, optionsFromLabels(labels.tabs), [this.#tab], choose)}
+    return html`${choiceButtons(labels.chartsTitle, optionsFromLabels(labels.chartTabs), [this.#tab], choose)}
       <p class="quiet">${labels.introduction} ${timeline.moments.length > MAX_MOMENTS ? labels.sampled : nothing}
         ${timeline === shownRun.timeline ? nothing : html`<b>${labels.outdated}</b>`}</p>
       <ul>${(this.#tab === 'all' ? all : alerts).map((series) => this.#chart(series, timeline, shownRun.time))}</ul>`;
@@ -104,7 +104,7 @@ export class MetricCharts {
 
   #chart({ mbean, name, meaning, changes }: Series, { begin, end }: Timeline, time: number): TemplateResult {
     const { words } = this.store;
-    const labels = chartLabels(words);
+    const labels = inspectLabels(words);
     const peak = changes.reduce((max, change) => ((change.value ?? 0) > (max.value ?? 0) ? change : max));
     const xOf = (micros: number) => (100 * (micros - begin.time)) / Math.max(1, end.time - begin.time);
     // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1

@@ -6,12 +6,12 @@ import { partitionInView } from '../../model/subjects/question';
 import type { OptionalTemplate, StateWithRun } from '../../panel/controls';
 import { glossaryButton } from '../../panel/terms';
 import { boardLabels } from '../../text/labels/board';
-import { positionLabels } from '../../text/labels/position';
+import { inspectLabels } from '../../text/labels/inspect';
 import { tabVisibilityClass } from './tab_parts';
 
 export function positionsTable(state: StateWithRun): OptionalTemplate {
   const { words } = state;
-  const labels = positionLabels(words);
+  const labels = inspectLabels(words);
   const partition = partitionInView(state.shownRun.board, state.selected, state.openPartition, state.shownRun.focus);
   if (partition === null) return nothing;
   const rows = partition.replicas.map(
@@ -35,7 +35,7 @@ export function positionsTable(state: StateWithRun): OptionalTemplate {
   ];
   return html`<section class="positions ${tabVisibilityClass(state, 'why')}" part="positions">
     <table>
-      <caption>${labels.title} <code>${partition.name}</code></caption>
+      <caption>${labels.positionsTitle} <code>${partition.name}</code></caption>
       <thead><tr>${columns.map((column) => html`<th scope="col">${column}</th>`)}</tr></thead>
       <tbody>${rows}</tbody>
     </table>

@@ -16,7 +16,7 @@ import {
 } from '../../panel/controls';
 import { glossaryButton } from '../../panel/terms';
 import { acksNames } from '../../text/board';
-import { produceLabels } from '../../text/labels/produce';
+import { pageLabels } from '../../text/labels/page';
 import { partitionHint } from '../../text/page';
 import type { Words } from '../../text/words';
 import { tabVisibilityClass } from './tab_parts';
@@ -25,7 +25,7 @@ type ChangeDraft = (change: Partial<Draft>) => void;
 
 export function produceForm(state: StateWithRun, keyPartition: number | null, send: Send): TemplateResult {
   const { words, shownRun, draft, draftError } = state;
-  const labels = produceLabels(words);
+  const labels = pageLabels(words);
   const className = `produce ${tabVisibilityClass(state, 'produce')}`;
   const topics = topicsOf(shownRun.timeline);
   if (topics.length === 0) return html`<section class=${className}><p class="quiet">${labels.noTopic}</p></section>`;
@@ -58,7 +58,7 @@ function partitionField(
   keyPartition: number | null,
   change: ChangeDraft,
 ): unknown {
-  const labels = produceLabels(words);
+  const labels = pageLabels(words);
   const numbers = partitionNumbersOf(shownRun.timeline, draft.topic);
   if (numbers.length < 2) return nothing;
   const isAuto = draft.partition === 'auto';
@@ -84,7 +84,7 @@ function textField(
   placeholder: string,
   onInput: (text: string) => void,
 ) {
-  return html`<label class="field ${name}"><span>${produceLabels(words)[name]}</span><input class="input" name=${name}
+  return html`<label class="field ${name}"><span>${pageLabels(words)[name]}</span><input class="input" name=${name}
     .value=${live(String(value))}
     placeholder=${placeholder} spellcheck="false" autocapitalize="off" enterkeyhint="send"
     @input=${(event: Event) => onInput(inputValue(event))} /></label>`;

@@ -10,9 +10,8 @@ import { sameQuestion } from '../../model/subjects/question';
 import { button, type OptionalTemplate, type StateWithRun, whenChanged } from '../../panel/controls';
 import { withTerms } from '../../panel/terms';
 import type { Term } from '../../text/glossary';
-import { dockLabels } from '../../text/labels/dock';
+import { inspectLabels } from '../../text/labels/inspect';
 import { pageLabels } from '../../text/labels/page';
-import { whyLabels } from '../../text/labels/why';
 import type { Words } from '../../text/words';
 import type { Explanation } from './dock_state';
 import { tabVisibilityClass } from './tab_parts';
@@ -26,7 +25,7 @@ type AnswerStyle = { isLong: boolean; markedTerms: Set<Term> };
 
 export function whyPanel(state: StateWithRun, explanation: Explanation, send: Send): TemplateResult {
   const { words, selected, userQuestion } = state;
-  const labels = whyLabels(words);
+  const labels = inspectLabels(words);
   const { question, answer, fix, inspectorContent } = explanation;
   const { board } = state.shownRun;
   const chain = answer?.chain ?? [];
@@ -47,7 +46,7 @@ export function whyPanel(state: StateWithRun, explanation: Explanation, send: Se
   };
   return html`<section class="why ${tabVisibilityClass(state, 'why')}" part="why" aria-labelledby="why-title">
     <h3 id="why-title" tabindex="-1"
-      ${whenChanged([userQuestion], focusIfUserAsked)}>${words.say(answer?.title ?? dockLabels(words).tabs.why)}</h3>
+      ${whenChanged([userQuestion], focusIfUserAsked)}>${words.say(answer?.title ?? inspectLabels(words).tabs.why)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${answer?.summary ? summary(words, answer.summary, fix, style, send) : nothing}${steps()}
     ${questionButtons(words, otherQuestions, send)}
@@ -78,7 +77,7 @@ export function questionButtons(words: Words, questions: readonly SuggestedQuest
     html`<li>${button(words.say(title), () => send({ kind: 'ask', question }), 'plain ask')}</li>`;
   return questions.length === 0
     ? nothing
-    : html`<ul class="asks" aria-label=${whyLabels(words).otherQuestions}>${questions.map(item)}</ul>`;
+    : html`<ul class="asks" aria-label=${inspectLabels(words).otherQuestions}>${questions.map(item)}</ul>`;
 }
 
 /** The question that is answered while nothing is selected: why a partition's high watermark is where it is. */
@@ -105,7 +104,7 @@ function causeList(words: Words, chain: readonly Cause[], style: AnswerStyle): T
   if (!style.isLong || middle.length < 2) return html`<ol class="chain">${items(chain, style)}</ol>`;
   return html`<ol class="chain">${items(chain.slice(0, 1), style)}
     <li class="between"><details>
-      <summary>${whyLabels(words).stepsBetween({ count: middle.length })}</summary><ol class="chain">
+      <summary>${inspectLabels(words).stepsBetween({ count: middle.length })}</summary><ol class="chain">
         ${items(middle, forCollapsedText(style))}
       </ol>
     </details></li>
@@ -113,7 +112,7 @@ function causeList(words: Words, chain: readonly Cause[], style: AnswerStyle): T
 }
 
 function causeItem(words: Words, { message, branches }: Cause, isLast: boolean, style: AnswerStyle): TemplateResult {
-  const labels = whyLabels(words);
+  const labels = inspectLabels(words);
   const isRoot = isLast && branches.length === 0;
   // Collapse the surplus branches only if there are at least two of them.
   const collapsed =

@@ -9,7 +9,6 @@ import { lastUserAct } from '../../model/run/branch';
 import type { Store } from '../../model/store/store';
 import { button, choiceButtons, copyText, optionsFromLabels } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
-import { pastedNamesLabels } from '../../text/labels/pasted_names';
 import { shareLabels } from '../../text/labels/share';
 import { isOnSite, sitePage } from '../../text/site_pages';
 import type { Words } from '../../text/words';
@@ -187,7 +186,7 @@ export class ShareDialog {
   }
 
   #pastedNamesPanel(): TemplateResult {
-    const { warning, offer, replace, keep } = pastedNamesLabels(this.store.words);
+    const { warning, offer, replace, keep } = shareLabels(this.store.words);
     return html`<div class="share-scroll"><p>${warning}</p><p class="share-about">${offer}</p></div>
       <div class="share-ways">
         <button type="button" class="primary" @click=${() => this.#replacePastedNames()}>${replace}</button>
@@ -206,7 +205,7 @@ export class ShareDialog {
     const [text, userActsText = ''] =
       store.read((run) => run.engine.withReplacedNames(run.story, run.session.userActsText())) ?? [];
     if (text === undefined) return;
-    const storyInfo = { name: null, title: pastedNamesLabels(words).title, summary: '' };
+    const storyInfo = { name: null, title: shareLabels(words).pastedNamesTitle, summary: '' };
     const error = await store.rerun({ text, userActsText }, storyInfo, 'here');
     if (error === null) this.open();
     else this.#draw(error.message);

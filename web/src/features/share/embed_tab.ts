@@ -7,7 +7,6 @@ import { isLocalAddress, isServedFromPackage, packageUrl } from '../../engine/pa
 import { addressesOf, installCommand } from '../../link/project_addresses.mjs';
 import { tryStorage } from '../../model/saved/tab_storage';
 import { inputValue } from '../../panel/controls';
-import { embedFormLabels } from '../../text/labels/embed_form';
 import { shareLabels } from '../../text/labels/share';
 import type { Words } from '../../text/words';
 import { type EmbedFormat, embedCode, embedFormats } from './embed';
@@ -37,7 +36,7 @@ type Choices = ReturnType<typeof rememberedChoices>;
 
 export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices: Choices) => void): TabContent {
   const { words } = shared.store;
-  const labels = embedFormLabels(words);
+  const labels = shareLabels(words);
   const { format, withScript, bare } = choices;
   const { link, store } = shared;
   const folder = normaliseFolder(choices.folder);
@@ -78,7 +77,7 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
 }
 
 function folderHint(words: Words, folder: string, format: EmbedFormat) {
-  const labels = embedFormLabels(words);
+  const labels = shareLabels(words);
   if (isLocalAddress(folder)) return labels.onlyLocal;
   const hasHost = folder.includes('//');
   if (hasHost && format !== 'iframe') return labels.otherOrigin;

@@ -5,7 +5,7 @@ import { withTimeout } from '../../engine/download';
 import { inNextTask } from '../../model/run/slices';
 import { button } from '../../panel/controls';
 import { saveFile } from '../../panel/download';
-import { pictureTabLabels } from '../../text/labels/picture_tab';
+import { shareLabels } from '../../text/labels/share';
 import type { Words } from '../../text/words';
 
 type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) => Promise<void>) => Promise<Blob>;
@@ -39,7 +39,7 @@ export class PictureFiles {
   }
 
   progressBar(): unknown {
-    const labels = pictureTabLabels(this.#words);
+    const labels = shareLabels(this.#words);
     if (this.#job === null) return nothing;
     const stop = ({ target }: Event) => {
       // This button is about to be removed, so another one gets the focus.
@@ -52,11 +52,11 @@ export class PictureFiles {
 
   download(name: string, file: Blob): void {
     saveFile(name, file, file.type);
-    this.finish(pictureTabLabels(this.#words).saved({ name, kilobytes: Math.ceil(file.size / 1000) }));
+    this.finish(shareLabels(this.#words).saved({ name, kilobytes: Math.ceil(file.size / 1000) }));
   }
 
   async save(name: string, encode: Encode): Promise<void> {
-    const labels = pictureTabLabels(this.#words);
+    const labels = shareLabels(this.#words);
     const job = { share: 0 };
     this.#job = job;
     this.showStatus(labels.loading);

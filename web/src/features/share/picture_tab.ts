@@ -1,7 +1,7 @@
 // Share → Picture: the choice of a moment or an interval, its preview, and the buttons that save it.
 
 import { html, nothing } from 'lit/html.js';
-import { pictureTabLabels } from '../../text/labels/picture_tab';
+import { shareLabels } from '../../text/labels/share';
 import type { Camera } from './picture/camera';
 import { captureAnimation, captureStoryboard, MAX_SECONDS } from './picture/interval';
 import type { Theme } from './picture/palette';
@@ -17,7 +17,7 @@ type Choose = (change: Partial<PictureChoices>) => void;
 
 export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: Choose, files: PictureFiles) {
   const { words } = shared.store;
-  const labels = pictureTabLabels(words);
+  const labels = shareLabels(words);
   const { isInterval, theme, speed, from, to } = choices;
   // A camera captures shots, which are the moments to draw. Each capture gives a result, or else an error for the user.
   const capture: SharedRun['withCamera'] = (work) =>
@@ -58,7 +58,7 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
 
 function form({ store, pictureTimes }: SharedRun, choices: PictureChoices, choose: Choose, gifNote?: string) {
   const { words } = store;
-  const labels = pictureTabLabels(words);
+  const labels = shareLabels(words);
   const { isInterval, theme, speed, from, to } = choices;
   const range = rangeFields(words, { from, to }, pictureTimes, choose);
   const intervalChoices = html`<div class="share-choices">${range}</div>

@@ -9,7 +9,6 @@ import { withMarkedActs } from '../../model/run/written_acts';
 import type { ShownRun } from '../../model/store/state';
 import type { Store } from '../../model/store/store';
 import { pageLabels } from '../../text/labels/page';
-import { pictureTabLabels } from '../../text/labels/picture_tab';
 import { shareLabels } from '../../text/labels/share';
 import { storyTitle } from '../../text/page';
 import { captionAsText } from '../../text/playback';
@@ -78,7 +77,7 @@ export class SharedRun {
       }
     });
     // There is no outcome if the engine has panicked.
-    return outcome ?? { error: pictureTabLabels(words).failed };
+    return outcome ?? { error: shareLabels(words).failed };
   }
 
   free(): void {

@@ -7,7 +7,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Note, Question } from '../../engine/plan';
 import { KAFKA_VERSIONS } from '../../model/subjects/software';
 import { dropDown } from '../../panel/controls';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import { pageLabels } from '../../text/labels/page';
 import type { Words } from '../../text/words';
 import { button, errorNote, linkButton } from './controls';
@@ -31,7 +31,7 @@ export function analysisView(
   analysis: Analysis,
   actions: PageActions,
 ): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const { answer, setup, play } = analysis;
   const { error, builderOpen } = model.state;
   return html`${warningList(words, analysis.overview.warnings)}
@@ -66,7 +66,7 @@ export function analysisView(
 /** The parts of the paste that were skipped or do not fit. They come before the verdict, which they may overturn. */
 function warningList(words: Words, warnings: Note[]): TemplateResult | typeof nothing {
   if (warnings.length === 0) return nothing;
-  return html`<div class="paste-warnings" role="group" tabindex="0" aria-label=${clusterLabels(words).warnings}>
+  return html`<div class="paste-warnings" role="group" tabindex="0" aria-label=${yourClusterLabels(words).warnings}>
     ${warnings.map(({ kind, text }) => html`<p><strong class="warning">${kind}:</strong> ${text}</p>`)}
   </div>`;
 }
@@ -78,7 +78,7 @@ function clusterSummary(
   analysis: Analysis,
   { openOnStage }: PageActions,
 ): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const { overview, input, setup, play, question } = analysis;
   const { undoStack, hasReplaced, pendingInput } = model.state;
   // The list shows a choice while it is tried, and goes back if the planner refuses it.
@@ -114,7 +114,7 @@ function clusterSummary(
 }
 
 function questionButtons(words: Words, model: ClusterModel, { overview, question }: Analysis): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const questionButton = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
   const rackFailureButton = (target: string) =>
@@ -137,7 +137,7 @@ function questionButtons(words: Words, model: ClusterModel, { overview, question
 }
 
 const nodeName = (words: Words, { id, isBroker }: ClusterNode) =>
-  isBroker ? clusterLabels(words).broker({ id }) : clusterLabels(words).controller({ id });
+  isBroker ? yourClusterLabels(words).broker({ id }) : yourClusterLabels(words).controller({ id });
 
 /**
  * Buttons that ask what a fault of the question's target does, and a list that adds a node to the target. `stop` is a
@@ -148,7 +148,7 @@ function faultButtons(
   model: ClusterModel,
   { overview, question }: Analysis,
 ): TemplateResult | typeof nothing {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
   const ids = idsOf(target, overview);

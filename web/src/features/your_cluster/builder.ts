@@ -6,8 +6,7 @@
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../../engine/plan';
-import { builderLabels } from '../../text/labels/builder';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { button, errorNote, titledDropDown } from './controls';
 import type { Analysis, ClusterModel } from './model';
@@ -18,7 +17,7 @@ const MAX_INT32 = 2 ** 31 - 1;
 const MAX_TOPIC_ROWS = 300;
 
 export function builderForm(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult {
-  const labels = builderLabels(words);
+  const labels = yourClusterLabels(words);
   const { overview, input } = analysis;
   const { addedBrokers, addedTopics } = input.choices;
   // Added brokers follow the pasted ones (index -1) in the order of adding, so that a row stays in place when its id
@@ -40,7 +39,7 @@ export function builderForm(words: Words, model: ClusterModel, analysis: Analysi
       <section>
         <h3>${labels.brokers}</h3>
         <table>
-          ${headerRow(labels.id, labels.rack)}
+          ${headerRow(labels.id, labels.rackField)}
           ${repeat(brokers, rowKey, (broker) => brokerRow(words, model, analysis, broker))}
         </table>
         ${button(labels.addBroker, () => model.changeChoices(withNewBroker))}
@@ -49,7 +48,7 @@ export function builderForm(words: Words, model: ClusterModel, analysis: Analysi
       <section>
         <h3>${labels.topics}</h3>
         <table>
-          ${headerRow(labels.name, labels.partitions, labels.copies, labels.minIsr)}
+          ${headerRow(labels.nameField, labels.partitions, labels.copies, labels.minIsr)}
           ${repeat(topics, rowKey, (name) => topicRow(words, model, analysis, name))}
         </table>
         ${
@@ -73,14 +72,14 @@ const QUORUMS = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((cou
 function quorumDropDown(words: Words, model: ClusterModel, { controllers: chosenQuorum }: Choices): TemplateResult {
   const labels = QUORUMS.map((quorum) =>
     quorum
-      ? builderLabels(words).quorumSize({ count: quorum.count, combined: quorum.combined })
-      : builderLabels(words).asPasted,
+      ? yourClusterLabels(words).quorumSize({ count: quorum.count, combined: quorum.combined })
+      : yourClusterLabels(words).asPasted,
   );
   const chosenIndex = QUORUMS.findIndex(
     (quorum) => quorum?.count === chosenQuorum?.count && quorum?.combined === chosenQuorum?.combined,
   );
   const choose = (index: number) => model.changeChoices(() => ({ controllers: QUORUMS[index] ?? null }));
-  return titledDropDown(clusterLabels(words).controllers, labels, chosenIndex, choose);
+  return titledDropDown(yourClusterLabels(words).controllers, labels, chosenIndex, choose);
 }
 
 /**
@@ -108,8 +107,8 @@ function brokerRow(
   { input, overview }: Analysis,
   { id, rack }: Broker,
 ): TemplateResult {
-  const labels = builderLabels(words);
-  const name = clusterLabels(words).broker({ id });
+  const labels = yourClusterLabels(words);
+  const name = yourClusterLabels(words).broker({ id });
   const index = input.choices.addedBrokers.indexOf(id);
   const isPasted = index < 0;
   const renumber = (newId: number) => {
@@ -131,7 +130,7 @@ function brokerRow(
   const idLabel = labels.fieldLabel({ field: labels.id, what: name });
   return html`<tr>
     <td>${isPasted ? id : numberField(idLabel, id, renumber, { min: 0 })}</td>
-    <td>${textField(labels.fieldLabel({ field: labels.rack, what: name }), rack ?? '', setRack)}</td>
+    <td>${textField(labels.fieldLabel({ field: labels.rackField, what: name }), rack ?? '', setRack)}</td>
     <td>${isPasted || overview.brokers.length === 1 ? nothing : removeButton}</td>
   </tr>`;
 }
@@ -140,7 +139,7 @@ function brokerRow(
  * An edit looks up an added topic by index, not by name, because an earlier edit that is still pending may rename it.
  */
 function topicRow(words: Words, model: ClusterModel, { input, overview }: Analysis, name: string): TemplateResult {
-  const labels = builderLabels(words);
+  const labels = yourClusterLabels(words);
   const index = input.choices.addedTopics.findIndex((topic) => topic.name === name);
   const newTopic = input.choices.addedTopics[index];
   const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};
@@ -160,7 +159,7 @@ function topicRow(words: Words, model: ClusterModel, { input, overview }: Analys
     }));
   const cells = newTopic
     ? [
-        textField(labels.fieldLabel({ field: labels.name, what: name }), name, (to) => change({ name: to })),
+        textField(labels.fieldLabel({ field: labels.nameField, what: name }), name, (to) => change({ name: to })),
         numberField(labels.fieldLabel({ field: labels.partitions, what: name }), newTopic.partitions, (partitions) =>
           change({ partitions }),
         ),

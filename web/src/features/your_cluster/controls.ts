@@ -3,7 +3,7 @@
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { copyText } from '../../panel/controls';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 
 /** `label` is for screen readers, where the text alone is ambiguous. */
@@ -36,7 +36,7 @@ const MAX_VISIBLE_CHARACTERS = 4_000;
 
 /** A shell command with a Copy button. If the clipboard is not available, the button selects the text instead. */
 export function copyableCommand(words: Words, text: string): unknown {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const copy = async ({ currentTarget }: Event) => {
     const copyButton = currentTarget as HTMLElement;
     const isCopied = await copyText(text);

@@ -8,7 +8,7 @@ import type { Choices, Finding, Hint, Note, Step } from '../../engine/plan';
 import { inputValue, preventingDefault } from '../../panel/controls';
 import { saveFile } from '../../panel/download';
 import { labelFor } from '../../text/label_file';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { copyableCommand, linkButton } from './controls';
 import type { Analysis, ClusterModel } from './model';
@@ -19,7 +19,7 @@ const COLLAPSED_PARTITIONS = 6;
 const EXPANDED_PARTITIONS = 200;
 
 export function answerDetails(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const { overview, answer, text: answerText, copies: waitsForCopying, input } = analysis;
   const plainText = overview.warnings.map(({ kind, text }) => `${kind}: ${text}\n`).join('') + answerText;
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
@@ -51,8 +51,8 @@ function hint(words: Words, { text, command }: Hint): TemplateResult {
 
 /** Fields for the rates that decide how long copying takes. Their text, such as `50MB/s`, is passed on unparsed. */
 function rateFields(words: Words, model: ClusterModel, choices: Choices): TemplateResult {
-  const labels = clusterLabels(words);
-  const field = (name: keyof ReturnType<typeof clusterLabels>['rateLabels']) => html`<label><span
+  const labels = yourClusterLabels(words);
+  const field = (name: keyof ReturnType<typeof yourClusterLabels>['rateLabels']) => html`<label><span
     class="muted">${labels.rateLabels[name]}</span>
     <input spellcheck="false" autocapitalize="off" placeholder=${labels.rateExamples[name]} .value=${choices[name]}
       @change=${(event: Event) => model.changeChoices(() => ({ [name]: inputValue(event) }))} /></label>`;
@@ -67,7 +67,7 @@ function findingList(words: Words, findings: Finding[]): TemplateResult | typeof
 
 /** The collapsible notes on how the paste was read. The summary counts those kinds of note that are warnings. */
 function pasteNotes(words: Words, model: ClusterModel, notes: Note[]): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const warningCounts = Object.values(labels.noteWarnings).flatMap((word) => {
     const count = notes.filter(({ kind }) => labelFor(labels.noteWarnings, kind) === word).length;
     return count === 0 ? [] : `${count} ${word}`;
@@ -85,7 +85,7 @@ function pasteNotes(words: Words, model: ClusterModel, notes: Note[]): TemplateR
 }
 
 function findingItem(words: Words, { label, tone, partitions }: Finding): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const hiddenPartitions = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
   const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${labels.restInSavedText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>

@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Basis, Choices, Fact } from '../../engine/plan';
 import { inputValue } from '../../panel/controls';
-import { factLabels } from '../../text/labels/fact';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import type { Analysis, ClusterModel } from './model';
 
@@ -25,7 +25,7 @@ function withFact({ facts }: Choices, fact: Fact, value: string): Partial<Choice
 const isHint = ({ origin, line }: Basis) => origin === 'assumed' && line !== null;
 
 export function factTable(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult | typeof nothing {
-  const labels = factLabels(words);
+  const labels = yourClusterLabels(words);
   const { answer, overview, input } = analysis;
   // A list shows a choice while it is tried, and goes back if the planner refuses it.
   const chosen = chosenFacts((model.state.pendingInput ?? input).choices);

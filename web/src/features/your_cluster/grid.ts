@@ -4,7 +4,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../../engine/plan';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { button, linkButton } from './controls';
 import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
@@ -20,7 +20,7 @@ const NO_FINDING = -1;
 type GridColumn = Omit<Column, 'finding'> & { finding: Finding | undefined };
 
 export function replicaGrid(words: Words, model: ClusterModel, analysis: Analysis): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const { brokers, partitionCount, controllers } = analysis.overview;
   const { shown: visibleColumns, matching: matchCount } = analysis.columns;
   const { findings } = analysis.answer;
@@ -57,7 +57,7 @@ function controllerBadge(
   { id, state }: ControllerRow,
   brokers: BrokerRow[],
 ): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const variant = { down: 'off', unknown: 'unsure', behind: 'unsure', active: '', standby: '' }[state];
   const whatIf = button(labels.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), {
     variant: 'link',
@@ -68,7 +68,7 @@ function controllerBadge(
 }
 
 function searchField(words: Words, model: ClusterModel, visibleCount: number, matchCount: number): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   return html`<p class="row muted">
     <input type="search" aria-label=${labels.filter} placeholder=${labels.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
@@ -115,7 +115,7 @@ function brokerRow(
   row: BrokerRow,
   columns: GridColumn[],
 ): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const { question, overview } = analysis;
   const { broker, verdict, tone, isLate } = row;
   const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;

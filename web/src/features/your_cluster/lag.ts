@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Finding, LagRow } from '../../engine/plan';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { linkButton, titledDropDown } from './controls';
 import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
@@ -20,7 +20,7 @@ export function lagTable(
   { overview: { groups }, answer }: Analysis,
   group: string,
 ): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   const rowByPartition = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
   const rowsOf = ({ tone, partitions }: Finding) =>
     partitions.flatMap((name) => rowByPartition.get(name) ?? []).map((row) => ({ ...row, tone }));

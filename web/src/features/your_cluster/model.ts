@@ -7,7 +7,7 @@ import { PlannerClient } from '../../engine/planner';
 import type { PlannerInput } from '../../engine/planner_service';
 import { InvalidInputError } from '../../engine/worker_client';
 import { readTextFiles } from '../../text/file_text';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { MAX_STORED_CHARACTERS, NO_CHOICES, SAMPLE } from './inputs';
 import { hasTarget } from './target';
@@ -231,7 +231,7 @@ export class ClusterModel {
     this.#isLoadingColumns = false;
     this.set({ ...change, pendingInput: null });
     this.showRejection(
-      error instanceof InvalidInputError ? error.message : clusterLabels(this.#words).failed({ detail: String(error) }),
+      error instanceof InvalidInputError ? error.message : yourClusterLabels(this.#words).failed({ detail: String(error) }),
     );
   }
 }
@@ -239,7 +239,7 @@ export class ClusterModel {
 async function readWithinLimit(words: Words, files: readonly Blob[]): Promise<string> {
   const bytes = files.reduce((sum, file) => sum + file.size, 0);
   if (bytes > MAX_MEBIBYTES * 2 ** 20)
-    throw new InvalidInputError(clusterLabels(words).tooLarge({ mebibytes: MAX_MEBIBYTES }));
+    throw new InvalidInputError(yourClusterLabels(words).tooLarge({ mebibytes: MAX_MEBIBYTES }));
   return readTextFiles(files);
 }
 

@@ -9,7 +9,7 @@ import type { PastedContent } from '../../model/store/intent';
 import type { Store } from '../../model/store/store';
 import { setModal } from '../../panel/controls';
 import { sharedStyleSheet } from '../../render/sheet';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import { partLoading } from '../../text/problem';
 import { analysisView, type PageActions } from './answers';
 import { builderForm } from './builder';
@@ -79,12 +79,12 @@ export class ClusterPage {
 
   readonly #openOnStage: PageActions['openOnStage'] = (text, options) => {
     this.#shareAfterOpening = options?.thenShare ?? false;
-    this.#store.send({ kind: 'own-story', text, title: clusterLabels(this.#store.words).name });
+    this.#store.send({ kind: 'own-story', text, title: yourClusterLabels(this.#store.words).name });
   };
 
   #busyText(): string {
     const { words } = this.#store;
-    if (isPlannerLoaded) return clusterLabels(words).busy;
+    if (isPlannerLoaded) return yourClusterLabels(words).busy;
     // A failed download is ignored here, because `ClusterModel` reports it.
     loadPlanner().then(
       () => this.#draw(),
@@ -95,7 +95,7 @@ export class ClusterPage {
 
   #draw(): void {
     const { words } = this.#store;
-    const labels = clusterLabels(words);
+    const labels = yourClusterLabels(words);
     const model = this.#model;
     const { analysis, pasteFieldText, builderOpen } = model.state;
     const isBusy = model.state.pendingInput !== null;

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Answer } from '../../engine/plan';
-import { clusterLabels } from '../../text/labels/cluster';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import collectScript from './collect.sh?raw';
 import { button, copyableCommand, errorNote, linkButton } from './controls';
@@ -14,7 +14,7 @@ import type { ClusterModel } from './model';
  * input.
  */
 export function pasteForm(words: Words, model: ClusterModel, importedStory: string | null): TemplateResult {
-  const labels = clusterLabels(words);
+  const labels = yourClusterLabels(words);
   // `analysis` is that of an earlier paste, if any. If that paste is too long to edit, the field's text is appended to
   // it.
   const { pasteFieldText, error, analysis, isAppendingToPaste } = model.state;
@@ -65,7 +65,7 @@ export function pasteForm(words: Words, model: ClusterModel, importedStory: stri
 
 function sample(words: Words, answer: Answer | null): TemplateResult {
   return html`<figure class="sample">
-    <figcaption class="muted">${clusterLabels(words).sample}</figcaption>
+    <figcaption class="muted">${yourClusterLabels(words).sample}</figcaption>
     <pre>${SAMPLE.input.text}</pre>
     <p>${
       answer === null

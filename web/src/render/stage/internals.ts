@@ -5,14 +5,14 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Frame, isSelected } from '../../scene/frame';
 import * as internals from '../../scene/stage/internals';
 import type { StageScene } from '../../scene/stage/scene';
-import { internalsLabels } from '../../text/labels/internals';
+import { layersLabels } from '../../text/labels/layers';
 import { recycled } from './recycled';
 
 export { default as style } from './internals.css?inline';
 export const extensions = [internals.internalsExtension];
 
 export function list(scene: StageScene): TemplateResult {
-  const labels = internalsLabels(scene.plan.frame.words);
+  const labels = layersLabels(scene.plan.frame.words);
   const { frame } = scene.plan;
   const traffic = internals.messageEntriesOf(scene);
   return html`<section class="st-internals" tabindex="0" aria-label=${labels.title}>

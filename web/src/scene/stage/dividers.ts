@@ -3,7 +3,7 @@
 import type { BrokerView, Control, RackView, SplitView } from '../../engine/view';
 import { labelFor } from '../../text/label_file';
 import { boardLabels } from '../../text/labels/board';
-import { resourceLabels } from '../../text/labels/resource';
+import { layersLabels } from '../../text/labels/layers';
 import type { Words } from '../../text/words';
 import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
@@ -31,7 +31,7 @@ export function rackDivider(
   broker: BrokerView,
   previous: BrokerView | undefined,
 ): Divider[] {
-  const labels = resourceLabels(words);
+  const labels = layersLabels(words);
   if (racks.length === 0 || broker.rack === previous?.rack) return [];
   const rack = racks.find(({ name }) => name === broker.rack);
   if (rack === undefined) return [{ title: labels.noRack, state: '', description: labels.noRack, controls: [] }];
@@ -43,7 +43,7 @@ export function rackDivider(
 
 function splitDivider(frame: Frame, { sides, heal }: SplitView): Divider {
   const { words } = frame;
-  const labels = resourceLabels(words);
+  const labels = layersLabels(words);
   const [one = '', other = ''] = sides.map((side) => side.map(words.nodeName).join(', '));
   const state = profileOf(frame).assumesTerms ? sides.map((side) => side.join(' ')).join(' | ') : '';
   const description = labels.splitDescription({ one, other });
@@ -89,7 +89,7 @@ function aboveCopiedRecords({ layout, grids: [grid], panels }: PlacedStage): Pic
 
 /** The title is in the first stretch that no arrow crosses. The buttons fill the stretches from the right. */
 function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
-  const labels = resourceLabels(stage.plan.frame.words);
+  const labels = layersLabels(stage.plan.frame.words);
   const { plan, layout, freeStretches } = stage;
   const { em, small, measure } = layout;
   const { rack, title, state, description, controls } = divider;

@@ -1,7 +1,7 @@
 // Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: notes with a bar below them.
 
 import { boardLabels } from '../../text/labels/board';
-import { resourceLabels } from '../../text/labels/resource';
+import { layersLabels } from '../../text/labels/layers';
 import type { Frame } from '../frame';
 import { FOCUSABLE } from '../shape';
 import { describedBroker, describedReplica, shownNotes } from './described';
@@ -13,7 +13,7 @@ const LINES = { perGauge: 1.4, max: 4.2 };
 /** How far a follower is behind, and the two rates. */
 const GAUGES_OF_BACKLOG = 3;
 
-const files = { resource: resourceLabels };
+const files = { layers: layersLabels };
 
 /** A click asks the gauge's question. Without one it opens the broker's menu. */
 function interactive(gauge: Note, id: number, { words, canAct }: Frame): Note {

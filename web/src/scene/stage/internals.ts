@@ -4,10 +4,7 @@
 import type { Board, ConsumerView, PartitionView, ProducerView } from '../../engine/view';
 import { type Entity, sameEntity } from '../../model/subjects/entity';
 import { boardLabels } from '../../text/labels/board';
-import { groupLabels } from '../../text/labels/group';
-import { internalsLabels } from '../../text/labels/internals';
-import { quorumLabels } from '../../text/labels/quorum';
-import { transactionLabels } from '../../text/labels/transaction';
+import { layersLabels } from '../../text/labels/layers';
 import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
 import { describeMessage, faultyLinks } from '../message';
@@ -31,7 +28,7 @@ function entry(entity: Entity | null, name: string, details = ''): ListEntry {
   return { key: JSON.stringify(entity ?? name), entity, name, details };
 }
 
-const files = { internals: internalsLabels, group: groupLabels, quorum: quorumLabels };
+const files = { layers: layersLabels };
 
 export const internalsExtension: Extension = {
   plan: (plan) => ({ ...plan, noteLines: plan.noteLines + 2 }),
@@ -45,7 +42,7 @@ export const internalsExtension: Extension = {
 /** The list below the stage: partitions, metadata, controllers, clients, groups and faulty connections. */
 export function stateEntriesOf({ plan, grids, plan: { frame } }: StageScene): ListEntry[] {
   const { words } = plan.frame;
-  const labels = internalsLabels(words);
+  const labels = layersLabels(words);
   const { controllers, producers, consumers } = frame.board;
   const { voters, groups } = stageOf(frame);
   return [
@@ -61,7 +58,7 @@ export function stateEntriesOf({ plan, grids, plan: { frame } }: StageScene): Li
     ...producers.map((producer) => producerEntry(words, producer)),
     ...consumers.map((consumer) => consumerEntry(words, consumer)),
     ...groups.map(({ name, summary }) =>
-      entry({ kind: 'group', name }, groupLabels(words).name({ name }), worded(frame, summary, files)[0]),
+      entry({ kind: 'group', name }, layersLabels(words).name({ name }), worded(frame, summary, files)[0]),
     ),
     ...faultyLinks(frame).map(({ from, to, state, purpose }) => {
       const fault = labels.connectionState({ from: processName(words, from), to: processName(words, to), state });
@@ -77,20 +74,20 @@ function partitionEntry(words: Words, partition: PartitionView): ListEntry {
     leader === null && labels.noLeader,
     labels.epoch({ epoch: leaderEpoch }),
     labels.isr({ isr }),
-    elr.length > 0 && internalsLabels(words).elr({ ids: elr }),
-    internalsLabels(words).minInsync({ count: minInsyncReplicas }),
+    elr.length > 0 && layersLabels(words).elr({ ids: elr }),
+    layersLabels(words).minInsync({ count: minInsyncReplicas }),
     underMinIsr ? labels.underMinIsr : underReplicated && labels.underReplicated,
   );
   return entry({ kind: 'partition', name }, name, details);
 }
 
 function metadataEntry(words: Words, { brokers, controllers, quorum }: Board): ListEntry {
-  const labels = internalsLabels(words);
+  const labels = layersLabels(words);
   const active = controllers.find((controller) => controller.active);
   const running = brokers.filter(({ state }) => state !== 'down');
   const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
   const details = joinDetails(
-    quorum && quorumLabels(words).state(quorum),
+    quorum && layersLabels(words).quorumState(quorum),
     active && labels.metadataOffset({ offset: active.metadataOffset }),
     active && running.length > 0 && behind.length === 0 && labels.everyBrokerHasMetadata,
     ...behind.map(({ id, metadataBehind }) => labels.brokerBehind({ id, count: metadataBehind })),
@@ -104,10 +101,10 @@ function producerEntry(words: Words, producer: ProducerView): ListEntry {
   // With acks=0 no broker answers; the producer only counts what it has sent.
   const counts = (['sent', 'waiting', 'inFlight', 'acknowledged', 'failed'] as const)
     .filter((count) => producer[count] > 0 && (count !== 'acknowledged' || acks !== '0'))
-    .map((count) => internalsLabels(words)[count]({ count: producer[count] }));
+    .map((count) => layersLabels(words)[count]({ count: producer[count] }));
   const states = [
     state && labels.state[state],
-    transaction?.state && transactionLabels(words).state[transaction.state],
+    transaction?.state && layersLabels(words).transactionState[transaction.state],
   ];
   return entry(
     { kind: 'producer', node },
@@ -121,9 +118,9 @@ function consumerEntry(words: Words, { node, state, partitions }: ConsumerView):
   const partitionDetails = partitions.map(({ partition, position, saved, lag }) => {
     const committed = saved !== null && labels.savedOffset({ offset: saved });
     const facts = [
-      internalsLabels(words).position({ offset: position }),
+      layersLabels(words).position({ offset: position }),
       committed,
-      lag !== null && internalsLabels(words).lag({ lag }),
+      lag !== null && layersLabels(words).lag({ lag }),
     ];
     return `${partition}: ${facts.filter(Boolean).join(', ')}`;
   });
@@ -164,13 +161,13 @@ export function messageEntriesOf({
     return [
       entry(
         { kind: 'parked', key },
-        micros < 1000 ? name : internalsLabels(words).waitedFor({ request: name, micros }),
+        micros < 1000 ? name : layersLabels(words).waitedFor({ request: name, micros }),
       ),
     ];
   });
   const all = [...messages, ...parked];
   const omittedCount = all.length - MAX_LISTED;
   return omittedCount > 0
-    ? [...all.slice(0, MAX_LISTED), entry(null, '', internalsLabels(words).more({ count: omittedCount }))]
+    ? [...all.slice(0, MAX_LISTED), entry(null, '', layersLabels(words).more({ count: omittedCount }))]
     : all;
 }

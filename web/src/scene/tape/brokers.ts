@@ -7,7 +7,7 @@ import { movesNaming } from '../../model/subjects/moves';
 import { labelFor } from '../../text/label_file';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
-import { tapeLabels } from '../../text/labels/tape';
+import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
@@ -159,7 +159,7 @@ function describeTape({ words, hidesForecasts }: Frame, { tape }: PlacedTape): s
     tape.runs.reduce((total, run) => total + (run.state === state && !run.isRepeat ? run.records : 0), 0);
   const { partition, highWatermark } = tape;
   const lost = hidesForecasts ? 0 : tape.lost;
-  return tapeLabels(words).description({
+  return overviewLabels(words).description({
     partition,
     highWatermark,
     waiting: count('waiting'),
@@ -170,7 +170,7 @@ function describeTape({ words, hidesForecasts }: Frame, { tape }: PlacedTape): s
 
 export function toldRow({ frame }: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape {
   const { told, headerWidth, headerPadding, em, small, measure } = layout;
-  const labels = tapeLabels(frame.words);
+  const labels = overviewLabels(frame.words);
   const wordings = acksInUse(frame.board) === '0' ? labels.sent : labels.told;
   const padding = Math.max(headerPadding, GAP * em);
   const fits = fitsIn(headerWidth - padding - 1, layout);

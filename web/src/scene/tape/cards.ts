@@ -5,7 +5,7 @@ import type { BrokerView, Tally } from '../../engine/view';
 import { acksInUse } from '../../model/subjects/draft';
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
-import { tapeLabels } from '../../text/labels/tape';
+import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Rect, right, sum } from '../geometry';
@@ -52,7 +52,7 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
   const stalled = frame.board.partitions.find(
     ({ stalledSince, isInternal }) => stalledSince !== undefined && !isInternal,
   );
-  const why = notesOf([isFirst && frame.canAct && stalled && tapeLabels(frame.words).whyStalled], {
+  const why = notesOf([isFirst && frame.canAct && stalled && overviewLabels(frame.words).whyStalled], {
     part: 'why',
     look: 'accent',
     isHeading: true,
@@ -73,7 +73,7 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
 }
 
 function consumerNotes({ frame, partitions }: StagePlan, { nodes: [node = ''] }: Card): Note[] {
-  const labels = tapeLabels(frame.words);
+  const labels = overviewLabels(frame.words);
   const described = describedClient(frame, node);
   const positions = frame.board.consumers.find((consumer) => consumer.node === node)?.partitions ?? [];
   const lags = positions.map(({ partition, position }) => {
@@ -101,7 +101,7 @@ function controllerNotes({ frame, brokers }: StagePlan, card: Card): Note[] {
   const troubles = troubleNotes(words, board);
   const own = card.isDown ? card.notes.slice(0, 1) : [];
   const notes = [...own, ...ofBrokers, ...troubles].map((note) => ({ ...note, startsLine: true }));
-  return notes.length > 0 ? notes : notesOf([board.brokers.every(isWell) && tapeLabels(words).allInSync]);
+  return notes.length > 0 ? notes : notesOf([board.brokers.every(isWell) && overviewLabels(words).allInSync]);
 }
 
 /** The stage's usual cards, with the notes that they have beside tapes. */
@@ -200,7 +200,7 @@ export function senderShape(card: PlacedCard, { frame }: StagePlan, layout: Tape
   // The slowed network widens the window that the amber shows. That is said where the amber is explained.
   const showsAmber = isFreePlay && acksInUse(board) !== 'all' && acksInUse(board) !== undefined;
   const rest = { ...area, y: area.y + body.height, height: area.height - body.height - GAP * em };
-  const scale = flow(showsAmber ? [{ part: 'scale', wordings: tapeLabels(words).scale }] : [], rest, layout);
+  const scale = flow(showsAmber ? [{ part: 'scale', wordings: overviewLabels(words).scale }] : [], rest, layout);
   for (const { rect } of scale.shapes) rect.y += rest.height - scale.height;
 
   const background: Shape = { part: 'card', rect, look: card.isDown ? 'downCard' : 'card', corners: 'card' };

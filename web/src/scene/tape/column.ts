@@ -2,7 +2,7 @@
 
 import type { BrokerView, PartitionView, Tape, TapeReplica } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
-import { tapeLabels } from '../../text/labels/tape';
+import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
 import { middle, type Rect, rectAround, right } from '../geometry';
 import { faultyLinks, linkState, routeProgress } from '../message';
@@ -66,7 +66,7 @@ function tagOf(frame: Frame, placed: PlacedTape, cell: Cell, shown: TapeAtTime, 
   // A follower truncates with its next fetch, too soon for the tag to be read.
   if (replica.diverged > 0 && !frame.hidesForecasts && (!animates || replica.source === null)) {
     const count = replica.diverged;
-    return tag('diverged-tail', 'waitingCount', [tapeLabels(words).toCut({ count }), `≠${count}`, '≠']);
+    return tag('diverged-tail', 'waitingCount', [overviewLabels(words).toCut({ count }), `≠${count}`, '≠']);
   }
   const records = tape.logEnd - replica.end;
   const caughtUpAt = partition.replicas.find((other) => other.broker === broker.id)?.caughtUpAt ?? null;

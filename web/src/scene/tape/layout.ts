@@ -3,7 +3,7 @@
 
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
-import { tapeLabels } from '../../text/labels/tape';
+import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
@@ -196,7 +196,7 @@ function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Om
   const columnWidth = (headerWidth: number) => (row.width - headerWidth) / partitions.length;
   return (
     options.find(({ headerWidth }) => columnWidth(headerWidth) >= COLUMN.starless * em) ??
-    option('id', 0, tight, Math.max(id + tight + 2, measure(tapeLabels(words).told.at(-1) ?? '', small) + em))
+    option('id', 0, tight, Math.max(id + tight + 2, measure(overviewLabels(words).told.at(-1) ?? '', small) + em))
   );
 }
 

@@ -4,7 +4,6 @@
 import type { PartitionView } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
-import { tapeLabels } from '../../text/labels/tape';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
@@ -174,7 +173,7 @@ export function footShapes({ words }: Frame, { partition, column, tape }: Placed
   if (column !== tapes[0]) return shapes;
   // It leaves room for a number of four digits, so that it stays where it is.
   const end = Math.min(rect.x, Math.max(column.x, column.line - measure('0000', small, true) / 2)) - GAP * em;
-  const title = tapeLabels(words).watermark.find(fitsIn(end - foot.x + rackWidth, layout));
+  const title = overviewLabels(words).watermark.find(fitsIn(end - foot.x + rackWidth, layout));
   if (title === undefined) return shapes;
   const place = { x: end - measure(title, small), y, width: measure(title, small), height };
   return [{ part: 'water-label', key: '', rect: place, look: 'accent', text: title, fontSize: small }, ...shapes];

@@ -1,6 +1,6 @@
 // Short counts that stand in a tape's row or beside its name. Constants are in em.
 
-import { tapeLabels } from '../../text/labels/tape';
+import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, type Look } from '../../tokens/looks';
 import type { Point } from '../geometry';
@@ -14,7 +14,7 @@ export const numerals = (count: number): string[] =>
   count < 1000 ? [`${count}`] : [`${count}`, `${Math.floor(count / 1000)}k`];
 
 export const lostWordings = (words: Words, count: number): string[] => [
-  tapeLabels(words).lost({ count }),
+  overviewLabels(words).lost({ count }),
   ...numerals(count).map((numeral) => `✕${numeral}`),
   '✕',
 ];

@@ -9,7 +9,7 @@ import { adoptStyle } from '../../../render/nodes';
 import { slider, sliderStyle } from '../../../render/slider';
 import type { FigureStage } from '../../../render/stage/figure_stage';
 import { styled } from '../../../render/styled';
-import { sweepLabels } from '../../../text/labels/sweep';
+import { figuresLabels } from '../../../text/labels/figures';
 import type { Words } from '../../../text/words';
 import { type Axis, axisOf, markSpans, outcomeSpans, type Span } from './axis';
 import { frameAt, openingPlace, type SweepPlace, type SweepSource, sampleFrames, stretchAt } from './source';
@@ -106,7 +106,7 @@ export class SweepControls {
   }
 
   #template(): TemplateResult {
-    const labels = sweepLabels(this.#words);
+    const labels = figuresLabels(this.#words);
     const { report } = this.source;
     const { bar, time } = this.#place;
     const share = this.#axis.shareAt(time);

@@ -7,7 +7,7 @@ import { emptyViewport, type Viewport } from '../../../engine/viewport';
 import { type PlaybackSchedule, placeAtTime } from '../../../model/playback/schedule';
 import type { ShownRun, State } from '../../../model/store/state';
 import { frameOf } from '../../../scene/frame';
-import { pictureLabels } from '../../../text/labels/picture';
+import { shareLabels } from '../../../text/labels/share';
 import { type Camera, frameWithRecords } from './camera';
 
 /** What an export needs of the comparison on screen. `features/compare` provides it. */
@@ -41,7 +41,7 @@ export function comparisonCamera(
     const frame = { ...frameWithRecords(side, () => frameOf(state, sideAtTime())), animates };
     const label = {
       headline: words.say(side.label),
-      text: pictureLabels(words).outcome({ outcome: words.say(side.outcome) }),
+      text: shareLabels(words).outcome({ outcome: words.say(side.outcome) }),
       isWarning: side.harmed,
     };
     return { frame, label };

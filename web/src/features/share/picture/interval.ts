@@ -3,8 +3,8 @@
 // real playing time.
 
 import { pointAt, wallMsAt } from '../../../model/playback/schedule';
-import { pictureLimitLabels } from '../../../text/labels/picture_limit';
-import { playbackLabels } from '../../../text/labels/playback';
+import { shareLabels } from '../../../text/labels/share';
+import { timeLabels } from '../../../text/labels/time';
 import type { Words } from '../../../text/words';
 import type { Camera, Interval } from './camera';
 import type { Shot } from './picture';
@@ -20,7 +20,7 @@ export type AnimationFrames = ReturnType<typeof captureAnimation>;
 
 export function captureStoryboard(words: Words, camera: Camera, interval: Interval): Shot[] {
   const places = camera.stills(interval, MAX_STILLS);
-  if (places.length > MAX_STILLS) throw new RangeError(pictureLimitLabels(words).tooManyCaptions({ most: MAX_STILLS }));
+  if (places.length > MAX_STILLS) throw new RangeError(shareLabels(words).tooManyCaptions({ most: MAX_STILLS }));
   return places.map((place) => camera.shot(place));
 }
 
@@ -31,7 +31,7 @@ export function captureAnimation(words: Words, camera: Camera, { from, to }: Int
   const durationMs = Math.max(0, wallMsAt(schedule, to, 'leaving') - startMs) / speed;
   const count = Math.ceil(durationMs / FRAME_MS) + 1;
   const seconds = Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000);
-  if (seconds > MAX_SECONDS) throw new RangeError(pictureLimitLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
+  if (seconds > MAX_SECONDS) throw new RangeError(shareLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
   const shotAt = (index: number): Shot => {
     const point = pointAt(schedule, startMs + index * FRAME_MS * speed);
     if (point === undefined || index === count - 1) return camera.shot(to);
@@ -44,7 +44,7 @@ export function captureAnimation(words: Words, camera: Camera, { from, to }: Int
     return {
       ...shot,
       panes,
-      note: playbackLabels(words).shortenedWait({ micros: segment.to.time - segment.from.time, isBackwards }),
+      note: timeLabels(words).shortenedWait({ micros: segment.to.time - segment.from.time, isBackwards }),
     };
   };
   return { seconds, count, shotAt };

@@ -3,7 +3,7 @@
 // Lengths are in px.
 
 import type { Frame } from '../../../scene/frame';
-import { pictureLabels } from '../../../text/labels/picture';
+import { shareLabels } from '../../../text/labels/share';
 import type { Words } from '../../../text/words';
 import { element } from './markup';
 import { fontFamily, type Theme } from './palette';
@@ -48,7 +48,7 @@ export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number)
 
 /** Renders the shots one below the other. */
 export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme, sizes = commonSizes(shots)): Picture {
-  const labels = pictureLabels(words);
+  const labels = shareLabels(words);
   const pen = new Pen(theme);
   const { storyTitle, caption, panes } = shots[0] as Shot;
   const shotHeight = MARGIN + sizes.caption + sizes.paneHeader + sizes.stage + FOOTER_HEIGHT;
@@ -61,7 +61,7 @@ export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme
     return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(words, pen, shot, sizes));
   });
   const moment = { story: storyTitle, time: panes[0]?.frame.time ?? 0 };
-  const title = caption ? labels.titleWithHeadline({ ...moment, headline: caption.headline }) : labels.title(moment);
+  const title = caption ? labels.titleWithHeadline({ ...moment, headline: caption.headline }) : labels.pictureTitle(moment);
   const metadata = [element('title', {}, title), element('desc', {}, sentences.filter(Boolean).join(' '))];
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${height}`, width, height, role: 'img' };
   const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, ...metadata, ...pen.shapes);
@@ -75,7 +75,7 @@ function drawShot(
   { storyTitle, caption, panes, note = '' }: Shot,
   sizes: ReturnType<typeof commonSizes>,
 ) {
-  const labels = pictureLabels(words);
+  const labels = shareLabels(words);
   const { width, paneWidth } = sizes;
   const stageTop = sizes.caption + sizes.paneHeader;
   drawHeading(pen, 'caption', caption, width);

@@ -2,7 +2,7 @@
 // their own rasteriser.
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
-import { pictureLimitLabels } from '../../../text/labels/picture_limit';
+import { shareLabels } from '../../../text/labels/share';
 import type { Words } from '../../../text/words';
 import { type AnimationFrames, FRAME_MS, LAST_FRAME_MS } from './interval';
 import { hexColour, rgbOf, type Theme } from './palette';
@@ -17,7 +17,7 @@ const CAPTURE_SHARE = 0.1;
 
 function checkSize(words: Words, { width, height }: Picture, maxPixels: number): void {
   if (width * height > maxPixels)
-    throw new RangeError(pictureLimitLabels(words).tooManyPixels({ width, height, millions: maxPixels / 1e6 }));
+    throw new RangeError(shareLabels(words).tooManyPixels({ width, height, millions: maxPixels / 1e6 }));
 }
 
 /** Twice the size of the SVG, for dense screens, unless that is too large. */

@@ -4,10 +4,8 @@
 import type { GroupCard, MemberNotes } from '../../../engine/explain';
 import type { ProducerView } from '../../../engine/view';
 import { labelFor } from '../../../text/label_file';
-import { coordinationLabels } from '../../../text/labels/coordination';
-import { groupLabels } from '../../../text/labels/group';
+import { layersLabels } from '../../../text/labels/layers';
 import { stageLabels } from '../../../text/labels/stage';
-import { transactionLabels } from '../../../text/labels/transaction';
 import { processName } from '../../../text/process_name';
 import { isSelected } from '../../frame';
 import { FOCUSABLE, type Shape } from '../../shape';
@@ -23,7 +21,7 @@ const MAX_GROUPS = 2;
 /** Above every record that a member has read. */
 const MEMBER_PRIORITY = 7;
 
-const files = { coordination: coordinationLabels, group: groupLabels, transaction: transactionLabels };
+const files = { layers: layersLabels };
 
 function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: MemberNotes): Member {
   const entity = { kind: 'consumer', node } as const;
@@ -45,7 +43,7 @@ function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: M
 
 function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): Card {
   const { frame, hasButtons } = plan;
-  const labels = groupLabels(frame.words);
+  const labels = layersLabels(frame.words);
   const why: Note = {
     part: 'why',
     wordings: frame.canAct ? [stageLabels(frame.words).why] : [],
@@ -68,7 +66,7 @@ function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): C
 }
 
 function withTransaction({ frame, hasButtons }: StagePlan, card: Card, { node, controls = [] }: ProducerView): Card {
-  const labels = transactionLabels(frame.words);
+  const labels = layersLabels(frame.words);
   const notes = shownNotes(frame, describedClient(frame, node)?.transaction, { files });
   const buttons = (hasButtons ? controls : []).map(({ command, line }) => {
     const verb = labelFor(labels.buttons, command.replace('transaction ', '')) ?? command;

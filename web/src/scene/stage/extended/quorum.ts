@@ -3,7 +3,7 @@
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardLabels } from '../../../text/labels/board';
-import { quorumLabels } from '../../../text/labels/quorum';
+import { layersLabels } from '../../../text/labels/layers';
 import { stageLabels } from '../../../text/labels/stage';
 import { batchDescription, cellLines } from '../../../text/quorum_stage';
 import type { Words } from '../../../text/words';
@@ -62,20 +62,20 @@ function sharedCard(words: Words, { controllers }: Board): Card {
   return {
     kind: 'controller',
     nodes: controllers.map(({ node }) => node),
-    title: quorumLabels(words).controllers,
+    title: layersLabels(words).controllers,
     entity: null,
     notes,
   };
 }
 
-const files = { quorum: quorumLabels };
+const files = { layers: layersLabels };
 
 const describedVoter = (frame: Frame, node: string) => stageOf(frame).voters.find((voter) => voter.node === node);
 
 /** A cell for each batch that changes metadata. If only no-op records are stuck, there is one more for them. */
 function cellsOf(frame: Frame, member: QuorumMemberView) {
   const { words } = frame;
-  const labels = quorumLabels(words);
+  const labels = layersLabels(words);
   const cells = member.batches.map((batch) => {
     const { index, epoch, committed, diverges } = batch;
     let look: BoxLook = committed ? 'committed' : 'uncommitted';
@@ -143,7 +143,7 @@ function logShapes(frame: Frame, member: QuorumMemberView, log: Rect, layout: St
 
 function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: PlacedStage['cards'][number]): Shape {
   const { words } = stage.plan.frame;
-  const labels = quorumLabels(words);
+  const labels = layersLabels(words);
   const { plan, layout } = stage;
   const { frame } = plan;
   const { board } = frame;
@@ -181,7 +181,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const [role = ''] = described ? worded(frame, described.role, files) : [];
   const epoch = boardLabels(words).epoch(member);
   const faults = described?.faults.flatMap((fault) => worded(frame, fault, files)) ?? [];
-  const logEnd = labels.logEnd({ offset: controller.metadataOffset });
+  const logEnd = labels.metadataLogEnd({ offset: controller.metadataOffset });
   const summary = [role, epoch, logEnd, ...faults].filter(Boolean).join(', ');
   const description = [
     `${words.nodeName(node)}: ${summary}`,
@@ -244,14 +244,14 @@ function voterRoute(
 
 function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: QuorumView, first: Rect): Shape[] {
   const { words } = plan.frame;
-  const labels = quorumLabels(words);
+  const labels = layersLabels(words);
   const height = HEADING_LINE * layout.em;
   const isActive = quorum.state === 'active';
   const notes: Note[] = [
     { wordings: [labels.log], look: 'strong' },
     {
       part: 'quorum-state',
-      wordings: [labels.state(quorum)],
+      wordings: [labels.quorumState(quorum)],
       look: isActive ? 'quiet' : 'fault',
       priority: PRIORITY.important,
     },
@@ -296,7 +296,7 @@ export const quorumExtension: Extension = {
   /** A combined node's broker names its controller. */
   notes({ broker, isMain }, { frame }) {
     const member = frame.board.quorum?.members.find((candidate) => candidate.broker === broker.id);
-    return notesOf([isMain && member && quorumLabels(frame.words).sameNode({ node: member.node })], { look: 'plain' });
+    return notesOf([isMain && member && layersLabels(frame.words).sameNode({ node: member.node })], { look: 'plain' });
   },
 
   route: (requester, responder, stage) => voterRoute(requester, responder, stage, 0.55 * stage.layout.lane),
@@ -333,7 +333,7 @@ export const quorumExtension: Extension = {
       ...headingShapes(stage, board.quorum, voters[0].rect),
       ...voters.map((card) => voterShape(stage, card)),
     ];
-    const attributes = { role: 'group', 'aria-label': quorumLabels(stage.plan.frame.words).controllers };
+    const attributes = { role: 'group', 'aria-label': layersLabels(stage.plan.frame.words).controllers };
     return {
       behind,
       above: [

@@ -1,0 +1,110 @@
+### The editors of settings, safety rules and story text.
+
+## The dialog that changes settings and switches Kafka's safety rules off.
+
+title = Change the run
+tabs =
+    .settings = Settings
+    .rules = Rules of Kafka
+
+## The Settings tab. A setting's scope is the kind of thing that it configures, and its owner is the particular topic
+## or process.
+
+search = Search settings
+noMatch = No setting matches.
+notModelled = Kafka has these settings too, but they are not modelled: { $names }
+defaultOf = { $name } is the brokers’ default for the topic setting { $setting }.
+scopes =
+    .all = All
+    .topic = Topic
+    .broker = Broker
+    .controller = Controller
+    .producer = Producer
+    .consumer = Consumer
+scopeSelector = Show the settings of
+ownerSelector =
+    .topic = Which topic
+    .broker = Which broker
+    .controller = Which controller
+    .producer = Which producer
+    .consumer = Which consumer
+noOwner =
+    .topic = There is no topic.
+    .broker = There is no broker.
+    .controller = There is no controller.
+    .producer = There is no producer.
+    .consumer = There is no consumer.
+moreSettings =
+    .topic = { $count } more topic settings
+    .broker = { $count } more broker settings
+    .controller = { $count } more controller settings
+    .producer = { $count } more producer settings
+    .consumer = { $count } more consumer settings
+dynamicNote = Changes apply to the running cluster.
+staticNote = Read at startup, so a change reruns the story.
+isSet = set
+brokersDiffer = The brokers differ: { $values }.
+defaultIs = Default { $value }
+apply = Apply
+applyAndRerun = Apply and rerun
+applyFromHere = Apply from here on
+applyFromHereHint = Only the model can do this. Kafka would need a restart or a new client.
+resetToDefault = Reset to default
+applied = Set { $name } to { $value }.
+pending = The change is on its way to the controller, and applies when the run continues.
+
+# `isChecked`: the `expect` lines of the story still hold, and were kept.
+wasRerun = { $isChecked ->
+    [true] The story was rerun with the new { $name }. The previous run is kept as a branch.
+   *[false] The story was rerun with the new { $name }, without its expect lines, which no longer hold. The previous run
+        is kept as a branch.
+}
+rerunWithoutActs = Rerun without my actions
+openInEditor = Open in the editor
+emptyByDefault = Empty by default
+wasReset = Reset { $name } to its default.
+
+# The range of a number.
+atLeast = at least { $least }
+range = { $least } to { $most }
+
+# The owner of settings that apply to the whole cluster.
+clusterDefault = cluster default
+allBrokers = all brokers
+
+## The tab that switches Kafka's safety rules off.
+
+rulesIntroduction = Switch one of Kafka’s safety rules off to see what it prevents. It applies to every process from this
+    moment on.
+searchRules = Search rules
+noRuleMatches = No rule matches.
+source = since { $since } · { $source }
+off = off
+on = on
+switchLabel = Rule { $name }
+
+## The editor of the story text.
+
+storyIntroduction = This run as text, including your actions. When you run an edited version, this one is kept as a branch.
+text = Story text
+run = Run it
+runKeys = Ctrl Enter
+revert = Discard changes
+openFile = Open a file …
+dropHint = Drop the file to open it.
+noErrors = No syntax errors.
+errorCount = { $count ->
+    [1] 1 error
+   *[other] { $count } errors
+}
+runFailed = The run failed:
+errorLocation = line { $line }, column { $column }
+loadCurrentRun = Load the current run
+tooLarge = { $name } has { $bytes } bytes; the limit is { $most }.
+unreadable = { $name } could not be read.
+fileLoaded = { $name } is loaded, and has not been run yet.
+defaultTitle = A story of your own
+suggestions = Suggestions
+suggestionsHint = Ctrl+Space moves here from the text.
+syntaxHint = Each line is a command, followed by arguments and key=value options.
+isOnStage = This text is now on the stage.

@@ -1,0 +1,213 @@
+### Inspect: the dock and its tabs.
+
+## The Inspect dock beside the stage.
+
+title = Inspect
+close = Close Inspect
+tabs =
+    .happened = Events
+    .why = Why
+    .inspector = Selection
+    .internals = Internals
+    .ledger = Ledger
+    .metrics = Metrics
+    .produce = Produce
+    .console = Console
+    .story = Story text
+    .change = Change
+layers = Also on the stage
+layerNames =
+    .internals = the internals, after I leave this tab
+    .idle-messages = heartbeats and idle fetches
+    .disk-layer = what is flushed to disk
+    .overview = an overview of all partitions
+
+# What each entry of the tab Change is for.
+changeHints =
+    .cluster = Add topics, clients or controllers, hold an election, split the network.
+    .settings = Configure topics, brokers and clients, or switch off a safety rule.
+    .whatIf = Play this run again with one setting changed, side by side.
+    .findLoss = Search for the fewest faults that lose an acknowledged record.
+
+## The event log.
+
+eventsTitle = What happened
+empty = Nothing yet. The story begins here.
+goToEvent = Go to this moment (seconds since the start)
+showRule = The rule behind this
+whyRefused = Why was this refused?
+
+## The Why panel. Its questions and answers come from the engine.
+
+nothingToAsk = Select a record, a replica or a waiting request to ask about it.
+askAboutHighWatermark = Ask about the high watermark
+otherQuestions = Other questions
+stepByStep = Step by step
+rootCause = Root cause
+stepsBetween = { $count } steps between
+moreBranches = { $count } more
+allCausesApply = All of these at once:
+
+## The metrics of one process in the inspector.
+
+metricsTitle = Metrics (JMX)
+note = What this process reports now. PerSec metrics are counts since it started.
+
+## The table that lists each replica's offsets.
+
+positionsTitle = Positions
+replica = Replica
+leaderKnows = leader knows
+notYetKnown = not yet
+
+## The labels and table cells of the ledger. The sentences about totals and about each record's history come from the
+## engine. A record's fate is what has become of it, such as committed or lost.
+
+ledgerTitle = Durability ledger
+viewSelector = What to show
+views =
+    .records = Records
+    .costs = Costs
+caption = One row per record that was handed to send(), the newest first
+
+# The table's headings, by the CSS class of their column.
+columns =
+    .record = Record
+    .producer = Producer
+    .with = acks
+    .place = Partition @ offset
+    .told = Producer was told
+    .copies = Copies, by broker
+    .fate = State
+noneYet = No record has been sent yet.
+historyLabel = What became of { $record }
+inPageCache = in the page cache
+onDisk = flushed to disk
+noCopy = no copy
+processDown = process down
+showFlushed = Show flushed data on the stage
+
+# Where a lost record had been appended.
+formerPlace = { $partition }, was @ { $offset }
+
+# What the producer was told.
+acknowledged = success, after { DURATION($micros) }
+failed = { $error }, after { DURATION($micros) }
+timedOut = timeout, after { DURATION($micros) }
+noResult =
+    .nothing = nothing yet
+    .unasked = nothing (acks=0)
+    .unknown = nothing: connection lost
+
+# The tooltip of one broker's copy of a record. `place` is `inPageCache`, `onDisk` or `noCopy`.
+copy = { $process ->
+    [down] broker { $broker }: { $place }, process down
+    [paused] broker { $broker }: { $place }, process paused
+   *[other] broker { $broker }: { $place }
+}
+fates =
+    .waiting = on its way
+    .uncommitted = not committed
+    .committed = committed
+    .undecided = undecided
+    .not-stored = not stored
+    .lost = lost
+aborted = stored, aborted
+inOpenTransaction = { $fate }, transaction open
+duplicated = { $fate }, twice
+cleaned = { $why ->
+    [replaced] replaced by a newer record
+   *[other] removed by compaction
+}
+
+## The ledger's tables of latencies and bytes.
+
+latencyTitle = From send() to the answer
+latencyColumns =
+    .acks = acks
+    .records = records
+    .shortest = shortest
+    .median = median
+    .longest = longest
+latencyNote = Since the story began. With acks=0 a record counts as done once it is sent.
+noLatencies = No record has been acknowledged since the story began.
+bytesTitle = Record batches, in bytes
+
+# By the field of the engine's costs that each column shows.
+byteColumns =
+    .broker = broker
+    .onDisk = stored
+    .flushed = flushed
+    .fromProducers = produced
+    .fromLeaders = copied in
+    .toFollowers = copied out
+    .toConsumers = consumed
+bytesNote = Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is
+    not included.
+replicaSizes = Size of each replica
+sizeColumns =
+    .partition = partition
+    .broker = broker
+    .bytes = bytes
+    .flushed = flushed
+moreReplicas = { $count ->
+    [1] + { $count } replica
+   *[other] + { $count } replicas
+}
+
+## The charts of Kafka's metrics.
+
+chartsTitle = Metrics over time
+chartTabs =
+    .alerts = Worth an alert
+    .all = All metrics
+introduction = Each chart is the sum over all running processes (MaxLag: the maximum). PerSec metrics are counts since
+    the process started. The dashed line marks the moment on screen.
+sampled = This run is long, so it was sampled at intervals: a short peak may be missing.
+reading = Reading the run …
+alwaysZero = 0 throughout
+currentValue = { $value ->
+    [none] now –
+   *[other] now { $value }
+}
+goToPeak = Go to the peak: { $value } at { CLOCK($time) } s
+
+# One change of a metric, for screen readers.
+change = { $value ->
+    [none] not reported from { CLOCK($time) } s
+   *[other] { $value } from { CLOCK($time) } s
+}
+outdated = Pause to bring the charts up to date.
+
+## Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first
+## action.
+
+runCount = { $count ->
+    [1] { $count } run. Showing:
+   *[other] { $count } runs. Showing:
+}
+
+# Stands in for a story's missing title.
+ownStory = A story of this page
+
+# Describes the original run, which no action started.
+originalDescription = the story without your actions
+
+# `from` is the name of the parent run, and `time` is in µs.
+forkedFrom = branches from “{ $from }” at { CLOCK($time) } s
+fromOtherStory = from another story: { $title }
+nameField = Name of the run “{ $name }”
+isCurrent = on screen
+goTo = Go to it
+goToNamed = Go to “{ $name }” at the same time
+compare = Compare with
+compareTitle = Switches between the two runs at the same time. Key: \ in the time bar
+undo = Undo
+redo = Redo
+
+# `origin` is `originalDescription` or `forkedFrom`, and `acts` counts the actions after the first.
+withLaterActs = { $acts ->
+    [0] { $origin }
+    [1] { $origin }, then { $acts } more action
+   *[other] { $origin }, then { $acts } more actions
+}

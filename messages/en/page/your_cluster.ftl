@@ -1,0 +1,194 @@
+### The page "Your cluster".
+
+## The "Your cluster" page, where users paste the output of Kafka's tools and ask what a fault would do. The answers
+## themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
+
+name = Your cluster
+headline = Bring your cluster, and ask what would happen.
+subtitle = May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?
+
+# Introduces a shell script that users run against their real cluster.
+scriptIntroduction = This script collects what the answers need. It changes nothing in your cluster.
+pasteLabel = Paste or drop the output of kafka-topics --describe, a configuration or a log
+addLabel = Your paste is too long to edit here. What you put in this field is added to it.
+placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
+otherFormats = Also read, alone or mixed: server.properties, Strimzi’s resources, Compose files, Helm values, a
+    producer’s settings or code, logs, kcat -L, consumer groups, quorum status and reassignment JSON.
+sample = An example: two lines of kafka-topics --describe, and what Highwater answers
+privacyNote = What you paste stays in this browser.
+notSaved = This browser can’t store your cluster, so it will be lost if you reload or leave this page.
+readPaste = Read it
+openFile = Open a file
+tryExample = Try an example
+buildByClicking = Build one by clicking
+fromStage = Use the cluster on the stage
+back = Back to the answers
+busy = Trying it on a copy of your cluster…
+tooLarge = That is more than { $mebibytes } MiB. Highwater reads at most 64 MiB of text.
+failed = That did not work ({ $detail }). Your text is still here; try again.
+clusterReplaced = This replaced your previous cluster.
+
+# Follows `clusterReplaced`: merges the new paste into the previous cluster.
+addInstead = Add it to that one instead
+changePaste = Change the paste
+editCluster = Edit the cluster
+undo = Undo
+share = Share
+play = Play it on the stage
+openOnStage = Open on the stage
+questions = Questions
+health = Health
+weakSpots = Weak spots
+rollingRestart = Plan all restarts
+reassignment = Reassignment
+controllers = Controllers
+controllerStates =
+    .active = ★ active
+    .standby = standby
+    .behind = far behind
+    .down = down
+    .unknown = may be down
+rackFails = Rack { $rack } fails
+faults =
+    .stop = Restart
+    .crash = Crash
+    .gone = Gone for good
+
+# Replaces the buttons Restart and Crash for a broker that is not running.
+start = Start
+whatIf = What if?
+broker = Broker { $id }
+rack = rack { $name }
+
+# The label, for screen readers, of a button that belongs to one broker.
+brokerButtonLabel = { $action } (broker { $id })
+
+# Buttons that correct the planner's guess about a broker. "Late" means running, but out of the ISR.
+markLate = Mark as late
+markDown = Mark as down
+markCaughtUp = Mark caught up
+replicaCaughtUp = { $role }: { $partition } on broker { $id }. Press when it has caught up.
+gridLabel = Replicas by broker and partition, as they are now
+ifRestarted = If restarted now
+filter = Find a topic
+partitionsShown = { $shown } of { $all } partitions, affected ones first
+showMore = Show more
+lateHint = A late copy stays behind until you press it to say that it has caught up.
+
+# Buttons for the values 1, 2 and 3 complete the sentence.
+minIsrMissing = min.insync.replicas is not in the text. Yours is
+whatWasRead = What was read
+
+# The kinds of notes about the paste that are shown as warnings.
+noteWarnings =
+    .Guessed = guessed
+    .Missing = missing
+    .Conflict = in conflict
+    .No-effect = without effect
+    .Not-understood = not understood
+    .Error-in-the-text = with errors
+whatToDo = What to do
+nothingToDo = Nothing to do
+noSteps = No steps to offer
+
+# Ends a shortened list of partitions, and refers to the file that the button `saveAsText` downloads.
+restInSavedText = … The saved text names all.
+morePartitions = and { $count } more
+copy = Copy
+copied = Copied
+
+# Shown in place of `copied` if the text could only be selected, not copied.
+selected = Selected
+saveAsText = Save as text
+lagName = Lag
+lagGroup = Group
+lagTable = Offsets of group { $group }
+lagColumns =
+    .partition = Partition
+    .saved = Saved offset
+    .end = Log end
+    .lag = Lag
+    .member = Member
+rateLabels =
+    .bandwidth = Bandwidth of a broker
+    .writeRate = Writes to all topics
+    .throttle = Throttle
+rateExamples =
+    .bandwidth = e.g. 1 Gbit/s
+    .writeRate = e.g. 20 MB/s
+    .throttle = e.g. 50 MB/s
+
+# Follows the script, whose first two lines are `server=` and `config=`.
+securedCluster = Put your address into the first line. With TLS or SASL, put the file for --command-config into the
+    second.
+
+# Names the list above the verdict: lines of the paste that were not understood, errors and contradictions.
+warnings = Problems in the paste
+
+# A drop-down list that adds a broker or controller to the question, so that they fail at the same time.
+togetherWith = Together with…
+controller = Controller { $id }
+controllerButtonLabel = { $action } (controller { $id })
+kafkaVersion = Version of Kafka
+
+## The form of "Your cluster" in which brokers and topics are edited by hand.
+
+brokers = Brokers
+topics = Topics
+id = Id
+rackField = Rack
+nameField = Name
+partitions = Partitions
+copies = Copies
+minIsr = Min ISR
+moreTopics = { $count } more topics are not listed here.
+addBroker = Add a broker
+addTopic = Add a topic
+remove = Remove { $what }
+fieldLabel = { $field } of { $what }
+idTaken = Another broker has this id.
+quorumSize = { $combined ->
+    [true] { $count ->
+        [1] { $count } controller inside the brokers
+       *[other] { $count } controllers inside the brokers
+    }
+   *[false] { $count ->
+        [1] { $count } controller
+       *[other] { $count } controllers
+    }
+}
+
+# The alternative to a `quorumSize`: the controllers of the paste or, if it has none, one that never fails.
+asPasted = as pasted, or one that never fails
+done = Done
+
+## The table of facts under an answer of "Your cluster" and of the search for a loss.
+
+title = The facts that decide this answer
+names =
+    .copies = Copies
+    .min-isr = min.insync.replicas
+    .in-sync = Replicas in sync
+    .unclean-election = Unclean election
+    .offsets-copies = Copies of __consumer_offsets
+    .transaction-log = Transaction log (copies/min)
+    .controllers = Controllers
+    .storage = Storage
+    .client = Producer’s client
+    .acks = acks
+    .idempotence = Idempotence
+    .unread-lines = Lines not understood
+
+# Each follows a value, and says where it comes from.
+origins =
+    .read = line { $line }
+    .chosen = your choice
+    .tried = each was tried
+    .assumed = assumed
+    .unknown = line { $line } leaves it open
+
+# In place of "assumed", if that line has the value but does not show that it is in force.
+hint = assumed; line { $line } is only a hint
+
+# The entry of a drop-down list that takes back the user's choice.
+asInThePaste = As in the paste

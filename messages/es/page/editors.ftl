@@ -1,0 +1,152 @@
+# en: f898d03a
+title = Cambiar la ejecución
+# en: 60309abd
+tabs =
+    .settings = Ajustes
+    .rules = Reglas de Kafka
+
+# en: b2c1e406
+search = Buscar ajustes
+# en: 9d5f47ea
+noMatch = Ningún ajuste coincide.
+# en: 35722a2d
+notModelled = Kafka también tiene estos ajustes, pero no están modelados: { $names }
+# en: 6c5e127c
+defaultOf = { $name } es el valor por defecto de los brokers para el ajuste de topic { $setting }.
+# en: 38a81aeb
+scopes =
+    .all = Todos
+    .topic = Topic
+    .broker = Broker
+    .controller = Controlador
+    .producer = Productor
+    .consumer = Consumidor
+# en: 52effdda
+scopeSelector = Mostrar los ajustes de
+# en: 9e9d1089
+ownerSelector =
+    .topic = Qué topic
+    .broker = Qué broker
+    .controller = Qué controlador
+    .producer = Qué productor
+    .consumer = Qué consumidor
+# en: b6d7e022
+noOwner =
+    .topic = No hay ningún topic.
+    .broker = No hay ningún broker.
+    .controller = No hay ningún controlador.
+    .producer = No hay ningún productor.
+    .consumer = No hay ningún consumidor.
+# en: c5104da1
+moreSettings =
+    .topic = { $count } ajustes más de topic
+    .broker = { $count } ajustes más de broker
+    .controller = { $count } ajustes más de controlador
+    .producer = { $count } ajustes más de productor
+    .consumer = { $count } ajustes más de consumidor
+# en: 2eb1d685
+dynamicNote = Los cambios se aplican al clúster en marcha.
+# en: 83961ecd
+staticNote = Se lee al arrancar, así que un cambio repite la historia.
+# en: d323af69
+isSet = fijado
+# en: ccc7c7fc
+brokersDiffer = Los brokers difieren: { $values }.
+# en: 6f91e943
+defaultIs = Por defecto { $value }
+# en: 9a2e2fbb
+apply = Aplicar
+# en: 4cfb9f71
+applyAndRerun = Aplicar y repetir
+# en: 474f2cb3
+applyFromHere = Aplicar desde aquí
+# en: d890d59e
+applyFromHereHint = Solo el modelo puede hacerlo. Kafka necesitaría un reinicio o un cliente nuevo.
+# en: 4b1df4e1
+resetToDefault = Restablecer
+# en: e6c6e4cb
+applied = { $name } vale ahora { $value }.
+# en: 09751d93
+pending = El cambio va camino del controlador y se aplicará cuando siga la ejecución.
+# en: 3f908dbc
+wasRerun = { $isChecked ->
+    [true] La historia se repitió con el nuevo { $name }. La ejecución anterior queda como rama.
+   *[false] La historia se repitió con el nuevo { $name }, sin sus líneas expect, que ya no se cumplen. La ejecución
+        anterior queda como rama.
+}
+# en: b4eebf3a
+rerunWithoutActs = Repetir sin mis acciones
+# en: 4ae9077b
+openInEditor = Abrir en el editor
+# en: 229da3ea
+emptyByDefault = Vacío por defecto
+# en: fc580a6a
+wasReset = { $name } volvió a su valor por defecto.
+# en: 3b969c04
+atLeast = al menos { $least }
+# en: c2b5c9b6
+range = de { $least } a { $most }
+# en: e6e066f6
+clusterDefault = valor del clúster
+# en: 965ed0d4
+allBrokers = todos los brokers
+
+# en: 7c3e8d85
+rulesIntroduction = Desactiva una regla de seguridad de Kafka para ver qué evita. Afecta a todos los procesos desde este
+    momento.
+# en: b97b268e
+searchRules = Buscar reglas
+# en: e6c5e3a8
+noRuleMatches = Ninguna regla coincide.
+# en: e6217564
+source = desde { $since } · { $source }
+# en: 414429d0
+off = no
+# en: 98166aab
+on = sí
+# en: 921c14fc
+switchLabel = Regla { $name }
+
+# en: 9e031ead
+storyIntroduction = Esta ejecución como texto, con tus acciones. Si ejecutas una versión editada, esta queda como rama.
+# en: 86e85d90
+text = Texto de la historia
+# en: df6b96f4
+run = Ejecutar
+# en: 4252a30a
+runKeys = Ctrl Enter
+# en: b54ef3c1
+revert = Descartar cambios
+# en: 06b2e9f2
+openFile = Abrir archivo…
+# en: 8bf4c942
+dropHint = Suelta el archivo para abrirlo.
+# en: eba7c0d2
+noErrors = Sin errores de sintaxis.
+# en: 1f41c9d0
+errorCount = { $count ->
+    [1] 1 error
+   *[other] { $count } errores
+}
+# en: 55d0bd99
+runFailed = La ejecución falló:
+# en: 7a854efb
+errorLocation = línea { $line }, columna { $column }
+# en: b61fb3fe
+loadCurrentRun = Cargar la ejecución actual
+# en: 3bc505a0
+tooLarge = { $name } tiene { $bytes } bytes; el límite es { $most }.
+# en: c2407c73
+unreadable = No se pudo leer { $name }.
+# en: 07d4f463
+fileLoaded = { $name } está cargado y aún no se ha ejecutado.
+# en: e5450df4
+defaultTitle = Una historia tuya
+# en: 917902c0
+suggestions = Sugerencias
+# en: bf4a1848
+suggestionsHint = Ctrl+Espacio salta aquí desde el texto.
+# en: fe0694c9
+syntaxHint = Cada línea es un comando, seguido de argumentos y opciones clave=valor.
+# en: 62770363
+isOnStage = Este texto ya está en el escenario.

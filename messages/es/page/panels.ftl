@@ -1,0 +1,241 @@
+# en: 0cb9aff7
+actions = Acciones
+# en: 4161df93
+moreActions = Más acciones
+# en: ec2d0fb2
+doesNotExist = Esto no existe en el momento mostrado. Ve a un momento en que exista.
+# en: 602bbac5
+needsEngine = Los detalles aparecerán cuando cargue el motor.
+# en: 45aac10d
+connections = Conexiones
+# en: 232e8e27
+connectionWith = con { NODE($node) }
+# en: 4e2c0301
+connection = Entre { NODE($from) } y { NODE($to) }
+# en: 71a241d2
+appliesOnlyTo = Solo { CAPITAL_NODE($nodes) }
+# en: a8c416b6
+selectMore =
+    .label = Seleccionar otros también
+    .help = La próxima acción se aplicará a todos.
+# en: 8a8c9179
+chooseMore = Ahora elige los demás.
+# en: 011d9f06
+actOnAll = Actuar sobre todos
+# en: 4925f8bf
+clearSelection = Quitar selección
+# en: 8e66cf4e
+nothingToDo = No hay acciones disponibles para esto.
+# en: 73f26e91
+back = Atrás
+# en: 93c90ab5
+storyLine = Línea de historia:
+# en: 58eee8a5
+options = Más opciones
+# en: 64ab53d1
+optionsOf = Opciones de «{ $action }»
+# en: da0a8ed5
+presets = Valores comunes
+# en: 4da7b710
+brokers = Brokers
+# en: 25c04eb4
+direction = Dirección
+# en: 5ad658e4
+directions =
+    .both = ambos sentidos
+    .there = { $from } → { $to }
+    .back = { $to } → { $from }
+# en: b20d8a6d
+traffic = Tráfico
+# en: 6862baf9
+allTraffic = todo el tráfico
+# en: 6c25494e
+addMember =
+    .label = Añadir miembro de grupo
+    .help = Los miembros de un grupo se reparten las particiones.
+# en: 16d7604c
+addTransactionalProducer =
+    .label = Añadir productor transaccional
+    .help = Envía registros y luego confirma o aborta.
+# en: 3f2790b3
+controllersLabel = Controladores (repite la historia)
+# en: 09d59f17
+quorum = { $combined ->
+    [true] { $count } en los brokers
+   *[false] { $count }
+}
+# en: 861f14f7
+electionHelp =
+    .preferred = La primera réplica de la asignación vuelve a liderar.
+    .unclean = Si no hay líder, cualquier réplica viva puede liderar. Pueden perderse registros.
+# en: 584871bf
+allItsConnections = todas sus conexiones
+# en: f61faecf
+allConnectionsOf = Todas las conexiones de { NODE($node) }
+# en: 66c70f5d
+fields =
+    .by = Latencia extra
+    .bandwidth-rate = Bytes por segundo
+    .bandwidth-only = Limitar solo
+    .capacity-size = Capacidad del disco
+    .split-side = Un lado
+    .split-other = El otro lado
+    .size = Tamaño de cada valor
+    .throttle = Límite de velocidad
+    .consume-by = Consumidor
+    .consume-from = Empezar en
+    .create-partitions-count = Nuevo número de particiones
+    .groups-reset-offsets-of = Topics o particiones
+    .transaction-copy-of = Consumidor
+    .transaction-copy-to = Topic de destino
+    .per-second = Registros por segundo
+    .below = Borrar antes del offset
+    .max = Tiempo límite
+    .wait = Esperar a
+    .to = Nuevo offset
+    .name = Nombre
+    .key = Clave
+    .value = Valor
+    .count = Cantidad
+    .headers = Cabeceras
+    .partition = Partición
+    .partitions = Particiones
+    .assignment = Asignación
+    .replicas = Réplicas
+    .replication-factor = Factor de replicación
+    .group = Grupo
+    .from = Desde
+# en: 4e388d6b
+sections =
+    .cluster = Clúster { $name }
+    .topic = Topic { $name }
+    .partition = Partición { $name }
+    .producer = Productor { $name }
+    .consumer = Consumidor { $name }
+    .group = Grupo { $name }
+    .rack = Rack { $name }
+# en: f2991645
+quorumSection = Quórum
+
+# en: 92a0d506
+title = Ayuda
+# en: 5b8888d7
+description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
+    qué.
+# en: 0b531998
+howToRead = En el escenario, cada fila es un broker con su copia del log, una casilla por registro. Los registros
+    confirmados están rellenos y en el agua, hasta el high watermark; los huecos aún no están confirmados. El ámbar es
+    un fallo, y el rojo una pérdida o un rechazo. Una flecha es un seguidor que pide un offset al líder. «Interior»
+    añade los offsets y las épocas de cada réplica, y hasta dónde sabe el líder que ha llegado.
+# en: 173406c8
+conformance = Cómo se compara el modelo con un clúster real de Kafka
+# en: 5e89cd0f
+gallery = Todas las historias, con el código para insertarlas
+# en: 4c5efadc
+globalKeys = Teclas que funcionan en todas partes
+# en: 190d001d
+stageKeys = Teclas en el escenario y la vista general
+# en: cf81856f
+timeBarKeys = Teclas en la barra de tiempo
+# en: 307dc836
+glossary = Glosario
+# en: dc1fb3ed
+leftOutTitle = Lo que este modelo omite
+# en: c47b972a
+leftOutIntroduction = Todo aquí es Kafka 4.3, salvo lo que sigue. Cada punto dice qué no verás por ello.
+# en: 5fcc9d0e
+showLeftOut = Ver los { $points } puntos
+# en: 97f1bace
+globalEffects =
+    .nextStep = el siguiente paso de la historia (en la página completa)
+    .previousStep = el paso anterior (en la página completa)
+    .back = un paso atrás
+    .forward = un paso adelante
+    .undo = deshacer tu última acción; su ejecución queda como rama
+    .redo = rehacer
+    .help = esta ayuda
+    .escape = cerrar lo abierto, quitar la selección
+# en: 5b23b3ff
+stageEffects =
+    .move = pasar al siguiente elemento
+    .ends = ir al primer broker o a la última réplica
+    .open = abrir el menú de un broker, una partición o un cliente; en una réplica, inspeccionarla y luego recorrer sus
+        registros
+    .select = añadir un broker a la selección, como Shift y un clic
+    .drag = una conexión hacia un lado para añadir latencia: cuanto más lejos, más
+    .menu = abrir el menú de cualquier elemento, como un clic derecho o una pulsación larga
+# en: 83f1c0d2
+timeBarEffects =
+    .play = reproducir, pausar
+    .step = un paso atrás o adelante
+    .event = el evento anterior o el siguiente
+    .pace = más lento, más rápido
+    .switch = alternar entre esta ejecución y la última mostrada
+    .marks = en un carril: recorrer las marcas e ir a una
+    .ends = ir al inicio o al final
+
+# en: a7d5872e
+ruleTitle = La regla
+# en: d60e8572
+source = En el código de Kafka:
+# en: 2ac0caee
+switchesHeading = Partes que puedes desactivar en Ajustes:
+# en: 67dbe19d
+since = desde { $version }
+# en: 61121396
+isOff = Aquí está desactivada.
+
+# en: 4f334d60
+modelMade = Las traducciones las hizo un modelo. Para corregir o añadir una, consulta docs/translations.md en el código
+    fuente.
+
+# en: 0f211b81
+damaged =
+    .title = Este enlace está dañado.
+    .text = Se cortó o se alteró y no se puede leer. Copia la dirección completa, desde #v1. hasta el último carácter.
+# en: e440fe55
+tooLong =
+    .title = Este enlace es demasiado largo.
+    .text = Supera el tamaño máximo de una historia y no se leyó.
+# en: a3e3831a
+newerFormat =
+    .title = Este enlace es más nuevo que esta página.
+    .text = Tiene el formato { $version } y esta página lee el formato 1. Recarga para obtener la página más reciente.
+# en: 19745073
+invalidField =
+    .title = Este enlace no se puede leer.
+    .text = Su campo { $field } no es válido. El enlace se alteró o no lo creó Highwater.
+# en: bbe65bb3
+cannotDecompress =
+    .title = Este navegador no puede descomprimir enlaces.
+    .text = Los enlaces van comprimidos y este navegador no tiene DecompressionStream. Usa uno reciente.
+# en: 386f5e7c
+storyUnknown =
+    .title = Aquí no hay ninguna historia llamada { $name }.
+    .text = El enlace se creó con una versión que tiene esa historia.
+# en: c4ba679b
+storyBroken = La historia de este enlace no se puede reproducir.
+# en: 2a17cfa4
+sameResult = Este enlace es de otra versión y da el mismo resultado.
+# en: a36a21df
+otherResult = { $isSameVersion ->
+    [true] Este enlace da un resultado distinto del que daba al crearse.
+   *[false] Este enlace es de otra versión y da un resultado distinto.
+}
+# en: a0dc5518
+otherVersion = Se creó con el motor { $made }; este es { $here }.
+# en: add2d992
+storyChanged = La historia ha cambiado desde entonces; se reproduce como es ahora.
+# en: a8f916b6
+outcome = { $isSameOutcome ->
+    [true] El resultado en este momento coincide con el guardado en el enlace.
+   *[false] El resultado en este momento difiere del guardado en el enlace, así que su autor vio otra cosa.
+}
+# en: 9385cd03
+moved =
+    .title = El momento de este enlace ocurre ahora en otro instante.
+    .text = Estaba en { $before } s y ahora está en { $now } s, con los mismos líderes, logs y resultados de los clientes.
+# en: f6081416
+slowToPlay =
+    .title = Este enlace tarda mucho en reproducirse.
+    .text = Su ejecución es grande o larga, y calcularla puede llevar minutos. Puedes detenerla en cualquier momento.

@@ -1,0 +1,243 @@
+# en: 2ed33d1d
+name = 你的集群
+# en: b22e5de5
+headline = 带上你的集群，问问会发生什么。
+# en: 18d938a2
+subtitle = 现在能重启这个 Broker 吗？一个机架故障会怎样？这次重分配能完成吗？滞后为什么降不下来？
+# en: 92a0817e
+scriptIntroduction = 这个脚本收集回答所需的信息，不会改动你的集群。
+# en: fcd00c50
+pasteLabel = 粘贴或拖入 kafka-topics --describe 的输出、配置或日志
+# en: 3f7348d1
+addLabel = 粘贴的内容太长，无法在此编辑。在此输入的内容会追加到它后面。
+# en: 307641b7
+placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
+# en: e65f2434
+otherFormats = 还可以读取以下内容，单独或混合均可：server.properties、Strimzi 资源、Compose 文件、Helm values、生产者的配置或代码、日志、kcat -L、消费者组、仲裁状态和重分配 JSON。
+# en: bd00cdb1
+sample = 示例：kafka-topics --describe 的两行输出，以及 Highwater 的回答
+# en: 4e67f7eb
+privacyNote = 粘贴的内容只留在这个浏览器里。
+# en: 561f449c
+readPaste = 读取
+# en: 6eb76eb3
+openFile = 打开文件
+# en: 991562d0
+tryExample = 试试示例
+# en: 55a547fd
+buildByClicking = 点选搭建
+# en: c6e5878c
+fromStage = 使用舞台上的集群
+# en: 84b1295d
+back = 返回解答
+# en: 9fff30a1
+busy = 正在集群的模拟副本上试验…
+# en: 900720fc
+tooLarge = 内容超过 { $mebibytes } MiB。Highwater 最多读取 64 MiB 文本。
+# en: 27ff9600
+failed = 没有成功（{ $detail }）。你的文本还在，请重试。
+# en: 5384fe8d
+clusterReplaced = 已替换你之前的集群。
+# en: 93f15de3
+addInstead = 改为并入之前的集群
+# en: 321a9aa2
+changePaste = 修改粘贴内容
+# en: dc9e0789
+editCluster = 编辑集群
+# en: d15e8f13
+undo = 撤销
+# en: 3ac8c9c6
+share = 分享
+# en: 58574adb
+play = 在舞台上播放
+# en: a0ed3202
+openOnStage = 在舞台上打开
+# en: 78b8b9d1
+questions = 问题
+# en: ba320188
+health = 健康
+# en: 9cfb217a
+weakSpots = 薄弱点
+# en: 77688312
+rollingRestart = 规划全部重启
+# en: d6a84693
+reassignment = 重分配
+# en: 716e260b
+controllers = 控制器
+# en: 6c150c18
+controllerStates =
+    .active = ★ 活跃
+    .standby = 备用
+    .behind = 严重落后
+    .down = 宕机
+    .unknown = 可能宕机
+# en: 8ab5da5e
+rackFails = 机架 { $rack } 故障
+# en: f6ed5a3d
+faults =
+    .stop = 重启
+    .crash = 崩溃
+    .gone = 永久下线
+# en: 3f8c8be3
+start = 启动
+# en: 496676cf
+whatIf = 会怎样？
+# en: 3dce5203
+broker = Broker { $id }
+# en: e4029160
+rack = 机架 { $name }
+# en: b7bd9ab8
+brokerButtonLabel = { $action }（Broker { $id }）
+# en: 0b51f253
+markLate = 标为落后
+# en: 9a1b91b0
+markDown = 标为宕机
+# en: 0612af36
+markCaughtUp = 标为已追上
+# en: c0ff3463
+replicaCaughtUp = { $role }：Broker { $id } 上的 { $partition }。追上后请按此处。
+# en: cc255c2a
+gridLabel = 按 Broker 和分区列出的副本现状
+# en: 0d4b1f02
+ifRestarted = 若现在重启
+# en: d059dfb4
+filter = 查找主题
+# en: 4160aba7
+partitionsShown = 共 { $all } 个分区，显示 { $shown } 个，受影响的在前
+# en: b4f5c4dc
+showMore = 显示更多
+# en: 3cc2840f
+lateHint = 落后的副本会一直落后，直到你按下它，表示它已追上。
+# en: a479cbca
+minIsrMissing = 文本中没有 min.insync.replicas。你的设置是
+# en: 8595832d
+whatWasRead = 读到的内容
+# en: a1523033
+noteWarnings =
+    .Guessed = 推测
+    .Missing = 缺失
+    .Conflict = 冲突
+    .No-effect = 不起作用
+    .Not-understood = 无法识别
+    .Error-in-the-text = 条报告错误
+# en: fc08a12e
+whatToDo = 该怎么做
+# en: 831bf538
+nothingToDo = 无需操作
+# en: 79ec25e7
+noSteps = 没有可建议的步骤
+# en: 6f8fa554
+restInSavedText = … 保存的文本中有完整列表。
+# en: 57bed72d
+morePartitions = 另有 { $count } 个
+# en: 0cf1f1f2
+copy = 复制
+# en: 5038accc
+copied = 已复制
+# en: 32850611
+selected = 已选中
+# en: c25419fc
+saveAsText = 存为文本
+# en: 1148ce18
+lagName = 滞后
+# en: 05bb10c8
+lagGroup = 消费组
+# en: 8d6d63da
+lagTable = 消费组 { $group } 的偏移量
+# en: c5695790
+lagColumns =
+    .partition = 分区
+    .saved = 已存偏移量
+    .end = 日志末端
+    .lag = 滞后
+    .member = 成员
+# en: a4f65886
+rateLabels =
+    .bandwidth = 单个 Broker 的带宽
+    .writeRate = 所有主题的写入量
+    .throttle = 限流
+# en: 0b95be8b
+rateExamples =
+    .bandwidth = 例如 1 Gbit/s
+    .writeRate = 例如 20 MB/s
+    .throttle = 例如 50 MB/s
+# en: 85aac5a7
+securedCluster = 在第一行填入你的地址。如果使用 TLS 或 SASL，在第二行填入 --command-config 所用的文件。
+# en: 415ef303
+warnings = 粘贴内容中的问题
+# en: 72f182e8
+togetherWith = 同时加上…
+# en: ff6b65e2
+controller = 控制器 { $id }
+# en: d5e43bbf
+controllerButtonLabel = { $action }（控制器 { $id }）
+# en: 8326938f
+kafkaVersion = Kafka 版本
+# en: d4cb809b
+notSaved = 此浏览器无法保存你的集群，刷新或离开本页后它就会丢失。
+
+# en: 4da7b710
+brokers = Broker
+# en: 9111ab2a
+topics = 主题
+# en: 17435ddf
+id = Id
+# en: ac85fc53
+rackField = 机架
+# en: 17a7a7d4
+nameField = 名称
+# en: 0413b6c3
+partitions = 分区数
+# en: 6486b3fc
+copies = 副本数
+# en: 2343a1ec
+minIsr = 最小 ISR
+# en: 5fd948ce
+moreTopics = 另有 { $count } 个主题未列出。
+# en: 8efe2247
+addBroker = 添加 Broker
+# en: 93ed2284
+addTopic = 添加主题
+# en: da8c22fb
+remove = 移除 { $what }
+# en: b789aeb8
+fieldLabel = { $what } 的{ $field }
+# en: bbd53644
+idTaken = 另一个 Broker 已使用此 ID。
+# en: d2cafa66
+quorumSize = { $combined ->
+    [true] { $count } 个控制器，与 Broker 合并部署
+   *[false] { $count } 个控制器
+}
+# en: f163b206
+asPasted = 按粘贴内容，或一个永不故障的控制器
+# en: 40bdbe75
+done = 完成
+
+# en: ffba57a4
+title = 决定这个回答的事实
+# en: 83469b6b
+names =
+    .copies = 副本数
+    .min-isr = min.insync.replicas
+    .in-sync = 同步的副本
+    .unclean-election = Unclean 选举
+    .offsets-copies = __consumer_offsets 的副本数
+    .transaction-log = 事务日志（副本数/最小值）
+    .controllers = 控制器
+    .storage = 存储
+    .client = 生产者的客户端
+    .acks = acks
+    .idempotence = 幂等性
+    .unread-lines = 未能理解的行
+# en: ea89ae68
+origins =
+    .read = 第 { $line } 行
+    .chosen = 你的选择
+    .tried = 每个值都已尝试
+    .assumed = 假设
+    .unknown = 第 { $line } 行没有给出
+# en: da4232ca
+asInThePaste = 以粘贴的内容为准
+# en: d829164c
+hint = 假设；第 { $line } 行只是线索
