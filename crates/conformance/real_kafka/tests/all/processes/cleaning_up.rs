@@ -5,8 +5,8 @@ use nix::sys::signal::Signal;
 use real_kafka::kafka::Kafka;
 use real_kafka::processes::Processes;
 
-use crate::sandbox::{Sandbox, wait};
-use crate::spec;
+use super::sandbox::{Sandbox, wait};
+use super::spec;
 
 #[test]
 fn a_lab_that_is_dropped_leaves_nothing() {

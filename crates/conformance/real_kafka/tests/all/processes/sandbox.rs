@@ -105,7 +105,7 @@ impl Sandbox {
     /// Runs the ignored test `child_process` in a new process. `action` selects what it does (see `main.rs`).
     pub fn spawn(&self, action: &str, environment: &[(&str, &str)]) -> LabProcess {
         let child = Command::new(std::env::current_exe().expect("this test"))
-            .args(["--exact", "child_process", "--ignored", "--nocapture", "--test-threads=1"])
+            .args(["--exact", "processes::child_process", "--ignored", "--nocapture", "--test-threads=1"])
             .env_clear()
             .env("ACTION", action)
             .env("PATH", self.folder.join("bin"))

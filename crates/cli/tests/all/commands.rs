@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use scenario::catalog::STORIES;
 
-const MANUAL: &str = include_str!("../../../docs/command-line.md");
+const MANUAL: &str = include_str!("../../../../docs/command-line.md");
 
 fn start(arguments: &[&str]) -> Child {
     let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
@@ -153,7 +153,7 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
     let folder = Path::new(concat!(env!("CARGO_TARGET_TMPDIR"), "/other_pages"));
     std::fs::remove_dir_all(folder).ok();
     std::fs::create_dir(folder).unwrap();
-    let first_story = code_blocks(include_str!("../../../docs/stories.md"), "highwater")[0];
+    let first_story = code_blocks(include_str!("../../../../docs/stories.md"), "highwater")[0];
     std::fs::write(folder.join("failover.story"), first_story).unwrap();
     // The script first creates the files that the manual's commands read.
     let mut script = String::from(

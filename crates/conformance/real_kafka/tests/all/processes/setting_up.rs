@@ -4,7 +4,7 @@
 
 use nix::sys::signal::Signal;
 
-use crate::sandbox::{Sandbox, wait};
+use super::sandbox::{Sandbox, wait};
 
 #[test]
 fn kafka_is_found_where_it_was_put() {

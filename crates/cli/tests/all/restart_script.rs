@@ -1,11 +1,10 @@
 //! Runs the two scripts of docs/your-cluster.md, as they are printed there, against `simulated_cluster.sh`.
-#![cfg(unix)]
 
 use std::fs;
 use std::os::unix::fs::symlink;
 use std::process::Command;
 
-const MANUAL: &str = include_str!("../../../docs/your-cluster.md");
+const MANUAL: &str = include_str!("../../../../docs/your-cluster.md");
 const STAND_INS: [&str; 5] =
     ["kafka-topics.sh", "kafka-broker-api-versions.sh", "kafka-metadata-quorum.sh", "sleep", "restart-broker"];
 /// In seconds, except for the first two. `IGNORED` is the broker for which the restart command does nothing, and during

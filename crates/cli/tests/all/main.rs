@@ -1,0 +1,7 @@
+//! The integration tests of this crate as one program, so that the linker runs once and not for each file.
+
+mod answers;
+mod arguments;
+mod commands;
+#[cfg(unix)]
+mod restart_script;

@@ -1,0 +1,5 @@
+//! The integration tests of this crate as one program, so that the linker runs once and not for each file.
+
+mod expectations;
+mod processes;
+mod refusals;
