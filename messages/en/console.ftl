@@ -58,7 +58,7 @@ console-meaning = { $kind ->
     [retry] A batch is sent again. The application is not notified.
     [send-failed] A record failed permanently, and the tool continues. The record may still be stored.
     [unknown-broker] No live broker has this id, so the tool sent no request.
-    [no-directory-moves] No replica is moving between the log directories of a broker. This model has no such moves.
+    [no-directory-moves] None of these replicas is moving between the log directories of a broker, so there is no such move to cancel.
     [error] The tool or the controller refused the request, or it timed out.
    *[other] { "" }
 }

@@ -1,6 +1,6 @@
 # en: 4805a176
 console-offset = Offset { $offset } en la partición { $partition } de { $topic }. Con --time latest es el high watermark: los registros anteriores se pueden leer. Con --time earliest es el inicio del log.
-# en: a2454efc
+# en: 7f2f532a
 console-meaning = { $kind ->
     [Topic] El nombre del topic, { $value }.
     [TopicId] Un id aleatorio, asignado al crear el topic. Un topic que se borra y se vuelve a crear recibe otro.
@@ -50,7 +50,7 @@ console-meaning = { $kind ->
     [retry] Se reenvía un lote. No se avisa a la aplicación.
     [send-failed] Un registro falló definitivamente, y la herramienta sigue. El registro aún puede estar guardado.
     [unknown-broker] Ningún broker vivo tiene este id, así que la herramienta no envió ninguna petición.
-    [no-directory-moves] Ninguna réplica se está moviendo entre los directorios de logs de un broker. Este modelo no tiene esos traslados.
+    [no-directory-moves] Ninguna de estas réplicas se está moviendo entre los directorios de logs de un broker, así que no hay ningún traslado de ese tipo que cancelar.
     [error] La herramienta o el controlador rechazó la petición, o esta agotó su tiempo.
    *[other] { "" }
 }

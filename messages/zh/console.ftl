@@ -1,6 +1,6 @@
 # en: 4805a176
 console-offset = { $topic } 分区 { $partition } 中的偏移量 { $offset }。使用 --time latest 时它是高水位：低于它的记录可读。使用 --time earliest 时它是日志的起点。
-# en: a2454efc
+# en: 7f2f532a
 console-meaning = { $kind ->
     [Topic] 主题的名称：{ $value }。
     [TopicId] 创建主题时分配的随机 ID。删除后重建的主题会得到新的 ID。
@@ -50,7 +50,7 @@ console-meaning = { $kind ->
     [retry] 一个批次被重发。应用不会得到通知。
     [send-failed] 一条记录彻底失败，工具继续运行。这条记录仍可能已存储。
     [unknown-broker] 没有存活的 Broker 使用这个 ID，所以工具没有发送请求。
-    [no-directory-moves] 没有副本在 Broker 的日志目录之间迁移。本模型没有这种迁移。
+    [no-directory-moves] 这些副本都没有在 Broker 的日志目录之间迁移，因此没有这类迁移可以取消。
     [error] 工具或控制器拒绝了请求，或请求超时。
    *[other] { "" }
 }
