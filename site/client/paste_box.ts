@@ -3,10 +3,8 @@ import { handOverPaste } from '../../web/src/features/your_cluster/handed_paste'
 /** A runbook's form opens *Your cluster*. Its field has no name, so the text is never part of a request. */
 export function connectPasteBox(): void {
   const form = document.querySelector<HTMLFormElement>('.paste-box');
-  form?.addEventListener('submit', (event) => {
+  form?.addEventListener('submit', () => {
     const text = form.querySelector('textarea')?.value ?? '';
-    if (text.trim() === '' || handOverPaste(text)) return;
-    event.preventDefault();
-    (form.querySelector('[role=status]') as HTMLElement).textContent = form.dataset.failed ?? '';
+    if (text.trim() !== '') handOverPaste(text);
   });
 }

@@ -71,7 +71,6 @@ site-paste-title = Check your own cluster
 site-paste-label = Paste the output of this command to learn what is at risk, and what you may restart. It stays in your
     browser.
 site-paste-button = Open in Your cluster
-site-paste-failed = The browser cannot pass this text on. Open Your cluster from the header, and paste it there.
 site-runbook-made = The example outputs come from Highwater’s model of Kafka, from the same runs as the figures. Some
     time-outs are shortened there.
 site-runbooks-about = Runbooks

@@ -192,8 +192,6 @@ site-paste-label = Pega la salida de este comando para saber qué está en riesg
     navegador.
 # en: 436a68ae
 site-paste-button = Abrir en Tu clúster
-# en: 77f41824
-site-paste-failed = El navegador no puede pasar este texto. Abre Tu clúster desde la cabecera y pégalo allí.
 # en: 8f0baaf0
 site-runbook-made = Las salidas vienen del modelo de Kafka de Highwater, de las mismas ejecuciones que las figuras.
     Algunos plazos están acortados en ellas.

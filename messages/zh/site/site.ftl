@@ -186,8 +186,6 @@ site-paste-title = 检查你自己的集群
 site-paste-label = 粘贴这条命令的输出，了解哪里有风险、哪些可以重启。内容不会离开你的浏览器。
 # en: 436a68ae
 site-paste-button = 在“你的集群”中打开
-# en: 77f41824
-site-paste-failed = 浏览器无法传递这段文本。请从页眉打开“你的集群”，在那里粘贴。
 # en: 8f0baaf0
 site-runbook-made = 这些输出来自 Highwater 的 Kafka 模型，与图示出自同一次运行。其中有些超时时间被缩短了。
 # en: 29b39e68

@@ -64,10 +64,17 @@ test('a figure plays without the engine, a command is copied, and a paste opens 
     'kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic <topic>',
   );
 
-  await page.locator('#paste').fill('Topic: parcels Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1');
+  const listing = 'Topic: parcels Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1';
+  await page.locator('#paste').fill(`${listing}\nssl.key.password=hunter2`);
+  page.context().on('request', (request) => requests.add(request.url()));
+  const opened = page.waitForEvent('popup');
   await page.getByRole('button', { name: 'Abrir en Tu clúster' }).click();
-  await page.locator('.cluster-page').getByText('parcels').first().waitFor();
-  assert.equal(new URL(page.url()).searchParams.get('lang'), 'es');
+  const tab = await opened;
+  await tab.locator('.cluster-page').getByText('parcels').first().waitFor();
+  assert.equal(new URL(tab.url()).searchParams.get('lang'), 'es');
+  const stored = () => JSON.stringify([{ ...sessionStorage }, { ...localStorage }]);
+  await tab.waitForFunction(() => JSON.stringify({ ...sessionStorage }).includes('parcels'));
+  assert.doesNotMatch((await page.evaluate(stored)) + (await tab.evaluate(stored)), /hunter2/);
   assert.doesNotMatch([...requests].join(), /parcels/);
   assert.deepEqual(problems, []);
   await page.close();

@@ -1,22 +1,23 @@
-// Carries a paste from another page of the site to "Your cluster", through the tab's session storage. It is kept apart
-// from the tab's saved cluster, so that Undo still leads to that.
+// Carries a paste from a runbook to "Your cluster", which opens in a new tab and asks its opener for the text. The
+// runbook cannot mask credentials, so the text must stay in memory.
 
-import { tryStorage } from '../../model/saved/tab_storage';
+type Opener = Window & { takeHighwaterPaste?: () => string | null };
 
-const STORAGE_KEY = 'highwater.paste';
-
-/** Returns false if storage is forbidden, or too small for the text. */
-export function handOverPaste(text: string): boolean {
-  const stored = tryStorage(() => {
-    sessionStorage.setItem(STORAGE_KEY, text);
-    return true;
-  });
-  return stored ?? false;
+export function handOverPaste(text: string): void {
+  let paste: string | null = text;
+  (window as Opener).takeHighwaterPaste = () => {
+    const taken = paste;
+    paste = null;
+    return taken;
+  };
 }
 
 /** Returns a paste only once. */
 export function takeHandedPaste(): string | null {
-  const text = tryStorage(() => sessionStorage.getItem(STORAGE_KEY)) ?? null;
-  tryStorage(() => sessionStorage.removeItem(STORAGE_KEY));
-  return text;
+  try {
+    return (window.opener as Opener | null)?.takeHighwaterPaste?.() ?? null;
+  } catch {
+    // A page of another origin opened this one.
+    return null;
+  }
 }
