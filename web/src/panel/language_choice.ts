@@ -2,8 +2,8 @@
 
 import { html, nothing, render } from 'lit/html.js';
 import { storedLanguage, storeLanguage } from '../model/saved/language';
-import { panelsLabels } from '../text/labels/panels';
 import { pageLabels } from '../text/labels/page';
+import { panelsLabels } from '../text/labels/panels';
 import { translations } from '../text/languages';
 import type { Words } from '../text/words';
 import { allLanguages, switchTo } from './language_menu';

@@ -33,8 +33,9 @@ export function valueField(
   const toggle = (choice: string) => setValue(isOptional && choice === value ? '' : choice);
   if (choices.length > MAX_BUTTONS) return dropDown(label, asOptions([...dropDownValues]), chosen, setValue);
   if (choices.length > 0) return choiceButtons(label, asOptions(choices), [chosen], toggle);
+  const labels = panelsLabels(words);
   return html`<div class="value-field">
-    ${presets.length === 0 ? nothing : choiceButtons(panelsLabels(words).presets, asOptions(presets), [chosen], setValue)}
+    ${presets.length === 0 ? nothing : choiceButtons(labels.presets, asOptions(presets), [chosen], setValue)}
     <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false"
       autocapitalize="off"
       enterkeyhint="done" @input=${(event: Event) => setValue(inputValue(event))} />

@@ -217,8 +217,7 @@ export class ChallengePlay {
   oneStep(): void {
     this.#waitEnd = null;
     this.context.steer((presenter, player) => {
-      if (!playToNextMoment(presenter, player))
-        this.showNotice(courseLabels(this.context.store.words).nothingHappens);
+      if (!playToNextMoment(presenter, player)) this.showNotice(courseLabels(this.context.store.words).nothingHappens);
     });
   }
 

@@ -32,7 +32,8 @@ export function designView(play: DesignPlay, shownRun: ShownRun, navigation: unk
           ${play.error}${verdict && verdictView(play, verdict)}
         </div>
       </div>
-      <div class="lesson-help">${collapsible(labels.attackerMoves({ presses: design.presses }), moves)}${navigation}</div>
+      <div class="lesson-help">
+        ${collapsible(labels.attackerMoves({ presses: design.presses }), moves)}${navigation}</div>
     </section>`;
 }
 

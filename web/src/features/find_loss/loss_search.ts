@@ -8,8 +8,8 @@ import type { Basis, LossReport, LossRequest } from '../../engine/plan';
 import { InvalidInputError } from '../../engine/worker_client';
 import type { Store } from '../../model/store/store';
 import { button, collapsible } from '../../panel/controls';
-import { yourClusterLabels } from '../../text/labels/your_cluster';
 import { findLossLabels } from '../../text/labels/find_loss';
+import { yourClusterLabels } from '../../text/labels/your_cluster';
 import { partLoading } from '../../text/problem';
 
 type Dialog = { redraw(): void; close(): void };
@@ -77,7 +77,11 @@ export class LossSearch {
    * One button both starts and stops the search, so that the focus stays on it. `noLossHeadline` is shown if no loss is
    * found.
    */
-  view(startLabel: string, start: () => void, noLossHeadline = findLossLabels(this.store.words).notFound): TemplateResult {
+  view(
+    startLabel: string,
+    start: () => void,
+    noLossHeadline = findLossLabels(this.store.words).notFound,
+  ): TemplateResult {
     const { outcome, runs: runCount = 0 } = this.#report ?? {};
     const progress = outcome?.kind === 'searching' ? outcome : null;
     const status = progress

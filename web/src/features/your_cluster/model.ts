@@ -231,7 +231,9 @@ export class ClusterModel {
     this.#isLoadingColumns = false;
     this.set({ ...change, pendingInput: null });
     this.showRejection(
-      error instanceof InvalidInputError ? error.message : yourClusterLabels(this.#words).failed({ detail: String(error) }),
+      error instanceof InvalidInputError
+        ? error.message
+        : yourClusterLabels(this.#words).failed({ detail: String(error) }),
     );
   }
 }

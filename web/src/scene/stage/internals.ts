@@ -159,10 +159,7 @@ export function messageEntriesOf({
     });
     const micros = board.time - since;
     return [
-      entry(
-        { kind: 'parked', key },
-        micros < 1000 ? name : layersLabels(words).waitedFor({ request: name, micros }),
-      ),
+      entry({ kind: 'parked', key }, micros < 1000 ? name : layersLabels(words).waitedFor({ request: name, micros })),
     ];
   });
   const all = [...messages, ...parked];

@@ -4,8 +4,8 @@
 import type { BrokerView, Tally } from '../../engine/view';
 import { acksInUse } from '../../model/subjects/draft';
 import { boardLabels } from '../../text/labels/board';
-import { stageLabels } from '../../text/labels/stage';
 import { overviewLabels } from '../../text/labels/overview';
+import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Rect, right, sum } from '../geometry';

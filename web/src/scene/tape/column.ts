@@ -1,8 +1,8 @@
 // Draws what moves in a partition's column: the marks of every row, the tags after them, and the fetch arrows.
 
 import type { BrokerView, PartitionView, Tape, TapeReplica } from '../../engine/view';
-import { stageLabels } from '../../text/labels/stage';
 import { overviewLabels } from '../../text/labels/overview';
+import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { middle, type Rect, rectAround, right } from '../geometry';
 import { faultyLinks, linkState, routeProgress } from '../message';

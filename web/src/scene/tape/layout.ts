@@ -2,8 +2,8 @@
 // there are, so that nothing but the records moves while the run plays. Constants are in em unless they say otherwise.
 
 import { boardLabels } from '../../text/labels/board';
-import { stageLabels } from '../../text/labels/stage';
 import { overviewLabels } from '../../text/labels/overview';
+import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';

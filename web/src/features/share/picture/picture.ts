@@ -61,7 +61,9 @@ export function renderPicture(words: Words, shots: readonly Shot[], theme: Theme
     return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(words, pen, shot, sizes));
   });
   const moment = { story: storyTitle, time: panes[0]?.frame.time ?? 0 };
-  const title = caption ? labels.titleWithHeadline({ ...moment, headline: caption.headline }) : labels.pictureTitle(moment);
+  const title = caption
+    ? labels.titleWithHeadline({ ...moment, headline: caption.headline })
+    : labels.pictureTitle(moment);
   const metadata = [element('title', {}, title), element('desc', {}, sentences.filter(Boolean).join(' '))];
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${height}`, width, height, role: 'img' };
   const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, ...metadata, ...pen.shapes);
