@@ -1,4 +1,4 @@
-//! What messages say. A message carries no label, because a label would not fit its lane. Its words stand still
+//! What messages say. A message carries no label, because a label would not fit its corridor. Its words stand still
 //! instead, as a note at its sender. A message that is held or slow is also noted where it is awaited.
 
 use serde::Serialize;
@@ -138,8 +138,8 @@ fn words(board: &Board, message: &MessageView) -> (Option<Wording>, bool) {
     }
 }
 
-/// The exchange by which a follower learns where its log diverges. Every fetch names the follower's last epoch, but that
-/// is worth words only if the leader's log disagrees.
+/// The exchange by which a follower learns where its log diverges. Every fetch names the follower's last epoch, but
+/// that is worth words only if the leader's log disagrees.
 fn about_epoch(board: &Board, message: &MessageView, part: &MessagePartView) -> Option<Wording> {
     if let Some((epoch, offset)) = part.diverging_epoch {
         return Some(label!("stage.epochEnds", epoch, offset));

@@ -91,9 +91,15 @@ export function focusArrows(
     // A follower's fetch covers the partition even if it does not name it (KIP-227).
     const isAboutFocus = part !== null || message.kind.startsWith('fetch');
     // Along the stage's edge it would be cut off.
-    if (!way || !isAboutFocus || way.route.points.some(({ x }) => x < layout.lane / 2)) return [];
+    if (!way || !isAboutFocus || way.route.points.some(({ x }) => x < layout.corridor / 2)) return [];
     // It keeps clear of the tiles and names at the ends.
-    return spriteOf(stage, message, part, { route: trimRoute(way.route, layout.lane / 2, layout.lane / 2) }, false);
+    return spriteOf(
+      stage,
+      message,
+      part,
+      { route: trimRoute(way.route, layout.corridor / 2, layout.corridor / 2) },
+      false,
+    );
   });
   return { paths: ways.flatMap(({ paths }) => paths), sprites };
 }

@@ -66,7 +66,7 @@ export function arrowsOf(panels: readonly Panel[]): Arrow[] {
  */
 export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line' | 'route'> {
   const { plan, layout, grid, replica } = follower;
-  const { em, lane, isInline } = layout;
+  const { em, corridor, isInline } = layout;
   const from = slotOf(follower);
   const to = slotOf(leader);
   const isAdjacent = Math.abs(plan.brokers.indexOf(follower.broker) - plan.brokers.indexOf(leader.broker)) === 1;
@@ -79,7 +79,7 @@ export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line
     const direction = goesUp ? -1 : 1;
     const at = (y: number) => ({ x, y });
     const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - 3 * direction)], 0);
-    return { line, route: roundedRoute([middle(from), at(edge - 0.42 * lane * direction)], 0) };
+    return { line, route: roundedRoute([middle(from), at(edge - 0.42 * corridor * direction)], 0) };
   }
   const trunkX = grid.trunkX ?? right(to);
   const edgeOf = (slot: Rect, gap: number): Point => ({ x: right(slot) + gap, y: middle(slot).y });

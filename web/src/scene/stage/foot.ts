@@ -70,11 +70,11 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
 }
 
 function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
-  const { em, small, foot, format, lane, columns } = layout;
+  const { em, small, foot, format, corridor, columns } = layout;
   const height = LINE_HEIGHT * small;
   // Messages of the cards below cross the foot in the trunk.
   const isCrossed = format !== 'wide' && grid.trunkX !== null && layout.cardAreas.length > 0;
-  const end = isCrossed ? (grid.trunkX ?? 0) - lane / 2 : grid.x + grid.width - 0.3 * em;
+  const end = isCrossed ? (grid.trunkX ?? 0) - corridor / 2 : grid.x + grid.width - 0.3 * em;
   const x = columns[0]?.partition === grid.partition ? foot.x : grid.x + 0.2 * em;
   return { grid, layout, rect: { x, y: foot.y + index * height + (index > 0 ? 2 : 0), width: end - x, height } };
 }

@@ -1,6 +1,6 @@
 // The columns for one partition's offsets. All its replicas share them, so a copy stands straight below its original.
-// A long log is folded. After the longest log comes a slot for the next record, and then the trunk: the lane in which
-// messages pass rows.
+// A long log is folded. After the longest log comes a slot for the next record, and then the trunk: the corridor in
+// which messages pass rows.
 
 import type { RecordRun, ReplicaNotes } from '../../engine/explain';
 import type { PartitionView, RecordView, ReplicaView } from '../../engine/view';
@@ -146,7 +146,7 @@ function stepForText(textWidth: number, small: number, gap: number, roomy: numbe
 
 export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, layout: StageLayout): Grid {
   const { frame } = plan;
-  const { em, small, measure, lane, isInline, rowPadding, rows } = layout;
+  const { em, small, measure, corridor, isInline, rowPadding, rows } = layout;
   const { partition, x, width } = column;
   const { replicas, name } = partition;
   const { band, bandHeight, side } = heightsOf(plan, layout);
@@ -158,10 +158,10 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   // Widths follow from the whole run, so that a send or a seek only fills the columns.
   const length = Math.max(endOffset - startOffset, extentOf(frame, name)?.length ?? 0);
   const foldWidth = fold(length);
-  const hasTrunk = width >= COLUMN_WIDTH.withLane * em + (length > 1 ? foldWidth : 0);
+  const hasTrunk = width >= COLUMN_WIDTH.withCorridor * em + (length > 1 ? foldWidth : 0);
   const hasOutcome = partition.refused !== undefined || plan.noteLines > 0;
   const notesWidth = Math.min((hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em, 0.5 * width);
-  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? lane : 0.2 * em) - (isInline ? notesWidth : 0);
+  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? corridor : 0.2 * em) - (isInline ? notesWidth : 0);
   const slots = hasTrunk ? 1 : 0;
   const gap = clamp(0.13 * side, 4, 0.6 * em);
   const count = length + slots;
@@ -207,7 +207,7 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const spareHeight = rowHeight - 2 * rowPadding - side - bandHeight - (3 + plan.noteLines) * line - 0.4 * em;
   const stackedTop = rowPadding + line + 0.2 * em + clamp(spareHeight, 0, 0.9 * em) + (side - cellHeight) / 3;
   const cellTop = isInline ? (rowHeight - cellHeight - bandHeight) / 2 : stackedTop;
-  const trunkX = isInline ? xOf(endOffset + 1) + lane / 2 : x + width - lane / 2;
+  const trunkX = isInline ? xOf(endOffset + 1) + corridor / 2 : x + width - corridor / 2;
   const cells = { step, slotStep, gap: cellGap, cellTop, cellHeight, bandHeight, band, xOf };
   return { ...column, ...cells, spans, recordsNeeded, endOffset, trunkX: hasTrunk ? trunkX : null };
 }

@@ -29,16 +29,16 @@ export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, 2.5 
 /** Text is larger than the user's font size only on a stage that exceeds this size. */
 const USUAL_STAGE = { width: 79, height: 30 };
 const MIN_WIDTH = { medium: 36, narrow: 20 };
-const LANE = 2.1;
-/** The lane above the cards of a figure, or of a low stage. */
-const LOW_LANE = 1.7;
+const CORRIDOR = 2.1;
+/** The corridor above the cards of a figure, or of a low stage. */
+const LOW_CORRIDOR = 1.7;
 /** Of a record in flight. */
 export const CHIP_HEIGHT = 1.55;
 const GUTTER = 2.9;
 /** On a stage that is not wide, the arrows of clients run in margins beside the rows. */
 const ARROW_MARGIN = 1;
 /** Those of a group's members also pass the cards below the rows. */
-const MEMBER_LANE = 1.1;
+const MEMBER_CORRIDOR = 1.1;
 const CARD_WIDTH = {
   compact: 10,
   min: 11.5,
@@ -72,8 +72,8 @@ export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 6.9, stacked: 7, withButtons: 9.6, buttons: 7.6 };
-/** A column needs `withLane` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
-export const COLUMN_WIDTH = { min: 5.8, withLane: 6.8, idle: 12, ofTwo: 17, oneLineHeading: 17, inline: 23 };
+/** A column needs `withCorridor` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
+export const COLUMN_WIDTH = { min: 5.8, withCorridor: 6.8, idle: 12, ofTwo: 17, oneLineHeading: 17, inline: 23 };
 const ROW_HEIGHT = { minInline: 3.5, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
 
 /** Where its cards are below the brokers. */
@@ -139,13 +139,13 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const spaceFor = (cardWidth: number) => (cardWidth > 0 ? cardWidth + GUTTER * em : 0);
   const margin = hasMargins ? ARROW_MARGIN * em : 0;
   const x = spaceFor(leftWidth) + margin;
-  const memberLane = !isWide && plan.cards.some(({ members }) => members?.length) ? MEMBER_LANE * em : 0;
-  const bodyWidth = width - x - spaceFor(rightWidth) - Math.max(margin, memberLane);
+  const memberCorridor = !isWide && plan.cards.some(({ members }) => members?.length) ? MEMBER_CORRIDOR * em : 0;
+  const bodyWidth = width - x - spaceFor(rightWidth) - Math.max(margin, memberCorridor);
   const buttonsWidth = plan.hasButtons ? HEADER_WIDTH.buttons : 0;
   const inlineHeader = inlineHeaderWidth * em;
   const isInline = plan.partitions.length <= 1 && bodyWidth >= inlineHeader + COLUMN_WIDTH.inline * em;
   const line = LINE_HEIGHT * smallFontSize(em);
-  const lane = LANE * em;
+  const corridor = CORRIDOR * em;
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
   const rowGap = (isWide && !isLow ? 0.75 : 0.35) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : 0.2 * em;
@@ -153,12 +153,12 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const isCramped = columnsOf(plan, 0, bodyWidth - stackedHeader, em).some(
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
   );
-  const lineWidth = width - memberLane;
+  const lineWidth = width - memberCorridor;
   const lines = isWide ? [] : cardLines(plan, format, lineWidth / em);
   const lineHeights = lines.map((cards) =>
     hasRoomyCards ? heightBelow(cards, lineWidth, em, isLow) : CARD_HEIGHT.compact * em,
   );
-  const laneBelow = !hasRoomyCards || isLow ? LOW_LANE * em : lane;
+  const corridorBelow = !hasRoomyCards || isLow ? LOW_CORRIDOR * em : corridor;
   const footGap = isLow && lines.length > 0 ? 0 : 0.2 * em;
   const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isLow ? 'low' : 'usual']);
@@ -168,10 +168,10 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   return {
     format,
     isInline,
-    lane,
-    laneBelow,
+    corridor,
+    corridorBelow,
     street,
-    memberLane,
+    memberCorridor,
     x,
     bodyWidth,
     sides: [
@@ -188,7 +188,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     besideWidth: format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + 16) * em ? buttonsWidth * em : 0,
     headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street,
     footHeight: street + (waterLines + markLines + Number(plan.omittedBrokers.length > 0)) * line + footGap,
-    belowHeight: lines.length === 0 ? 0 : laneBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
+    belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
     rowGap,
     minSideHeight: isWide ? minSideHeight(plan, voters.length) * em : 0,
@@ -370,7 +370,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const em = fontSizeFor(size, plan);
   const isLow = size.height < minHeight(width, em, plan);
   const division = divideWidth(width, em, plan, isLow);
-  const { format, isInline, lane, x, bodyWidth, headingHeight, footHeight, rowGap, lines } = division;
+  const { format, isInline, corridor, x, bodyWidth, headingHeight, footHeight, rowGap, lines } = division;
   const height = Math.max(size.height, minHeight(width, em, plan, { isLow }));
   const rowCount = Math.max(1, plan.brokers.length);
 
@@ -395,10 +395,10 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const besideWidth = isInline ? division.besideWidth - 1.5 * em : division.besideWidth - 3 * em;
   const headerWidth = division.headerWidth + (hasButtonsBeside ? besideWidth : 0);
 
-  let y = bottom(foot) + division.laneBelow;
+  let y = bottom(foot) + division.corridorBelow;
   const below = lines.map((cards, index) => {
     const lineHeight = (division.lineHeights[index] ?? 0) + growth;
-    const rect: Rect = { x: 0, y, width: width - division.memberLane, height: lineHeight };
+    const rect: Rect = { x: 0, y, width: width - division.memberCorridor, height: lineHeight };
     y += lineHeight + CARD_GAP * em;
     return { cards, rect };
   });
@@ -419,7 +419,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
     height,
     isInline,
     hasButtonsBeside,
-    lane,
+    corridor,
     heading: { x, y: division.aboveHeight, width: bodyWidth, height: headingHeight - division.street },
     body,
     foot,

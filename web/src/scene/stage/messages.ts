@@ -1,6 +1,6 @@
-// Routes the messages in flight along the lanes, which hold no text: the trunk of each partition and, on a wide stage,
-// the gutters beside the rows and the gaps between them. Records in flight are half-size chips, and other messages are
-// small discs. A position is a function of the time alone, so seeking is exact.
+// Routes the messages in flight along the corridors, which hold no text: the trunk of each partition and, on a wide
+// stage, the gutters beside the rows and the gaps between them. Records in flight are half-size chips, and other
+// messages are small discs. A position is a function of the time alone, so seeking is exact.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
 import { type Frame, isSelected, TOOLTIP_FIELDS } from '../frame';
@@ -30,8 +30,8 @@ export interface Sprite extends Flight {
 }
 
 function chipText({ records, names = [] }: MessagePartView, { layout }: StageWithArrows): string {
-  if (records > 1) return [`×${records}`].find(fitsIn(layout.lane - 1, layout, true)) ?? '…';
-  const fits = fitsIn(layout.lane - 5, layout, true);
+  if (records > 1) return [`×${records}`].find(fitsIn(layout.corridor - 1, layout, true)) ?? '…';
+  const fits = fitsIn(layout.corridor - 5, layout, true);
   const name = printable(names[0] ?? '');
   const ending = name.match(/\d{1,2}$/)?.[0] ?? '';
   if (name === '') return '•';
@@ -47,7 +47,7 @@ export function spriteOf(
 ): Sprite {
   const { plan, layout } = stage;
   const { frame } = plan;
-  const { em, small, measure, lane } = layout;
+  const { em, small, measure, corridor } = layout;
   const entity = { kind: 'message', key: view.key } as const;
   const description = describeMessage(stage.plan.frame.words, view, part);
   const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
@@ -65,7 +65,7 @@ export function spriteOf(
   };
   const interaction = { entity, tooltip: [description, ...fields].join('\n') };
   const side = glyph === null ? CHIP_HEIGHT * em : 2 * glyphRadius(glyph, em);
-  const width = glyph === null ? Math.min(lane - 1, Math.max(side, measure(text, small, true) + 8)) : side;
+  const width = glyph === null ? Math.min(corridor - 1, Math.max(side, measure(text, small, true) + 8)) : side;
   const rect = { x: 0, y: 0, width, height: side };
   const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
   const chip = {
@@ -108,20 +108,20 @@ function fetchSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
   return [...withoutArrow, ...onArrows];
 }
 
-/** Where a card's messages begin: in the gutter beside it, or in the lane above all cards. */
+/** Where a card's messages begin: in the gutter beside it, or in the corridor above all cards. */
 export function anchorOf({ cards, layout, plan }: StageWithArrows, node: string): Point | null {
-  const { format, body, foot, lane, em, rows } = layout;
+  const { format, body, foot, corridor, em, rows } = layout;
   const card = cards.find(({ nodes }) => nodes.includes(node));
   if (card === undefined) return null;
   const { rect } = card;
   const member = card.members.find((candidate) => candidate.node === node);
-  // No lane leads to the cards above the brokers.
-  if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + lane / 2 };
+  // No corridor leads to the cards above the brokers.
+  if (format !== 'wide') return rect.y < body.y ? null : { x: middle(rect).x, y: bottom(foot) + corridor / 2 };
   const row = rows[plan.brokers.findIndex(({ id }) => id === card.broker)] ?? rect;
   const y = member
     ? middle(member.rect).y
     : Math.max(rect.y + 1.3 * em, Math.min(middle(row).y, bottom(rect) - 1.3 * em));
-  return { x: rect.x < body.x ? right(rect) + lane / 2 : rect.x - lane / 2, y };
+  return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
 }
 
 function gutterX({ layout: { body, cardAreas } }: StageWithArrows, isLeft: boolean): number | null {
@@ -139,12 +139,12 @@ function clientCorners(stage: StageWithArrows, anchor: Point, target: Panel, rea
   const alongTrunk = (y: number) => [{ x: trunkX, y }, { x: trunkX, y: slot.y }, slot];
   if (format !== 'wide') return [anchor, ...alongTrunk(anchor.y)];
   const x = gutterX(stage, anchor.x < body.x) ?? anchor.x;
-  // A rack's heading may stand right above a row, so the lane below it is taken then.
+  // A rack's heading may stand right above a row, so the corridor below it is taken then.
   const hasDivider = (stage.plan.dividers[stage.plan.brokers.indexOf(target.broker)] ?? 0) > 0;
   const y = readFrom === null && !hasDivider ? row.y - rowGap / 2 : bottom(row) + rowGap / 2;
-  const toLane = [anchor, { x, y: anchor.y }, { x, y }];
-  if (readFrom !== null) return [...toLane, { x: middle(cellRect(grid, row, readFrom)).x, y }];
-  return [...toLane, ...(isInline ? [{ x: slot.x, y }, slot] : alongTrunk(y))];
+  const toCorridor = [anchor, { x, y: anchor.y }, { x, y }];
+  if (readFrom !== null) return [...toCorridor, { x: middle(cellRect(grid, row, readFrom)).x, y }];
+  return [...toCorridor, ...(isInline ? [{ x: slot.x, y }, slot] : alongTrunk(y))];
 }
 
 function clientSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
@@ -163,7 +163,7 @@ function clientSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
       ({ held, kind, from, to }) =>
         held === message.held && kind === message.kind && from === message.from && to === message.to,
     );
-    const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(message)) * stage.layout.lane;
+    const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(message)) * stage.layout.corridor;
     return spriteOf(
       stage,
       message,

@@ -15,11 +15,11 @@ const DOTS = { width: 18, height: 6 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
-  const { em, lane, isInline, rowPadding, headerWidth } = layout;
+  const { em, corridor, isInline, rowPadding, headerWidth } = layout;
   const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
   const isBeside = isInline && trunkX !== null;
-  const left = isBeside ? trunkX + lane / 2 + 0.2 * em : x + COLUMN_PADDING * em + 2;
-  const end = isBeside || trunkX === null ? x + width - (isBeside ? 0.3 * em : 3) : trunkX - lane / 2;
+  const left = isBeside ? trunkX + corridor / 2 + 0.2 * em : x + COLUMN_PADDING * em + 2;
+  const end = isBeside || trunkX === null ? x + width - (isBeside ? 0.3 * em : 3) : trunkX - corridor / 2;
   return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding };
 }
 

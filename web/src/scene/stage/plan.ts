@@ -102,7 +102,7 @@ export interface StagePlan {
  */
 export type Format = 'wide' | 'medium' | 'narrow';
 
-/** Where the parts of a plan go. A lane is a strip that holds no text, in which messages travel. */
+/** Where the parts of a plan go. A corridor is a strip that holds no text, in which messages travel. */
 export interface StageLayout extends Type {
   format: Format;
   width: number;
@@ -111,8 +111,8 @@ export interface StageLayout extends Type {
   isInline: boolean;
   /** The rows are too low for a button below a broker's name. */
   hasButtonsBeside: boolean;
-  /** The width of a lane. */
-  lane: number;
+  /** The width of a corridor. */
+  corridor: number;
   /** The strip above the rows, the box around them, and the strip below them. */
   heading: Rect;
   body: Rect;

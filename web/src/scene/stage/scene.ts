@@ -88,17 +88,17 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = [], e
   return extensions.reduce((plan, extension) => extension.plan?.(plan) ?? plan, plan);
 }
 
-function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, lane }: StageLayout) {
+function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, corridor }: StageLayout) {
   let x = body.x;
   const stretches = grids.flatMap(({ trunkX, partition: { committed }, xOf }) => {
     // Inline, the high watermark is one line through all rows, and arrows may rise through any column of the log.
     const lineX = trunkX ?? (isInline && committed !== undefined ? xOf(committed) : null);
     if (lineX === null) return [];
-    const stretch = { x, width: isInline ? headerWidth : lineX - lane / 2 - x };
-    x = lineX + lane / 2;
+    const stretch = { x, width: isInline ? headerWidth : lineX - corridor / 2 - x };
+    x = lineX + corridor / 2;
     return stretch;
   });
-  return [...stretches, { x, width: right(body) - x }].filter(({ width }) => width > lane);
+  return [...stretches, { x, width: right(body) - x }].filter(({ width }) => width > corridor);
 }
 
 export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {

@@ -1,5 +1,5 @@
-// A message carries no label, because a label would not fit its lane. Its words stand still instead, as a note at its
-// sender, such as "→ controller: change the ISR". A message that is held or slow is noted where it is awaited.
+// A message carries no label, because a label would not fit its corridor. Its words stand still instead, as a note at
+// its sender, such as "→ controller: change the ISR". A message that is held or slow is noted where it is awaited.
 
 import type { Speech } from '../../engine/explain';
 import type { MessageView } from '../../engine/view';

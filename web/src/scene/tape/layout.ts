@@ -254,7 +254,7 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
     rowGap: (isWide ? sizes.toldGap : CARD_GAP) * em,
     rowPadding: ROW.paddingPx,
     columns: [],
-    lane: 0,
+    corridor: 0,
     isInline: false,
     hasButtonsBeside: header.header !== 'stacked',
   };

@@ -147,12 +147,12 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const { plan, layout } = stage;
   const { frame } = plan;
   const { board } = frame;
-  const { em, small, measure, format, lane } = layout;
+  const { em, small, measure, format, corridor } = layout;
   const quorum = board.quorum as QuorumView;
   const controller = board.controllers.find(({ node }) => nodes.includes(node)) as ControllerView;
   const member = quorum.members.find(({ node }) => nodes.includes(node)) as QuorumMemberView;
   const { node, state } = controller;
-  const rect = { ...place, width: place.width - lane };
+  const rect = { ...place, width: place.width - corridor };
   const isWide = format === 'wide';
   const inner = inflate(rect, isWide ? -0.7 * em : -0.4 * em, isWide ? -0.4 * em : -0.2 * em);
   const described = describedVoter(frame, node);
@@ -229,7 +229,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   return { part: 'voter', key: node, rect, children, attributes: data };
 }
 
-/** Between two controllers, in the lane to the right of their cards. */
+/** Between two controllers, in the corridor to the right of their cards. */
 function voterRoute(
   from: string | null,
   to: string | null,
@@ -239,7 +239,7 @@ function voterRoute(
   const [one, other] = [from, to].map((node) => cards.find(({ isVoter, nodes }) => isVoter && nodes[0] === node)?.rect);
   if (!one || !other) return undefined;
   const at = (rect: Rect) => ({ x: right(rect) - inset, y: middle(rect).y });
-  return routeVia(at(one), right(one) - 0.35 * layout.lane, at(other), 0.5 * layout.em);
+  return routeVia(at(one), right(one) - 0.35 * layout.corridor, at(other), 0.5 * layout.em);
 }
 
 function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: QuorumView, first: Rect): Shape[] {
@@ -299,7 +299,7 @@ export const quorumExtension: Extension = {
     return notesOf([isMain && member && layersLabels(frame.words).sameNode({ node: member.node })], { look: 'plain' });
   },
 
-  route: (requester, responder, stage) => voterRoute(requester, responder, stage, 0.55 * stage.layout.lane),
+  route: (requester, responder, stage) => voterRoute(requester, responder, stage, 0.55 * stage.layout.corridor),
 
   draw(stage) {
     const { plan, layout, cards } = stage;
@@ -307,7 +307,7 @@ export const quorumExtension: Extension = {
     const voters = cards.filter(({ isVoter }) => isVoter);
     if (board.quorum === undefined || voters[0] === undefined) return { above: [] };
     const paths = board.quorum.members.flatMap(({ node, follows }): Path[] => {
-      const line = voterRoute(node, follows, stage, layout.lane - 3);
+      const line = voterRoute(node, follows, stage, layout.corridor - 3);
       if (line === undefined || follows === null) return [];
       const look = board.controllers.some((peer) => peer.node === follows && peer.active) ? 'wire' : 'restingWire';
       const interaction = { entity: { kind: 'connection', from: node, to: follows } } as const;
@@ -322,7 +322,7 @@ export const quorumExtension: Extension = {
       return [
         {
           part: 'node',
-          rect: inflate({ ...row, width: right(card) - layout.lane - row.x }, 3),
+          rect: inflate({ ...row, width: right(card) - layout.corridor - row.x }, 3),
           look: 'rack',
           corners: 'card',
         },
