@@ -9,6 +9,9 @@ export interface Route {
   lengths: number[];
 }
 
+/** In em: the usual radius of a route's corners. */
+export const CORNER_RADIUS = 0.5;
+
 /** A route through `corners`, each rounded with at most `radius` px. */
 export function roundedRoute(corners: readonly Point[], radius: number): Route {
   const rounded = corners.flatMap((corner, index) => {

@@ -45,12 +45,15 @@ export function wrap(text: string, fits: Fits): string[] {
   return lines.map((line) => line.trimEnd());
 }
 
+/** The share of a shortened name that comes from its beginning. */
+const HEAD_SHARE = 0.4;
+
 /** Cuts the middle out of a name so that it fits. More of its end stays, because that tells neighbours apart. */
 export function shorten(name: string, fits: Fits): string {
   if (fits(name)) return name;
   const characters = [...name];
   const withLength = (length: number) => {
-    const head = Math.floor(0.4 * length);
+    const head = Math.floor(HEAD_SHARE * length);
     const start = characters.slice(0, head).join('');
     const end = characters.slice(head - length).join('');
     // The engine has already cut the middle out of a very long key.

@@ -12,6 +12,9 @@ import type { StageWithArrows } from '../stage/rows';
 import { isAboutRecords, isRoutine } from '../stage/speech';
 import { clientRoute, fetchRoute } from './routes';
 
+/** In em: how far along its arrow the symbol of a fault stands. */
+const FAULT_DISTANCE = 2.5;
+
 interface DrawnBroker {
   broker: BrokerView;
   rect: Rect;
@@ -41,7 +44,7 @@ function fetchWays(stage: StageWithArrows, focus: PartitionView, brokers: readon
     const fault = linkState({ links: faultyLinks(plan.frame) }, to, from, 'fetch');
     const look = leader.broker.state === 'down' ? 'faultyWire' : 'fetchWire';
     // The symbol of a fault stands near the follower that it concerns, because arrows share their last stretch.
-    const at = Math.min(0.5, (2.5 * layout.em) / (route.lengths.at(-1) || 1));
+    const at = Math.min(0.5, (FAULT_DISTANCE * layout.em) / (route.lengths.at(-1) || 1));
     const target: Path = {
       d: svgPath(route),
       look: 'target',

@@ -25,6 +25,12 @@ const BUTTON = { width: 5, minCardWidth: 12, minCardHeight: 6.8 };
 const MIN_WIDTH_FOR_NAME = 5.6;
 /** Tiles stand beside a broker's id if they cannot stand below it. */
 const ID_WIDTH = 2.2;
+/** Between the name, the button and the tiles. */
+const GAP = 0.3;
+/** A lower card has tighter corners. */
+const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
+/** In lines of the name: a higher header has a second line. */
+const ONE_LINE_HEADER = 1.5;
 
 /** The parts of a card. All cards of a picture have the same. */
 export function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, small }: Type) {
@@ -52,8 +58,8 @@ export function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, s
   }
   const hasSecondLine = inner.height >= 2 * line + 2 * MIN_TARGET;
   const height = button?.height ?? line + (hasSecondLine ? LINE_HEIGHT * small : 0);
-  const header = { ...inner, width: inner.width - (button ? button.width + 0.3 * em : 0), height };
-  const top = bottom(header) + (isRoomy ? 0.3 * em : 0);
+  const header = { ...inner, width: inner.width - (button ? button.width + GAP * em : 0), height };
+  const top = bottom(header) + (isRoomy ? GAP * em : 0);
   return { header, button, tiles: { ...inner, y: top, height: bottom(inner) - top }, fontSize, line };
 }
 
@@ -122,8 +128,8 @@ export function brokerShapes(
     !isCramped &&
     header.width >= Math.max(MIN_WIDTH_FOR_NAME * em, measure(fullName + SYMBOLS.trouble, fontSize, true));
   const name = fitsName ? fullName : `${broker.id}`;
-  const nameEnd = header.x + measure(name + (notes.length > 0 ? SYMBOLS.trouble : ''), fontSize, true) + 0.3 * em;
-  const hasOwnLine = header.height > 1.5 * line;
+  const nameEnd = header.x + measure(name + (notes.length > 0 ? SYMBOLS.trouble : ''), fontSize, true) + GAP * em;
+  const hasOwnLine = header.height > ONE_LINE_HEADER * line;
   const moreWidth = measure(`+${content.replicaCount}`, type.small) + 2;
   const beside = { ...header, x: right(header) - moreWidth, width: moreWidth, height: line };
   const {
@@ -164,7 +170,12 @@ export function brokerShapes(
   const isLit = isHighlighted(frame, broker.node) || (holdsFocus && focusTile === undefined);
   const runningLook = isLit ? 'litCard' : 'card';
   const children: Shape[] = [
-    { part: 'card', rect, look: isDown ? 'downCard' : runningLook, corners: rect.height > 4 * em ? 'card' : 'chip' },
+    {
+      part: 'card',
+      rect,
+      look: isDown ? 'downCard' : runningLook,
+      corners: rect.height > MIN_HEIGHT_FOR_ROUND_CORNERS * em ? 'card' : 'chip',
+    },
     title,
     ...setNotes.shapes,
     ...(button ? commandButtons(words, broker.controls, broker.node, button, type) : []),

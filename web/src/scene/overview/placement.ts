@@ -30,7 +30,9 @@ const CARD = { minWidth: 2.7, minHeight: 1.8, maxHeight: 13, aspect: 1.5 };
 /** Cards that would be lower than this get narrow streets. */
 const MIN_ROOMY_HEIGHT = 4.6;
 const NARROW_STREET = 0.45;
-const RACK = { title: 1.8, gap: 0.5, minWidth: 5.5 };
+const RACK = { title: 1.8, titleTop: 0.15, gap: 0.5, minWidth: 5.5 };
+/** In widths of a street: from the side of a rack to its cards. */
+const RACK_PADDING = 0.75;
 
 interface Grid {
   rackColumns: number;
@@ -87,11 +89,16 @@ function arrange(groups: readonly BrokerView[][], hasTitles: boolean, area: Rect
     const x = area.x + (index % rackColumns) * (rackWidth + RACK.gap * em);
     const y = area.y + Math.floor(index / rackColumns) * (rackHeight + RACK.gap * em);
     const brokers = group.map((broker, place) => {
-      const left = x + 0.75 * street + (place % cardColumns) * (cardWidth + street);
+      const left = x + RACK_PADDING * street + (place % cardColumns) * (cardWidth + street);
       const top = y + titleHeight + street / 2 + Math.floor(place / cardColumns) * (cardHeight + street);
       return { broker, rect: { x: left, y: top, width: cardWidth, height: cardHeight } };
     });
-    const title = { x: x + 0.75 * street, y: y + 0.15 * em, width: rackWidth - 1.5 * street, height: titleHeight };
+    const title = {
+      x: x + RACK_PADDING * street,
+      y: y + RACK.titleTop * em,
+      width: rackWidth - 2 * RACK_PADDING * street,
+      height: titleHeight,
+    };
     const rack = { name: group[0]?.rack ?? null, rect: { x, y, width: rackWidth, height: rackHeight }, title };
     return { rack, brokers };
   });

@@ -12,6 +12,14 @@ export interface End {
 
 /** In px. */
 const CLEARANCE = 4;
+/** The rest is in widths of a street. These are the distances of a line from the card that it passes. */
+const FETCH_LINE = { below: 0.5, beside: 0.4 };
+const CLIENT_LINE = { above: 0.3, beside: 1.1 };
+const RADIUS = 0.4;
+/** A client's arrow begins and ends this far from a card's corner. */
+const CORNER_INSET = 1.5;
+/** A card that is nearer to the edge has no other in front of it. */
+const OUTERMOST = 2;
 
 /** Below a tile if nothing lies between it and the card's edge, and otherwise on that edge. */
 function footOf({ card, tile }: End): Point {
@@ -24,17 +32,19 @@ function footOf({ card, tile }: End): Point {
 export function fetchRoute(follower: End, leader: End, street: number): Route {
   const from = footOf(follower);
   const to = footOf(leader);
-  const fromY = bottom(follower.card) + 0.5 * street;
-  const toY = bottom(leader.card) + 0.5 * street;
+  const fromY = bottom(follower.card) + FETCH_LINE.below * street;
+  const toY = bottom(leader.card) + FETCH_LINE.below * street;
   const isFromRight = follower.card.x > leader.card.x;
-  const x = isFromRight ? leader.card.x + leader.card.width + 0.4 * street : leader.card.x - 0.4 * street;
+  const x = isFromRight
+    ? leader.card.x + leader.card.width + FETCH_LINE.beside * street
+    : leader.card.x - FETCH_LINE.beside * street;
   const crossing = [
     { x, y: fromY },
     { x, y: toY },
   ];
   const isSameStreet = Math.abs(fromY - toY) < 1;
   const corners = [from, { x: from.x, y: fromY }, ...(isSameStreet ? [] : crossing), { x: to.x, y: toY }, to];
-  return roundedRoute(corners, 0.4 * street);
+  return roundedRoute(corners, RADIUS * street);
 }
 
 /** From a client's card beside `area`, which holds the brokers, to the side of a broker's card. */
@@ -42,13 +52,16 @@ export function clientRoute(client: Rect, broker: Rect, area: Rect, street: numb
   const isLeft = client.x < area.x;
   const side = isLeft ? -1 : 1;
   const edgeOf = ({ x, width }: Rect, isLeftEdge: boolean) => (isLeftEdge ? x : x + width);
-  const end = { x: edgeOf(broker, isLeft) + 2 * side, y: broker.y + Math.min(broker.height / 2, 1.5 * street) };
-  const inset = Math.min(client.height / 2, 1.5 * street);
+  const end = {
+    x: edgeOf(broker, isLeft) + 2 * side,
+    y: broker.y + Math.min(broker.height / 2, CORNER_INSET * street),
+  };
+  const inset = Math.min(client.height / 2, CORNER_INSET * street);
   const level = (y: number) => Math.max(client.y + inset, Math.min(y, bottom(client) - inset));
   const gutterX = (edgeOf(client, !isLeft) + edgeOf(area, isLeft)) / 2;
-  const isOutermost = Math.abs(edgeOf(broker, isLeft) - edgeOf(area, isLeft)) < 2 * street;
-  const streetY = broker.y - 0.3 * street;
-  const streetX = edgeOf(broker, isLeft) + 1.1 * street * side;
+  const isOutermost = Math.abs(edgeOf(broker, isLeft) - edgeOf(area, isLeft)) < OUTERMOST * street;
+  const streetY = broker.y - CLIENT_LINE.above * street;
+  const streetX = edgeOf(broker, isLeft) + CLIENT_LINE.beside * street * side;
   const inside = isOutermost
     ? [{ x: gutterX, y: end.y }]
     : [
@@ -57,5 +70,8 @@ export function clientRoute(client: Rect, broker: Rect, area: Rect, street: numb
         { x: streetX, y: end.y },
       ];
   const y = level(isOutermost ? end.y : streetY);
-  return roundedRoute([{ x: edgeOf(client, !isLeft) - 3 * side, y }, { x: gutterX, y }, ...inside, end], 0.4 * street);
+  return roundedRoute(
+    [{ x: edgeOf(client, !isLeft) - 3 * side, y }, { x: gutterX, y }, ...inside, end],
+    RADIUS * street,
+  );
 }

@@ -5,14 +5,14 @@
 import type { BrokerView, PartitionView } from '../../engine/view';
 import { overviewLabels } from '../../text/labels/overview';
 import { bottom, type Rect, right } from '../geometry';
-import { button, type Shape } from '../shape';
+import { button, MIN_TARGET, type Shape } from '../shape';
 import { formOf, placeCards } from '../stage/card_places';
 import { cardShape, omittedCardShapes } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { describedBroker } from '../stage/described';
 import { rackDivider } from '../stage/dividers';
 import { headingControls } from '../stage/heading';
-import { heightsFor, type StageSize, stageLayout } from '../stage/layout';
+import { CARD_GAP, heightsFor, type StageSize, stageLayout } from '../stage/layout';
 import { flow, type Note, notesOf, PRIORITY } from '../stage/notes';
 import type { Card, StageLayout, StagePlan } from '../stage/plan';
 import { type StageScene, stagePlan } from '../stage/scene';
@@ -32,6 +32,10 @@ const ROWS = { minimum: 2, preferred: 3 };
 const USUAL_SPACE = 8;
 /** In those units. */
 const STREET = 2.75;
+/** In em. */
+const RACK_TITLE = { menuWidth: 1.8, gap: 0.6 };
+/** In em: what the heading's notes keep from its edge, and from buttons on their left and right. */
+const HEADING_GAP = { edge: 0.2, left: 0.8, right: 0.5 };
 
 /** The plan of a stage with so many rows, whose layout gives the overview its fonts and the clients their places. */
 function withRows(plan: StagePlan, count: number): StagePlan {
@@ -50,7 +54,7 @@ function layoutOf(size: StageSize, plan: StagePlan): StageLayout {
   const cardAreas = layout.cardAreas.map((area) =>
     below.includes(area) ? { ...area, rect: { ...area.rect, y: area.rect.y + slack } } : area,
   );
-  const end = below[0] === undefined ? height : below[0].rect.y + slack - 0.6 * em;
+  const end = below[0] === undefined ? height : below[0].rect.y + slack - CARD_GAP * em;
   const sides = layout.format === 'wide' ? {} : { x: 0, width: layout.width };
   const area = { ...body, ...sides, height: end - body.y };
   return { ...layout, heading: { ...heading, ...sides }, body: area, rows: [], cardAreas };
@@ -69,10 +73,11 @@ function rackShape({ name, rect, title }: PlacedRack, brokers: Shape[], plan: St
   const { em, small, measure } = layout;
   const first = board.brokers.find(({ rack }) => rack === name) as BrokerView;
   const [divider] = rackDivider(words, board.racks ?? [], first, undefined);
-  const menuWidth = name !== null && frame.canAct && frame.moves === undefined ? Math.max(24, 1.8 * em) : 0;
+  const menuWidth =
+    name !== null && frame.canAct && frame.moves === undefined ? Math.max(MIN_TARGET, RACK_TITLE.menuWidth * em) : 0;
   const text = shorten(divider?.title ?? '', fitsIn(title.width - menuWidth, layout, true));
   const nameRect = { ...title, width: measure(text, small, true) + 1 };
-  const stateX = right(nameRect) + 0.6 * em;
+  const stateX = right(nameRect) + RACK_TITLE.gap * em;
   const stateBox = { ...title, x: stateX, width: right(title) - menuWidth - stateX };
   const states = divider?.state ? [{ wordings: [divider.state, SYMBOLS.trouble], look: 'fault' } as const] : [];
   const menu = button('others', { ...title, x: right(title) - menuWidth, width: menuWidth }, '…', small, {
@@ -97,8 +102,14 @@ function headingShapes(notes: Note[], plan: StagePlan, layout: StageLayout): Sha
   const controls = headingControls(plan, layout).filter(({ part }) => part !== 'more' && part !== 'elapsed');
   const inside = controls.map(({ rect }) => rect).filter((rect) => rect.x < right(heading));
   const isLeft = (rect: Rect) => rect.x < heading.x + em;
-  const x = Math.max(heading.x + 0.2 * em, ...inside.filter(isLeft).map((rect) => right(rect) + 0.8 * em));
-  const end = Math.min(right(heading), ...inside.filter((rect) => !isLeft(rect)).map((rect) => rect.x - 0.5 * em));
+  const x = Math.max(
+    heading.x + HEADING_GAP.edge * em,
+    ...inside.filter(isLeft).map((rect) => right(rect) + HEADING_GAP.left * em),
+  );
+  const end = Math.min(
+    right(heading),
+    ...inside.filter((rect) => !isLeft(rect)).map((rect) => rect.x - HEADING_GAP.right * em),
+  );
   return [...flow(notes, { ...heading, x, width: end - x }, layout).shapes, ...controls];
 }
 

@@ -17,7 +17,8 @@ const CHIP = { height: 2, padding: 1, gap: 0.3, maxWidth: 11 };
 const GAP = 0.8;
 /** A narrower strip has no chips. The stage's own button leads to the next partition there. */
 const MIN_WIDTH_FOR_CHIPS = 46;
-const SUMMARY_WIDTH = 17;
+const SUMMARY = { minWidth: 17, maxWidth: 34, share: 0.3 };
+const BUTTON_PADDING = 1.4;
 
 const CHIP_LOOKS = {
   healthy: 'follower',
@@ -81,10 +82,17 @@ export function stripShapes(frame: Frame, open: readonly string[], width: number
   const { words, board } = frame;
   const { em, small, measure } = type;
   const text = overviewLabels(words).wholeCluster;
-  const back = { x: 0, y: 0, width: hasButton ? measure(text, small, true) + 1.4 * em : 0, height: STRIP_HEIGHT };
+  const back = {
+    x: 0,
+    y: 0,
+    width: hasButton ? measure(text, small, true) + BUTTON_PADDING * em : 0,
+    height: STRIP_HEIGHT,
+  };
   const x = hasButton ? right(back) + GAP * em : 0;
   const hasChips = width >= MIN_WIDTH_FOR_CHIPS * em;
-  const summaryWidth = hasChips ? clamp(0.3 * width, SUMMARY_WIDTH * em, 2 * SUMMARY_WIDTH * em) : width - x;
+  const summaryWidth = hasChips
+    ? clamp(SUMMARY.share * width, SUMMARY.minWidth * em, SUMMARY.maxWidth * em)
+    : width - x;
   const summary = flow(summaryNotes(words, board), { ...back, x, width: summaryWidth }, type, { isCentred: true });
   const chipsX = Math.max(x, ...summary.shapes.map(({ rect }) => right(rect))) + GAP * em;
   const interaction = { intent: { kind: 'overview', isOn: true } } as const;

@@ -35,7 +35,7 @@ export const SYMBOLS = {
   diverges: '≠',
   stalled: '‖',
 };
-const LARGE = { sizes: [3.6, 3], aspect: 1.1, badge: 1.35, gap: 0.45 };
+const LARGE = { sizes: [3.6, 3], aspect: 1.1, badge: 1.35, badgePadding: 0.4, gap: 0.45 };
 const SMALL = { heights: [2.6, 2.2, 0], tightHeight: 2.2, gap: 0.3, padding: 0.5 };
 
 export const opening = (partition: string): Interaction => ({ intent: { kind: 'show-logs', partition } });
@@ -169,7 +169,7 @@ export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFor
   };
   if (!isLarge || !leadsInTrouble) return [shape];
   const wordings = overviewLabels(words).inSyncBadge({ count: partition.isr.length, of: partition.assigned.length });
-  const widthOf = (wording: string) => measure(wording, small, true) + 0.4 * em;
+  const widthOf = (wording: string) => measure(wording, small, true) + LARGE.badgePadding * em;
   const badge = wordings.find((wording) => widthOf(wording) <= rect.width + format.gap - 2) ?? SYMBOLS.trouble;
   const at = { x: middle(rect).x, y: rect.y - format.badgeHeight / 2 - 2 };
   const badgeRect = rectAround(at, widthOf(badge), format.badgeHeight - 2);

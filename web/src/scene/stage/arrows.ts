@@ -18,6 +18,13 @@ import { cornersOf } from './log';
 import type { Panel, StagePlan } from './plan';
 import { isCaptionAbout, isLayerDrawn } from './subjects';
 
+/** In em. */
+const RADIUS = { corner: 0.6, fault: 0.62 };
+/** As a share of a corridor's width: a message that rises straight stops this far from the leader's log. */
+const STOP_SHORT = 0.42;
+/** The dots of waiting fetches: their distance in em, and their radius as a share of that. */
+const DOTS = { step: 0.7, radius: 0.3 };
+
 export interface Arrow extends Fetch {
   follower: Panel;
   leader: Panel;
@@ -79,13 +86,13 @@ export function routesBetween(follower: Panel, leader: Panel): Pick<Arrow, 'line
     const direction = goesUp ? -1 : 1;
     const at = (y: number) => ({ x, y });
     const line = roundedRoute([at(goesUp ? from.y : bottom(from)), at(edge - 3 * direction)], 0);
-    return { line, route: roundedRoute([middle(from), at(edge - 0.42 * corridor * direction)], 0) };
+    return { line, route: roundedRoute([middle(from), at(edge - STOP_SHORT * corridor * direction)], 0) };
   }
   const trunkX = grid.trunkX ?? right(to);
   const edgeOf = (slot: Rect, gap: number): Point => ({ x: right(slot) + gap, y: middle(slot).y });
   return {
-    line: routeVia(edgeOf(from, 0), trunkX, edgeOf(to, 3), 0.6 * em),
-    route: routeVia(middle(from), trunkX, middle(to), 0.6 * em),
+    line: routeVia(edgeOf(from, 0), trunkX, edgeOf(to, 3), RADIUS.corner * em),
+    route: routeVia(middle(from), trunkX, middle(to), RADIUS.corner * em),
   };
 }
 
@@ -132,7 +139,7 @@ export function arrowPaths(line: Route, look: PathLook, em: number, fault: LinkS
   if (fault === null) return paths;
   return [
     ...paths,
-    { d: circle(symbol, 0.62 * em), look: 'faultDisc' },
+    { d: circle(symbol, RADIUS.fault * em), look: 'faultDisc' },
     { d: linkSymbol(fault, symbol, em), look: 'faultStroke' },
   ];
 }
@@ -182,9 +189,9 @@ export function slotShapes(words: Words, arrows: readonly Arrow[], panels: reado
     if (parked[0] === undefined) return slots;
     const rect = slotOf(leader);
     const { width, height } = rect;
-    const step = Math.min(0.7 * leader.layout.em, (width - 6) / parked.length);
+    const step = Math.min(DOTS.step * leader.layout.em, (width - 6) / parked.length);
     const dots = parked.map((_, index) =>
-      circle({ x: width / 2 + (index - (parked.length - 1) / 2) * step, y: height / 2 }, 0.3 * step),
+      circle({ x: width / 2 + (index - (parked.length - 1) / 2) * step, y: height / 2 }, DOTS.radius * step),
     );
     const tooltip = parked.map((request) => request.tooltip).join('\n');
     const attributes = { ...FOCUSABLE, 'aria-label': tooltip };

@@ -3,7 +3,7 @@
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { fitsIn, shorten } from '../typesetting';
-import { buttonHeight, CARD_GAP, formLines, widthShare } from './layout';
+import { BUTTON_GAP, buttonHeight, CARD_GAP, formLines, widthShare } from './layout';
 import { memberHeights, placeMembers } from './members';
 import { flow, type Note, PRIORITY } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
@@ -14,6 +14,15 @@ type CardWithRect = Card & { rect: Rect };
 
 /** In em. `form` is the height of the send button with the three choices of acks below it. */
 export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, isr: 2.2, form: 12.2, more: 1.9 };
+const TITLE = { height: 2.1, heightBelow: 1.4, gap: 0.7 };
+/** The padding above and below, as a share of that at the sides. */
+const VERTICAL_PADDING = 0.7;
+/** No card's notes are higher. */
+const MAX_NOTES_HEIGHT = 60;
+/** In lines of text: the count of omitted notes, with the gap above it. */
+const COUNT_LINES = 1.3;
+/** A controller of a quorum stands beside a broker's row if that is high enough. */
+const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
 /** In multiples of the small font size. */
 const CHIP_SIZE = { beside: 1.85, below: 1.4 };
 /** A group's card is given the height for this many members before any card gets more than it must have. */
@@ -21,16 +30,17 @@ const MIN_MEMBERS = 3;
 
 export const paddingOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? CARD_SIZE.padding : CARD_SIZE.paddingBelow) * em;
-export const titleHeightOf = ({ format, em }: StageLayout): number => (format === 'wide' ? 2.1 : 1.4) * em;
+export const titleHeightOf = ({ format, em }: StageLayout): number =>
+  (format === 'wide' ? TITLE.height : TITLE.heightBelow) * em;
 export const innerRect = (rect: Rect, layout: StageLayout): Rect =>
-  inflate(rect, -paddingOf(layout), -0.7 * paddingOf(layout));
+  inflate(rect, -paddingOf(layout), -VERTICAL_PADDING * paddingOf(layout));
 export const DENSE_FLOW = { chipSize: CHIP_SIZE.below, isDense: true };
 export const flowOptionsOf = ({ format }: StageLayout) =>
   format === 'wide' ? { chipSize: CHIP_SIZE.beside } : DENSE_FLOW;
 
 const notesHeight = (notes: readonly Note[], width: number, layout: StageLayout) =>
-  flow(notes, { x: 0, y: 0, width, height: 60 * layout.em }, layout, flowOptionsOf(layout)).height;
-const buttonsHeight = ({ buttons }: Card, em: number) => (buttons?.length ? buttonHeight(em) + 0.4 * em : 0);
+  flow(notes, { x: 0, y: 0, width, height: MAX_NOTES_HEIGHT * layout.em }, layout, flowOptionsOf(layout)).height;
+const buttonsHeight = ({ buttons }: Card, em: number) => (buttons?.length ? buttonHeight(em) + BUTTON_GAP * em : 0);
 
 /** The heights of a card beside the brokers: with only what it must have, and with everything. */
 function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan, layout: StageLayout) {
@@ -39,7 +49,8 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   const inner = innerRect(column, layout);
   const form = card.sendsTo === undefined ? 0 : CARD_SIZE.form * em;
   const isr = card.isrOf ? CARD_SIZE.isr * em : 0;
-  const fixed = 1.7 * paddingOf(layout) + titleHeightOf(layout) + buttonsHeight(card, em) + isr + form;
+  const fixed =
+    (1 + VERTICAL_PADDING) * paddingOf(layout) + titleHeightOf(layout) + buttonsHeight(card, em) + isr + form;
   const all = notesHeight(card.notes, inner.width, layout);
   const pinned = card.notes.filter(({ priority = PRIORITY.usual }) => priority >= PRIORITY.pinned);
   const members = (card.members ?? []).map((member) => memberHeights(words, member, inner.width, layout));
@@ -49,7 +60,7 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   const smallTally = card.tally ? notesHeight(tallyNotes(words, card.tally), inner.width, layout) : 0;
   // The tally and the pinned notes stay, and a line counts the rest.
   const kept = notesHeight(pinned, inner.width, layout) + smallTally;
-  const min = fixed + minMembers + Math.min(all + smallTally, Math.max(2 * line, kept + 1.3 * line));
+  const min = fixed + minMembers + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
   return { card, min, wanted: Math.max(min, fixed + all + tally + sum(members.map(({ wanted }) => wanted))) };
 }
 
@@ -61,8 +72,9 @@ function rankOf({ sendsTo, isLit, notes, tally, kind }: Card): number {
 
 function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layout: StageLayout): CardWithRect[] {
   const { em, rows, body, rowGap } = layout;
-  const step = (Math.max(body.height, Math.min(column.height, cards.length * 7 * em)) + rowGap) / cards.length;
-  const hasOwnRows = cards.length === plan.brokers.length && (rows[0]?.height ?? 0) >= 4.5 * em;
+  const step =
+    (Math.max(body.height, Math.min(column.height, cards.length * VOTER_HEIGHT.usual * em)) + rowGap) / cards.length;
+  const hasOwnRows = cards.length === plan.brokers.length && (rows[0]?.height ?? 0) >= VOTER_HEIGHT.minRow * em;
   return cards.map((card, index) => {
     const { y, height } = hasOwnRows ? (rows[index] as Rect) : { y: column.y + index * step, height: step - rowGap };
     return { ...card, rect: { ...column, y, height } };
@@ -144,7 +156,7 @@ function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Ca
   const available = width - 2 * paddingOf(layout) - (card.popover ? CARD_SIZE.more * layout.em + 2 : 0);
   if (card.shortTitle === undefined || layout.measure(card.title, layout.small, true) < available) return card;
   const { title, detail } = card.shortTitle;
-  const besideTitle = available - layout.measure(title, layout.small, true) - 0.7 * layout.em;
+  const besideTitle = available - layout.measure(title, layout.small, true) - TITLE.gap * layout.em;
   const fits = fitsIn(layout.format === 'wide' ? width - 2 * paddingOf(layout) - 1 : besideTitle, layout);
   const text = detail.wordings.find(fits) ?? shorten(detail.wordings.at(-1) ?? '', fits);
   const note = { ...detail, wordings: [text], attributes: { title: detail.wordings[0] } };
@@ -170,8 +182,12 @@ export function formRect({ rect }: PlacedCard, layout: StageLayout): Rect {
   const { em, format } = layout;
   const inner = inflate(rect, -paddingOf(layout));
   if (format === 'wide')
-    return { ...inner, y: innerRect(rect, layout).y + titleHeightOf(layout), height: (CARD_SIZE.form - 0.4) * em };
-  const height = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + 0.4 * em) - 0.4 * em;
+    return {
+      ...inner,
+      y: innerRect(rect, layout).y + titleHeightOf(layout),
+      height: (CARD_SIZE.form - BUTTON_GAP) * em,
+    };
+  const height = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) - BUTTON_GAP * em;
   return { ...inner, y: bottom(inner) - height, height };
 }
 

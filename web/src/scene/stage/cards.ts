@@ -5,7 +5,7 @@ import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, clamp, middle, type Rect, right } from '../geometry';
-import { routeVia } from '../route';
+import { CORNER_RADIUS, routeVia } from '../route';
 import { button, FOCUSABLE, MIN_TARGET, type Path, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { arrowPaths } from './arrows';
@@ -19,7 +19,7 @@ import {
   titleHeightOf,
 } from './card_places';
 import { isrShape } from './heading';
-import { buttonHeight } from './layout';
+import { BUTTON_GAP, buttonHeight } from './layout';
 import { memberShape } from './members';
 import { anchorOf } from './messages';
 import { flow, inFull, moreNote, type Note } from './notes';
@@ -29,11 +29,16 @@ import { largeTally, tallyNotes } from './tally';
 
 /** In em: the height that a producer's newest results keep above the tally. */
 const MIN_RESULTS = 3.4;
+/** In em: after the title, below and above the send button's form, and above the ISR. */
+const GAP = { title: 0.5, belowForm: 0.5, aboveForm: 0.2, isr: 0.45 };
+const ISR_HEIGHT = 1.75;
+/** The button of a popover reaches this far into the padding. */
+const MORE_OVERHANG = 0.3;
 
 function buttonShapes({ buttons = [] }: Card, area: Rect, { em, small }: StageLayout): Shape[] {
-  const step = (area.width + 0.4 * em) / buttons.length;
+  const step = (area.width + BUTTON_GAP * em) / buttons.length;
   return buttons.map(({ label, description, line }, index) => {
-    const rect = { ...area, x: area.x + index * step, width: step - 0.4 * em };
+    const rect = { ...area, x: area.x + index * step, width: step - BUTTON_GAP * em };
     const interaction = { intent: { kind: 'act', line } } as const;
     return button('verb', rect, label, small, { attributes: { 'aria-label': description }, interaction });
   });
@@ -73,12 +78,12 @@ export function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout)
   ];
   if (popover) {
     const height = clamp(rect.height, MIN_TARGET, moreSize);
-    const at = { x: right(inner) - moreSize + 0.3 * em, y: middle(rect).y - height / 2 };
+    const at = { x: right(inner) - moreSize + MORE_OVERHANG * em, y: middle(rect).y - height / 2 };
     const attributes = { 'aria-label': popover.label, title: popover.label, 'aria-haspopup': 'dialog' };
     const rest = { look: 'strong', attributes, interaction: { popover } } as const;
     shapes.push(button('others', { ...at, width: moreSize, height }, '…', em, rest));
   }
-  return { shapes, free: { ...rect, x: right(rect) + 0.5 * em, width: width - rect.width - 0.5 * em } };
+  return { shapes, free: { ...rect, x: right(rect) + GAP.title * em, width: width - rect.width - GAP.title * em } };
 }
 
 /** The notes, and the tally below them: in large numbers if there is space. Returns the notes' height too. */
@@ -121,8 +126,8 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   let top = bottom(title.free);
   let end = bottom(inner);
   const form = card.sendsTo === undefined ? null : formRect(card, layout);
-  if (form && isWide) top = bottom(form) + 0.5 * em;
-  else if (form) end = form.y - 0.2 * em;
+  if (form && isWide) top = bottom(form) + GAP.belowForm * em;
+  else if (form) end = form.y - GAP.aboveForm * em;
   if (card.buttons?.length) end -= buttonHeight(em);
   const buttons = buttonShapes(card, { ...inner, y: end, height: buttonHeight(em) }, layout);
   if (isrOf && isWide) end -= CARD_SIZE.isr * em;
@@ -142,7 +147,7 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
     const line = { ...inner, y, height: LINE_HEIGHT * small };
     children.push(...flow([moreNote(words, omittedMembers.length)], line, layout).shapes);
   }
-  const isrLine = { ...inner, y: top + body.height + 0.45 * em, height: 1.75 * em };
+  const isrLine = { ...inner, y: top + body.height + GAP.isr * em, height: ISR_HEIGHT * em };
   if (isrOf && isWide) children.push(isrShape(isrOf, isrLine, frame, layout));
   // A group's members have cards of their own.
   const clients = kind === 'producer' || kind === 'consumer' ? nodes.join(' ') : null;
@@ -189,7 +194,10 @@ export function clientPaths(stage: StageWithArrows): Path[] {
       x = isLeft ? 2 : width - 6;
       atCard = { x, y: rect.y - 2 };
     }
-    const line = kind === 'producer' ? routeVia(atCard, x, atRow, 0.5 * em) : routeVia(atRow, x, atCard, 0.5 * em);
+    const line =
+      kind === 'producer'
+        ? routeVia(atCard, x, atRow, CORNER_RADIUS * em)
+        : routeVia(atRow, x, atCard, CORNER_RADIUS * em);
     return arrowPaths(line, plan.brokers[index]?.state === 'down' ? 'faultyWire' : 'wire', em);
   });
 }

@@ -8,11 +8,15 @@ import type { Words } from '../../text/words';
 import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
-import { button, type Shape } from '../shape';
+import { button, MIN_TARGET, type Shape } from '../shape';
 import { DIVIDER_HEIGHT } from './layout';
 import { flow, notesOf, PRIORITY } from './notes';
 import type { Extension, PlacedStage, StagePlan } from './plan';
 import { racksOnStage } from './subjects';
+
+/** In em. `margins` is what a divider's line leaves of its height. */
+const LINE = { top: 0.1, margins: 0.6, indent: 0.7, titleRoom: 1.2 };
+const BUTTON = { padding: 1.1, gap: 0.3 };
 
 export interface Divider {
   /** A split has no rack, and neither has the heading of the brokers without one. */
@@ -93,7 +97,7 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
   const { plan, layout, freeStretches } = stage;
   const { em, small, measure } = layout;
   const { rack, title, state, description, controls } = divider;
-  const line = { y: rect.y + 0.1 * em, height: Math.max(24, rect.height - 0.6 * em) };
+  const line = { y: rect.y + LINE.top * em, height: Math.max(MIN_TARGET, rect.height - LINE.margins * em) };
   const [first = rect] = freeStretches;
   const menu = {
     label: '…',
@@ -104,15 +108,18 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
     const label = labelFor(labels.controls, command) ?? command;
     return { label, name: label, interaction: { intent: { kind: 'act', line } } as const };
   });
-  const titleEnd = first.x + measure(title, small, true) + 1.2 * em;
-  const spaces = freeStretches.map(({ x, width }) => ({ start: Math.max(x, titleEnd), end: x + width - 0.3 * em }));
+  const titleEnd = first.x + measure(title, small, true) + LINE.titleRoom * em;
+  const spaces = freeStretches.map(({ x, width }) => ({
+    start: Math.max(x, titleEnd),
+    end: x + width - BUTTON.gap * em,
+  }));
   const offered = plan.hasButtons && plan.frame.canAct ? [...commands, ...(rack === undefined ? [] : [menu])] : [];
   const buttons = offered.toReversed().flatMap(({ label, name, interaction }): Shape[] => {
-    const width = measure(label, small, true) + 1.1 * em;
+    const width = measure(label, small, true) + BUTTON.padding * em;
     const space = spaces.findLast(({ start, end }) => end - width >= start);
     if (space === undefined) return [];
     const place = { ...line, x: space.end - width, width };
-    space.end = place.x - 0.3 * em;
+    space.end = place.x - BUTTON.gap * em;
     const attributes = { 'aria-label': `${name}: ${title}` };
     return [button('verb', place, label, small, { corners: 'chip', attributes, interaction })];
   });
@@ -120,7 +127,7 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
     ...notesOf([title], { look: divider.isSplit ? 'fault' : 'strong', priority: PRIORITY.outcome }),
     ...notesOf([state], { look: 'fault' }),
   ];
-  const left = first.x + 0.7 * em;
+  const left = first.x + LINE.indent * em;
   const box = { ...line, x: left, width: (spaces[0]?.end ?? right(rect)) - left };
   const { shapes, omitted } = flow(notes, box, layout, { isCentred: true });
   const texts = [

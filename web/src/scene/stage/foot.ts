@@ -21,6 +21,10 @@ import { isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
 
 const FREE_PLAY_CONSUMER = 'consumer';
 const PIN = '▲';
+/** In em: at the ends of a column's line, between two of its parts, and beside the high watermark. */
+const GAP = { start: 0.2, end: 0.3, parts: 0.4, water: 0.55 };
+/** As shares of a line's height. */
+const SPAN_BAR = { top: 0.2, height: 0.6 };
 const MARK_LOOKS = { position: 'plain', saved: 'quiet', pending: 'fault', stable: 'fault', lag: 'strong' } as const;
 
 /** One line of text below a grid. */
@@ -74,8 +78,8 @@ function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
   const height = LINE_HEIGHT * small;
   // Messages of the cards below cross the foot in the trunk.
   const isCrossed = format !== 'wide' && grid.trunkX !== null && layout.cardAreas.length > 0;
-  const end = isCrossed ? (grid.trunkX ?? 0) - corridor / 2 : grid.x + grid.width - 0.3 * em;
-  const x = columns[0]?.partition === grid.partition ? foot.x : grid.x + 0.2 * em;
+  const end = isCrossed ? (grid.trunkX ?? 0) - corridor / 2 : grid.x + grid.width - GAP.end * em;
+  const x = columns[0]?.partition === grid.partition ? foot.x : grid.x + GAP.start * em;
   return { grid, layout, rect: { x, y: foot.y + index * height + (index > 0 ? 2 : 0), width: end - x, height } };
 }
 
@@ -112,7 +116,7 @@ function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Re
         'data-omitted': omitted.length,
       };
       const counter: Shape = { part: 'omitted', rect, look: 'quiet', text, fontSize: layout.small, attributes };
-      const rest = { ...line.rect, width: line.rect.width - width - 0.4 * layout.em };
+      const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
       return [...markShapes(words, mark, { ...line, rect: rest }), counter];
     });
 }
@@ -152,8 +156,8 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
     if (!water) return [];
     const widthOf = (text: string) => layout.measure(text, layout.small, isLit) + 1;
     const x = grid.xOf(water.offset);
-    const onTheLeft = (text: string) => ({ text, x: x - 0.55 * layout.em - widthOf(text) });
-    const onTheRight = (text: string) => ({ text, x: x + 0.55 * layout.em });
+    const onTheLeft = (text: string) => ({ text, x: x - GAP.water * layout.em - widthOf(text) });
+    const onTheRight = (text: string) => ({ text, x: x + GAP.water * layout.em });
     // Right of the line, the word "committed" would stand below the records that are not.
     const explained =
       water.explanation && lines.length === 1 && profileOf(frame).hasDetail ? worded(frame, water.explanation) : [];
@@ -192,7 +196,12 @@ function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
   const isBold = look === 'fault' || look === 'strong';
   const widthOf = (text: string) => layout.measure(text, layout.small, isBold) + 1;
   const x = grid.xOf(mark.offset);
-  const bar = { x, y: y + 0.2 * height, width: grid.xOf(mark.end ?? mark.offset) - x, height: 0.6 * height };
+  const bar = {
+    x,
+    y: y + SPAN_BAR.top * height,
+    width: grid.xOf(mark.end ?? mark.offset) - x,
+    height: SPAN_BAR.height * height,
+  };
   const hasBar = bar.width > 0;
   const shapes: Shape[] = hasBar ? [{ part: 'span', rect: bar, look: 'inkBar', corners: 'chip' }] : [];
   const place = hasBar ? placeBesideBar(mark, bar, line, widthOf) : placeAtPin(mark, isBold, line, widthOf);
@@ -206,7 +215,7 @@ function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
 }
 
 function placeBesideBar({ wordings }: Mark, bar: Rect, line: FootLine, widthOf: WidthOf): Place | undefined {
-  const gap = 0.4 * line.layout.em;
+  const gap = GAP.parts * line.layout.em;
   const places = wordings.flatMap((text) => [
     { text, x: bar.x - gap - widthOf(text) },
     { text, x: right(bar) + gap },

@@ -23,13 +23,25 @@ const CELL = {
   maxStacked: 3.7,
   maxNarrow: 3,
   min: 2,
+  minInline: 2.6,
+  minAboveNote: 2.2,
   minStep: 2.25,
   slotStep: 2.6,
   nameWidth: 5,
   maxNameWidth: 12,
   shrunk: 0.68,
 };
-const NOTES_WIDTH = { usual: 9.5, forOutcome: 15 };
+const NOTES_WIDTH = { usual: 9.5, forOutcome: 15, maxShare: 0.5 };
+/** The share of its row's height that a cell takes beside the notes. */
+const INLINE_CELL_SHARE = 0.62;
+/** In multiples of the small font size: a cell with room for two lines. */
+const TWO_LINE_CELL = 2.7;
+/** Between two cells: a share of their height, within limits. */
+const CELL_GAP = { share: 0.13, minPx: 4, max: 0.6 };
+/** In em: above stacked cells and below them, and the most that they move down. */
+const STACKED = { above: 0.2, below: 0.2, maxDrop: 0.9 };
+/** In em: the space after a log that has no trunk. */
+const LOG_END = 0.2;
 /** In em: the space between a column's edge and its first cell. */
 export const COLUMN_PADDING = 0.45;
 /** In em: the least width of a fold, and what it adds to that of its number. */
@@ -89,15 +101,19 @@ function heightsOf({ frame, noteLines }: StagePlan, layout: StageLayout) {
   const { em, small, isInline, format, rowPadding, rows } = layout;
   const line = LINE_HEIGHT * small;
   const rowHeight = rows[0]?.height ?? 0;
-  const free = rowHeight - 2 * rowPadding - (isInline ? 0 : line + 0.2 * em + 2 + noteLines * line);
+  const free = rowHeight - 2 * rowPadding - (isInline ? 0 : line + STACKED.above * em + 2 + noteLines * line);
   const band = free >= CELL.min * em + line ? bandOf(frame) : null;
   const bandHeight = band === null ? 0 : line + 2;
   const maxStacked = (format === 'narrow' ? CELL.maxNarrow : CELL.maxStacked) * em;
   // Stacked cells leave two lines for notes if they can, and otherwise one.
   const leaves = (lines: number, cellHeight: number) => free - bandHeight - lines * line >= cellHeight;
-  const forNotes = (leaves(2, 2 * line + 1) ? 2 : Number(leaves(1, 1.1 * CELL.min * em))) * line;
+  const forNotes = (leaves(2, 2 * line + 1) ? 2 : Number(leaves(1, CELL.minAboveNote * em))) * line;
   const stacked = Math.min(maxStacked, free - bandHeight - (noteLines > 0 ? 0 : forNotes));
-  const inline = Math.min(CELL.max * em, Math.max(0.62 * rowHeight, 2.6 * em), free - bandHeight);
+  const inline = Math.min(
+    CELL.max * em,
+    Math.max(INLINE_CELL_SHARE * rowHeight, CELL.minInline * em),
+    free - bandHeight,
+  );
   return { band, bandHeight, side: Math.floor(isInline ? inline : stacked) };
 }
 
@@ -160,10 +176,13 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const foldWidth = fold(length);
   const hasTrunk = width >= COLUMN_WIDTH.withCorridor * em + (length > 1 ? foldWidth : 0);
   const hasOutcome = partition.refused !== undefined || plan.noteLines > 0;
-  const notesWidth = Math.min((hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em, 0.5 * width);
-  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? corridor : 0.2 * em) - (isInline ? notesWidth : 0);
+  const notesWidth = Math.min(
+    (hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em,
+    NOTES_WIDTH.maxShare * width,
+  );
+  const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? corridor : LOG_END * em) - (isInline ? notesWidth : 0);
   const slots = hasTrunk ? 1 : 0;
-  const gap = clamp(0.13 * side, 4, 0.6 * em);
+  const gap = clamp(CELL_GAP.share * side, CELL_GAP.minPx, CELL_GAP.max * em);
   const count = length + slots;
   const unbrokenWidth = Math.min(CELL.nameWidth * small, logWidth / count - gap - CELL_PADDING_PX - 0.2);
   const { short, long } = textWidths(partition, plan, layout, { side, unbrokenWidth });
@@ -200,12 +219,14 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const recordsNeeded = endOffset - Math.min(tailStart, ...wanted) + 1;
 
   const cellGap = Math.min(gap, MAX_GAP_SHARE * step);
-  const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, 2.7 * small)));
+  const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, TWO_LINE_CELL * small)));
   const rowHeight = rows[0]?.height ?? 0;
   // Stacked, the role's line is above the cells. They move towards the middle if two lines still fit below them.
   const line = LINE_HEIGHT * small;
-  const spareHeight = rowHeight - 2 * rowPadding - side - bandHeight - (3 + plan.noteLines) * line - 0.4 * em;
-  const stackedTop = rowPadding + line + 0.2 * em + clamp(spareHeight, 0, 0.9 * em) + (side - cellHeight) / 3;
+  const spareHeight =
+    rowHeight - 2 * rowPadding - side - bandHeight - (3 + plan.noteLines) * line - (STACKED.above + STACKED.below) * em;
+  const stackedTop =
+    rowPadding + line + STACKED.above * em + clamp(spareHeight, 0, STACKED.maxDrop * em) + (side - cellHeight) / 3;
   const cellTop = isInline ? (rowHeight - cellHeight - bandHeight) / 2 : stackedTop;
   const trunkX = isInline ? xOf(endOffset + 1) + corridor / 2 : x + width - corridor / 2;
   const cells = { step, slotStep, gap: cellGap, cellTop, cellHeight, bandHeight, band, xOf };

@@ -8,6 +8,8 @@ import { button, type Shape } from '../shape';
 import type { StageLayout, StagePlan } from './plan';
 
 const MAX_HEIGHT_PX = 44;
+/** In em. */
+const GAP = 0.5;
 
 export function growthActions({ words, board: { freePlay } }: Frame) {
   const labels = stageLabels(words);
@@ -22,7 +24,7 @@ export function growthButtons({ frame, hasButtons, cards }: StagePlan, layout: S
   const column = cardAreas.find(({ rect }) => rect.x > right(heading))?.rect;
   // The controllers of a quorum have a heading of their own there.
   if (!hasButtons || format !== 'wide' || column === undefined || cards.some(({ isVoter }) => isVoter)) return [];
-  const gap = 0.5 * em;
+  const gap = GAP * em;
   const size = { width: (column.width - gap) / 2, height: Math.min(heading.height - 2, MAX_HEIGHT_PX) };
   return growthActions(frame).map(({ label, intent }, index) => {
     const rect = { x: column.x + index * (size.width + gap), y: heading.y, ...size };

@@ -9,7 +9,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { inflate, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
-import { allShapes, button, FOCUSABLE, type Shape } from '../shape';
+import { allShapes, button, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { COLUMN_PADDING } from './grid';
@@ -22,10 +22,18 @@ import { isCaptionAbout, isLayerDrawn, isShown } from './subjects';
 /** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 /** In multiples of the small font size. */
-const TOKEN = { size: 1.4, gap: 0.2, badgePadding: 0.5 };
+const TOKEN = { size: 1.4, gap: 0.2, padding: 0.5, badgePadding: 0.5 };
 /** In em. */
 const MORE_WIDTH = 2.8;
-const MAX_NAME_WIDTH = 16;
+/** A name that is wider than `maxLarge` is set in small type. */
+const NAME = { maxWidth: 16, maxLarge: 12, gap: 0.7 };
+const INDENT = 0.2;
+const TAKE_OVER_WIDTH = 7;
+const BUTTON_PADDING = { min: 0.6, usual: 1.6 };
+/** The link to the settings may reach this far beyond the brokers' names. */
+const SETTINGS_OVERHANG = 0.5;
+/** In lines: a higher heading has one for the ISR alone. */
+const TWO_LINE_HEADING = 2.5;
 
 /**
  * A token for each replica, those in sync first. A bar below the first tokens marks how many min.insync.replicas asks
@@ -44,7 +52,7 @@ export function isrShape(
   const { tokens, needed, isFault, description } = isr;
   const size = Math.max(TOKEN.size * small, line.height - 5);
   const gap = TOKEN.gap * small;
-  const widths = tokens.map(({ broker: id }) => Math.max(size, measure(`${id}`, small, true) + 0.5 * small));
+  const widths = tokens.map(({ broker: id }) => Math.max(size, measure(`${id}`, small, true) + TOKEN.padding * small));
   const tokensWidth = widths.reduce((total, width) => total + width + gap, 0);
   const remarks = shownNotes(frame, [isr.remark]).flatMap(({ wordings }) => wordings);
   const remark = remarks.find(fitsIn(line.width - tokensWidth - gap, type, isFault));
@@ -117,16 +125,18 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
   const { frame } = plan;
   const { em, small, measure, heading, columns, isInline } = layout;
   const height = HEADING_LINE * em;
-  const hasOwnIsrLine = heading.height > 2.5 * height;
+  const hasOwnIsrLine = heading.height > TWO_LINE_HEADING * height;
   const hasMore = allPartitions(frame).length > columns.length;
   return columns.map(({ partition, x, width }, index): Shape => {
     const { name } = partition;
     const left = x + COLUMN_PADDING * em;
     const end = x + width - (hasMore && index === columns.length - 1 ? MORE_WIDTH * em : 3);
-    const nameX = isInline ? heading.x + 0.2 * em : left;
+    const nameX = isInline ? heading.x + INDENT * em : left;
     const nameWidth =
-      isInline && hasIsrOnCard ? end - 7 * em - nameX : Math.min((isInline ? x : end) - nameX, MAX_NAME_WIDTH * em);
-    const fontSize = measure(name, em, true) < Math.min(nameWidth, 12 * em) ? em : small;
+      isInline && hasIsrOnCard
+        ? end - TAKE_OVER_WIDTH * em - nameX
+        : Math.min((isInline ? x : end) - nameX, NAME.maxWidth * em);
+    const fontSize = measure(name, em, true) < Math.min(nameWidth, NAME.maxLarge * em) ? em : small;
     // A long name may take the line of an ISR that is healthy and not the subject.
     const maxLines = hasOwnIsrLine && !partition.underReplicated && !isCaptionAbout(frame, 'isr') ? 2 : 1;
     const hasSibling = columns.some(
@@ -150,8 +160,8 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
       ? [{ part: 'partition', rect: nameRect, look: 'strong', text, fontSize, attributes, interaction }]
       : [];
     if (!hasIsrOnCard && lines.length === 1 && isLayerDrawn(frame, 'isr')) {
-      const isrX = isInline || hasOwnIsrLine || !isNamed ? left : right(nameRect) + 0.7 * em;
-      const isrEnd = isInline && profileOf(frame).keepsEmptyLines ? end - 7 * em : end;
+      const isrX = isInline || hasOwnIsrLine || !isNamed ? left : right(nameRect) + NAME.gap * em;
+      const isrEnd = isInline && profileOf(frame).keepsEmptyLines ? end - TAKE_OVER_WIDTH * em : end;
       const line = {
         x: isrX,
         y: heading.y + (hasOwnIsrLine ? height : 0),
@@ -196,13 +206,13 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   const { frame, hasButtons } = plan;
   const { em, small, measure, heading, columns, isInline, headerWidth, format, width } = layout;
   const height = HEADING_LINE * em;
-  const corner = { ...heading, width: headerWidth - 0.2 * em };
+  const corner = { ...heading, width: headerWidth - INDENT * em };
   const shapes = growthButtons(plan, layout);
   const addButton = (part: string, wordings: readonly string[], area: Rect, rest: Partial<Shape>) => {
-    const fits = fitsIn(area.width - 0.6 * em, layout, true);
+    const fits = fitsIn(area.width - BUTTON_PADDING.min * em, layout, true);
     const lines = wrap(wordings.find(fits) ?? wordings.at(-1) ?? '', fits);
     const textWidth = Math.max(...lines.map((line) => measure(line, small, true)));
-    const buttonWidth = Math.min(area.width, textWidth + 1.6 * em);
+    const buttonWidth = Math.min(area.width, textWidth + BUTTON_PADDING.usual * em);
     const x = area.x === heading.x ? area.x : right(area) - buttonWidth;
     const rect = {
       x,
@@ -218,12 +228,12 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   const settings = partition && hasButtons && topicSettings(frame, partition);
   if (settings) {
     const { wordings, attributes, interaction } = settings;
-    const text = wordings.find(fitsIn(headerWidth + 0.5 * em, layout)) ?? '';
+    const text = wordings.find(fitsIn(headerWidth + SETTINGS_OVERHANG * em, layout)) ?? '';
     const rect = {
-      x: heading.x + 0.2 * em,
+      x: heading.x + INDENT * em,
       y: heading.y + height,
       width: measure(text, small) + 1,
-      height: Math.max(24, height),
+      height: Math.max(MIN_TARGET, height),
     };
     if (isInline)
       shapes.push(button('settings', rect, text, small, { look: 'accent', align: 'start', attributes, interaction }));
@@ -238,7 +248,12 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   if (next !== undefined) {
     const text = labels.morePartitions({ count: hidden.length });
     const title = labels.showPartition({ name: next });
-    const area = { x: right(heading) - moreWidth, y: heading.y, width: moreWidth, height: Math.max(24, height) };
+    const area = {
+      x: right(heading) - moreWidth,
+      y: heading.y,
+      width: moreWidth,
+      height: Math.max(MIN_TARGET, height),
+    };
     const interaction = { opensPartition: next };
     addButton('more', [text], area, {
       text,
@@ -252,7 +267,10 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
     const hasRightColumn =
       format === 'wide' && right(heading) < width - em && !plan.cards.some(({ isVoter }) => isVoter);
     const end = hasRightColumn ? width : right(heading) - moreWidth;
-    const area = hasRightColumn || isInline ? { ...buttonArea, x: end - 7 * em, width: 7 * em } : buttonArea;
+    const area =
+      hasRightColumn || isInline
+        ? { ...buttonArea, x: end - TAKE_OVER_WIDTH * em, width: TAKE_OVER_WIDTH * em }
+        : buttonArea;
     addButton('take-over', [labels.takeOver], area, takeOverButton(frame.words));
   }
 
@@ -260,7 +278,7 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   const hasLeftColumn = format === 'wide' && heading.x > em;
   if (elapsed !== null && (hasLeftColumn || isInline)) {
     const rect = {
-      x: hasLeftColumn ? 0 : heading.x + 0.2 * em,
+      x: hasLeftColumn ? 0 : heading.x + INDENT * em,
       y: heading.y + height,
       width: measure(elapsed, small) + 1,
       height,

@@ -24,7 +24,10 @@ export interface StageSize {
 /** In px. */
 export const MIN_FONT_SIZE = 14;
 const MIN_BUTTON_PX = 44;
-export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, 2.5 * em);
+const BUTTON_HEIGHT = 2.5;
+export const BUTTON_GAP = 0.4;
+const SMALL_FONT = 0.875;
+export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, BUTTON_HEIGHT * em);
 
 /** Text is larger than the user's font size only on a stage that exceeds this size. */
 const USUAL_STAGE = { width: 79, height: 30 };
@@ -47,6 +50,7 @@ const CARD_WIDTH = {
   group: 14,
   voter: 26,
   minVoter: 19,
+  voterShare: 0.33,
   minBelow: 8.2,
 };
 /** What the brokers keep beside a quorum that the story is about. */
@@ -73,8 +77,29 @@ export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 6.9, stacked: 7, withButtons: 9.6, buttons: 7.6 };
 /** A column needs `withCorridor` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
-export const COLUMN_WIDTH = { min: 5.8, withCorridor: 6.8, idle: 12, ofTwo: 17, oneLineHeading: 17, inline: 23 };
-const ROW_HEIGHT = { minInline: 3.5, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
+export const COLUMN_WIDTH = {
+  min: 5.8,
+  minAverage: 6.6,
+  withCorridor: 6.8,
+  idle: 12,
+  ofTwo: 17,
+  oneLineHeading: 17,
+  inline: 23,
+};
+const ROW_HEIGHT = { minInline: 3.5, besideNotes: 2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
+const ROW_GAP = { usual: 0.75, tight: 0.35 };
+const ROW_PADDING = { wide: 0.45, other: 0.3 };
+/** Above and below the rows where no message travels there, and below the foot. */
+const EDGE_GAP = 0.2;
+/** The height for a broker's name and notes above its buttons. */
+const ABOVE_BUTTONS = { inline: 3.9, stacked: 2.2 };
+/** Buttons stand beside the name if the row has this much `room` besides a log. They overlap the usual header. */
+const BUTTONS_BESIDE = { room: 16, overlap: 3, inlineOverlap: 1.5 };
+/** An empty partition's column, as a share of an equal one. */
+const IDLE_COLUMN_SHARE = 0.72;
+/** From this share of their preferred height on, the rows leave part of the spare height to the cards below. */
+const COMFORTABLE_SHARE = 0.85;
+const CARD_GROWTH = { divisor: 1.5, max: 3.6 };
 
 /** Where its cards are below the brokers. */
 const FIGURE_ROW_HEIGHT = 6.6;
@@ -109,7 +134,7 @@ function headingLineCount(plan: StagePlan, needsOwnIsrLine: boolean): number {
   return Number(hasIsr || hasPartitionNames(plan)) + Number(isLayerDrawn(frame, 'offsets'));
 }
 
-export const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, 0.875 * em);
+export const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, SMALL_FONT * em);
 
 /**
  * Everything that does not depend on the stage's exact height, in px. A stage that `isLow` has smaller gaps and cards,
@@ -131,7 +156,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const [leftWidth = 0, rightWidth = 0] = sides.map((cards) => {
     if (!isWide || cards.length === 0) return 0;
     if (cards[0]?.isCentral) return centralWidth;
-    if (cards[0]?.isVoter) return clamp(0.33 * width, CARD_WIDTH.minVoter * em, CARD_WIDTH.voter * em);
+    if (cards[0]?.isVoter) return clamp(CARD_WIDTH.voterShare * width, CARD_WIDTH.minVoter * em, CARD_WIDTH.voter * em);
     return cards.some(hasLongLines) ? CARD_WIDTH.group * em : usualCardWidth;
   });
   const canSpareMargins = plan.partitions.length === 1 && width >= minWidthForMargins * em;
@@ -147,8 +172,8 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const line = LINE_HEIGHT * smallFontSize(em);
   const corridor = CORRIDOR * em;
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
-  const rowGap = (isWide && !isLow ? 0.75 : 0.35) * em;
-  const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : 0.2 * em;
+  const rowGap = (isWide && !isLow ? ROW_GAP.usual : ROW_GAP.tight) * em;
+  const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
   const stackedHeader = headerWidthOf(format, plan.hasButtons) * em;
   const isCramped = columnsOf(plan, 0, bodyWidth - stackedHeader, em).some(
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
@@ -159,7 +184,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     hasRoomyCards ? heightBelow(cards, lineWidth, em, isLow) : CARD_HEIGHT.compact * em,
   );
   const corridorBelow = !hasRoomyCards || isLow ? LOW_CORRIDOR * em : corridor;
-  const footGap = isLow && lines.length > 0 ? 0 : 0.2 * em;
+  const footGap = isLow && lines.length > 0 ? 0 : EDGE_GAP * em;
   const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isLow ? 'low' : 'usual']);
   // Without space beside the brokers, a quorum is above them, where a story about it is in sight.
@@ -185,7 +210,8 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     aboveHeight: votersAbove.length === 0 ? 0 : (HEADING_LINE + CARD_GAP) * em + votersAbove.length * voterStep,
     headerWidth: isInline ? inlineHeader : stackedHeader,
     /** What the header gains if the buttons stand beside the name; 0 if they cannot. */
-    besideWidth: format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + 16) * em ? buttonsWidth * em : 0,
+    besideWidth:
+      format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + BUTTONS_BESIDE.room) * em ? buttonsWidth * em : 0,
     headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street,
     footHeight: street + (waterLines + markLines + Number(plan.omittedBrokers.length > 0)) * line + footGap,
     belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
@@ -271,12 +297,12 @@ function heightBelow(cards: readonly Card[], width: number, em: number, isLow: b
   const height =
     Math.max(...cards.map(heightOf), ...cards.map((card) => heightWithTally(card, cards, width / em))) * em;
   const buttonLines = hasForm ? formLines(formWidth(cards, width / em)) : Number(cards.some(hasOwnButtons));
-  return height + buttonLines * (buttonHeight(em) + 0.4 * em);
+  return height + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);
 }
 
 /** As many partitions as fit. One that stays empty or, on a narrow stage, not spoken of, leaves its space to others. */
 function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, em: number): StageLayout['columns'] {
-  const fitting = width < COLUMN_WIDTH.ofTwo * em ? 1 : Math.floor(width / ((COLUMN_WIDTH.min + 0.8) * em));
+  const fitting = width < COLUMN_WIDTH.ofTwo * em ? 1 : Math.floor(width / (COLUMN_WIDTH.minAverage * em));
   const shown = partitions.slice(0, fitting);
   const isTight = width / shown.length < COLUMN_WIDTH.idle * em;
   const hasRecords = ({ name, replicas }: PartitionView) =>
@@ -284,7 +310,9 @@ function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, e
   const wanted = shown.filter((partition) => isWanted(frame, partition.name));
   const busy = shown.filter((partition) => wanted.includes(partition) || hasRecords(partition));
   const large = isTight && wanted.length > 0 ? wanted : busy;
-  const smallWidth = isTight ? COLUMN_WIDTH.min * em : Math.max(COLUMN_WIDTH.idle * em, (0.72 * width) / shown.length);
+  const smallWidth = isTight
+    ? COLUMN_WIDTH.min * em
+    : Math.max(COLUMN_WIDTH.idle * em, (IDLE_COLUMN_SHARE * width) / shown.length);
   const largeWidth = (width - (shown.length - large.length) * smallWidth) / large.length;
   let left = x;
   return inBoardOrder(frame, shown).map((partition) => {
@@ -295,12 +323,15 @@ function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, e
   });
 }
 
-const heightWithButtonsBelow = (em: number, isInline: boolean) => buttonHeight(em) + (isInline ? 3.9 : 2.2) * em;
+const heightWithButtonsBelow = (em: number, isInline: boolean) =>
+  buttonHeight(em) + (isInline ? ABOVE_BUTTONS.inline : ABOVE_BUTTONS.stacked) * em;
 
 function minRowHeight({ isInline, besideWidth, notesHeight }: Division, em: number, plan: StagePlan): number {
   const minStacked = profileOf(plan.frame).minStackedRowHeight;
-  const forLog = isInline ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + 2 * em) : minStacked * em;
-  const forButtons = besideWidth > 0 ? buttonHeight(em) + 0.8 * em : heightWithButtonsBelow(em, false);
+  const forLog = isInline
+    ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + ROW_HEIGHT.besideNotes * em)
+    : minStacked * em;
+  const forButtons = besideWidth > 0 ? buttonHeight(em) + 2 * BUTTON_GAP * em : heightWithButtonsBelow(em, false);
   return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0);
 }
 
@@ -377,10 +408,13 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   // Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again.
   const top = division.aboveHeight + headingHeight;
   const freeHeight = height - top - footHeight - division.belowHeight - division.dividersHeight + rowGap;
-  const comfortable = rowCount * (0.85 * preferredRowHeight(division, em, plan) + rowGap);
+  const comfortable = rowCount * (COMFORTABLE_SHARE * preferredRowHeight(division, em, plan) + rowGap);
   const minRows = rowCount * (minRowHeight(division, em, plan) + rowGap);
   const growing = lines.length;
-  const growth = growing === 0 ? 0 : clamp((freeHeight - Math.max(comfortable, minRows)) / growing / 1.5, 0, 3.6 * em);
+  const growth =
+    growing === 0
+      ? 0
+      : clamp((freeHeight - Math.max(comfortable, minRows)) / growing / CARD_GROWTH.divisor, 0, CARD_GROWTH.max * em);
   const maxRowHeight = ROW_HEIGHT.max * em + division.notesHeight;
   const rowHeight = Math.min((freeHeight - growing * growth) / rowCount - rowGap, maxRowHeight);
 
@@ -392,7 +426,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const body = { x, y: top, width: bodyWidth, height: bodyHeight };
   const foot = { ...body, y: bottom(body) + division.street, height: footHeight - division.street };
   const hasButtonsBeside = division.besideWidth > 0 && rowHeight < heightWithButtonsBelow(em, isInline);
-  const besideWidth = isInline ? division.besideWidth - 1.5 * em : division.besideWidth - 3 * em;
+  const besideWidth = division.besideWidth - (isInline ? BUTTONS_BESIDE.inlineOverlap : BUTTONS_BESIDE.overlap) * em;
   const headerWidth = division.headerWidth + (hasButtonsBeside ? besideWidth : 0);
 
   let y = bottom(foot) + division.corridorBelow;
@@ -426,7 +460,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
     headerWidth,
     rows,
     rowGap,
-    rowPadding: format === 'wide' ? 0.45 * em : 0.3 * em,
+    rowPadding: (format === 'wide' ? ROW_PADDING.wide : ROW_PADDING.other) * em,
     columns: columnsOf(plan, x + headerWidth, bodyWidth - headerWidth, em),
     cardAreas: [...beside, ...below, ...above],
   };

@@ -17,6 +17,10 @@ import { isLayerDrawn } from './subjects';
 
 /** The font size in a cell as a share of its height. */
 const FONT_SHARE = 0.44;
+/** A name in large type fills at most this share of its cell's width. */
+const MAX_NAME_SHARE = 0.85;
+/** In em. A narrower cell has tighter corners. */
+const MIN_WIDTH_FOR_ROUND_CORNERS = 2.6;
 const TRUNCATED_TILT_DEGREES = 8;
 
 function recordLook({ plan: { frame }, described }: Panel, record: RecordView): BoxLook {
@@ -48,7 +52,7 @@ function cellText(name: string, labels: readonly string[], cell: Rect, type: Typ
   const label = labels.find(fits) ?? '';
   if (key === '' || (label !== '' && hasTwoLines))
     return { text: [shorten(key, fits), label].filter(Boolean).join('\n'), fontSize: small };
-  const fittingSize = (0.85 * small * width) / measure(key, small, true);
+  const fittingSize = (MAX_NAME_SHARE * small * width) / measure(key, small, true);
   const fontSize = Math.floor(Math.max(small, Math.min(FONT_SHARE * cell.height, fittingSize)));
   const lines = fits(key) || !hasTwoLines ? [key] : halvesOf(key);
   const shown = lines.length > 1 ? endsOf(lines, fits) : [shorten(key, fits)];
@@ -92,7 +96,8 @@ export function recordShapes(panel: Panel): Shape[] {
   });
 }
 
-export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' => (width < 2.6 * em ? 'chip' : 'cell');
+export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' =>
+  width < MIN_WIDTH_FOR_ROUND_CORNERS * em ? 'chip' : 'cell';
 
 /** For each fold, how many of this log's offsets are in it, or else how many it has just truncated there. */
 function foldShapes({ plan, layout, partition, replica, grid, row }: Panel): Shape[] {

@@ -3,7 +3,7 @@
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { inflate, middle, type Rect, right, sum } from '../geometry';
-import { routeVia } from '../route';
+import { CORNER_RADIUS, routeVia } from '../route';
 import type { Path, Shape } from '../shape';
 import { arrowPaths } from './arrows';
 import { flow, moreNote, type Note } from './notes';
@@ -14,12 +14,17 @@ export type PlacedMember = Member & { rect: Rect };
 /** In em. */
 const PADDING = { x: 0.45, y: 0.2 };
 const GAP = 0.3;
+const MAX_HEIGHT = 30;
+/** Below the rows, the arrows reach this far beyond the stage's edge, and turn more tightly. */
+const BELOW = { overhang: 0.2, radius: 0.25 };
+/** As shares of a row's height: the stretch of its edge from which arrows leave. */
+const ON_ROW = { top: 0.2, height: 0.6 };
 const FLOW = { chipSize: 1.4, isDense: true };
 
 /** With its name and state only, and with the records that it has read. Each includes the gap above it. */
 export function memberHeights(words: Words, { notes, read }: Member, width: number, layout: StageLayout) {
   const { em } = layout;
-  const box = { x: 0, y: 0, width: width - 2 * PADDING.x * em, height: 30 * em };
+  const box = { x: 0, y: 0, width: width - 2 * PADDING.x * em, height: MAX_HEIGHT * em };
   const heightOf = (all: Note[]) => flow(all, box, layout, FLOW).height + (2 * PADDING.y + GAP) * em;
   const counter = read.length > 0 ? [moreNote(words, 99)] : [];
   const wanted = heightOf([...notes, ...read]);
@@ -72,7 +77,7 @@ export function memberPaths({ plan, layout, cards }: PlacedStage): Path[] {
     const readers = members.filter(({ sources }) => sources.length > 0);
     const isBeside = format === 'wide';
     const isLeft = isBeside && card.x < body.x;
-    const [from, to] = isLeft ? [body.x, right(card)] : [right(body), isBeside ? card.x : width + 0.2 * em];
+    const [from, to] = isLeft ? [body.x, right(card)] : [right(body), isBeside ? card.x : width + BELOW.overhang * em];
     return readers.flatMap(({ rect, sources }, index) => {
       const share = (index + 1) / (readers.length + 1);
       const atMember = { x: isBeside && !isLeft ? rect.x - 2 : right(rect) + 2, y: middle(rect).y };
@@ -80,11 +85,11 @@ export function memberPaths({ plan, layout, cards }: PlacedStage): Path[] {
         const rowIndex = plan.brokers.findIndex(({ id }) => id === source);
         const row = rows[rowIndex];
         if (row === undefined) return [];
-        const atRow = { x: from, y: row.y + (0.2 + 0.6 * share) * row.height };
+        const atRow = { x: from, y: row.y + (ON_ROW.top + ON_ROW.height * share) * row.height };
         // Arrows that run down to a card beside the rows cross least if the upper member's is the outer one.
         const x = from + (to - from) * (isBeside && atRow.y < atMember.y ? 1 - share : share);
         const look = plan.brokers[rowIndex]?.state === 'down' ? 'faultyWire' : 'wire';
-        return arrowPaths(routeVia(atRow, x, atMember, (isBeside ? 0.5 : 0.25) * em), look, em);
+        return arrowPaths(routeVia(atRow, x, atMember, (isBeside ? CORNER_RADIUS : BELOW.radius) * em), look, em);
       });
     });
   });

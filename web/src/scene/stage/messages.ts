@@ -7,7 +7,7 @@ import { type Frame, isSelected, TOOLTIP_FIELDS } from '../frame';
 import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { describeMessage, endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
 import { profileOf } from '../profile';
-import { roundedRoute, routeVia, svgPath, trimRoute } from '../route';
+import { CORNER_RADIUS, roundedRoute, routeVia, svgPath, trimRoute } from '../route';
 import { FOCUSABLE, type Path, type Shape } from '../shape';
 import { type Glyph, glyphPaths, glyphRadius } from '../symbols';
 import { fitsIn, printable, shorten } from '../typesetting';
@@ -18,6 +18,13 @@ import type { Panel } from './plan';
 import type { StageWithArrows } from './rows';
 import { isAboutRecords, isRoutine, speechOfMessage } from './speech';
 import { isLayerDrawn } from './subjects';
+
+/** In em: from a card's corner to its messages, and from the middle of a gutter towards a row. */
+const INSET = { card: 1.3, row: 0.4 };
+/** In em: a trail ends this far before its route does. */
+const TRAIL_GAP = 0.2;
+/** The share of its way at which a held response waits. */
+const HELD_RESPONSE_PROGRESS = 0.85;
 
 export interface Sprite extends Flight {
   /** Its rectangle has only its size. */
@@ -96,7 +103,7 @@ function fetchSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
     const isAtDisk = follower.broker.slowDisk > 0 && (part?.records ?? 0) > 0 && !message.held && !message.transfer;
     const way = isAtDisk ? roundedRoute(route.points.slice(0, 1), 0) : route;
     // A held message waits clear of the fault's symbol: a request in its slot, and an answer near the leader.
-    const restingProgress = message.held ? 0.85 * Number(isResponse(message)) : 0.5;
+    const restingProgress = message.held ? HELD_RESPONSE_PROGRESS * Number(isResponse(message)) : 0.5;
     return spriteOf(stage, message, part, { route: way, restingProgress }, false);
   });
   // A follower may have turned to another leader while the old one's answer is still on its way.
@@ -120,7 +127,7 @@ export function anchorOf({ cards, layout, plan }: StageWithArrows, node: string)
   const row = rows[plan.brokers.findIndex(({ id }) => id === card.broker)] ?? rect;
   const y = member
     ? middle(member.rect).y
-    : Math.max(rect.y + 1.3 * em, Math.min(middle(row).y, bottom(rect) - 1.3 * em));
+    : Math.max(rect.y + INSET.card * em, Math.min(middle(row).y, bottom(rect) - INSET.card * em));
   return { x: rect.x < body.x ? right(rect) + corridor / 2 : rect.x - corridor / 2, y };
 }
 
@@ -157,7 +164,7 @@ function clientSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
     const readFrom = message.kind.startsWith('produce')
       ? null
       : (part.baseOffset ?? part.fetchOffset ?? target.replica.logEndOffset);
-    const route = roundedRoute(clientCorners(stage, anchor, target, readFrom), 0.5 * stage.layout.em);
+    const route = roundedRoute(clientCorners(stage, anchor, target, readFrom), CORNER_RADIUS * stage.layout.em);
     // Messages that stand still queue around the middle of their route, the oldest in front.
     const queue = board.messages.filter(
       ({ held, kind, from, to }) =>
@@ -191,9 +198,9 @@ function controlRoute(stage: StageWithArrows, message: MessageView) {
   if (x === null) return null;
   const atRow = (row: Rect | undefined) => {
     const { y } = middle(row ?? layout.body);
-    return { x: gutter === null ? x : x + Math.sign(layout.body.x - x) * 0.4 * layout.em, y };
+    return { x: gutter === null ? x : x + Math.sign(layout.body.x - x) * INSET.row * layout.em, y };
   };
-  return routeVia(fromCard ?? atRow(fromRow), x, toCard ?? atRow(toRow), 0.5 * layout.em);
+  return routeVia(fromCard ?? atRow(fromRow), x, toCard ?? atRow(toRow), CORNER_RADIUS * layout.em);
 }
 
 /** The messages to draw, those that matter most first. */
@@ -214,7 +221,7 @@ export function spritesOf(stage: StageWithArrows): Sprite[] {
 
 export const trailPaths = (sprites: readonly Sprite[]): Path[] =>
   sprites.flatMap(({ hasTrail, route, em }) =>
-    hasTrail ? { d: svgPath(trimRoute(route, 0, 0.2 * em)), look: 'trail' as const } : [],
+    hasTrail ? { d: svgPath(trimRoute(route, 0, TRAIL_GAP * em)), look: 'trail' as const } : [],
   );
 
 /** The messages at a time. Where two meet, the one that matters less is left out while they pass. */

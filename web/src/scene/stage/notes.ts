@@ -91,8 +91,20 @@ export interface Flow {
 }
 
 /** In multiples of the small font size. */
-const CHIP = { size: LINE_HEIGHT, largeSize: 2.6, padding: 0.55, gap: 0.25, maxWidth: 6.5, minLineWidth: 6 };
+const CHIP = {
+  size: LINE_HEIGHT,
+  largeSize: 2.6,
+  minTiltedSize: 2,
+  padding: 0.55,
+  gap: 0.25,
+  maxWidth: 6.5,
+  minLineWidth: 6,
+};
 const BAR = { height: 0.3, gap: 0.15, maxWidth: 14 };
+/** Before a note that follows another on its line, before its dot, and between chips and their text. */
+const GAP = { note: 0.5, dot: 0.15, text: 0.45, largeText: 0.8 };
+/** A chip's font size as a share of its height. */
+const CHIP_FONT_SHARE = 0.5;
 const BADGE_PADDING = 0.9;
 const LARGE_TEXT = 1.15;
 const MAX_CHIP_LINES = 2;
@@ -236,7 +248,7 @@ function blockOnNewLine(variant: Variant, box: Rect, chipSize: number, type: Typ
 function blockAfter(before: Note, end: Rect, variant: Variant, box: Rect, chipSize: number, type: Type): Block | null {
   const { note, text, blocks } = variant;
   const separator = hasChips(note) || isBadge(before) || isBadge(note) || note.part === 'why' ? '' : '· ';
-  const x = right(end) + (separator === '' ? 0.5 : 0.15) * type.small;
+  const x = right(end) + (separator === '' ? GAP.note : GAP.dot) * type.small;
   if (!blocks.has(x)) {
     const rest = { ...box, x, width: right(box) - x };
     const block = blockOf({ ...variant, text: separator + text, chipLines: MAX_CHIP_LINES }, rest, chipSize, type);
@@ -292,7 +304,7 @@ function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSiz
   const { bold: isBold } = boxLooks[look] as Look;
   const padding = isBadge(note) ? BADGE_PADDING * small : 0;
   const fontSize = isLarge ? LARGE_TEXT * small : small;
-  const forText = chipLines === 0 ? measure(text, fontSize, isBold) + padding + 0.5 * small : 0;
+  const forText = chipLines === 0 ? measure(text, fontSize, isBold) + padding + GAP.note * small : 0;
   if (forText > box.width - CHIP.minLineWidth * small && forText > 0) return null;
   const chipLine = { ...box, width: box.width - forText, height: (isLarge ? CHIP.largeSize : chipSize) * small };
   const chips = setChips(note, chipLine, Math.max(1, chipLines), type);
@@ -316,7 +328,7 @@ function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSiz
   };
   // The text stands beside the chips if it fits on their line. Beside an outcome's chip it may take several.
   const chip = chips.at(-1)?.rect;
-  const beside = chip && textFrom(right(chip) + (isLarge ? 0.8 : 0.45) * small, chip.y, chip.height);
+  const beside = chip && textFrom(right(chip) + (isLarge ? GAP.largeText : GAP.text) * small, chip.y, chip.height);
   const isOneLine = !beside?.text?.includes('\n');
   if (chip && beside && (note.isLarge || isOneLine)) {
     if (isLarge) chip.y += (beside.rect.height - chip.height) / 2;
@@ -343,7 +355,7 @@ function barShapes(parts: NonNullable<Note['bar']>, track: Rect): Shape[] {
 function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: number, type: Type): Shape[] {
   if (chips.length === 0) return [];
   const { small, measure } = type;
-  const fontSize = Math.max(small, 0.5 * line.height);
+  const fontSize = Math.max(small, CHIP_FONT_SHARE * line.height);
   const gap = CHIP.gap * small;
   const padding = CHIP.padding * fontSize;
   const counter = (count: number): Shape => {
@@ -354,7 +366,7 @@ function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: numbe
     chips.map(({ name, look, epoch = null }): Shape => {
       const text = shorten(printable(name), fitsIn(maxWidth - padding, type, true, fontSize));
       const rect = { ...line, width: Math.max(line.height, measure(text, fontSize, true) + padding) };
-      const rotation = look === 'refused' && line.height > 2 * small ? REFUSAL_TILT_DEGREES : 0;
+      const rotation = look === 'refused' && line.height > CHIP.minTiltedSize * small ? REFUSAL_TILT_DEGREES : 0;
       const attributes = { 'data-name': name };
       return {
         part: 'chip',

@@ -12,14 +12,16 @@ import type { Grid, Panel, StageLayout } from './plan';
 
 /** In px. */
 const DOTS = { width: 18, height: 6 };
+/** In em: left and right of the notes beside a log, and between a role and the cells below it. */
+const GAP = { start: 0.2, end: 0.3, role: 0.35 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
   const { em, corridor, isInline, rowPadding, headerWidth } = layout;
   const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
   const isBeside = isInline && trunkX !== null;
-  const left = isBeside ? trunkX + corridor / 2 + 0.2 * em : x + COLUMN_PADDING * em + 2;
-  const end = isBeside || trunkX === null ? x + width - (isBeside ? 0.3 * em : 3) : trunkX - corridor / 2;
+  const left = isBeside ? trunkX + corridor / 2 + GAP.start * em : x + COLUMN_PADDING * em + 2;
+  const end = isBeside || trunkX === null ? x + width - (isBeside ? GAP.end * em : 3) : trunkX - corridor / 2;
   return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding };
 }
 
@@ -38,7 +40,7 @@ function withoutChip(note: Note): Note {
 function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: readonly Note[]): Flow {
   const box = textBox(grid, row, layout);
   const line = LINE_HEIGHT * layout.small;
-  const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - 0.35 * layout.em), height: line };
+  const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - GAP.role * layout.em), height: line };
   const y = row.y + grid.cellTop + grid.cellHeight + grid.bandHeight + 4;
   const below = { ...box, y, height: bottom(box) + 2 - y };
   // A figure's rows are so low that a countdown would never fit with its bar.

@@ -29,7 +29,9 @@ export interface StageWithArrows extends PlacedStage {
 }
 
 /** In em. */
-const BUTTONS = { gap: 0.4, verb: 5, more: 2.75, narrowMore: 1.8 };
+const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.8 };
+/** `gap` is between the texts and the buttons, and grows by up to `air` where there is height to spare. */
+const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3, air: 0.35 };
 const NAME_SIZE = 1.12;
 
 /** The cards behind the rows. Those of brokers that are down go above the water, and the others below it. */
@@ -104,7 +106,7 @@ function brokerButtons(words: Words, broker: BrokerView, area: Rect, layout: Sta
   // The button that starts or resumes a broker needs the whole width.
   if (state === 'down' || state === 'paused') return commandButtons(words, controls, node, area, layout);
   const moreWidth = (format === 'narrow' ? BUTTONS.narrowMore : BUTTONS.more) * em;
-  const gap = (format === 'narrow' ? 0.2 : BUTTONS.gap) * em;
+  const gap = (format === 'narrow' ? BUTTONS.narrowGap : BUTTONS.gap) * em;
   const more = othersButton(words, broker, { ...area, x: right(area) - moreWidth, width: moreWidth }, layout);
   return [...commandButtons(words, controls, node, { ...area, width: area.width - moreWidth - gap }, layout), more];
 }
@@ -114,11 +116,11 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const { words } = plan.frame;
   const { frame, hasButtons } = plan;
   const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
-  const padding = (format === 'narrow' ? 0.4 : 1) * em;
-  const inner = inflate({ ...row, width: headerWidth + padding - 0.15 * em }, -padding, -rowPadding);
+  const padding = (format === 'narrow' ? HEADER.narrowPadding : HEADER.padding) * em;
+  const inner = inflate({ ...row, width: headerWidth + padding - HEADER.end * em }, -padding, -rowPadding);
   const buttonsWidth = Math.min(inner.width, (BUTTONS.verb + BUTTONS.more) * em);
-  const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + 0.3 * em : 0;
-  const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + 0.3 * em : 0);
+  const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + HEADER.gap * em : 0;
+  const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + HEADER.gap * em : 0);
   const text = boardLabels(words).broker(broker);
   const sizes = format === 'narrow' ? [em, small] : [NAME_SIZE * em, em, small];
   const fontSize = sizes.find((size) => measure(text, size, true) < textWidth) ?? small;
@@ -128,7 +130,7 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const nameHeight = lines.length * LINE_HEIGHT * fontSize;
   const box = { x: inner.x, y: 0, width: textWidth, height: inner.height - nameHeight - below };
   const { shapes, height, omitted } = flow(notes, box, layout);
-  const air = below > 0 ? Math.min(0.35 * em, box.height - height) : 0;
+  const air = below > 0 ? Math.min(HEADER.air * em, box.height - height) : 0;
   const y = inner.y + (box.height - height - air) / 2;
   for (const { rect } of shapes) rect.y += y + nameHeight;
 
@@ -151,7 +153,7 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const glow: Shape = { part: 'glow', rect: inflate(name.rect, 4, 0), look: 'glow', corners: 'chip' };
   const buttonsAt = hasButtonsBeside
     ? { x: right(inner) - buttonsWidth, y: row.y + (row.height - buttonHeight(em)) / 2 }
-    : { x: inner.x, y: y + nameHeight + height + 0.3 * em + air };
+    : { x: inner.x, y: y + nameHeight + height + HEADER.gap * em + air };
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
   const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
   const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];

@@ -12,6 +12,10 @@ import type { Grid, Panel, StageLayout, StagePlan } from './plan';
 import { isLayerDrawn } from './subjects';
 
 const LINE_PX = 3;
+/** In em: how far the word "offset" may reach beyond its column, beside others and alone. */
+const OVERHANG = { ofMany: 0.3, alone: 0.4 };
+/** In em: the water's distance from the edges of its rows. */
+const MARGIN = 0.2;
 
 export function rulerShapes(grid: Grid, { frame }: StagePlan, layout: StageLayout): Shape[] {
   const { em, small, measure, heading } = layout;
@@ -27,7 +31,7 @@ export function rulerShapes(grid: Grid, { frame }: StagePlan, layout: StageLayou
     const step = stepAt(grid, offset);
     const named = stageLabels(frame.words).offset({ offset });
     const toEdge = grid.x + grid.width - grid.xOf(offset) - step;
-    const overhang = Math.min((columns.length > 1 ? 0.3 : 0.4) * em, toEdge);
+    const overhang = Math.min((columns.length > 1 ? OVERHANG.ofMany : OVERHANG.alone) * em, toEdge);
     const isNamed = index === 0 && measure(named, small, true) < step + 2 * overhang;
     const text = isNamed ? named : `${offset}`;
     const width = measure(text, small, true);
@@ -51,9 +55,9 @@ export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: Sta
   const last = inWater.at(-1)?.row;
   const { committed } = partition;
   if (!first || !last || committed === undefined || !isLayerDrawn(frame, 'high-watermark')) return [];
-  const left = grid.x + (isInline ? 0.2 * em : 0);
+  const left = grid.x + (isInline ? MARGIN * em : 0);
   const x = grid.xOf(committed);
-  const top = first.y - 0.2 * em;
+  const top = first.y - MARGIN * em;
   // Records that an open transaction holds back are committed, but not for every consumer to read.
   const stable = describedPartition(frame, partition.name)?.marks.find(({ kind }) => kind === 'stable');
   const readableX = stable === undefined ? x : Math.min(x, grid.xOf(stable.offset));
@@ -61,7 +65,7 @@ export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: Sta
     x: left,
     y: top,
     width: readableX > grid.xOf(0) ? readableX - left : 0,
-    height: bottom(last) + 0.2 * em - top,
+    height: bottom(last) + MARGIN * em - top,
   };
   const tint: Shape = { part: 'water', key: partition.name, rect, look: 'water', corners: 'chip' };
   const held: Shape = {

@@ -5,6 +5,7 @@ import type { Frame } from '../../../scene/frame';
 import { inflate, middle } from '../../../scene/geometry';
 import { composer as overviewComposer } from '../../../scene/overview/scene';
 import { STRIP_HEIGHT, stripShapes } from '../../../scene/overview/strip';
+import { profileOf } from '../../../scene/profile';
 import type { Shape } from '../../../scene/shape';
 import { logsComposer } from '../../../scene/stage/composer';
 import { describeStage } from '../../../scene/stage/description';
@@ -47,7 +48,7 @@ export const stageWidth = (frame: Frame): number =>
     ? FULL_STAGE_WIDTH
     : PLAIN_STAGE_WIDTH;
 
-const fontSizeOf = ({ isFigure }: Frame, width: number) => (isFigure ? figureFontSize(width) : FONT_SIZE);
+const fontSizeOf = (frame: Frame, width: number) => (profileOf(frame).fillsHeight ? FONT_SIZE : figureFontSize(width));
 
 export const stageHeight = (frame: Frame, width: number): number =>
   composerOf(frame).heights({ width, fontSize: fontSizeOf(frame, width) }, planOf(frame)).preferred;

@@ -12,7 +12,7 @@ import { type Frame, isSelected } from '../../frame';
 import { bottom, clamp, inflate, middle, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
 import { profileOf } from '../../profile';
-import { type Route, routeVia } from '../../route';
+import { CORNER_RADIUS, type Route, routeVia } from '../../route';
 import { FOCUSABLE, type Path, type Shape } from '../../shape';
 import { fitsIn, shorten } from '../../typesetting';
 import { arrowPaths } from '../arrows';
@@ -25,7 +25,11 @@ import { commandButtons } from '../rows';
 import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../subjects';
 
 /** In em. */
-const CELL = { minWidth: 4, maxWidth: 6.4, height: 3.2 };
+const CELL = { minWidth: 4, maxWidth: 6.4, height: 3.2, foldPadding: 0.5 };
+const PADDING = { wide: { x: 0.7, y: 0.4 }, other: { x: 0.4, y: 0.2 } };
+const GAP = 0.3;
+/** As shares of the corridor, from its far side: where the lines run, and where messages begin and end. */
+const IN_CORRIDOR = { line: 0.35, ends: 0.55 };
 const HEAD_WIDTH = { narrow: 9.2, medium: 15, button: 5.2 };
 const MAX_CELLS = 7;
 
@@ -106,7 +110,7 @@ function logShapes(frame: Frame, member: QuorumMemberView, log: Rect, layout: St
   // The board has only the newest batches.
   const mostBatches = Math.max(1, ...logs.map(({ length }) => length));
   const countIn = (width: number) => clamp(Math.floor(width / minStep), 1, Math.min(MAX_CELLS, mostBatches));
-  const foldWidth = lastIndex < countIn(log.width) ? 0 : measure(foldLabel(lastIndex), small) + 0.5 * em;
+  const foldWidth = lastIndex < countIn(log.width) ? 0 : measure(foldLabel(lastIndex), small) + CELL.foldPadding * em;
   const count = countIn(log.width - foldWidth);
   const step = Math.min((log.width - foldWidth) / count, CELL.maxWidth * em);
   // As in a partition's log, the window advances by several cells at once, so that it seldom has to move.
@@ -154,7 +158,8 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const { node, state } = controller;
   const rect = { ...place, width: place.width - corridor };
   const isWide = format === 'wide';
-  const inner = inflate(rect, isWide ? -0.7 * em : -0.4 * em, isWide ? -0.4 * em : -0.2 * em);
+  const padding = isWide ? PADDING.wide : PADDING.other;
+  const inner = inflate(rect, -padding.x * em, -padding.y * em);
   const described = describedVoter(frame, node);
   const isWorking = described?.isWorking ?? false;
   const buttonWidth = plan.hasButtons && format !== 'narrow' ? HEAD_WIDTH.button * em : 0;
@@ -162,7 +167,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   // Beside the brokers the log is below the name and the notes, and otherwise to their right.
   const logHeight = Math.min(CELL.height * em, inner.height - (isWide ? LINE_HEIGHT * small + 2 : 0));
   const headWidth = isWide ? inner.width - buttonWidth : HEAD_WIDTH[format] * em;
-  const head = { ...inner, width: headWidth - 0.3 * em, height: isWide ? inner.height - logHeight - 2 : inner.height };
+  const head = { ...inner, width: headWidth - GAP * em, height: isWide ? inner.height - logHeight - 2 : inner.height };
   const buttonArea = {
     x: right(inner) - buttonWidth,
     y: middle(rect).y - buttonHeight(em) / 2,
@@ -239,7 +244,7 @@ function voterRoute(
   const [one, other] = [from, to].map((node) => cards.find(({ isVoter, nodes }) => isVoter && nodes[0] === node)?.rect);
   if (!one || !other) return undefined;
   const at = (rect: Rect) => ({ x: right(rect) - inset, y: middle(rect).y });
-  return routeVia(at(one), right(one) - 0.35 * layout.corridor, at(other), 0.5 * layout.em);
+  return routeVia(at(one), right(one) - IN_CORRIDOR.line * layout.corridor, at(other), CORNER_RADIUS * layout.em);
 }
 
 function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: QuorumView, first: Rect): Shape[] {
@@ -264,7 +269,7 @@ function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: Q
     },
   ];
   const y = (layout.format === 'wide' ? bottom(layout.heading) : first.y) - height;
-  return flow(notes, { x: first.x + 0.3 * layout.em, y, width: first.width - layout.em, height }, layout, {
+  return flow(notes, { x: first.x + GAP * layout.em, y, width: first.width - layout.em, height }, layout, {
     isCentred: true,
   }).shapes;
 }
@@ -299,7 +304,8 @@ export const quorumExtension: Extension = {
     return notesOf([isMain && member && layersLabels(frame.words).sameNode({ node: member.node })], { look: 'plain' });
   },
 
-  route: (requester, responder, stage) => voterRoute(requester, responder, stage, 0.55 * stage.layout.corridor),
+  route: (requester, responder, stage) =>
+    voterRoute(requester, responder, stage, IN_CORRIDOR.ends * stage.layout.corridor),
 
   draw(stage) {
     const { plan, layout, cards } = stage;
