@@ -140,6 +140,7 @@ mistakes =
     .breaksRule = “{ $move }” was a mistake.
     .tooEarly = “{ $move }” came too early: made later, it wins.
     .tooLate = “{ $move }” came too late: after a shorter wait, it wins.
+    .notAtOnce = “{ $move }” came too late: it wins if you make it right away, before you let any time pass.
     .unprepared = “{ $move }” came too early: another move has to come before it.
     .unfinished = After “{ $move }”, too much time passed: another move has to follow sooner.
     .needless = “{ $move }” is not needed to win.

@@ -198,13 +198,14 @@ askWhy = Todas las causas
 unmadeMove = No has hecho la jugada «{ $move }».
 # en: 6d6dc198
 ownSolutionWasReplayed = Objetivo alcanzado. Esa era tu propia solución.
-# en: 4af7e784
+# en: 3bce5e25
 mistakes =
     .harmful = «{ $move }» fue el error: sin esa jugada, este intento gana.
     .wrongChoice = «{ $move }» fue el error: con otra jugada en su lugar, este intento gana.
     .breaksRule = «{ $move }» fue un error.
     .tooEarly = «{ $move }» llegó demasiado pronto: más tarde, gana.
     .tooLate = «{ $move }» llegó demasiado tarde: tras una espera más corta, gana.
+    .notAtOnce = «{ $move }» llegó demasiado tarde: gana si la haces de inmediato, antes de dejar pasar el tiempo.
     .unprepared = «{ $move }» llegó demasiado pronto: antes hace falta otra jugada.
     .unfinished = Tras «{ $move }» pasó demasiado tiempo: la siguiente jugada tiene que llegar antes.
     .needless = «{ $move }» no hace falta para ganar.

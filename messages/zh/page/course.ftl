@@ -198,13 +198,14 @@ askWhy = 全部原因
 unmadeMove = 你还没有执行“{ $move }”。
 # en: 6d6dc198
 ownSolutionWasReplayed = 目标已达成。这是你自己的解法。
-# en: 4af7e784
+# en: 3bce5e25
 mistakes =
     .harmful = 错在“{ $move }”：去掉这一步，这次尝试就能成功。
     .wrongChoice = 错在“{ $move }”：换成另一步，这次尝试就能成功。
     .breaksRule = “{ $move }”是一步错棋。
     .tooEarly = “{ $move }”太早了：晚一些执行就能成功。
     .tooLate = “{ $move }”太晚了：缩短它之前的等待就能成功。
+    .notAtOnce = “{ $move }”太晚了：不等待、立刻执行就能成功。
     .unprepared = “{ $move }”太早了：在它之前还需要另一步。
     .unfinished = “{ $move }”之后等得太久了：下一步必须更快跟上。
     .needless = 达成目标不需要“{ $move }”。

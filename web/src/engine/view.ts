@@ -2109,7 +2109,7 @@ export type Mistake = {
 /**
  * Selects an attribute of the label `mistakes` in messages/en/page/course.ftl.
  */
-kind: "harmful" | "wrongChoice" | "breaksRule" | "tooEarly" | "tooLate" | "unprepared" | "unfinished" | "needless" | "incomplete", 
+kind: "harmful" | "wrongChoice" | "breaksRule" | "tooEarly" | "tooLate" | "notAtOnce" | "unprepared" | "unfinished" | "needless" | "incomplete", 
 /**
  * The index of the move.
  */

@@ -28,8 +28,12 @@ pub enum MistakeKind {
     WrongChoice,
     /// A part of the goal holds without the move, and not with it.
     BreaksRule,
+    /// It wins if the move is made after a longer wait, or after some of the moves that followed it.
     TooEarly,
+    /// It wins after a shorter wait that the page has a button for.
     TooLate,
+    /// It wins if no time at all passes before the move.
+    NotAtOnce,
     /// It wins if another move comes before this one.
     Unprepared,
     /// It wins if further moves follow this one at once, but no longer after the time that has passed.
@@ -157,9 +161,8 @@ impl Search<'_> {
         let (foreign, mut own): (Vec<_>, Vec<_>) = (0..steps.len()).partition(|place| is_foreign(&steps[*place]));
         // A move that the solution does not have is the likelier mistake.
         let all = [&foreign[..], &own[..]].concat();
-        for (kind, places) in
-            [(Harmful, &all), (WrongChoice, &all), (BreaksRule, &foreign), (TooEarly, &all), (TooLate, &all)]
-        {
+        for kind in [Harmful, WrongChoice, BreaksRule, TooEarly, TooLate, NotAtOnce] {
+            let places = if kind == BreaksRule { &foreign } else { &all };
             if let Some(place) = self.first_shown(kind, steps, places, &missing) {
                 return Some((kind, Some(place)));
             }
@@ -176,9 +179,20 @@ impl Search<'_> {
         }
         // A missing move may fit before several others. It is the last of those that could not do without it.
         own.reverse();
-        [(Unprepared, &own[..]), (Unfinished, &own[..1]), (BreaksRule, &own[..])]
-            .into_iter()
-            .find_map(|(kind, places)| Some((kind, Some(self.first_shown(kind, steps, places, &missing)?))))
+        for (kind, places) in [(Unprepared, &own[..]), (Unfinished, &own[..1]), (BreaksRule, &own[..])] {
+            if let Some(place) = self.first_shown(kind, steps, places, &missing) {
+                return Some((kind, Some(place)));
+            }
+        }
+        // The try may also have stopped short, so that only some of the missing moves belong before this one.
+        let place = own.into_iter().find(|place| {
+            (1..missing.len()).any(|count| {
+                let (before, rest) = missing.split_at(count);
+                let prepared = [before, &[Step { wait: LONG_WAIT, ..steps[*place] }]].concat();
+                self.wins(&[&replaced(steps, *place, &prepared)[..], rest].concat())
+            })
+        })?;
+        Some((Unprepared, Some(place)))
     }
 
     /// The first of `places` whose move a replay shows to be a mistake of this kind.
@@ -238,13 +252,15 @@ fn variants(kind: MistakeKind, steps: &[Step], place: usize, missing: &[Step]) -
         MistakeKind::TooEarly => {
             let waits = [SHORT_WAIT, LONG_WAIT];
             let delayed = waits.map(|wait| replaced(steps, place, &[after(step.wait + wait)]));
-            let last = waits.map(|wait| [without(steps, place), vec![after(wait)]].concat());
-            delayed.into_iter().chain(last.into_iter().filter(|_| place + 1 < steps.len())).collect()
+            let others = without(steps, place);
+            let moved_to = |to: usize| waits.map(|wait| [&others[..to], &[after(wait)], &others[to..]].concat());
+            delayed.into_iter().chain((place + 1..steps.len()).rev().flat_map(moved_to)).collect()
         }
         MistakeKind::TooLate => {
-            let waits = [0, SHORT_WAIT, SECOND].into_iter().filter(|wait| *wait < step.wait);
+            let waits = [SHORT_WAIT, SECOND].into_iter().filter(|wait| *wait < step.wait);
             waits.map(|wait| replaced(steps, place, &[after(wait)])).collect()
         }
+        MistakeKind::NotAtOnce => Vec::from_iter((step.wait > 0).then(|| replaced(steps, place, &[after(0)]))),
         MistakeKind::Unprepared => {
             let singly = in_its_place.clone().map(|other| vec![other]);
             let together = Some(Vec::from_iter(in_its_place)).filter(|others| others.len() > 1);

@@ -192,7 +192,7 @@ pub struct Mistake {
     #[cfg_attr(
         test,
         ts(
-            type = r#""harmful" | "wrongChoice" | "breaksRule" | "tooEarly" | "tooLate" | "unprepared" | "unfinished" | "needless" | "incomplete""#
+            type = r#""harmful" | "wrongChoice" | "breaksRule" | "tooEarly" | "tooLate" | "notAtOnce" | "unprepared" | "unfinished" | "needless" | "incomplete""#
         )
     )]
     pub kind: &'static str,
@@ -213,6 +213,7 @@ pub fn mistake_at(view: &SessionView, position: u64) -> Option<Mistake> {
         BreaksRule => "breaksRule",
         TooEarly => "tooEarly",
         TooLate => "tooLate",
+        NotAtOnce => "notAtOnce",
         Unprepared => "unprepared",
         Unfinished => "unfinished",
         Needless => "needless",
