@@ -383,3 +383,13 @@ describe('racks, splits and gauges', () => {
     expect(ofSplit([['c1'], ['b2']])).toEqual(['split: 1']);
   });
 });
+
+it('draws no water behind committed records that no running replica has', () => {
+  const board = boards.largeBoard(3, 1, 0);
+  const waterWidth = (logEndOffset: number) => {
+    const replicas = board.partitions[0]?.replicas.map((replica) => ({ ...replica, logEndOffset })) ?? [];
+    return partsOf(scene(withPartition(board, { committed: 1, replicas })).shapes, 'water')[0]?.rect.width;
+  };
+  expect(waterWidth(1)).toBeGreaterThan(0);
+  expect(waterWidth(0)).toBe(0);
+});

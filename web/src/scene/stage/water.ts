@@ -60,7 +60,10 @@ export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: Sta
   const top = first.y - MARGIN * em;
   // Records that an open transaction holds back are committed, but not for every consumer to read.
   const stable = describedPartition(frame, partition.name)?.marks.find(({ kind }) => kind === 'stable');
-  const readableX = stable === undefined ? x : Math.min(x, grid.xOf(stable.offset));
+  // If the logs in the water lack committed records, as stale replicas do, it ends with the longest of them.
+  const longest = Math.max(...inWater.map(({ replica }) => replica.logEndOffset));
+  const waterX = grid.xOf(Math.min(committed, longest));
+  const readableX = stable === undefined ? waterX : Math.min(waterX, grid.xOf(stable.offset));
   const rect = {
     x: left,
     y: top,
@@ -72,7 +75,7 @@ export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: Sta
     ...tint,
     part: 'held',
     look: 'heldTint',
-    rect: { ...rect, x: readableX, width: x - readableX },
+    rect: { ...rect, x: readableX, width: waterX - readableX },
   };
   const end = foot.y + LINE_HEIGHT * small;
   const atCells = running.map(({ row }) => ({ y: row.y + grid.cellTop - 3, height: grid.cellHeight + 6 }));
@@ -82,5 +85,5 @@ export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: Sta
     const rect = { ...span, x: x - LINE_PX / 2, width: LINE_PX };
     return { part: 'watermark', key: `${partition.name} ${index}`, rect, look: 'accentBar', corners: 'chip' };
   };
-  return [tint, ...(readableX < x ? [held] : []), ...lines.map(line)];
+  return [tint, ...(readableX < waterX ? [held] : []), ...lines.map(line)];
 }
