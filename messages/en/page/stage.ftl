@@ -291,7 +291,7 @@ takeOverHint = Shows the buttons with which you can crash brokers and send recor
 figureTime = Time
 figureHint = Drag →
 # In place of a caption whose moment has passed.
-figureBetween = Drag on to the next mark.
+figureBetween = Coming up: { $headline }
 lastWatermark = high watermark was { $offset }
     .short = HW was { $offset }
 safeToRead = committed: safe to read · high watermark { $offset }

@@ -367,8 +367,8 @@ takeOverHint = Muestra los botones para tumbar brokers y enviar registros
 figureTime = Tiempo
 # en: 155d47b9
 figureHint = Mueve →
-# en: a941ef81
-figureBetween = Sigue arrastrando hasta la próxima marca.
+# en: 6c59ae52
+figureBetween = A continuación: { $headline }
 # en: 686d837a
 lastWatermark = high watermark: era { $offset }
     .short = HW: era { $offset }

@@ -351,8 +351,8 @@ takeOverHint = 显示用于让 Broker 崩溃和发送记录的按钮
 figureTime = 时间
 # en: 155d47b9
 figureHint = 拖动 →
-# en: a941ef81
-figureBetween = 继续拖到下一个标记。
+# en: 6c59ae52
+figureBetween = 接下来：{ $headline }
 # en: 686d837a
 lastWatermark = 高水位曾为 { $offset }
     .short = HW 曾为 { $offset }

@@ -51,6 +51,12 @@ function recordingOfShippedStory() {
   return { source, prepare };
 }
 
+/** Moves the slider without letting go of it. */
+const dragTo = (page, value) =>
+  page.getByRole('slider').evaluate((input, value) => {
+    Object.assign(input, { value }).dispatchEvent(new Event('input'));
+  }, value);
+
 test('a figure has one control, whose keys and methods go from caption to caption', async () => {
   const { page, problems } = await openEmbed(site, element(STORY, 'controls="figure"'), { reducedMotion: 'reduce' });
   const slider = page.getByRole('slider', { name: 'Time' });
@@ -66,7 +72,7 @@ test('a figure has one control, whose keys and methods go from caption to captio
   await page.evaluate(() => document.querySelector('highwater-playground')?.seek('start'));
   assert.equal(await copiesOf(page, 'B'), 0);
   // Half-way to the next caption, B is on its way to the leader.
-  await slider.fill('0.6');
+  await dragTo(page, 0.6);
   assert.deepEqual([await copiesOf(page, 'B'), await page.locator('.st-mover[data-name="B"]').count()], [0, 1]);
 
   await page.evaluate(() => document.querySelector('highwater-playground')?.setAttribute('controls', 'minimal'));
@@ -80,8 +86,11 @@ test('a caption is taken down when its moment has passed, unless its facts still
   const { page } = await openEmbed(site, element(story, 'controls="figure"'));
   await page.getByRole('slider').fill('0.6');
   assert.equal(await caption(page), 'Every broker has A. ');
-  await page.getByRole('slider').fill('1.9');
+  await dragTo(page, 1.9);
   assert.deepEqual([await copiesOf(page, 'B'), await page.locator('.figure-caption [data-current]').count()], [3, 0]);
+  assert.equal(await page.locator('[data-between]').textContent(), 'Coming up: The followers have fetched it.');
+  await page.getByRole('slider').dispatchEvent('change');
+  await page.locator('[data-current]').getByText('The followers have fetched it.').waitFor();
   await page.close();
 });
 

@@ -1,7 +1,9 @@
 // What a plain figure has below its stage: one slider with a mark for each caption, a clock, and the caption. Nothing
-// moves by itself. An arrow key glides to the next mark, and `play` to the end.
+// moves by itself. An arrow key glides to the next mark, and `play` to the end. A slider that is let go where no
+// caption is true glides to the nearest mark.
 
 import { html, nothing, render } from 'lit/html.js';
+import { captionStop } from '../../engine/timeline';
 import { adoptStyle } from '../../render/nodes';
 import { slider, sliderStyle } from '../../render/slider';
 import type { FigureStage } from '../../render/stage/figure_stage';
@@ -93,10 +95,13 @@ export class FigureSlider {
   readonly #onKey = (direction: 1 | -1): void => {
     this.#isUntouched = false;
     const from = this.#glide?.target ?? this.#value;
-    const target = clamp(direction > 0 ? Math.floor(from) + 1 : Math.ceil(from) - 1, 0, this.#lastStop);
+    this.#moveToMark(clamp(direction > 0 ? Math.floor(from) + 1 : Math.ceil(from) - 1, 0, this.#lastStop));
+  };
+
+  #moveToMark(target: number): void {
     if (this.#reducedMotion.matches) this.#goTo(target);
     else this.#glideTo(target, PACE_MS.key / Math.max(1, Math.abs(target - this.#value)));
-  };
+  }
 
   #show(value: number): void {
     this.#value = value;
@@ -112,6 +117,10 @@ export class FigureSlider {
     const labels = stageLabels(words);
     const { stops, timeline } = this.track;
     const clock = words.duration(Math.round(time - (stops[0]?.time ?? time)));
+    const upcoming = caption
+      ? undefined
+      : timeline.captions.find((it) => captionStop(it).position > frame.board.position);
+    const onRelease = () => upcoming && this.#moveToMark(Math.round(this.#value));
     const showsHint = this.#isUntouched && this.#value === 0;
     const marks = stops.map((_, index) => html`<i class=${index <= this.#value ? 'passed' : ''}></i>`);
     const input = slider({
@@ -126,7 +135,7 @@ export class FigureSlider {
     const timeBar = html`<div class="figure-slider" part="time-bar">
       <span class="figure-clock" ?data-hint=${showsHint}
         aria-hidden="true">${showsHint ? labels.figureHint : clock}</span>
-      <div class="figure-rail">
+      <div class="figure-rail" @change=${onRelease}>
         <span class="figure-marks" aria-hidden="true">${marks}</span>
         ${input}
       </div>
@@ -136,8 +145,7 @@ export class FigureSlider {
       const { headline, text } = words.caption(each);
       return html`<p ?data-current=${each === caption}><b>${headline}</b> ${text}</p>`;
     });
-    const hasNext = stops.some((stop, index) => index > this.#value && stop.caption !== frame.caption);
-    const between = caption === null && hasNext ? html`<p data-between>${labels.figureBetween}</p>` : nothing;
+    const between = upcoming ? html`<p data-between>${labels.figureBetween(words.caption(upcoming))}</p>` : nothing;
     return html`${stops.length > 1 ? timeBar : nothing}
       <div class="figure-caption" part="caption">${captions}${between}</div>`;
   }
