@@ -8,7 +8,7 @@ run 6s
 
 begin
 challenge "Lose an acknowledged record with acks=all and one power cut." "The topic has min.insync.replicas=1, which is Kafka's default. A power cut loses what a broker has only in memory." shortest=true
-move "produce orders value=new" "Send a record" limit=1 mistake="Every follower that is in sync gets a copy, and one power cut takes only one."
+move "produce orders value=new" "Send a record" limit=1 mistake="Followers in the ISR copy every record. Take them out of the ISR first."
 move "stop b1" "Shut down broker 1" limit=1 mistake="A clean shutdown flushes the log, so a power cut can take nothing from it."
 move "stop b2" "Shut down broker 2" limit=1
 move "stop b3" "Shut down broker 3" limit=1

@@ -27,6 +27,20 @@ solvedIn = { $moves ->
 predicted = { $right } de { $all } acertadas
 # en: 96d206cf
 levelNumber = Capítulo { $chapter }, nivel { $level } de { $levels }
+# en: 846f170b
+route = La ruta principal
+# en: 347d4bdf
+routeSummary = Lo esencial, en el orden del ensayo. Empieza aquí.
+# en: 62e5a413
+routeLevelNumber = Ruta principal: { $level } de { $levels }
+# en: d4b3d5a2
+byChapter = Los { $levels } niveles, por capítulos
+# en: 79bfae7f
+routeEnd = Esa era la ruta principal
+# en: 8e6156cd
+afterRoute = Los capítulos tienen más sobre consumidores, operación y elecciones.
+# en: 133b4c6a
+readEssay = ¿Prefieres leer? El ensayo trata lo mismo.
 # en: 0d4c7fe3
 levels = Niveles
 # en: 7df87a06
@@ -178,6 +192,8 @@ outcomes =
     .failed = Este intento ya no puede alcanzar el objetivo.
     .rests = Aún no. Haz o deshaz una jugada: esperar no sirve.
     .unknown = Aún no. Esta ejecución tiene demasiada actividad para mirar lejos, así que con más tiempo podría cambiar.
+# en: 635ea758
+whatHappened = Qué pasó
 # en: 5ac7110e
 notMet = No se cumple: «{ $goal }».
 # en: f9380a7b

@@ -27,6 +27,20 @@ solvedIn = { $moves ->
 predicted = 猜对 { $right } / { $all }
 # en: 96d206cf
 levelNumber = 第 { $chapter } 章，第 { $level } / { $levels } 关
+# en: 846f170b
+route = 主线
+# en: 347d4bdf
+routeSummary = 最核心的内容，顺序与文章一致。从这里开始。
+# en: 62e5a413
+routeLevelNumber = 主线：第 { $level } 关，共 { $levels } 关
+# en: d4b3d5a2
+byChapter = 全部 { $levels } 关，按章节排列
+# en: 79bfae7f
+routeEnd = 主线到此结束
+# en: 8e6156cd
+afterRoute = 各章还有更多关于消费者、运维和选举的内容。
+# en: 133b4c6a
+readEssay = 更喜欢阅读？文章讲的是同样的内容。
 # en: 0d4c7fe3
 levels = 关卡
 # en: 7df87a06
@@ -178,6 +192,8 @@ outcomes =
     .failed = 这次尝试已无法达成目标。
     .rests = 还没达成。请再操作或撤销一步：等待没有用。
     .unknown = 还没达成。这次运行太繁忙，无法推算很远，所以再等一等仍可能改变。
+# en: 635ea758
+whatHappened = 发生了什么
 # en: 5ac7110e
 notMet = 未达成：“{ $goal }”。
 # en: f9380a7b

@@ -13,6 +13,8 @@ export interface Level {
   /** The name must not change, because URLs and stored progress contain it. */
   name: string;
   title: string;
+  /** Its place on the main route, from 1. */
+  route?: number;
   /** The level's story. Null for the `search` level. */
   text: string | null;
   /** Whether the story asks the learner to predict something. */

@@ -112,6 +112,16 @@ export const wrongTries = {
     ],
     ['Destroy the disk of broker 1', 'Every broker keeps', '“Destroy the disk of broker 1”'],
   ],
+  one_power_cut: [
+    ['Cut the power of broker 1', 'An acknowledged', 'logs of brokers 2, 3'],
+    ['Crash broker 2; Crash broker 3; run; Cut the power of broker 1', 'An acknowledged', 'the goal needs more'],
+    [
+      'Crash broker 3; run; Shut down broker 2; run; Cut the power of broker 1; run; Start all three',
+      'An acknowledged',
+      'it stays eligible to lead',
+    ],
+    ['Destroy the disk of broker 1', 'Every broker keeps', '“Destroy the disk of broker 1”'],
+  ],
   twice_in_the_log: [
     ["Lose the producer's next request; Send a record", 'The log has', 'has it once'],
     ['Lose the next answer to the consumer; Send a record', 'The log has', 'has it once'],

@@ -91,6 +91,18 @@ const claims = {
     ['do not fail together', 'power-loss b1 b2 b3; run 1s; expect producer lost=1'],
     ['forces each record to disk', 'power-loss b1 b2 b3; run 1s; expect producer lost=0', ['=1000000', '=1']],
   ],
+  one_power_cut: [
+    [
+      'they truncated their logs',
+      `crash b2 b3; run 20s; power-loss b1; expect b2.orders-0 contains=old; expect b3.orders-0 contains=old
+      start b1 b2 b3; run 20s; expect orders-0 leader=1; expect b2.orders-0 log=first; expect b3.orders-0 log=first`,
+    ],
+    [
+      'it would have been elected instead',
+      `crash b3; run 20s; stop b2; run 20s; power-loss b1; start b1 b2 b3; run 20s
+      expect orders-0 leader=2 log=first,old`,
+    ],
+  ],
   twice_in_the_log: [
     [
       'the leader recognises the retry',

@@ -137,7 +137,7 @@ test('on a phone every challenge is solved through Let it run, within 3 s, with 
       await page.locator('.level-number').dispatchEvent('click');
     }
     assert.deepEqual(faults, []);
-    assert.equal(await page.locator('.course [data-state=holds]').count(), challenges.length);
+    assert.equal(await page.locator('.course [data-state=holds] > [data-level]').count(), challenges.length);
   }));
 
 test('a move is made on the stage, and a miss is explained, watched slowly and followed into Why', () =>
@@ -145,7 +145,7 @@ test('a move is made on the stage, and a miss is explained, watched slowly and f
     await levelShown(page, 'alive_but_out');
     await broker(page, 3).click();
     await control(page.locator('.st-popover'), 'Cut broker 3 off from broker 1').click();
-    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^Not yet/);
+    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^No move was wrong/);
     const reason = page.locator('.reason');
     assert.match((await reason.textContent()) ?? '', /Broker 3 is out of the ISR.*as long as nothing is written/s);
     assert.equal(await seriousViolations(page), '');
@@ -252,7 +252,7 @@ for (const [device, options, press] of /** @type {const} */ ([
     visit(options, '', async (page) => {
       await press(control(page, 'Learn'));
       await control(page, /^Start: /).waitFor();
-      await press(control(page, /^Start: /));
+      await press(page.locator('.course [data-level]').first());
       for (const { kind, name, text } of firstChapter) {
         await levelShown(page, name);
         if (kind === 'story') await watchStory(page, press);
@@ -271,6 +271,18 @@ for (const [device, options, press] of /** @type {const} */ ([
       }
     }));
 }
+
+test('Start follows the main route to its last level, also after a reload', () =>
+  visit(desktop, '?learn', async (page) => {
+    const route = chapters.flatMap(({ levels }) => levels.filter(({ route }) => route));
+    await control(page, /^Start: /).click();
+    for (let place = 1; place < route.length; place++) {
+      await levelShown(page, route.find((level) => level.route === place)?.name ?? '');
+      if (place === 2) await page.reload();
+      await control(page, `Main route: ${place} of ${route.length}`).waitFor();
+      await control(page, 'Skip to the next level').click();
+    }
+  }));
 
 test('a shown solution does not count; a try outlives a reload; progress moves by a link and is merged', async () => {
   const [one, other] = /** @type {[Level, Level]} */ (challenges);
@@ -333,7 +345,7 @@ test("a trainer's challenge and question, from the editor and as a link", async 
     await runText(page, OWN_CHALLENGE);
     await control(page.locator('.lesson'), 'Crash broker 3').click();
     assert.deepEqual(await goalStates(page), ['open', 'open', 'broken']);
-    await verdict(page).getByText('can no longer reach the goal').waitFor();
+    await verdict(page).getByText('Crash broker 3').waitFor();
     await control(page, 'Undo').click();
     assert.deepEqual(await goalStates(page), ['open', 'open', 'holds']);
 
@@ -409,7 +421,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await playUntil(page, verdict(page));
   assert.deepEqual(await heard(), []);
   await pressAll(page, ['Start over', 'Let it run']);
-  await playUntil(page, verdict(page).getByText('Not yet'));
+  await playUntil(page, page.getByText('waiting will not help'));
   await pressAll(page, ['Crash broker 1', 'Let it run']);
   await playUntil(page, verdict(page).getByText('Solved in 1 move. No shorter way is known.'));
   const [{ solution, ...solved }, ...more] = await heard();

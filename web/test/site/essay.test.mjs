@@ -91,3 +91,15 @@ test('the levels that lead back to the essay are those that its chapters end wit
   assert.deepEqual(boxes.map(([, name]) => name).sort(), levels.map(({ name }) => name).sort());
   assert.equal(boxes.length, essay.match(/^## /gm)?.length);
 });
+
+test("the course's main route is short, follows the essay, and has a design challenge in its first half", () => {
+  const route = course()
+    .flatMap(({ levels }) => levels.filter(({ route }) => route))
+    .sort((a, b) => Number(a.route) - Number(b.route));
+  assert.ok(route.length <= 14 && route.every((level, index) => level.route === index + 1));
+  assert.deepEqual(
+    route.filter(({ endsEssayChapter }) => endsEssayChapter).map(({ name }) => name),
+    [...essay.matchAll(/\?learn=(\w+)\)/g)].map(([, name]) => name),
+  );
+  assert.ok(route.slice(0, route.length / 2).some(({ kind }) => kind === 'design'));
+});

@@ -8,6 +8,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, SolutionStep, Verdict } from '../../engine/view';
 import type { ShownRun } from '../../model/store/state';
 import type { Move } from '../../model/subjects/moves';
+import { collapsible } from '../../panel/controls';
 import { withTerms } from '../../panel/terms';
 import type { Term } from '../../text/glossary';
 import { courseLabels } from '../../text/labels/course';
@@ -82,18 +83,17 @@ function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun
   const score = `${labels.challengeSolvedIn({ moves })} ${comparedWithFewest(words, challenge, moves)}`.trim();
   const notOwnText = play.isReplayingOwnSolution ? labels.ownSolutionWasReplayed : labels.solutionWasShown;
   const solvedText = play.isOwnWork ? score : notOwnText;
-  const headline = outcome && (isSolved ? solvedText : labels.outcomes[outcome]);
+  const status = outcome && (isSolved ? solvedText : labels.outcomes[outcome]);
   const hasNextLevel = isSolved && context.progress() !== null;
   // The live region is always there, so that screen readers notice what it gets.
   return html`<div class="outcome" data-news=${outcome ? `${outcome} ${moves}` : nothing}>
     <div role="status">
-      ${headline && html`<p class="verdict">${headline}</p>`}
+      ${reason ? reasonView(play, reason, shownRun) : status && html`<p class="verdict">${status}</p>`}
       ${
         isSolved && challenge.closing
           ? html`<p class="closing">${withGlossaryTerms(words, challenge.closing)}</p>`
           : nothing
       }
-      ${reason && reasonView(words, challenge, reason, shownRun)}
     </div>
     <div class="outcome-links">
       ${reason ? undoButton(play) : nothing}
@@ -115,22 +115,29 @@ function undoButton({ context, context: { store } }: ChallengePlay): TemplateRes
   );
 }
 
+/** The mistake comes first, and the rest is folded. Where replays have found none, the rest is all there is to say. */
 function reasonView(
-  words: Words,
-  { goals }: Challenge,
+  { context, challenge, outcome }: ChallengePlay,
   { goal, mistake, sentences, place }: Reason,
   { position, timeline }: ShownRun,
 ) {
+  const { words } = context.store;
   const labels = courseLabels(words);
   const seconds = formatSeconds(place.time - timeline.begin.time);
   const when = place.position < position ? labels.earlier({ seconds }) : '';
   const markedTerms = new Set<Term>();
   const item = (sentence: string) => html`<li>${withTerms(words, sentence, markedTerms)}</li>`;
   const [move, ...why] = mistake;
+  const notMet = labels.notMet({ goal: challenge.goals[goal] ?? '' });
+  const isUnknown = outcome === 'unknown';
+  const status = outcome && outcome !== 'solved' ? html`<p class="quiet">${labels.outcomes[outcome]}</p>` : nothing;
+  const state = html`<p>${move && notMet} ${when}</p>
+    <ul>${guard([sentences], () => sentences.map(item))}</ul>${isUnknown ? nothing : status}`;
   return html`<div class="reason">
-    ${move && html`<p class="mistake"><b>${move}</b> ${withGlossaryTerms(words, why.join(' '))}</p>`}
-    <p><b>${labels.notMet({ goal: goals[goal] ?? '' })}</b> ${when}</p>
-    <ul>${guard([sentences], () => sentences.map(item))}</ul></div>`;
+    <p class="verdict">${move ?? notMet}</p>
+    <p>${withGlossaryTerms(words, why.join(' '))}</p>
+    ${isUnknown ? status : nothing} ${move ? collapsible(labels.whatHappened, state) : state}
+  </div>`;
 }
 
 /**

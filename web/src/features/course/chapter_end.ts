@@ -1,5 +1,5 @@
-// The page that ends a chapter: three sentences to keep, and the way onward. The last one also has the settings
-// to take home.
+// The page that ends a chapter: three sentences to keep, and the way onward. The last one has the settings to take
+// home, as has the end of the main route.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { Chapter } from '../../engine/course';
@@ -22,24 +22,38 @@ export function chapterEnd(
   words: Words,
   chapter: Chapter,
   chapters: readonly Chapter[],
-  open: (page: string) => void,
+  openLevel: (name: string) => void,
   send: Send,
 ): TemplateResult {
   const labels = courseLabels(words);
   const number = chapters.indexOf(chapter) + 1;
   const next = chapters[number];
-  const goTo = (page: string) => () => open(page);
-  const onward = next
-    ? button(labels.nextChapter({ number: number + 1, title: next.title }), goTo(next.levels[0]?.name ?? ''), 'primary')
-    : button(labels.checkCluster, () => send({ kind: 'your-cluster', open: true }), 'primary');
+  const openNext = () => openLevel(next?.levels[0]?.name ?? '');
+  const toNext = next && button(labels.nextChapter({ number: number + 1, title: next.title }), openNext, 'primary');
   return html`<div class="chapter-end">
     <p class="quiet">${labels.chapter({ number, title: chapter.title })}</p>
     <h2 id="course-title" tabindex="-1">${labels.keep}</h2>
     <ol class="keep">${chapter.keep.map((sentence) => html`<li>${sentence}</li>`)}</ol>
     ${next ? html`<p class="quiet">${labels.comesNext({ summary: next.summary })}</p>` : settingsToTakeHome(words)}
-    <div class="onward-buttons">
-      ${onward} ${button(labels.tryFreely, () => send({ kind: 'free-play' }))} ${button(labels.allLevels, goTo(''))}
-    </div>
+    ${onwardButtons(words, send, toNext)}
+  </div>`;
+}
+
+export function routeEnd(words: Words, send: Send): TemplateResult {
+  const labels = courseLabels(words);
+  return html`<div class="chapter-end">
+    <h2 id="course-title" tabindex="-1">${labels.routeEnd}</h2>
+    <p class="quiet after-route">${labels.afterRoute}</p>
+    ${settingsToTakeHome(words)} ${onwardButtons(words, send)}
+  </div>`;
+}
+
+function onwardButtons(words: Words, send: Send, toNextChapter?: TemplateResult): TemplateResult {
+  const labels = courseLabels(words);
+  return html`<div class="onward-buttons">
+    ${toNextChapter ?? button(labels.checkCluster, () => send({ kind: 'your-cluster', open: true }), 'primary')}
+    ${button(labels.tryFreely, () => send({ kind: 'free-play' }))}
+    ${button(labels.allLevels, () => send({ kind: 'learn', page: '' }))}
   </div>`;
 }
 

@@ -1,6 +1,6 @@
 // The Learn feature. It follows the store, and shows the course's list of levels or a lesson: a story with a challenge
 // or with questions. A level is a lesson of the course, which is a separate download. `state.coursePage` is null while
-// the list is closed, '' for the list, the name of a chapter for its end, or that of a level to open.
+// the list is closed, '' for the list, the name of a chapter or `ROUTE_END` for an end, or that of a level to open.
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Chapter, Level } from '../../engine/course';
@@ -17,7 +17,7 @@ import { StagePopover } from '../../render/stage/popover';
 import { courseLabels } from '../../text/labels/course';
 import { isOnSite, sitePage } from '../../text/site_pages';
 import { withTranslatedTitles } from '../../text/translation';
-import { CoursePage, PROGRESS_LINK } from './course_page';
+import { CoursePage, PROGRESS_LINK, ROUTE_END } from './course_page';
 import style from './learn.css?inline';
 import { type Lesson, lessonOf } from './lesson';
 import type { LessonContext, Notes } from './lesson_context';
@@ -124,14 +124,14 @@ export class Learn implements Driver {
   #showPage(page: string | null): void {
     this.#handledPage = page;
     const level = this.#course.levels.find(({ name }) => name === page);
-    const chapter = this.#course.chapters.find(({ name }) => name === page);
+    const ended = page === ROUTE_END ? ROUTE_END : this.#course.chapters.find(({ name }) => name === page);
     if (page === null) this.#course.close();
     else if (level !== undefined)
       queueMicrotask(() => {
         this.#requestPage(null);
         void this.#openLevel(level);
       });
-    else if (chapter !== undefined) this.#course.open(chapter);
+    else if (ended !== undefined) this.#course.open(ended);
     else {
       this.#course.open(undefined, page === '' ? '' : courseLabels(this.#store.words).unknownLevel({ name: page }));
       this.#handledPage = '';
@@ -171,7 +171,7 @@ export class Learn implements Driver {
       this.#course.progress.record(name, { done: true, solutions: [{ text, moves: 0 }] });
       this.#course.redraw();
     };
-    const onNext = () => this.#requestPage(this.#chapterOf(name)?.name ?? '');
+    const onNext = () => this.#openNeighbour(1, name);
     if (!this.#lifetime.signal.aborted) script?.openLossLevel(this.#root, this.#store, { onSolved, onNext });
   }
 
@@ -179,15 +179,17 @@ export class Learn implements Driver {
     return this.#course.chapters.find(({ levels }) => levels.some(({ name }) => name === levelName));
   }
 
-  /** Opens the next or the previous level, the end of the chapter after its last one, or else the list. */
-  #openNeighbour(step: 1 | -1): void {
-    const { levels } = this.#course;
-    const level = this.#level;
-    const chapter = this.#chapterOf(level?.name);
-    const neighbour = level && levels[levels.indexOf(level) + step];
-    if (step === 1 && chapter !== undefined && chapter.levels.at(-1) === level) this.#requestPage(chapter.name);
-    else if (neighbour === undefined) this.#requestPage('');
-    else void this.#openLevel(neighbour);
+  /** Opens the next or the previous level, the end of the route or the chapter after its last one, or else the list. */
+  #openNeighbour(step: 1 | -1, from = this.#level?.name): void {
+    const course = this.#course;
+    const level = course.levels.find(({ name }) => name === from);
+    const chapter = this.#chapterOf(from);
+    if (level === undefined || chapter === undefined) return void this.#requestPage('');
+    const order = course.orderAt(level);
+    const levels = order === 'route' ? course.route : course.levels;
+    const path = order === 'route' ? { name: ROUTE_END, levels } : chapter;
+    const isAtEnd = step === 1 && path.levels.at(-1) === level;
+    course.follow(order, isAtEnd ? path.name : (levels[levels.indexOf(level) + step]?.name ?? ''));
   }
 
   #startLesson(text: string | null): void {
@@ -291,14 +293,15 @@ export class Learn implements Driver {
     const course = this.#course;
     const chapter = level && this.#chapterOf(level.name);
     if (!level || !chapter) return nothing;
-    const { title, levels } = chapter;
-    const label = labels.levelNumber({
-      chapter: course.chapters.indexOf(chapter) + 1,
-      level: levels.indexOf(level) + 1,
-      levels: levels.length,
-    });
+    const order = course.orderAt(level);
+    const { title, levels } = order === 'route' ? { title: labels.route, levels: course.route } : chapter;
+    const place = { level: levels.indexOf(level) + 1, levels: levels.length };
+    const label =
+      order === 'route'
+        ? labels.routeLevelNumber(place)
+        : labels.levelNumber({ ...place, chapter: course.chapters.indexOf(chapter) + 1 });
     // The outline fills the side column until the story has a question to show.
-    const outline = html`<div class="outline"><h3>${title}</h3>${course.levelList(levels)}</div>`;
+    const outline = html`<div class="outline"><h3>${title}</h3>${course.levelList(levels, order)}</div>`;
     const essayAddress = sitePage(this.#store.words, `learn/#after-${level.name}`);
     const hasEssay = level.endsEssayChapter && isOnSite(this.#root.host);
     return html`${this.#lesson?.kind === 'questions' ? outline : nothing}${course.storageNote(this.#draw)}
