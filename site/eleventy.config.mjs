@@ -15,6 +15,7 @@ import { inlineCode, mainOf, withStill } from './playground/pages.mjs';
 import { breakable, partHtml, proseHtml, withLinkedNames } from './prose.mjs';
 import { RUNBOOK_GROUPS } from './runbooks/runbooks.mjs';
 import { searchData } from './search/documents.mjs';
+import { embedCode } from './stories/embed.mjs';
 import { locales, say } from './words.mjs';
 
 export const config = {
@@ -75,6 +76,7 @@ export default function configure(eleventy) {
     inline: (/** @type {string} */ source) => markdown.renderInline(source),
     code: codeHtml,
     course: courseIn,
+    embedCode,
     figure: figureHtml,
     /** @type {(figure: string | undefined) => unknown[]} */
     symptomRuns: (figure) => (figure && preparedFigure(figure, 'en').commands.symptom) || [],

@@ -34,10 +34,16 @@ const bundles = new Map(locales.map((locale) => [locale.code, bundleOf(locale)])
 /** @param {string} id */
 export const hasMessage = (id) => bundles.get('en')?.hasMessage(id) === true;
 
-/** @param {string} id @param {string} code @param {Record<string, string | number>} [args] */
+/**
+ * @param {string} id That of a message, or `message.attribute`.
+ * @param {string} code
+ * @param {Record<string, string | number>} [args]
+ */
 export function say(id, code, args = {}) {
   const bundle = bundles.get(code);
-  const pattern = bundle?.getMessage(id)?.value;
+  const [name = '', attribute] = id.split('.');
+  const message = bundle?.getMessage(name);
+  const pattern = attribute === undefined ? message?.value : message?.attributes[attribute];
   if (!bundle || !pattern) throw new Error(`messages/en/site has no message ${id}`);
   return bundle.formatPattern(pattern, args);
 }

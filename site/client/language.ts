@@ -12,7 +12,7 @@ export function keepLanguage(): void {
   const chosen = storedLanguage();
   const isOnlyEnglish = document.querySelector('a[data-language][hreflang]') === null;
   if (!isOnlyEnglish || !chosen || !document.body.dataset.translations?.split(' ').includes(chosen)) return;
-  const top = document.querySelector<HTMLAnchorElement>('.brand')?.href ?? '';
+  const top = document.querySelector<HTMLAnchorElement>('.brand .home')?.href ?? '';
   const translated = (address: string) => `${top}${chosen}/${address.slice(top.length)}`;
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[data-translated]'))
     link.href = translated(link.href);

@@ -3,12 +3,16 @@
 import { followReadersStep } from './change_it';
 import { markChapters } from './chapters';
 import { addCopyButtons } from './copy_buttons';
+import { pointEmbedCodeHere } from './embed';
 import { startFiguresEarly } from './figures';
 import { keepLanguage } from './language';
+import { leaveMovedPage } from './moved';
 import { connectPasteBox } from './paste_box';
 import { markProgress } from './progress';
 
+leaveMovedPage();
 addCopyButtons();
+pointEmbedCodeHere();
 connectPasteBox();
 keepLanguage();
 markChapters();

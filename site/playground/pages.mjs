@@ -1,5 +1,6 @@
 // @ts-check
-// The playground's three pages stand alone in the npm package. These functions make them pages of the site.
+// The playground and its comparison with Kafka stand alone in the npm package.
+// These functions make them pages of the site.
 
 const NO_ICON = /\s*<link rel="icon"[^>]*>/;
 
@@ -32,7 +33,7 @@ export function withStill(page, head, still) {
     page,
   );
   return replaced(
-    replaced(bare, /<\/head>/, `${head}\n</head>`),
+    replaced(bare, /<\/head>\s*<body>\s*<main>/, `${head}\n</head>\n<body>\n<main id="content">`),
     /<highwater-playground fragment data-free-play>\s*<p>.*<\/p>/,
     element,
   );
@@ -41,5 +42,5 @@ export function withStill(page, head, still) {
 /** The content of a page, without its own link to the playground. @param {string} page */
 export function mainOf(page) {
   const main = page.slice(page.indexOf('<main>') + '<main>'.length, page.lastIndexOf('</main>'));
-  return replaced(main, /<p><a href="\.\/">.*?<\/p>|<a class="home".*?<\/a>/, '');
+  return replaced(main, /<p><a href="\.\/">.*?<\/p>/, '');
 }

@@ -1,6 +1,5 @@
 ### The pages of the site. Its header's words are in page/page.ftl.
 
-site-skip = Skip to the content
 site-description = See how Apache Kafka replicates a partition. Send records, vary acks, crash brokers, go back in time
     and ask why, in your browser.
 site-needs-script = This is a still picture of free play. Playing needs JavaScript and WebAssembly, but these can be
@@ -13,6 +12,7 @@ site-model-made = This translation is model-made.
 site-outline = Outline
 site-outline-essay = Read the essay
 site-outline-course = Take the course
+site-to-course = Or take the course
 site-level-done = done
 site-on-this-page = On this page
 site-kinds = Runbooks, errors, settings and stories
@@ -24,6 +24,7 @@ site-not-found-description = The link may be old or misspelt. Search for what yo
 
 ## Runbooks
 
+site-runbooks = Runbooks
 site-runbooks-title = What is wrong with your Kafka?
 site-runbooks-description = Each runbook starts from a symptom: whether data is in danger, how to tell the causes apart,
     and what to do.
@@ -89,7 +90,10 @@ site-steps = Step by step
 site-play-from-here = Play from here
 site-in-this-story = In this story
 site-related = Related stories
-site-embed = Put this story into your own page
+site-embed = Embed
+site-embed-paste = Paste this into your page. The first line loads Highwater, once for all the stories on a page.
+site-embed-host = To serve Highwater’s files from your own site, install its package and run:
+site-embed-more = Site generators, figures and stories of your own
 
 ## Errors and settings
 

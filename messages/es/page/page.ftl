@@ -10,14 +10,33 @@ close = Cerrar
 navigation = Navegación principal
 # en: 76aabc50
 freePlay = Modo libre
-# en: a587b8e2
-learn = Aprender
+# en: e702d4cb
+destinations =
+    .play = Jugar
+    .learn = Aprender
+    .check = Comprobar
+    .troubleshoot = Diagnosticar
+    .docs = Docs
+# en: d2a57f34
+audiences =
+    .play = para todos
+    .learn = para novatos
+    .check = para operadores
+    .troubleshoot = para guardias
+    .docs = para autores
+# en: 5ce1ce71
+shortAudiences =
+    .play = todos
+    .learn = novatos
+    .check = operadores
+    .troubleshoot = de guardia
+    .docs = autores
+# en: c9d114bf
+skipToContent = Saltar al contenido
 # en: 306267da
 stories = Historias
 # en: 238e2a36
 yourCluster = Tu clúster
-# en: 90d73129
-manual = Manual
 # en: c587a953
 language = Idioma
 # en: 5a60042e
@@ -113,8 +132,6 @@ settings = Ajustes
 olderKafka = Este clúster ejecuta Kafka { $version }.
 # en: d60a0918
 tagline = Kafka y sus réplicas, simulados
-# en: 1dd55fc6
-runbooks = Guías
 # en: 114d72bd
 shortClusters =
     .single = 1 log

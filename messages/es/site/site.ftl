@@ -1,5 +1,3 @@
-# en: 408ea337
-site-skip = Saltar al contenido
 # en: 0bdbb12a
 site-description = Mira cómo Apache Kafka replica una partición. Envía registros, cambia acks, tumba brokers, retrocede
     en el tiempo y pregunta por qué, en tu navegador.
@@ -18,6 +16,8 @@ site-outline = Índice
 site-outline-essay = Lee el ensayo
 # en: 1ac999e9
 site-outline-course = Haz el curso
+# en: 797bded5
+site-to-course = O haz el curso
 # en: a4489a29
 site-level-done = hecho
 # en: a3df0ca1
@@ -47,8 +47,14 @@ site-play-from-here = Reproducir desde aquí
 site-in-this-story = En esta historia
 # en: 8564acd6
 site-related = Historias relacionadas
-# en: 6e99d946
-site-embed = Pon esta historia en tu propia página
+# en: 44f02626
+site-embed = Insertar
+# en: 3bde76cf
+site-embed-paste = Pega esto en tu página. La primera línea carga Highwater, una sola vez para todas las historias de la página.
+# en: c30ee603
+site-embed-host = Para servir los archivos de Highwater desde tu propio sitio, instala su paquete y ejecuta:
+# en: 1f4d405a
+site-embed-more = Generadores de sitios, figuras e historias propias
 # en: f74cdcb6
 site-errors = Errores
 # en: baf60b37
@@ -136,6 +142,8 @@ site-not-copied = Pulsa Ctrl+C o ⌘C
 site-not-found-title = No hay ninguna página en esta dirección
 # en: 42c4f62b
 site-not-found-description = El enlace puede ser antiguo o estar mal escrito. Busca lo que necesitabas.
+# en: 94887107
+site-runbooks = Guías
 # en: fe5f174e
 site-runbooks-title = ¿Qué le pasa a tu Kafka?
 # en: 3d82fdeb

@@ -10,14 +10,33 @@ close = 关闭
 navigation = 主导航
 # en: 76aabc50
 freePlay = 自由探索
-# en: a587b8e2
-learn = 学习
+# en: e702d4cb
+destinations =
+    .play = 探索
+    .learn = 学习
+    .check = 检查
+    .troubleshoot = 排障
+    .docs = 文档
+# en: d2a57f34
+audiences =
+    .play = 面向所有人
+    .learn = 面向新手
+    .check = 面向运维人员
+    .troubleshoot = 面向值班人员
+    .docs = 面向作者
+# en: 5ce1ce71
+shortAudiences =
+    .play = 所有人
+    .learn = 新手
+    .check = 运维人员
+    .troubleshoot = 值班人员
+    .docs = 作者
+# en: c9d114bf
+skipToContent = 跳到正文
 # en: 306267da
 stories = 故事
 # en: 238e2a36
 yourCluster = 你的集群
-# en: 90d73129
-manual = 手册
 # en: c587a953
 language = 语言
 # en: 5a60042e
@@ -110,8 +129,6 @@ settings = 设置
 olderKafka = 这个集群运行的是 Kafka { $version }。
 # en: d60a0918
 tagline = Kafka 副本复制模拟器
-# en: 1dd55fc6
-runbooks = 排障
 # en: 114d72bd
 shortClusters =
     .single = 1 日志

@@ -1,5 +1,3 @@
-# en: 408ea337
-site-skip = 跳到正文
 # en: 0bdbb12a
 site-description = 看 Apache Kafka 如何复制一个分区。在浏览器里发送记录、改变 acks、让 Broker 崩溃、回到过去，并追问原因。
 # en: a09da477
@@ -16,6 +14,8 @@ site-outline = 目录
 site-outline-essay = 阅读文章
 # en: 1ac999e9
 site-outline-course = 学习课程
+# en: 797bded5
+site-to-course = 或者学习课程
 # en: a4489a29
 site-level-done = 已完成
 # en: a3df0ca1
@@ -44,8 +44,14 @@ site-play-from-here = 从这里播放
 site-in-this-story = 本故事中
 # en: 8564acd6
 site-related = 相关故事
-# en: 6e99d946
-site-embed = 把这个故事放进你自己的页面
+# en: 44f02626
+site-embed = 嵌入
+# en: 3bde76cf
+site-embed-paste = 把这段代码粘贴到你的页面中。第一行加载 Highwater，同一页面上的所有故事只需加载一次。
+# en: c30ee603
+site-embed-host = 要从自己的站点提供 Highwater 的文件，请安装它的软件包并运行：
+# en: 1f4d405a
+site-embed-more = 站点生成器、图和你自己的故事
 # en: f74cdcb6
 site-errors = 错误
 # en: baf60b37
@@ -132,6 +138,8 @@ site-not-copied = 请按 Ctrl+C 或 ⌘C
 site-not-found-title = 这个地址没有页面
 # en: 42c4f62b
 site-not-found-description = 链接可能已过时或有拼写错误。请搜索你要找的内容。
+# en: 94887107
+site-runbooks = 排障
 # en: fe5f174e
 site-runbooks-title = 你的 Kafka 出了什么问题？
 # en: 3d82fdeb

@@ -11,7 +11,7 @@ export const BUILD_PLAYGROUND = [...VITE_BUILD, '--config=web/vite.config.mjs'];
 /** This adds the planner and the search for a lost record. */
 export const BUILD_WORKERS = [...VITE_BUILD, '--config=web/workers.config.mjs'];
 
-/** The site replaces these by versions with its header and links. */
+/** The site replaces these: the gallery by links to its new places, and the others by versions with its header. */
 export const PLAYGROUND_PAGES = ['index.html', 'gallery.html', 'conformance.html'];
 /** Where it keeps the originals. */
 export const ORIGINAL_PAGES = join(root, 'target/site/originals');

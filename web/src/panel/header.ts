@@ -12,35 +12,53 @@ import { iconButton } from './controls';
 import { icon } from './icon';
 import { languageMenu } from './language_menu';
 
-type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
+type Destination = keyof ReturnType<typeof pageLabels>['destinations'];
+type Section = 'freePlay' | 'learn' | 'check' | 'yourCluster' | 'stories' | 'ownStory';
+
+const DESTINATION_OF: Record<Section, Destination> = {
+  freePlay: 'play',
+  ownStory: 'play',
+  learn: 'learn',
+  check: 'check',
+  yourCluster: 'check',
+  stories: 'troubleshoot',
+};
+
+const TO_CHECK: Intent = { kind: 'find-loss', request: {} };
 
 /** The header is drawn again only when something in it changes, not on every frame. */
 export function header(state: State, send: Send, hasSite: boolean): unknown {
-  const { clusterPage, coursePage, story, shownRun } = state;
-  return guard([clusterPage, coursePage, story, shownRun?.isFreePlay], () => headerContent(state, send, hasSite));
+  const { clusterPage, coursePage, lossSearch, story, shownRun } = state;
+  const inputs = [clusterPage, coursePage, lossSearch, story, shownRun?.isFreePlay];
+  return guard(inputs, () => headerContent(state, send, hasSite));
 }
 
-function currentSection({ words, clusterPage, coursePage, story, shownRun }: State): Section {
+function currentSection({ words, clusterPage, coursePage, lossSearch, story, shownRun }: State): Section {
   if (coursePage !== null) return 'learn';
+  if (lossSearch !== null) return 'check';
   if (clusterPage !== null || story?.title === pageLabels(words).yourCluster) return 'yourCluster';
   if (shownRun?.isFreePlay) return 'freePlay';
-  return story?.level ? 'learn' : 'stories';
+  if (story?.level) return 'learn';
+  return story?.name ? 'stories' : 'ownStory';
 }
 
 /** Free play that is already running is not started again: this only closes the page that may cover it. */
 const toFreePlay = ({ shownRun }: State): Intent =>
   shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
 
+/** Without the site there are no runbooks and no docs. A narrow header leaves *Your cluster* to the tabs of *Check*. */
 function dialogButtons(state: State, send: Send): TemplateResult {
   const labels = pageLabels(state.words);
-  const button = (section: Section, intent: Intent) =>
-    html`<button type="button" class="way" aria-current=${section === currentSection(state) ? 'page' : nothing}
-      @click=${() => send(intent)}>${labels[section]}</button>`;
+  const button = (section: Section, label: string, intent: Intent) =>
+    html`<button type="button" class="way" data-section=${section}
+      aria-current=${section === currentSection(state) ? 'page' : nothing}
+      @click=${() => send(intent)}>${label}</button>`;
   return html`<div class="ways-in" role="group" aria-label=${labels.navigation}>
-    ${button('learn', { kind: 'learn', page: '' })}
-    ${button('freePlay', toFreePlay(state))}
-    ${button('stories', { kind: 'find-story', open: true })}
-    ${button('yourCluster', { kind: 'your-cluster', open: true })}
+    ${button('freePlay', labels.freePlay, toFreePlay(state))}
+    ${button('learn', labels.destinations.learn, { kind: 'learn', page: '' })}
+    ${button('check', labels.destinations.check, TO_CHECK)}
+    ${button('yourCluster', labels.yourCluster, { kind: 'your-cluster', open: true })}
+    ${button('stories', labels.stories, { kind: 'find-story', open: true })}
   </div>`;
 }
 
@@ -48,25 +66,37 @@ function siteLinks(state: State, send: Send): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
   /** A plain click on a link with an intent is handled in this page, so that the run is kept. */
-  const link = (section: Section, href: string, intent?: Intent) => {
+  const link = (destination: Destination, href: string, intent?: Intent) => {
     const onClick = (event: MouseEvent) => {
       if (intent === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
       send(intent);
     };
-    return html`<a class="way" href=${href} aria-current=${section === currentSection(state) ? 'page' : nothing}
-      @click=${onClick}>${labels[section]}</a>`;
+    return html`<a class="way" href=${href} aria-description=${labels.audiences[destination]}
+      data-audience=${labels.shortAudiences[destination]}
+      aria-current=${destination === DESTINATION_OF[currentSection(state)] ? 'page' : nothing}
+      @click=${onClick}>${labels.destinations[destination]}</a>`;
   };
   const home = words.language ? `./?lang=${words.language.code}` : './';
-  const homeWith = (parameter: string) => `${home}${words.language ? '&' : '?'}${parameter}`;
   return html`<nav class="ways-in" aria-label=${labels.navigation}>
+    ${link('play', home, toFreePlay(state))}
     ${link('learn', sitePage(words, 'learn/'))}
-    ${link('freePlay', home, toFreePlay(state))}
-    ${link('stories', sitePage(words, 'stories/'))}
-    <a class="way" href=${sitePage(words, 'runbooks/')}>${labels.runbooks}</a>
-    ${link('yourCluster', homeWith('cluster'), { kind: 'your-cluster', open: true })}
-    <a class="way" href="manual/">${labels.manual}</a>
+    ${link('check', `${home}${words.language ? '&' : '?'}check`, TO_CHECK)}
+    ${link('troubleshoot', sitePage(words, 'runbooks/'))}
+    ${link('docs', 'manual/')}
   </nav>`;
+}
+
+/** A fragment cannot point into a shadow root, so this moves the focus to whatever is shown below the header. */
+function skipHeader(event: Event): void {
+  event.preventDefault();
+  const root = (event.target as Node).getRootNode() as ShadowRoot;
+  const below = root.querySelectorAll<HTMLElement>('.header ~ *, .lesson > *');
+  const content = [...below].find((element) => element.offsetHeight > 0);
+  // With -1, Tab would pass over the controls of a page that has its own shadow root.
+  content?.setAttribute('tabindex', '0');
+  content?.addEventListener('blur', () => content.removeAttribute('tabindex'), { once: true });
+  content?.focus();
 }
 
 const searchForm = (words: Words) => html`<form class="site-search" role="search" action=${sitePage(words, 'search/')}>
@@ -77,13 +107,14 @@ const searchForm = (words: Words) => html`<form class="site-search" role="search
 function headerContent(state: State, send: Send, hasSite: boolean): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
-  const current = currentSection(state);
-  const comparison = hasSite ? html`<a class="way" href="conformance.html">${labels.comparedWithKafka}</a>` : nothing;
+  const hasTitle = ['stories', 'ownStory', 'learn'].includes(currentSection(state));
+  const tagline = html`<a href="conformance.html" title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
   return html`<div class="header" part="header" ?data-site=${hasSite}>
+    ${hasSite ? html`<a class="skip" href="#content" @click=${skipHeader}>${labels.skipToContent}</a>` : nothing}
     <h1><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
-      <span>${labels.name}${hasSite ? html`<small>${labels.tagline}</small>` : nothing}</span></h1>
+      <span>${labels.name}${hasSite ? tagline : nothing}</span></h1>
     ${hasSite ? siteLinks(state, send) : dialogButtons(state, send)}
-    <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : comparison}</span>
+    <span class="story-title">${hasTitle ? state.story?.title : nothing}</span>
     ${hasSite ? [searchForm(words), languageMenu(words)] : nothing}
     ${iconButton('question', labels.help, () => send({ kind: 'help', open: true }), 'way help-button')}
     <button type="button" class="boxed share-button" aria-haspopup="dialog" aria-label=${labels.share}

@@ -25,6 +25,8 @@ export function helpDialog({ words, helpOpen }: State, send: Send, hasSite: bool
 
 function helpContent(words: Words, close: () => void, hasSite: boolean): TemplateResult {
   const labels = panelsLabels(words);
+  const { destinations, search } = pageLabels(words);
+  const allStories = hasSite ? sitePage(words, 'stories/') : 'gallery.html';
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
   const glossary = allTerms.map(
@@ -36,16 +38,8 @@ function helpContent(words: Words, close: () => void, hasSite: boolean): Templat
     ${languageChoice(words, hasSite)}
     <p>${labels.description}</p>
     <p>${labels.howToRead}</p>
-    ${
-      hasSite
-        ? [link('manual/', pageLabels(words).manual), link(sitePage(words, 'search/'), pageLabels(words).search)]
-        : nothing
-    }
-    ${
-      isServedFromPackage
-        ? [link('conformance.html', labels.conformance), link('gallery.html', labels.gallery)]
-        : nothing
-    }
+    ${hasSite ? [link('manual/', destinations.docs), link(sitePage(words, 'search/'), search)] : nothing}
+    ${isServedFromPackage ? [link('conformance.html', labels.conformance), link(allStories, labels.gallery)] : nothing}
     <h3>${labels.globalKeys}</h3>
     ${keyList(keyHelp(words).global)}
     ${collapsible(labels.stageKeys, keyList(keyHelp(words).stage))}

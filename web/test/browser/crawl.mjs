@@ -46,12 +46,13 @@ export const fileOf = (link) => link.replace(/[?#].*/, '').replace(/index\.html$
 /**
  * Follows every link below `top`, and no other. Returns the pages by address, and the links that lead nowhere.
  * @param {string} top
+ * @param {string[]} unlinked The paths of further pages to start from.
  */
-export async function crawl(top) {
+export async function crawl(top, unlinked = []) {
   /** @type {Map<string, CrawledPage>} */
   const pages = new Map();
   const missing = new Set();
-  const files = new Set([top]);
+  const files = new Set([top, ...unlinked.map((path) => top + path)]);
   for (const file of files) {
     const response = await fetch(file);
     if (!response.ok) missing.add(file);

@@ -24,17 +24,18 @@ const inFreePlay = (work) => withBorrowedPage(site, laptop, site.address, work);
 const boxesOf = (locator) => locator.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 const names = (page) => page.locator('.rail b').filter({ visible: true });
 
-test('the first screen has thirteen controls around the stage', () =>
+test('the first screen has fourteen controls around the stage', () =>
   inFreePlay(async (page) => {
     const controls = page.locator(':is(.header, .caption, .cluster-switch, .time-bar) :is(button, input, select)');
     const labels = await controls
       .filter({ visible: true })
       .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
     assert.deepEqual(labels, [
-      'Learn',
       'Free play',
-      'Stories',
+      'Learn',
+      'Check',
       'Your cluster',
+      'Stories',
       'Help',
       'Share',
       '1 log',

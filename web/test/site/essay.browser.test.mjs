@@ -143,28 +143,28 @@ test('Learn has one outline, a challenge leads back to its chapter, and the lang
   for (const name of ['Enviar un registro al líder', 'Arrancar el broker 3', 'Dejar correr'])
     await page.locator('.lesson').getByRole('button', { name }).click();
   await page.locator('[data-outcome=solved]').waitFor();
-  assert.equal(await page.locator('.header nav a').first().getAttribute('href'), 'es/learn/');
+  assert.equal(await page.locator('.header nav a').nth(1).getAttribute('href'), 'es/learn/');
   await page.getByRole('link', { name: 'Volver al ensayo' }).click();
   await page.waitForURL(`${learn}#after-three_copies`);
   await page.locator('#outline [data-level=three_copies] [role=img]').waitFor({ state: 'attached' });
 
   await page.goto(`${site.siteAddress}manual/`);
-  await page.locator('.site-header nav a').first().click();
+  await page.locator('.site-header nav a').nth(1).click();
   await page.waitForURL(learn);
   await page.getByRole('button', { name: 'Idioma' }).click();
   await page.getByRole('link', { name: 'English' }).click();
   await page.waitForURL(`${site.siteAddress}learn/`);
   await page.goto(`${site.siteAddress}manual/`);
-  await page.locator('.site-header nav a').first().click();
+  await page.locator('.site-header nav a').nth(1).click();
   await page.waitForURL(`${site.siteAddress}learn/`);
 
   await page.goto(site.siteAddress);
   await page.locator('.header').getByRole('button', { name: 'Language' }).click();
   await page.locator('.header').getByRole('link', { name: 'Español' }).click();
   await page.locator('.playground[lang=es]').waitFor();
-  await page.locator('.header').getByRole('link', { name: 'Manual' }).click();
+  await page.locator('.header').getByRole('link', { name: 'Docs' }).click();
   await page.waitForURL(`${site.siteAddress}manual/`);
-  await page.locator('.site-header nav a').first().click();
+  await page.locator('.site-header nav a').nth(1).click();
   await page.waitForURL(learn);
   await page.close();
 });

@@ -53,6 +53,19 @@ test('under that policy the playground and the essay work', async () => {
   await page.close();
 });
 
+test("an anchor of the former gallery opens the story's page at its code, which plays in another page", async () => {
+  const { page, problems } = await openPage(site, { viewport: laptop, driven: true });
+  await page.goto(`${top}gallery.html#replication_factor_one`);
+  await page.waitForURL(`${top}stories/replication_factor_one/#embed`);
+  await page.locator('.embed').getByRole('button', { name: 'Copy' }).waitFor();
+  const code = await page.locator('.embed pre').textContent();
+  site.servePage('own.html', `<!doctype html><link rel="icon" href="data:,">${code}`);
+  await page.goto(`${site.address}own.html`);
+  await shown(page);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
 /** These have all the colours and parts that the others are made of, so they are also checked in the other theme. */
 const MAIN_KINDS = [
   '',
@@ -65,7 +78,7 @@ const OTHER_KINDS = ['runbooks/', 'zh/stories/', 'errors/', 'settings/', 'settin
 
 for (const [colorScheme, viewport, kinds] of /** @type {const} */ ([
   ['light', laptop, MAIN_KINDS],
-  ['dark', phone, [...MAIN_KINDS, ...OTHER_KINDS, 'gallery.html', 'conformance.html']],
+  ['dark', phone, [...MAIN_KINDS, ...OTHER_KINDS, 'conformance.html']],
 ])) {
   test(`axe finds nothing on any kind of page, and none scrolls sideways: ${colorScheme}`, async () => {
     const { page, problems } = await openPage(site, { colorScheme, viewport, reducedMotion: 'reduce', driven: true });
@@ -77,7 +90,7 @@ for (const [colorScheme, viewport, kinds] of /** @type {const} */ ([
       const { violations, overflow } = await page.evaluate(async () => {
         const overflow = document.documentElement.scrollWidth - innerWidth;
         // Later cards, steps and rows are made like the first.
-        const repeated = ':is(.cards, .steps, tbody) > :nth-child(n + 3), .cards ~ .cards, article ~ article';
+        const repeated = ':is(.cards, .steps, tbody) > :nth-child(n + 3), .cards ~ .cards';
         for (const element of document.querySelectorAll(repeated)) element.remove();
         return { ...(await globalThis.axe.run({ resultTypes: ['violations'] })), overflow };
       });

@@ -10,7 +10,7 @@ import { serveDist } from '../browser/server.mjs';
 import releasedPages from '../fixtures/released_pages.json' with { type: 'json' };
 
 const { siteAddress: top } = await serveDist();
-const { pages, dead } = await crawl(top);
+const { pages, dead } = await crawl(top, ['gallery.html']);
 
 const STORY = 'stories/min_isr_refuses_before_the_append/';
 /** @param {string} path */
@@ -86,6 +86,27 @@ test('each error has a cause, a remedy and a command, and each setting a recomme
 test('every address that was released still has its page', () => {
   const missing = releasedPages.filter((path) => !pages.has(fileOf(top + path)));
   assert.deepEqual(missing, []);
+});
+
+/** The ids of the headings in the gallery of 0.3.0. Its other anchors were the names of the stories. */
+const GALLERY_GROUPS = `how-a-record-is-copied lost-records duplicates-and-order slow-followers-and-the-isr
+  refused-and-stuck-writes what-consumers-see transactions restarts-and-maintenance bandwidth-disks-and-zones
+  compaction-several-disks-and-new-topics elections-and-outages the-controller-quorum what-if-kafka-did-not-`;
+
+test("nothing links to the gallery, and each of its anchors leads to that story's code or to that group", () => {
+  const gallery = readFileSync('dist/gallery.html', 'utf8');
+  const targets = new Map([...gallery.matchAll(/<a id="(.*?)" href="\.\/(.*?)"/g)].map(([, id, href]) => [id, href]));
+  const names = releasedPages.flatMap((path) => path.match(/^stories\/(\w+)\/$/)?.[1] ?? []);
+  assert.ok(names.length > 100);
+  for (const name of names) assert.equal(targets.get(name), `stories/${name}/#embed`);
+  for (const id of GALLERY_GROUPS.split(/\s+/)) assert.equal(targets.get(id), `stories/#${id.replace(/-$/, '')}`);
+  assert.doesNotMatch(gallery, /<highwater-playground/);
+  const linking = [...pages].filter(([, { links }]) => links.some((link) => fileOf(link) === `${top}gallery.html`));
+  // Its own skip link is the only one.
+  assert.deepEqual(
+    linking.map(([address]) => address),
+    [`${top}gallery.html`],
+  );
 });
 
 test('the page for a missing file has links that hold at any depth', () => {

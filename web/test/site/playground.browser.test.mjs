@@ -54,15 +54,12 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.goto(top);
   await waitForEngine(page);
   assert.equal(await still(page).isVisible(), false);
-  const targets = (/** @type {string} */ header) =>
-    page.locator(`${header} nav a`).evaluateAll((links) => links.map((a) => `${a.textContent} ${Object(a).href}`));
-  assert.deepEqual(await targets('.header'), await targets('.site-header'));
 
   await page.locator('.st-send').click();
   const text = await of(page, 'text');
-  await link(page, 'Your cluster').click();
-  await page.locator('.cluster-page textarea').waitFor();
-  await link(page, 'Free play').click();
+  await link(page, 'Check').click();
+  await page.locator('.header [aria-current]').getByText('Check').waitFor();
+  await link(page, 'Play').click();
   assert.equal(await of(page, 'text'), text);
   await page.getByRole('searchbox').fill('acks');
   await page.keyboard.press('Enter');
@@ -72,6 +69,43 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await waitForEngine(page);
   assert.equal(await of(page, 'text'), text);
   assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test('both headers have the same five destinations in each language, and a phone shows them all', async () => {
+  const { page } = await openPage(site, phone);
+  /** @param {string} header */
+  const linksOf = (header) =>
+    page.locator(`${header} :is(nav a, [href$="conformance.html"])`).evaluateAll((links) =>
+      links.map((a) => {
+        const isWhole = a.getBoundingClientRect().right <= innerWidth && a.checkVisibility();
+        return [a.textContent, Object(a).href, a.getAttribute('aria-description'), a.dataset.audience, isWhole];
+      }),
+    );
+  for (const code of ['', 'es', 'zh']) {
+    await page.goto(`${top}${code && `${code}/`}errors/`);
+    const onSite = await linksOf('.site-header');
+    assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 5, true], code);
+    await page.goto(top + (code && `?lang=${code}`));
+    await shown(page);
+    assert.deepEqual(await linksOf('.header'), onSite);
+  }
+  await page.close();
+});
+
+test('the first Tab finds a link that skips the header', async () => {
+  const { page } = await openPage(site, desktop);
+  for (const [address, content] of [
+    ['', '.main'],
+    ['?cluster', '.cluster-page'],
+  ]) {
+    await page.goto(top + address);
+    await page.locator(`${content} :is(.st-send, textarea)`).waitFor();
+    if (address === '') await page.keyboard.press('Tab');
+    else await link(page, 'Skip to the content').focus();
+    for (const key of ['Enter', 'Tab']) await page.keyboard.press(key);
+    assert.equal(await page.locator(`${content} :focus`).count(), 1, address);
+  }
   await page.close();
 });
 
@@ -85,7 +119,7 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await control(page, 'Compartir').click();
   assert.equal(await page.locator('.share-page a').getAttribute('href'), storyPage);
   await page.keyboard.press('Escape');
-  await link(page, 'Modo libre').click();
+  await link(page, 'Jugar').click();
   await page.waitForFunction(() => document.title.startsWith('Highwater: cómo'));
   await control(page, 'Compartir').click();
   await page.locator('.share textarea').waitFor();
@@ -93,15 +127,13 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await page.close();
 });
 
-test('on a phone the header has name, search and manual, and Your cluster opens from any page', async () => {
+test('on a phone the header has name, search and docs, and Play opens from any page', async () => {
   const { page } = await openPage(site, phone);
   await page.goto(`${top}manual/`);
-  await page.locator('.site-header').getByRole('link', { name: 'Your cluster' }).click();
-  await page.locator('.cluster-page textarea').waitFor();
-  await link(page, 'Free play').click();
+  await page.locator('.site-header').getByRole('link', { name: 'Play' }).click();
   await shown(page);
   assert.equal((await page.locator('.header').boundingBox())?.height, 88);
-  for (const part of [page.locator('.header h1'), page.getByRole('searchbox'), link(page, 'Manual')]) {
+  for (const part of [page.locator('.header h1'), page.getByRole('searchbox'), link(page, 'Docs')]) {
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
     assert.ok(width >= 44 && x + width <= phone.viewport.width);
   }
