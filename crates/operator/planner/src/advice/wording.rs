@@ -155,8 +155,8 @@ impl Planner {
             Action::RepairLogDirectory(id) => format!(
                 "Repair the failed log directory of broker {id}. An empty disk will do only if every partition on it has a \
                  leader elsewhere. Format it before the start, with {} format --ignore-formatted and the cluster's id.",
-self.program("storage")
-),
+                self.program("storage")
+            ),
             Action::AwaitIsr { broker, partitions } => {
                 format!("Wait until broker {broker} is in the ISR of {}.", self.list(partitions))
             }

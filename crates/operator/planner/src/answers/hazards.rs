@@ -56,8 +56,8 @@ impl Planner {
             headline: "transactions would stall".into(),
             explanation: format!(
                 "With a replication factor of {copies} and transaction.state.log.min.isr={minimum}, \
-             {TRANSACTION_STATE_TOPIC} has no replica to spare: while a broker is down, the transactions kept \
-             there cannot begin or commit."
+                 {TRANSACTION_STATE_TOPIC} has no replica to spare: while a broker is down, the transactions kept \
+                 there cannot begin or commit."
             ),
             remedy: "Give the transaction log more replicas than its minimum, or mark it as unused \
                  (--transaction-log unused).",
