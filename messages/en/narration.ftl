@@ -202,6 +202,7 @@ narration-still-has-it = The producer still has your record, and tries again.
 narration-record-lost = Record { $name } is lost.
 narration-records-lost = { $records } records are lost.
 narration-lost-differently = They were lost in different ways. The newest is record { $name }.
+narration-newest-lost = The newest is record { $name }.
 narration-only-it-had = Only broker { $broker } had it.
 narration-never-finds-out = { $acks ->
     [0] With acks=0 the producer never finds out.
@@ -351,12 +352,13 @@ narration-steady-sync = { $in_sync ->
 narration-steady-unnoticed = The controller has not noticed yet.
 narration-steady-leads = Broker { $broker } leads { $name } now.
 narration-steady-new-leaders = { $partitions } partitions have new leaders.
+narration-steady-still-waiting = Writes are still waiting.
 narration-steady-partitions = { $partitions ->
     [1] one partition
    *[other] { $partitions } partitions
 }
-narration-steady-wait-for-leader = Writes to { narration-steady-partitions } wait for a leader.
-narration-steady-wait-for-copy = With acks=all, writes to { narration-steady-partitions } wait for a follower that is down.
+narration-steady-wait-for-leader = Writes to { narration-steady-partitions } are waiting for a leader.
+narration-steady-wait-for-copy = With acks=all, writes to { narration-steady-partitions } are waiting for a follower that is down.
 narration-steady-unreadable = New records in { narration-steady-partitions } can't be read: too few replicas are in sync.
 narration-steady-waited = Writes waited up to { DURATION($wait) }.
 narration-steady-nothing-lost = Nothing was lost.

@@ -6,7 +6,10 @@ problem-because = { $because ->
     [none] { "." }
    *[other] : { $because }.
 }
-problem-clauses = { JOIN($all, separator: ", and ") }
+problem-clauses = { COUNT($others) ->
+    [0] { $last }
+   *[other] { JOIN($others, separator: ", ") }, and { $last }
+}
 problem-faults = { $faults }.
 problem-partitions = { $count ->
     [1] { $partition }
@@ -18,6 +21,7 @@ problem-offline = { $count ->
 }{ problem-because }
 problem-dead-leader = { problem-partitions } can't be written or read until the controller replaces a dead leader{ problem-because }
 problem-dead-follower = The controller hasn't yet removed a dead follower from the ISR of { problem-partitions }{ problem-because }
+problem-blocked = New records in { problem-partitions } can't be committed{ problem-because }
 problem-no-controller = { $has_no_majority ->
     [true] The controllers have no majority
    *[false] There is no active controller
@@ -39,7 +43,7 @@ problem-writes = { $count ->
     [0] Writes
    *[other] Writes to { problem-partitions }
 }
-problem-rejected = { problem-writes } are rejected, because too few replicas are in sync{ problem-because }
+problem-rejected = { problem-writes } are being rejected, because too few replicas are in sync{ problem-because }
 problem-stalled = { problem-writes } are { $obstacle ->
     [producer] waiting in the producer
     [metadata] waiting for metadata
@@ -51,6 +55,7 @@ problem-stalled = { problem-writes } are { $obstacle ->
     [follower] waiting for a follower that can't fetch
     [slow-follower] waiting for a slow follower
     [producer-id] waiting for a producer ID
+    [several] waiting
    *[other] still waiting
 }{ problem-because }
 problem-oldest = The oldest record has been waiting for { DURATION($age) }.
@@ -59,25 +64,25 @@ problem-errors = { COUNT($errors) ->
    *[other] The last responses were { AND($errors) }.
 }
 problem-waiting-records = { CAPITAL_NODE($node) } has { n-records } waiting.
-problem-waited = Writes of { $producer } waited up to { DURATION($wait) }.
+problem-waited = Writes from { $producer } waited up to { DURATION($wait) }.
 problem-still-open = Unresolved: { JOIN($all, separator: " ") }
 
-## Losses. $is_mixed: the cause is that of the latest of them. $state is what was wrong with the broker.
+## Losses. Records that were lost in different ways get a share for each. $state is what was wrong with the broker.
 
 problem-lost = { $records ->
     [1] One record is lost
    *[other] { $records } records are lost
-}{ $because ->
-    [none] { "." }
-   *[other] { $is_mixed ->
-        [true] , most recently because { $because }.
-       *[false] : { $because }.
-    }
-}
+}{ problem-because }
+problem-share = { $records ->
+    [1] one
+   *[other] { $records }
+} because { $because }
+problem-shares = { JOIN($all, separator: "; ") }
 problem-more-lost = { $records ->
     [1] One more record is lost, { $total } in all.
    *[other] { $records } more records are lost, { $total } in all.
 }
+problem-lost-in-all = In all, { $records } records are lost.
 problem-lost-earlier = { $records ->
     [1] One record was lost earlier.
    *[other] { $records } records were lost earlier.
@@ -104,6 +109,22 @@ problem-deposed-leader = broker { $broker } { $state ->
     [cut-off] was cut off, and accepted
    *[other] accepted
 } { problem-them } after broker { $leader } had replaced it as leader
+problem-was = { COUNT($brokers) ->
+    [1] was
+   *[other] were
+}
+problem-leaders = { COUNT($brokers) ->
+    [1] leader
+   *[other] leaders
+}
+problem-leaders-replaced = the { problem-leaders }, { broker-list }, { $state ->
+    [crashed] crashed
+    [power-lost] lost power
+    [down] went down
+    [paused] { problem-was } paused
+    [cut-off] { problem-was } cut off
+   *[other] { problem-was } replaced
+}, and the new { problem-leaders } never got { problem-them }
 problem-unclean-election = broker { $leader } became leader without { problem-them } in an unclean election
 problem-last-known-leader = broker { $leader }, the last known leader, was elected without { problem-them }
 problem-unflushed = { broker-list } lost power before flushing { problem-them }
@@ -112,22 +133,33 @@ problem-disk-lost = { COUNT($brokers) ->
    *[other] the disks of { broker-list } were lost
 }
 
-## Faults, as clauses. $capital: the clause starts a sentence.
+## Faults, as clauses. $capital: the clause starts a sentence. $also: an earlier one is about the same processes.
 
 fault-nodes = { $capital ->
     [true] { CAPITAL_NODE($nodes) }
    *[false] { NODE($nodes) }
 }
+fault-also = { $also ->
+    [true] { " " }also
+   *[false] { "" }
+}
 fault-nodes-are = { fault-nodes } { COUNT($nodes) ->
     [1] is
    *[other] are
+}{ fault-also }
+fault-and-isolated = { $is_isolated ->
+    [true] { " " }and isolated
+   *[false] { "" }
 }
-fault-down = { fault-nodes-are } down
-fault-halted = { fault-nodes } { COUNT($nodes) ->
+fault-down = { fault-nodes-are } down{ fault-and-isolated }
+fault-halted = { $is_isolated ->
+    [true] { fault-nodes-are } isolated and
+   *[false] { fault-nodes }{ fault-also }
+} { COUNT($nodes) ->
     [1] has halted
    *[other] have halted
 }
-fault-paused = { fault-nodes-are } paused
+fault-paused = { fault-nodes-are } paused{ fault-and-isolated }
 fault-isolated = { fault-nodes-are } isolated
 fault-client-cut-off = { fault-nodes-are } cut off from every broker
 fault-cut-off = { fault-nodes-are } cut off from { NODE($peers) }
@@ -144,14 +176,21 @@ fault-slow-link = { $capital ->
     [true] The link between { $ends } adds { DURATION($by) } to each message
    *[false] the link between { $ends } adds { DURATION($by) } to each message
 }
-fault-slow-disk = { fault-nodes } has a slow disk, which adds { DURATION($by) } to each append
-fault-broken-disk = { fault-nodes } has a broken disk
-fault-held-back = { fault-nodes } is held back from fetching
-fault-bandwidth = { fault-nodes } has limited bandwidth
+fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
+    [1] has a slow disk, which adds
+   *[other] have slow disks, which add
+} { DURATION($by) } to each append
+fault-broken-disk = { fault-nodes }{ fault-also } has a broken disk
+fault-held-back = { fault-nodes-are } held back from fetching
+fault-bandwidth = { fault-nodes }{ fault-also } has limited bandwidth
 
 ## Fixes, which follow "Try:" or "To fix it,".
 
 fix-resume = resume { NODE($nodes) }
+fix-start-them = start { COUNT($nodes) ->
+    [1] it
+   *[other] them
+} again
 fix-reconnect = reconnect { NODE($nodes) }
 fix-heal = heal the link between { $ends }
 fix-release = release the messages between { $ends }
@@ -167,17 +206,23 @@ fix-disk-space = give { NODE($nodes) } more disk space
 fix-works = To fix it, { $fix }.
 fix-or-wait = Otherwise it will resolve on its own in about { DURATION($wait) }.
 fix-wait = It will resolve on its own in about { DURATION($wait) }.
-fix-loses-records = The only fix that was found loses records: { $fix }.
+fix-loses-records = You could { $fix }, but that loses records, and no safer fix was found.
 fix-unknown = No fix was found: neither waiting nor undoing a fault ends it within { DURATION($horizon) }.
 fix-prevent-loss = To prevent such a loss, use { JOIN($settings, separator: " with ") }.
-fix-fault-of-loss = To end the fault that caused it, { $fix }.
+fix-prevention-fails = No setting was found that prevents it: even with { JOIN($settings, separator: " and ") }, the same
+    run loses records.
+fix-prevention-untried = Using { JOIN($settings, separator: " with ") } should prevent such a loss, but that couldn't be
+    tested on this run.
+fix-fault-of-loss = To clear the fault behind it, { $fix }.
+fix-outage = To end the outage, { $fix }.
 
 ## Questions
 
 ask-problem = What is wrong?
 ask-records = What is wrong with the records?
 ask-losses = Why were records lost?
-asked-rejected = Why are writes rejected?
+asked-rejected = Why are writes being rejected?
 asked-stalled = Why are writes waiting?
+asked-blocked = Why can't records be committed?
 asked-no-controller = Why is there no active controller?
 asked-under-replicated = Why are replicas out of sync?

@@ -273,6 +273,8 @@ narration-lost-count = { $exact ->
 narration-records-lost = Se perdieron { $records } registros.
 # en: d61c9142
 narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
+# en: f7ef192c
+narration-newest-lost = El más reciente es el registro { $name }.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.
 # en: 5d09bed4
@@ -460,14 +462,16 @@ narration-steady-unnoticed = El controlador aún no lo ha notado.
 narration-steady-leads = Ahora el broker { $broker } lidera { $name }.
 # en: 6e717098
 narration-steady-new-leaders = { $partitions } particiones tienen un líder nuevo.
+# en: e8c68fbd
+narration-steady-still-waiting = Las escrituras siguen esperando.
 # en: 0b684516
 narration-steady-partitions = { $partitions ->
     [1] una partición
    *[other] { $partitions } particiones
 }
-# en: c2f64596
+# en: c886adf9
 narration-steady-wait-for-leader = Las escrituras en { narration-steady-partitions } esperan a un líder.
-# en: 5a99a044
+# en: 29c02f21
 narration-steady-wait-for-copy = Con acks=all, las escrituras en { narration-steady-partitions } esperan a un seguidor caído.
 # en: 4e93a92c
 narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.

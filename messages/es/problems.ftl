@@ -3,8 +3,11 @@ problem-because = { $because ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: 7fc99c0e
-problem-clauses = { JOIN($all, separator: ", y ") }
+# en: 3a45f558
+problem-clauses = { COUNT($others) ->
+    [0] { $last }
+   *[other] { JOIN($others, separator: ", ") }, y { $last }
+}
 # en: 8dc909ae
 problem-faults = { $faults }.
 # en: 33dc6580
@@ -21,6 +24,8 @@ problem-offline = { $count ->
 problem-dead-leader = No se puede escribir ni leer en { problem-partitions } hasta que el controlador sustituya a un líder caído{ problem-because }
 # en: 953d58eb
 problem-dead-follower = El controlador aún no ha sacado a un seguidor caído del ISR de { problem-partitions }{ problem-because }
+# en: e4369728
+problem-blocked = No se pueden confirmar registros nuevos en { problem-partitions }{ problem-because }
 # en: 6e7f05ba
 problem-no-controller = { $has_no_majority ->
     [true] Los controladores no tienen mayoría
@@ -47,9 +52,9 @@ problem-writes = { $count ->
     [0] Las escrituras
    *[other] Las escrituras en { problem-partitions }
 }
-# en: e25d6daf
+# en: fc400773
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
-# en: 18357635
+# en: 7946b0ff
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
     [metadata] esperan metadatos
@@ -61,6 +66,7 @@ problem-stalled = { problem-writes } { $obstacle ->
     [follower] esperan a un seguidor que no puede hacer fetch
     [slow-follower] esperan a un seguidor lento
     [producer-id] esperan un id de productor
+    [several] están esperando
    *[other] siguen esperando
 }{ problem-because }
 # en: 49745738
@@ -72,26 +78,29 @@ problem-errors = { COUNT($errors) ->
 }
 # en: e6c79f0e
 problem-waiting-records = { CAPITAL_NODE($node) } tiene { n-records } en espera.
-# en: 5aae107c
+# en: 09565097
 problem-waited = Las escrituras de { $producer } esperaron hasta { DURATION($wait) }.
 # en: 8cc69858
 problem-still-open = Sigue sin resolver: { JOIN($all, separator: " ") }
-# en: b308e7fb
+# en: 62c98663
 problem-lost = { $records ->
     [1] Se perdió un registro
    *[other] Se perdieron { $records } registros
-}{ $because ->
-    [none] { "." }
-   *[other] { $is_mixed ->
-        [true] , la última vez porque { $because }.
-       *[false] : { $because }.
-    }
-}
+}{ problem-because }
+# en: 45d8f029
+problem-share = { $records ->
+    [1] uno
+   *[other] { $records }
+} porque { $because }
+# en: a957a85a
+problem-shares = { JOIN($all, separator: "; ") }
 # en: 207b0d38
 problem-more-lost = { $records ->
     [1] Se perdió un registro más, { $total } en total.
    *[other] Se perdieron { $records } registros más, { $total } en total.
 }
+# en: a5d56d91
+problem-lost-in-all = En total se perdieron { $records } registros.
 # en: 56887aae
 problem-lost-earlier = { $records ->
     [1] Antes se perdió un registro.
@@ -123,6 +132,25 @@ problem-deposed-leader = el broker { $broker } { $state ->
     [cut-off] estaba incomunicado, y { problem-them } aceptó
    *[other] { problem-them } aceptó
 } cuando el broker { $leader } ya era líder en su lugar
+# en: 33b04787
+problem-was = { COUNT($brokers) ->
+    [1] quedó
+   *[other] quedaron
+}
+# en: 7c638d20
+problem-leaders = { COUNT($brokers) ->
+    [1] el líder
+   *[other] los líderes
+}
+# en: 0172741a
+problem-leaders-replaced = { problem-leaders }, { broker-list }, { problem-was } { $state ->
+    [crashed] fuera de servicio por una caída
+    [power-lost] sin luz
+    [down] fuera de servicio
+    [paused] en pausa
+    [cut-off] sin conexión
+   *[other] sin el liderazgo
+}, y ningún líder nuevo { problem-them } recibió
 # en: 96d41438
 problem-unclean-election = el broker { $leader } pasó a ser líder sin tener{ problem-them } en una elección no limpia
 # en: 8ecfe616
@@ -139,20 +167,33 @@ fault-nodes = { $capital ->
     [true] { CAPITAL_NODE($nodes) }
    *[false] { NODE($nodes) }
 }
-# en: 8cc8fae2
-fault-nodes-are = { fault-nodes } { COUNT($nodes) ->
+# en: db3b8720
+fault-also = { $also ->
+    [true] { " " }también
+   *[false] { "" }
+}
+# en: d8d5a9f7
+fault-nodes-are = { fault-nodes }{ fault-also } { COUNT($nodes) ->
     [1] está
    *[other] están
 }
-# en: caa01d09
-fault-down = { fault-nodes-are } fuera de servicio
-# en: fcd8e6d5
-fault-halted = { fault-nodes } { COUNT($nodes) ->
+# en: c896bbd3
+fault-and-isolated = { $is_isolated ->
+    [true] { " " }y en aislamiento
+   *[false] { "" }
+}
+# en: fa134718
+fault-down = { fault-nodes-are } fuera de servicio{ fault-and-isolated }
+# en: e103fb74
+fault-halted = { $is_isolated ->
+    [true] { fault-nodes-are } en aislamiento y
+   *[false] { fault-nodes }{ fault-also }
+} { COUNT($nodes) ->
     [1] se paró en seco
    *[other] se pararon en seco
 }
-# en: 3a383ba2
-fault-paused = { fault-nodes-are } en pausa
+# en: b167ff03
+fault-paused = { fault-nodes-are } en pausa{ fault-and-isolated }
 # en: 3180a3cd
 fault-isolated = { fault-nodes-are } en aislamiento
 # en: 70e57004
@@ -176,16 +217,24 @@ fault-slow-link = { $capital ->
     [true] La conexión entre { $ends } añade { DURATION($by) } a cada mensaje
    *[false] la conexión entre { $ends } añade { DURATION($by) } a cada mensaje
 }
-# en: ef1949cc
-fault-slow-disk = { fault-nodes } tiene un disco lento, que añade { DURATION($by) } a cada escritura
-# en: e83f7715
-fault-broken-disk = { fault-nodes } tiene un disco roto
-# en: 141aa4df
-fault-held-back = { fault-nodes } está frenado y no puede hacer fetch
-# en: 04526e6e
-fault-bandwidth = { fault-nodes } tiene el ancho de banda limitado
+# en: ec7492a5
+fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
+    [1] tiene un disco lento, que añade
+   *[other] tienen discos lentos, que añaden
+} { DURATION($by) } a cada escritura
+# en: 2d007064
+fault-broken-disk = { fault-nodes }{ fault-also } tiene un disco roto
+# en: eb571f04
+fault-held-back = { fault-nodes-are } frenado y no puede hacer fetch
+# en: a25dc674
+fault-bandwidth = { fault-nodes }{ fault-also } tiene el ancho de banda limitado
 # en: f8349107
 fix-resume = reanudar { NODE($nodes) }
+# en: 8e82cc68
+fix-start-them = { COUNT($nodes) ->
+    [1] volver a iniciarlo
+   *[other] volver a iniciarlos
+}
 # en: 22b80493
 fix-reconnect = reconectar { NODE($nodes) }
 # en: 8fc5ea4c
@@ -210,24 +259,32 @@ fix-works = Para arreglarlo, hay que { $fix }.
 fix-or-wait = Si no, se resolverá solo en aproximadamente { DURATION($wait) }.
 # en: adb5b7f2
 fix-wait = Se resolverá solo en aproximadamente { DURATION($wait) }.
-# en: 706454d0
-fix-loses-records = La única solución encontrada pierde registros: { $fix }.
+# en: 036bfc43
+fix-loses-records = Podrías { $fix }, pero así se pierden registros, y no se encontró una solución más segura.
 # en: 0c53d2da
 fix-unknown = No se encontró solución: ni esperar ni deshacer un fallo lo resuelve en { DURATION($horizon) }.
 # en: 54812125
 fix-prevent-loss = Para evitar una pérdida así, usa { JOIN($settings, separator: " con ") }.
-# en: f21158a6
+# en: dfbf38be
+fix-prevention-fails = No se encontró un ajuste que lo evite: incluso con { JOIN($settings, separator: " y ") }, la misma ejecución pierde registros.
+# en: 732d77f3
+fix-prevention-untried = Usar { JOIN($settings, separator: " con ") } debería evitar una pérdida así, pero no se pudo probar en esta ejecución.
+# en: 9aafd1d0
 fix-fault-of-loss = Para eliminar el fallo que lo causó, hay que { $fix }.
+# en: 823ec5b9
+fix-outage = Para restablecer el servicio, hay que { $fix }.
 # en: 23caed74
 ask-problem = ¿Qué va mal?
 # en: b4f9cb8b
 ask-records = ¿Qué pasa con los registros?
 # en: 0c9b6f5e
 ask-losses = ¿Por qué se perdieron registros?
-# en: 59735287
+# en: 4c477797
 asked-rejected = ¿Por qué se rechazan las escrituras?
 # en: f3a58e8d
 asked-stalled = ¿Por qué esperan las escrituras?
+# en: c24feb1b
+asked-blocked = ¿Por qué no se pueden confirmar registros?
 # en: eb49f3fe
 asked-no-controller = ¿Por qué no hay controlador activo?
 # en: cd0f3466

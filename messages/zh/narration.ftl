@@ -258,6 +258,8 @@ narration-lost-count = { $exact ->
 narration-records-lost = { $records } 条记录丢失了。
 # en: d61c9142
 narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
+# en: f7ef192c
+narration-newest-lost = 最新的一条是记录 { $name }。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。
 # en: 5d09bed4
@@ -438,11 +440,13 @@ narration-steady-unnoticed = 控制器还没有察觉。
 narration-steady-leads = Broker { $broker } 现在是 { $name } 的 Leader。
 # en: 6e717098
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
+# en: e8c68fbd
+narration-steady-still-waiting = 写入仍在等待。
 # en: 0b684516
 narration-steady-partitions = { $partitions } 个分区
-# en: c2f64596
+# en: c886adf9
 narration-steady-wait-for-leader = { narration-steady-partitions }的写入在等待 Leader。
-# en: 5a99a044
+# en: 29c02f21
 narration-steady-wait-for-copy = 使用 acks=all，{ narration-steady-partitions }的写入在等待宕机的 Follower。
 # en: 4e93a92c
 narration-steady-waited = 写入最多等待了 { DURATION($wait) }。

@@ -3,8 +3,11 @@ problem-because = { $because ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: 7fc99c0e
-problem-clauses = { JOIN($all, separator: "，") }
+# en: 3a45f558
+problem-clauses = { COUNT($others) ->
+    [0] { $last }
+   *[other] { JOIN($others, separator: "，") }，{ $last }
+}
 # en: 8dc909ae
 problem-faults = { $faults }。
 # en: 33dc6580
@@ -21,6 +24,8 @@ problem-offline = { $count ->
 problem-dead-leader = 在控制器替换宕机的 Leader 之前，无法读写 { problem-partitions }{ problem-because }
 # en: 953d58eb
 problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉及 { problem-partitions }{ problem-because }
+# en: e4369728
+problem-blocked = 新记录无法提交，涉及 { problem-partitions }{ problem-because }
 # en: 6e7f05ba
 problem-no-controller = { $has_no_majority ->
     [true] 控制器没有形成多数派
@@ -44,9 +49,9 @@ problem-writes = { $count ->
     [1] { problem-partitions } 的写入
    *[other] { problem-partitions }的写入
 }
-# en: e25d6daf
+# en: fc400773
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
-# en: 18357635
+# en: 7946b0ff
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
     [metadata] 在等待元数据
@@ -58,6 +63,7 @@ problem-stalled = { problem-writes }{ $obstacle ->
     [follower] 在等待一个无法拉取的 Follower
     [slow-follower] 在等待一个缓慢的 Follower
     [producer-id] 在等待生产者 ID
+    [several] 在等待
    *[other] 仍在等待
 }{ problem-because }
 # en: 49745738
@@ -69,20 +75,20 @@ problem-errors = { COUNT($errors) ->
 }
 # en: e6c79f0e
 problem-waiting-records = { CAPITAL_NODE($node) } 有 { n-records }在等待。
-# en: 5aae107c
+# en: 09565097
 problem-waited = { $producer } 的写入最多等待了 { DURATION($wait) }。
 # en: 8cc69858
 problem-still-open = 尚未解决：{ JOIN($all, separator: "") }
-# en: b308e7fb
-problem-lost = { $records } 条记录丢失了{ $because ->
-    [none] 。
-   *[other] { $is_mixed ->
-        [true] ，最近一次的原因是：{ $because }。
-       *[false] ：{ $because }。
-    }
-}
+# en: 62c98663
+problem-lost = { $records } 条记录丢失了{ problem-because }
+# en: 45d8f029
+problem-share = { $records } 条是因为 { $because }
+# en: a957a85a
+problem-shares = { JOIN($all, separator: "；") }
 # en: 207b0d38
 problem-more-lost = 又有 { $records } 条记录丢失，共 { $total } 条。
+# en: a5d56d91
+problem-lost-in-all = 共有 { $records } 条记录丢失。
 # en: 56887aae
 problem-lost-earlier = 此前有 { $records } 条记录丢失。
 # en: 898f1f98
@@ -111,6 +117,25 @@ problem-deposed-leader = Broker { $broker } { $state ->
     [cut-off] 连接已断开，在
    *[other] 在
 } Broker { $leader } 接任 Leader 之后仍接受了{ problem-them }
+# en: 33b04787
+problem-was = { COUNT($brokers) ->
+    [1] 已
+   *[other] 都已
+}
+# en: 7c638d20
+problem-leaders = { COUNT($brokers) ->
+    [1] Leader
+   *[other] 各 Leader
+}
+# en: 0172741a
+problem-leaders-replaced = { problem-leaders }（{ broker-list }）{ problem-was }{ $state ->
+    [crashed] 崩溃
+    [power-lost] 断电
+    [down] 宕机
+    [paused] 暂停
+    [cut-off] 断开连接
+   *[other] 被替换
+}，新 Leader 从未收到{ problem-them }
 # en: 96d41438
 problem-unclean-election = Broker { $leader } 没有{ problem-them }，却在 Unclean 选举中成为了 Leader
 # en: 8ecfe616
@@ -124,14 +149,27 @@ fault-nodes = { $capital ->
     [true] { CAPITAL_NODE($nodes) }
    *[false] { NODE($nodes) }
 }
-# en: 8cc8fae2
-fault-nodes-are = { fault-nodes } 已
-# en: caa01d09
-fault-down = { fault-nodes-are }宕机
-# en: fcd8e6d5
-fault-halted = { fault-nodes } 已终止
-# en: 3a383ba2
-fault-paused = { fault-nodes-are }暂停
+# en: db3b8720
+fault-also = { $also ->
+    [true] 也
+   *[false] { "" }
+}
+# en: d8d5a9f7
+fault-nodes-are = { fault-nodes } { fault-also }已
+# en: c896bbd3
+fault-and-isolated = { $is_isolated ->
+    [true] 且被孤立
+   *[false] { "" }
+}
+# en: fa134718
+fault-down = { fault-nodes-are }宕机{ fault-and-isolated }
+# en: e103fb74
+fault-halted = { fault-nodes-are }{ $is_isolated ->
+    [true] 终止且被孤立
+   *[false] 终止
+}
+# en: b167ff03
+fault-paused = { fault-nodes-are }暂停{ fault-and-isolated }
 # en: 3180a3cd
 fault-isolated = { fault-nodes-are }被孤立
 # en: 70e57004
@@ -155,16 +193,21 @@ fault-slow-link = { $capital ->
     [true] { $ends } 之间的连接使每条消息延迟 { DURATION($by) }
    *[false] { $ends } 之间的连接使每条消息延迟 { DURATION($by) }
 }
-# en: ef1949cc
-fault-slow-disk = { fault-nodes } 的磁盘很慢，每次追加要多花 { DURATION($by) }
-# en: e83f7715
-fault-broken-disk = { fault-nodes } 有一块磁盘损坏
-# en: 141aa4df
-fault-held-back = { fault-nodes } 被拖住，无法拉取
-# en: 04526e6e
-fault-bandwidth = { fault-nodes } 的带宽受限
+# en: ec7492a5
+fault-slow-disk = { fault-nodes } 的磁盘{ fault-also }很慢，每次追加要多花 { DURATION($by) }
+# en: 2d007064
+fault-broken-disk = { fault-nodes } { fault-also }有一块磁盘损坏
+# en: eb571f04
+fault-held-back = { fault-nodes-are }被拖住，无法拉取
+# en: a25dc674
+fault-bandwidth = { fault-nodes } 的带宽{ fault-also }受限
 # en: f8349107
 fix-resume = 恢复 { NODE($nodes) }
+# en: 8e82cc68
+fix-start-them = 再重新启动{ COUNT($nodes) ->
+    [1] 它
+   *[other] 它们
+}
 # en: 22b80493
 fix-reconnect = 重新连接 { NODE($nodes) }
 # en: 8fc5ea4c
@@ -189,24 +232,32 @@ fix-works = 解决办法：{ $fix }。
 fix-or-wait = 否则，它会在大约 { DURATION($wait) } 后自行恢复。
 # en: adb5b7f2
 fix-wait = 它会在大约 { DURATION($wait) } 后自行恢复。
-# en: 706454d0
-fix-loses-records = 找到的唯一解决办法会丢失记录：{ $fix }。
+# en: 036bfc43
+fix-loses-records = 可以{ $fix }，但这会丢失记录，而且没有找到更安全的办法。
 # en: 0c53d2da
 fix-unknown = 没有找到解决办法：无论等待还是撤销某个故障，都不能在 { DURATION($horizon) } 内解决。
 # en: 54812125
 fix-prevent-loss = 要避免这样的丢失，请使用 { JOIN($settings, separator: " 加 ") }。
-# en: f21158a6
+# en: dfbf38be
+fix-prevention-fails = 没有找到能避免它的配置：即使使用 { JOIN($settings, separator: " 和 ") }，同样的运行仍会丢失记录。
+# en: 732d77f3
+fix-prevention-untried = 使用 { JOIN($settings, separator: " 加 ") } 应该能避免这样的丢失，但无法在这次运行上验证。
+# en: 9aafd1d0
 fix-fault-of-loss = 要消除造成丢失的故障，请{ $fix }。
+# en: 823ec5b9
+fix-outage = 要恢复服务，请{ $fix }。
 # en: 23caed74
 ask-problem = 出了什么问题？
 # en: b4f9cb8b
 ask-records = 记录出了什么问题？
 # en: 0c9b6f5e
 ask-losses = 为什么记录丢失了？
-# en: 59735287
+# en: 4c477797
 asked-rejected = 为什么写入被拒绝？
 # en: f3a58e8d
 asked-stalled = 为什么写入在等待？
+# en: c24feb1b
+asked-blocked = 为什么记录无法提交？
 # en: eb49f3fe
 asked-no-controller = 为什么没有活跃控制器？
 # en: cd0f3466

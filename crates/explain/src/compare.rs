@@ -6,6 +6,7 @@
 mod difference;
 mod moment;
 mod outcome;
+mod prevention;
 mod replay;
 mod rewrite;
 mod setting;
@@ -25,6 +26,7 @@ use view::session::SessionView;
 
 pub use self::moment::WhatIfAct;
 use self::outcome::Outcome;
+pub(crate) use self::prevention::prevention;
 use self::setting::{Change, Setting};
 use crate::Message;
 use crate::message::sentences;

@@ -67,10 +67,6 @@ pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
         0 if !promised => message!("remedies-not-needed"),
         count => message!("remedies-title", count),
     };
-    let setting = |SettingValue { name, value }: &SettingValue| match value {
-        Some(value) => message!("remedy-setting", name, value),
-        None => message!("remedy-rule", name),
-    };
     let mut remedies = Vec::new();
     for way in ways {
         if let Some(reason) = way.last().and_then(reason) {
@@ -78,6 +74,13 @@ pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
         }
     }
     Remedies { title, remedies }
+}
+
+pub fn setting(SettingValue { name, value }: &SettingValue) -> Message {
+    match value {
+        Some(value) => message!("remedy-setting", name, value),
+        None => message!("remedy-rule", name),
+    }
 }
 
 /// Why a setting would have helped. `None` for a setting without such a sentence, whose remedy is then left out.

@@ -20,11 +20,12 @@ use replication::base::time::{Micros, SimTime};
 use scenario::session::Session;
 use simulation::cluster::Cluster;
 use simulation::history::Position;
+use simulation::ledger::loss::Setting;
 use simulation::world::World;
 
 use self::fault::{Baseline, Fault, FaultKind, Faults};
-use self::loss::{Loss, LossReader};
-use self::wait::Wait;
+use self::loss::{Loss, LossReader, Prevention};
+use self::wait::{Obstacle, Wait};
 pub use crate::board::ProblemKind;
 use crate::board::ProblemView;
 use crate::board::tally::TallyIndex;
@@ -32,7 +33,7 @@ use crate::long_wait::{LONG_WAIT, LongWaits};
 use crate::name;
 use crate::time::Clock;
 
-/// A loss ranks first for this long, unless an outage begins.
+/// A loss ranks first for this long, unless a later fault causes an outage.
 const LOSS_IS_NEWS: Micros = Micros(10_000_000);
 const MAX_NAMED_PARTITIONS: usize = 40;
 
@@ -53,8 +54,8 @@ pub struct Problem {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Detail {
     None,
-    /// The newest of the losses.
-    Loss(Arc<Loss>),
+    /// The last is the one to explain: the newest, preferably of those that a producer has reported as written.
+    Losses(Arc<[Arc<Loss>]>),
     Wait(Wait),
     InternalTopic {
         topic: &'static str,
@@ -71,15 +72,42 @@ impl Problem {
     }
 
     fn add_causes<'a>(&mut self, faults: impl IntoIterator<Item = &'a Fault>) {
-        for fault in faults {
-            if !self.causes.contains(fault) {
-                self.causes.push(fault.clone());
-            }
-        }
+        add_new(&mut self.causes, faults);
     }
 
     pub fn wait(&self) -> Option<&Wait> {
         if let Detail::Wait(wait) = &self.detail { Some(wait) } else { None }
+    }
+
+    /// Empty unless the problem is a loss.
+    pub fn losses(&self) -> &[Arc<Loss>] {
+        if let Detail::Losses(losses) = &self.detail { losses } else { &[] }
+    }
+
+    /// Several waits, or several faults, as one problem that has all their causes. A fix for it must end them all.
+    pub fn merged<'a>(all: impl IntoIterator<Item = &'a Problem>) -> Option<Problem> {
+        let mut all = all.into_iter();
+        let mut merged = all.next()?.clone();
+        for other in all {
+            if let (Detail::Wait(wait), Some(added)) = (&mut merged.detail, other.wait()) {
+                wait.add(added, /* is_older */ other.since < merged.since);
+            }
+            (merged.kind, merged.since) = (merged.kind.min(other.kind), merged.since.min(other.since));
+            merged.records += other.records;
+            add_new(&mut merged.partitions, &other.partitions);
+            add_new(&mut merged.processes, &other.processes);
+            merged.add_causes(&other.causes);
+        }
+        if let Detail::Wait(wait) = &mut merged.detail {
+            if wait.further.iter().any(|fault| !merged.causes.contains(fault)) {
+                wait.obstacle = Obstacle::Several;
+                add_new(&mut merged.causes, &wait.further);
+            }
+            if wait.obstacle != Obstacle::TooFewReplicas {
+                merged.kind = ProblemKind::Stalled;
+            }
+        }
+        Some(merged)
     }
 
     pub fn view(&self, cluster: &Cluster, clock: Clock) -> ProblemView {
@@ -97,6 +125,14 @@ impl Problem {
             partitions: named.map(|id| name::partition(cluster.metadata(), *id)).collect(),
             processes: self.processes.iter().map(|node| name::node(cluster, *node)).collect(),
             causes,
+        }
+    }
+}
+
+fn add_new<'a, T: Clone + PartialEq + 'a>(known: &mut Vec<T>, added: impl IntoIterator<Item = &'a T>) {
+    for item in added {
+        if !known.contains(item) {
+            known.push(item.clone());
         }
     }
 }
@@ -146,6 +182,8 @@ pub(crate) struct Reader {
     losses: LossReader,
     pub long_waits: LongWaits,
     newest: Option<(Position, Arc<Problems>)>,
+    /// What was found for the start of a loss and the settings that the ledger suggests for it.
+    preventions: Vec<(SimTime, Vec<Vec<Setting>>, Prevention)>,
 }
 
 impl Reader {
@@ -155,7 +193,8 @@ impl Reader {
     }
 
     fn with(baseline: Arc<Baseline>) -> Reader {
-        Reader { baseline, faults: None, losses: LossReader::default(), long_waits: LongWaits::default(), newest: None }
+        let (losses, long_waits, preventions) = Default::default();
+        Reader { baseline, faults: None, losses, long_waits, newest: None, preventions }
     }
 
     /// Must be called when the run has changed.
@@ -191,15 +230,25 @@ impl Reader {
         list.iter_mut().for_each(|problem| health::date(problem, history));
         if let Some(mut problem) = loss::problem(&losses, world, &faults) {
             let newest = losses[losses.len() - 1].last_at;
-            let is_past = world.cluster.now.since(newest) > LOSS_IS_NEWS
-                || list.iter().any(|other| other.kind.is_outage() && other.since > newest);
-            if is_past {
+            let mut causes_of_outages = list.iter().filter(|it| it.kind.is_outage()).flat_map(|it| &it.causes);
+            if world.cluster.now.since(newest) > LOSS_IS_NEWS || causes_of_outages.any(|fault| fault.since > newest) {
                 problem.kind = ProblemKind::PastLoss;
             }
             list.push(problem);
         }
         sort_by_key(&mut list, |problem| (problem.kind, problem.since));
         self.newest.insert((history.position(), Arc::new(Problems { list, faults, losses }))).1.clone()
+    }
+
+    /// Calls `try_out` only if it has not been called for this loss.
+    pub fn prevention(&mut self, loss: &Loss, try_out: &dyn Fn() -> Prevention) -> Prevention {
+        let (at, suggested) = (loss.first_at, &loss.explanation.kept_with);
+        if let Some((.., known)) = self.preventions.iter().find(|known| (known.0, &known.1) == (at, suggested)) {
+            return known.clone();
+        }
+        let found = try_out();
+        self.preventions.push((at, suggested.clone(), found.clone()));
+        found
     }
 
     /// The records that are lost at the session's position, and were not at an earlier one.

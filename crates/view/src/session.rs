@@ -45,7 +45,7 @@ use crate::internal::LaneIndexes;
 use crate::ledger::Ledger;
 use crate::ledger::read::{TrafficTotals, ledger};
 use crate::long_wait::WaitPeriod;
-use crate::problem::loss::Loss;
+use crate::problem::loss::{Loss, Prevention};
 use crate::problem::{self, Problem, Problems};
 use crate::record::name::Names;
 use crate::session::console::Cursor;
@@ -390,6 +390,11 @@ impl SessionView {
     /// The records that are lost at the current position, and were not at an earlier one. The oldest loss comes first.
     pub fn lost_since(&mut self, after: u64) -> Arc<[Arc<Loss>]> {
         self.problems.lost_since(&self.session, &mut self.tally_index, after)
+    }
+
+    /// The result of `try_out` for a loss. That plays the run again, so it is called once until the run changes.
+    pub fn prevention(&mut self, loss: &Loss, try_out: fn(&Session, &Loss) -> Prevention) -> Prevention {
+        self.problems.prevention(loss, &|| try_out(&self.session, loss))
     }
 
     /// The periods of long waits that have ended after a position, up to the current one.

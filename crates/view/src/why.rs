@@ -176,6 +176,8 @@ pub enum Concern {
     Worst,
     /// Records that are lost or waiting, before anything else.
     Records,
+    /// What holds writes up, however briefly. Losses come last.
+    Stall,
     Losses,
 }
 

@@ -42,7 +42,8 @@ const NO_DEADLINE: u64 = u64::MAX;
 
 /// Plays the first run's lines on a second cluster, and collects those that work.
 struct Replay<'a> {
-    first: &'a Runner,
+    /// The first run has a `begin` line.
+    has_begin: bool,
     rewriter: Rewriter<'a>,
     /// The second run.
     runner: Runner,
@@ -58,31 +59,55 @@ struct Replay<'a> {
 
 /// The changed story, its run, and the notes about its acts.
 pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Message>), Message> {
-    let producers = sends(first).into_iter().filter_map(|executed_line| match &executed_line.line.command {
-        Command::Produce(produce) => Some(produce.from.name.as_str()),
-        _ => None,
-    });
-    let seed = first.executed.iter().find_map(|executed_line| match &executed_line.line.command {
-        Command::Cluster(cluster) => Some(cluster.seed),
-        _ => None,
-    });
-    let mut replay = Replay {
-        first,
-        rewriter: Rewriter { change, producers: producers.collect() },
-        runner: Runner::new(seed.unwrap_or(1), TOOLS),
-        declared: Declarations::new(TOOLS),
-        shift: 0,
-        lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],
-        notes: Vec::new(),
-        played: Vec::new(),
-    };
-    replay.runner.budget = WorkBudget::new(Some(WORK_LIMIT));
-    first.executed.iter().try_for_each(|executed_line| replay.follow(executed_line)).map_err(problem)?;
-    replay.note_ineffective_acts();
+    let mut replay = Replay::of(&first.executed, sends(first), change).map_err(problem)?;
+    replay.note_ineffective_acts(first);
     Ok((replay.lines.join("\n"), replay.runner, replay.notes))
 }
 
+/// Plays `lines` with several changes, which apply to all producers, and then up to the time `until` of the first run.
+/// `None` if that is too much work, or an act had to be left out.
+pub fn replay_until(mut lines: Vec<ExecutedLine>, changes: &[Change], mut until: u64) -> Option<Runner> {
+    let mut runner = None;
+    for (index, change) in changes.iter().enumerate() {
+        let mut replay = Replay::of(&lines, lines.iter().collect(), change).ok()?;
+        if replay.notes.iter().any(|note| note.id == "compare-note-left-out") {
+            return None;
+        }
+        until = replay.in_second_run(until);
+        if index + 1 == changes.len() {
+            replay.run_to(until).ok()?;
+        }
+        lines = runner.insert(replay.runner).executed.clone();
+    }
+    runner
+}
+
 impl<'a> Replay<'a> {
+    /// Plays the lines of the first run. A change of producers applies to those that send in one of `sends`.
+    fn of(lines: &'a [ExecutedLine], sends: Vec<&'a ExecutedLine>, change: &'a Change) -> Result<Self, StoryError> {
+        let producers = sends.into_iter().filter_map(|executed_line| match &executed_line.line.command {
+            Command::Produce(produce) => Some(produce.from.name.as_str()),
+            _ => None,
+        });
+        let seed = lines.iter().find_map(|executed_line| match &executed_line.line.command {
+            Command::Cluster(cluster) => Some(cluster.seed),
+            _ => None,
+        });
+        let mut replay = Replay {
+            has_begin: lines.iter().any(|executed_line| matches!(executed_line.line.command, Command::Begin)),
+            rewriter: Rewriter { change, producers: producers.collect() },
+            runner: Runner::new(seed.unwrap_or(1), TOOLS),
+            declared: Declarations::new(TOOLS),
+            shift: 0,
+            lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],
+            notes: Vec::new(),
+            played: Vec::new(),
+        };
+        replay.runner.budget = WorkBudget::new(Some(WORK_LIMIT));
+        lines.iter().try_for_each(|executed_line| replay.follow(executed_line))?;
+        Ok(replay)
+    }
+
     /// Plays the counterpart of one line of the first run.
     fn follow(&mut self, executed_line: &'a ExecutedLine) -> Result<(), StoryError> {
         let Change { setting, value } = self.rewriter.change;
@@ -220,7 +245,7 @@ impl<'a> Replay<'a> {
     /// a
     /// lost message that no longer causes a retry, or an act on a broker that is now
     /// without a copy.
-    fn note_ineffective_acts(&mut self) {
+    fn note_ineffective_acts(&mut self, first: &Runner) {
         let holds_copy = |run: &Runner, broker: i32| {
             let mut lanes = run.history.track().lanes().values();
             lanes.any(|lane| lane.leaders.iter().any(|point| point.isr.contains(&BrokerId(broker))))
@@ -228,20 +253,20 @@ impl<'a> Replay<'a> {
         for (executed_line, index) in std::mem::take(&mut self.played) {
             let line = &executed_line.line.text;
             let error = refusal(&self.runner, &self.runner.executed[index]);
-            if let Some(error) = error.filter(|_| error != refusal(self.first, executed_line)) {
+            if let Some(error) = error.filter(|_| error != refusal(first, executed_line)) {
                 self.note(message!("compare-note-refused", line, error));
             }
             if let Command::Lose(LinksName::One(link)) = &executed_line.line.command
                 && let NodeName::Client(client) = &link.to
-                && has_retried(self.first, client)
+                && has_retried(first, client)
                 && !has_retried(&self.runner, client)
             {
                 self.note(message!("compare-note-no-retry", line));
             }
             if self.rewriter.change.setting == Setting::Copies {
-                let processes = view::timeline::act::processes(executed_line, &self.first.history);
+                let processes = view::timeline::act::processes(executed_line, &first.history);
                 let mut brokers = processes.iter().filter_map(|name| name.strip_prefix('b')?.parse().ok());
-                if let Some(broker) = brokers.find(|id| holds_copy(self.first, *id) && !holds_copy(&self.runner, *id)) {
+                if let Some(broker) = brokers.find(|id| holds_copy(first, *id) && !holds_copy(&self.runner, *id)) {
                     self.note(message!("compare-note-no-copy", line, broker));
                 }
             }
@@ -290,7 +315,7 @@ impl<'a> Replay<'a> {
 
     /// Whether the second run is still in the set-up, the part of the story before `begin`.
     fn is_in_set_up(&self) -> bool {
-        self.first.begin.is_some() && self.runner.begin.is_none()
+        self.has_begin && self.runner.begin.is_none()
     }
 
     fn note(&mut self, note: Message) {

@@ -49,8 +49,10 @@ impl Rewriter<'_> {
             (Setting::Acks, Command::Request { request: RawRequest::Produce { .. }, .. }) => words.set(name, value),
             // A line about an internal topic stays as it is.
             _ if words.0.iter().any(|word| is_internal(&word.text)) => {}
-            (Setting::MinIsr | Setting::UncleanElection, _) if creates_topic => words.set(name, value),
-            (Setting::MinIsr | Setting::UncleanElection, Command::Admin(_)) => words.replace(name, value),
+            (Setting::MinIsr | Setting::UncleanElection | Setting::Flush, _) if creates_topic => words.set(name, value),
+            (Setting::MinIsr | Setting::UncleanElection | Setting::Flush, Command::Admin(_)) => {
+                words.replace(name, value)
+            }
             // `Copies` is the replication factor. A `given` line describes the state that a story starts from.
             (Setting::Copies, Command::Admin(_) | Command::Given | Command::VerifyReassignment { .. }) => {
                 set_copies(&mut words, value.parse().ok()?, brokers);
@@ -63,13 +65,15 @@ impl Rewriter<'_> {
         Some(words.text()).filter(|text| *text != original.text())
     }
 
-    /// The `cluster` line with another version, and without the settings that this version lacks. `None` for any other
-    /// change.
+    /// The `cluster` line with the ELR, or with another version and without the settings that this version lacks. `None`
+    /// for any other change.
     pub fn rewrite_cluster(&self, line: &Line) -> Option<String> {
         let Change { setting, value } = self.change;
-        let version = KafkaVersion::named(value).filter(|_| *setting == Setting::Version)?;
         let mut words = Words::new(&line.text);
-        words.0.retain(|word| word.key.as_deref().is_none_or(|key| version.keeps_setting(key)));
+        if *setting != Setting::Elr {
+            let version = KafkaVersion::named(value).filter(|_| *setting == Setting::Version)?;
+            words.0.retain(|word| word.key.as_deref().is_none_or(|key| version.keeps_setting(key)));
+        }
         words.set(setting.name(), value);
         Some(words.text())
     }

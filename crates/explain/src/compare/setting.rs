@@ -30,6 +30,9 @@ pub enum Setting {
     Version,
     /// One of Kafka's safety rules, which the model can switch off.
     Rule(Rule),
+    /// These two are only tried against a loss, and are not on offer.
+    Flush,
+    Elr,
 }
 
 /// A setting with the value that the second run gives it.
@@ -72,6 +75,8 @@ impl Setting {
             Setting::Client => CLIENT_SETTING,
             Setting::Version => VERSION_SETTING,
             Setting::Rule(rule) => rule.name(),
+            Setting::Flush => "flush.messages",
+            Setting::Elr => "eligible.leader.replicas.version",
         }
     }
 
@@ -84,6 +89,7 @@ impl Setting {
             Setting::Client => &ClientLibrary::NAMES,
             Setting::Version => &KafkaVersion::NAMES,
             Setting::Rule(_) => &["off", "on"],
+            Setting::Flush | Setting::Elr => &[],
         }
     }
 

@@ -12,7 +12,7 @@ use view::problem::{Problem, ProblemKind};
 use super::caption::{Caption, Rank};
 use super::situation::Situation;
 use crate::Message;
-use crate::problem::{self, in_seconds};
+use crate::problem::{self, follows_from, in_seconds};
 
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if caption.rank == Rank::Steady {
@@ -21,7 +21,11 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     let (world, problems) = (situation.world(), &situation.problems);
     let gives_way = caption.rank == Rank::Act && !situation.is_just_after_act();
     let mut untold = Vec::from_iter(problems.outages().filter(|problem| !tells(caption, problem, situation)));
-    let is_worst_untold = untold.first().is_some_and(|first| problems.outages().next() == Some(*first));
+    // The steps of an election tell that no controller is active, but don't sound like an outage. So the next one is added.
+    let is_election = caption.rank == Rank::NoController
+        && !matches!(&*caption.headline[0].id, "narration-no-majority" | "narration-only-controller-down");
+    let first = problems.outages().find(|problem| !is_election || problem.kind != ProblemKind::NoController);
+    let is_worst_untold = first.is_some() && untold.first().copied() == first;
     // A lesser problem is worth the headline if it has an older cause. The caption of a fault is about that fault.
     let has_older_cause = |problem: &&Problem| {
         problem.causes.iter().any(|fault| !fault.is_slowness() && fault.since.0 < situation.act.from.time)
@@ -30,20 +34,42 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         true => Some(untold.remove(0)),
         false => problems.open().next().filter(|it| gives_way && !it.kind.is_outage()).filter(has_older_cause),
     };
-    match worst {
-        Some(worst) if gives_way => {
+    let loss = problems.loss().filter(|_| caption.rank == Rank::Lost);
+    match (worst, loss) {
+        (Some(worst), _) if gives_way => {
             let text = std::mem::replace(&mut caption.headline, headline(situation, worst));
             *caption = Caption { text, headline: std::mem::take(&mut caption.headline), ..Caption::empty(Rank::Act) };
         }
-        Some(worst) => {
-            caption.headline.push(problem::effect(world, worst));
-            let has_news = worst.kind != ProblemKind::Halted && has_older_cause(&worst);
-            caption.text.extend(problem::causes(world, &worst.causes).filter(|_| has_news));
+        // As in the list, an outage comes before a loss that is no longer news.
+        (Some(worst), Some(loss)) if loss.kind == ProblemKind::PastLoss => {
+            let headline = vec![problem::effect(world, worst), problem::effect(world, loss)];
+            let text = Vec::from_iter(problem::causes(world, &worst.causes));
+            *caption = Caption { headline, text, ..Caption::empty(Rank::Lost) };
         }
-        None => {}
+        (worst, loss) => {
+            // The caption of a loss counts one partition since the act, and the tally counts everything.
+            let told = situation
+                .lost
+                .iter()
+                .filter(|it| it.partition.map(|id| situation.partition_name(id)) == caption.partition);
+            let total = loss.map(|loss| loss.records).filter(|total| *total > told.map(|it| it.records).sum());
+            caption.text.extend(total.map(|records| message!("problem-lost-in-all", records)));
+            worst.into_iter().for_each(|worst| append(caption, situation, worst, has_older_cause(&worst)));
+        }
     }
     let next = untold.into_iter().find(|it| worst.is_none_or(|worst| !follows_from(it, worst)));
     caption.text.extend(next.map(|next| problem::statement(world, next)));
+}
+
+/// Adds an outage to the headline, and its causes to the text unless the act is the only one.
+fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem, has_older_cause: bool) {
+    caption.headline.push(problem::effect(situation.world(), worst));
+    if worst.kind.is_wait() {
+        caption.text.retain(|sentence| sentence.id != "narration-writing-goes-on");
+    }
+    if worst.kind != ProblemKind::Halted && (has_older_cause || caption.text.is_empty()) {
+        caption.text.extend(problem::causes(situation.world(), &worst.causes));
+    }
 }
 
 /// The causes of a problem, and then its effect.
@@ -53,19 +79,11 @@ fn headline(situation: &Situation<'_>, worst: &Problem) -> Vec<Message> {
     causes.into_iter().chain([problem::effect(situation.world(), worst)]).collect()
 }
 
-/// Whether a reader who knows `other` has no need to be told of this problem.
-pub fn follows_from(problem: &Problem, other: &Problem) -> bool {
-    match problem.wait().map(|wait| wait.obstacle) {
-        Some(Obstacle::NoLeader) => other.kind == ProblemKind::Offline,
-        Some(Obstacle::LeaderNotReady) => other.kind == ProblemKind::DeadLeader,
-        _ => false,
-    }
-}
-
 /// Whether the caption is about this outage already.
 fn tells(caption: &Caption, problem: &Problem, situation: &Situation<'_>) -> bool {
     let says = |id: &str| caption.headline.iter().chain(&caption.text).any(|sentence| sentence.id == id);
     let tells_of_leader = matches!(caption.rank, Rank::Leaderless | Rank::InternalLeaderless | Rank::LeaderDown)
+        && !says("narration-dropped-from-elr")
         || says("narration-no-leader-for-record");
     let is_about = |record| {
         let is_send = matches!(situation.command(), scenario::language::command::Command::Produce(_));

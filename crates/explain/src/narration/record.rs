@@ -244,7 +244,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let name = batch.partition.map(|id| situation.partition_name(id));
     let partition = name.as_ref().and_then(|name| situation.partition(name));
     let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
-    let mut caption = match new_leader {
+    let mut caption = match new_leader.filter(|leader| !situation.is_down(*leader)) {
         Some(broker) => {
             let mut caption = Caption::new(Rank::Lost, message!("narration-elected", broker), text, &[]);
             caption.headline.push(headline);
@@ -252,8 +252,12 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
         }
         None => Caption::new(Rank::Lost, headline, text, &[]),
     };
+    // The cause is that of one record.
+    let name_of_newest = last_name(situation, batch);
     if has_several_causes {
-        caption.text.insert(0, message!("narration-lost-differently", name = last_name(situation, batch)));
+        caption.text.insert(0, message!("narration-lost-differently", name = name_of_newest));
+    } else if records > 1 {
+        caption.text.insert(0, message!("narration-newest-lost", name = name_of_newest));
     }
     if let Some(acks) = batch.acks.filter(|_| lost.promised && batch.append.is_some()) {
         caption.text.push(message!("narration-never-finds-out", acks = acks_arg(&name::acks(acks))));

@@ -19,12 +19,12 @@ use view::steady::SteadySender;
 use view::timeline::act::new_topic;
 
 use super::caption::{Caption, Rank};
-use super::problems::{follows_from, longest_wait};
+use super::problems::longest_wait;
 use super::situation::Situation;
 use super::{placement, record};
 use crate::Message;
 use crate::message::acks_arg;
-use crate::problem::{self, with_whole_racks};
+use crate::problem::{self, follows_from, with_whole_racks};
 
 /// The text states at most this many outages besides that of the headline.
 const MAX_OTHER_OUTAGES: usize = 2;
@@ -106,6 +106,10 @@ impl State<'_> {
             (_, all) => Some(message!("narration-steady-new-leaders", partitions = all.len())),
         };
         headline.extend(effect);
+        let is_worst_told = self.loss.is_some() || self.worst.is_some_and(|worst| worst.kind.is_outage());
+        if !is_worst_told && situation.problems.outages().any(is_aftermath) {
+            headline.push(message!("narration-steady-still-waiting"));
+        }
         headline
     }
 
@@ -127,8 +131,13 @@ impl State<'_> {
     /// The causes of the worst problem. Brokers that are down are named together, and always right after a crash.
     fn faults(&self) -> Vec<Fault> {
         let problems = &self.situation.problems;
-        let with_causes = self.worst.filter(|worst| !worst.causes.is_empty());
-        let mut faults = with_causes.or(self.loss).map_or_else(Vec::new, |problem| problem.causes.clone());
+        // A backlog has no cause of its own, and must not hide the faults that are still in force.
+        let has_causes = |problem: &&Problem| !problem.causes.is_empty();
+        let lesser = || self.worst.and(problems.open().find(has_causes));
+        let mut faults = match self.worst.filter(has_causes).or(self.loss).or_else(lesser) {
+            Some(problem) if problem.kind == ProblemKind::Fault => problems.faults.all.clone(),
+            problem => problem.map_or_else(Vec::new, |problem| problem.causes.clone()),
+        };
         let has_crashed = self.situation.is_just_after_act() && !named_brokers(self.situation, true).is_empty();
         if has_crashed || faults.iter().any(|fault| fault.kind == FaultKind::Down) {
             let down =
@@ -161,7 +170,10 @@ impl State<'_> {
         text.extend(loss.into_iter().flat_map(|it| it.text).filter(|it| it.id == "narration-never-finds-out"));
         let have_taken_over = self.elected.iter().all(|(id, _)| situation.cluster().acting_leader(*id).is_some());
         let is_decided = !problems.has_unnoticed_failure() && problems.of_kind(ProblemKind::Offline).is_none();
+        let past_loss = problems.loss().filter(|_| self.loss.is_none());
+        let mut past_loss = past_loss.map(|loss| message!("problem-lost-earlier", records = loss.records));
         if !self.elected.is_empty() && have_taken_over && is_decided && situation.lost.is_empty() {
+            text.extend(past_loss.take());
             text.push(match problems.loss() {
                 None => message!("narration-steady-nothing-lost"),
                 Some(_) => message!("narration-steady-nothing-more-lost"),
@@ -173,8 +185,7 @@ impl State<'_> {
         }
         let under_replicated = problems.of_kind(ProblemKind::UnderReplicated).filter(|_| is_over);
         text.extend(under_replicated.map(|it| problem::effect(world, it)).filter(|it| !headline.contains(it)));
-        let past_loss = problems.loss().filter(|_| self.loss.is_none());
-        text.extend(past_loss.map(|loss| message!("problem-lost-earlier", records = loss.records)));
+        text.extend(past_loss);
         let partitions = self.unknown_partitions();
         text.extend((partitions > 0).then(|| message!("narration-steady-unknown-partitions", partitions)));
         if text.is_empty() {
@@ -200,7 +211,7 @@ impl State<'_> {
         }
         let is_told = |problem: &Problem| {
             let waits_for_follower = problem.wait().is_some_and(|wait| wait.obstacle == Obstacle::Follower);
-            let is_dead_follower = |it: &Problem| problem.causes.iter().all(|fault| it.causes.contains(fault));
+            let is_dead_follower = |it: &Problem| problem.causes.iter().any(|fault| it.causes.contains(fault));
             Some(problem) == self.worst
                 || matches!(problem.kind, ProblemKind::DeadLeader)
                 || problems.list.iter().any(|other| follows_from(problem, other))

@@ -63,7 +63,9 @@ fn is_about_trouble(board: &Board, question: &Question) -> bool {
         }),
         Question::Leadership { .. } => is_in(&[ProblemKind::Offline, ProblemKind::DeadLeader]),
         Question::Writes { .. } => is_in(&[ProblemKind::UnderMinIsr]),
-        Question::HighWatermark { .. } => is_in(&[ProblemKind::Stalled, ProblemKind::DeadFollower]),
+        Question::HighWatermark { .. } => {
+            is_in(&[ProblemKind::Stalled, ProblemKind::DeadFollower, ProblemKind::Blocked])
+        }
         Question::Membership { broker, .. } => partition.is_some_and(|it| !it.isr.contains(broker)),
         // These are offered only while there is something to explain.
         Question::Backlog { .. } | Question::Reassignment { .. } | Question::LastStableOffset { .. } => true,
@@ -351,6 +353,7 @@ fn title(question: &Question, name_partition: bool, name: &[String]) -> Message 
         Question::LastRefusal { node } => message!("ask-last-refusal", node),
         Question::Problem { about: Concern::Worst, .. } => message!("ask-problem"),
         Question::Problem { about: Concern::Records, .. } => message!("ask-records"),
+        Question::Problem { about: Concern::Stall, .. } => message!("asked-stalled"),
         Question::Problem { about: Concern::Losses, .. } => message!("ask-losses"),
     }
 }
@@ -365,7 +368,8 @@ pub(super) fn about_problem(kind: ProblemKind) -> Message {
         Rejected => message!("asked-rejected"),
         Stalled => message!("asked-stalled"),
         UnderMinIsr | UnderReplicated => message!("asked-under-replicated"),
-        NoInternalTopic | Halted | DeadFollower | Fault => message!("ask-problem"),
+        DeadFollower | Blocked => message!("asked-blocked"),
+        NoInternalTopic | Halted | Fault => message!("ask-problem"),
     }
 }
 

@@ -2,17 +2,19 @@
 
 use serde::Serialize;
 use view::ledger::read::{alternatives, cause};
+use view::problem::fault::Fault;
+use view::problem::loss::{Loss, Prevention};
 use view::problem::remedy::{self, HORIZON, Remedy};
-use view::problem::{Detail, Problem, ProblemKind};
+use view::problem::{Problem, ProblemKind};
 use view::session::SessionView;
 use view::why::Question;
 
 use super::Step;
 use crate::narration::{Action, Suggestion};
-use crate::problem::{self, in_seconds};
-use crate::{Message, loss};
+use crate::problem::{self, follows_from, in_seconds};
+use crate::{Message, compare, loss};
 
-/// A summary states at most this many problems, apart from those of waiting records.
+/// A summary states at most this many problems, apart from those of lost and waiting records.
 const MAX_PROBLEMS: usize = 3;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -27,27 +29,40 @@ pub struct Fix {
 /// The first sentence has the first problem and its cause. `chain` has the steps behind it.
 pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]) -> Vec<Message> {
     let (world, mut all) = (view.session().history().world(), Vec::new());
+    let (mut named, mut stated) = (Vec::new(), 0);
     for (index, problem) in problems.iter().enumerate() {
-        let is_named = |earlier: &Problem| problem.causes.iter().all(|fault| earlier.causes.contains(fault));
-        let is_repeated = problem.kind >= ProblemKind::UnderMinIsr
-            && !problem.kind.is_loss()
-            && problems[..index].iter().any(is_named);
-        if is_repeated || index >= MAX_PROBLEMS && !problem.kind.is_wait() {
+        let (mut problem, earlier) = (problem.clone(), &problems[..index]);
+        let is_of_records = problem.kind.is_loss() || problem.kind.is_wait();
+        let is_repeated = match problem.kind {
+            ProblemKind::Rejected | ProblemKind::Stalled => {
+                earlier.iter().any(|it| it.kind.is_wait() && follows_from(&problem, it))
+            }
+            kind if kind.is_loss() || kind.is_outage() => false,
+            _ => index > 0 && problem.causes.iter().all(|fault| named.contains(fault)),
+        };
+        if is_repeated || stated >= MAX_PROBLEMS && !is_of_records {
             continue;
         }
-        let mut statement = problem::statement(world, problem);
+        if problem.kind == ProblemKind::Fault {
+            problem.causes.retain(|fault| !named.contains(fault));
+        }
+        let mut statement = problem::statement(world, &problem);
         // Where the list has no cause, the steps or the ledger have.
-        let cause = match &problem.detail {
-            _ if index > 0 || statement.arg("because") != Some(&crate::Arg::None) => None,
-            Detail::Loss(lost) => Some(loss::cause(&cause(lost.explanation.cause.clone()))),
-            _ => chain.last().filter(|last| last.branches.is_empty()).map(|last| last.message.clone()),
+        let cause = match problem.losses().last() {
+            _ if statement.arg("because") != Some(&crate::Arg::None) => None,
+            Some(lost) => Some(loss::cause(&cause(lost.explanation.cause.clone()))),
+            None => chain.last().filter(|last| index == 0 && last.branches.is_empty()).map(|last| last.message.clone()),
         };
         if let Some(cause) = cause {
             statement = crate::message::sentences(&[statement, cause]);
         }
         all.push(statement);
-        let of_wait = problem::of_wait(world, problem);
-        all.extend(of_wait.into_iter().skip(usize::from(index > 0)));
+        // The first wait stands for all of them.
+        if !earlier.iter().any(|it| it.kind.is_wait()) {
+            all.extend(problem::of_wait(world, &problem));
+        }
+        stated += 1;
+        named.append(&mut problem.causes);
     }
     all
 }
@@ -55,31 +70,33 @@ pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]
 /// What ends the problem that a question is about, at the session's position. It runs trials, and so is not part of the
 /// answer. `None` if the question is about no problem, and in a challenge, which has its own hints.
 pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
-    let problem = view.problems_behind(question).into_iter().next().filter(|_| view.session().attempt().is_none())?;
-    let problems = view.problems();
+    let behind = view.problems_behind(question);
+    let problem = behind.first().filter(|_| view.session().attempt().is_none())?;
+    let (problems, prevention) = (view.problems(), problem.losses().last().map(|lost| prevention(view, lost)));
     let (session, world) = (view.session(), view.session().history().world());
-    let suggestion = |faults, line| {
+    let suggestion = |faults: &[Fault], line| {
         let words = problem::fix(world, faults);
         Some(Suggestion { words, action: Action::Line { line }, pauses: false })
     };
-    if let Detail::Loss(lost) = &problem.detail {
-        let loss::Remedies { title, remedies } =
-            loss::remedies(&alternatives(&lost.explanation.kept_with), lost.explanation.promised);
-        let prevention =
-            remedies.first().map_or(title, |first| message!("fix-prevent-loss", settings = first.settings));
-        let of_fault =
-            problems.open().find(|it| it.kind == ProblemKind::Fault && it.causes.first() == problem.causes.first());
-        let undoing = match of_fault.map(|fault| remedy::find(session, &problems.faults, fault)) {
-            Some(Remedy::Undo { faults, lines, .. }) => Some((problem::fix(world, &faults), lines)),
+    if let Some(prevention) = prevention {
+        let in_force =
+            problems.open().filter(|it| it.kind == ProblemKind::Fault && problem.causes.contains(&it.causes[0]));
+        let undoing = |problem: &Problem| match remedy::find(session, &problems.faults, problem) {
+            Remedy::Undo { faults, lines, .. } => suggestion(&faults, lines),
             _ => None,
         };
-        let rest = undoing.as_ref().map(|(fix, _)| message!("fix-fault-of-loss", fix));
-        let suggestion =
-            undoing.map(|(words, line)| Suggestion { words, action: Action::Line { line }, pauses: false });
-        return Some(Fix { sentences: [prevention].into_iter().chain(rest).collect(), suggestion });
+        // A loss can't be undone. What can be is the fault behind it, or else an outage that has come with it.
+        let of_fault = Problem::merged(in_force).and_then(|faults| undoing(&faults));
+        let of_fault = of_fault.map(|it| (message!("fix-fault-of-loss", fix = it.words), it));
+        let of_outage = || {
+            let suggestion = undoing(behind.iter().find(|problem| problem.kind.is_outage())?)?;
+            Some((message!("fix-outage", fix = suggestion.words), suggestion))
+        };
+        let (next, suggestion) = of_fault.or_else(of_outage).unzip();
+        return Some(Fix { sentences: [prevention].into_iter().chain(next).collect(), suggestion });
     }
     let only = |sentence| Fix { sentences: vec![sentence], suggestion: None };
-    let found = remedy::find(session, &problems.faults, &problem);
+    let found = remedy::find(session, &problems.faults, problem);
     Some(match &found {
         Remedy::Wait(wait) => only(message!("fix-wait", wait = in_seconds(wait.0))),
         Remedy::Undo { faults, lines, or_wait } => {
@@ -92,4 +109,18 @@ pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
         Remedy::Unknown if problem.kind == ProblemKind::NoInternalTopic => return None,
         Remedy::Unknown => only(message!("fix-unknown", horizon = HORIZON.0)),
     })
+}
+
+/// The settings that prevent a loss. The ledger suggests them, and the run is played again with them.
+fn prevention(view: &mut SessionView, lost: &Loss) -> Message {
+    let words = |settings| Vec::from_iter(alternatives(&[settings]).iter().flatten().map(loss::setting));
+    if !lost.explanation.promised && lost.explanation.kept_with.is_empty() {
+        return loss::remedies(&[], /* promised */ false).title;
+    }
+    match view.prevention(lost, compare::prevention) {
+        Prevention::Untried(settings) if settings.is_empty() => loss::remedies(&[], /* promised */ true).title,
+        Prevention::Works(settings) => message!("fix-prevent-loss", settings = words(settings)),
+        Prevention::Fails(settings) => message!("fix-prevention-fails", settings = words(settings)),
+        Prevention::Untried(settings) => message!("fix-prevention-untried", settings = words(settings)),
+    }
 }

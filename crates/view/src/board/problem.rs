@@ -7,7 +7,7 @@ use serde::Serialize;
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum ProblemKind {
-    /// Records have just been lost, and no outage has begun since.
+    /// Records have just been lost, and no fault has caused an outage since.
     Lost,
     /// Partitions have no leader.
     Offline,
@@ -26,6 +26,8 @@ pub enum ProblemKind {
     UnderMinIsr,
     /// The controller still has a follower that is down in the ISR of partitions.
     DeadFollower,
+    /// No new record can be committed in partitions, because the leader is paused or a follower in the ISR cannot fetch.
+    Blocked,
     UnderReplicated,
     /// Something that was done to a process or a link is still in force.
     Fault,

@@ -94,6 +94,14 @@ impl Fault {
         self.is_of_links() && (leads_out(one, other) || leads_out(other, one))
     }
 
+    /// Whether `later` is this fault or a part of it. Healing one link can change how the others are grouped.
+    pub(super) fn lives_on_in(&self, later: &Fault) -> bool {
+        let is_cut = |fault: &Fault| matches!(fault.kind, FaultKind::Isolated | FaultKind::Cut);
+        let shares_link = || self.nodes.iter().any(|one| self.peers.iter().any(|other| later.has_link(*one, *other)));
+        (self.kind == later.kind || is_cut(self) && is_cut(later))
+            && if self.is_of_links() { shares_link() } else { self.nodes == later.nodes }
+    }
+
     fn is_noticeable(&self) -> bool {
         self.delay == 0 || self.delay >= NOTICEABLE_DELAY
     }

@@ -33,7 +33,7 @@ pub(super) fn problems(world: &World, faults: &Faults) -> Vec<Problem> {
 pub(crate) fn of_partitions(cluster: &Cluster, faults: &Faults, only: Option<TopicPartition>) -> Vec<Problem> {
     let (Some(image), mut all) = (cluster.metadata(), Vec::<Problem>::new()) else { return Vec::new() };
     let is_down = |broker: &&BrokerId| cluster.node(NodeId::Broker(**broker)).is_none();
-    let (mut unused, mut config) = (None, None);
+    let (mut unused, mut config, may_be_blocked) = (None, None, faults.all.iter().any(blocks));
     for (&id, record) in image.partitions.iter().filter(|(id, _)| only.is_none_or(|only| only == **id)) {
         let mut add = |kind, causes: Vec<&Fault>| {
             if unused.get_or_insert_with(|| internal::unused(cluster)).contains(&id) {
@@ -62,9 +62,22 @@ pub(crate) fn of_partitions(cluster: &Cluster, faults: &Faults, only: Option<Top
             add(ProblemKind::DeadLeader, ends_of(&leader).collect());
         } else if record.isr.iter().any(|member| is_down(&member)) {
             add(ProblemKind::DeadFollower, record.isr.iter().flat_map(ends_of).collect());
+        } else if may_be_blocked {
+            let followers = record.isr.iter().filter(|member| **member != leader);
+            let of_followers = followers.flat_map(|follower| why_not_fetching(cluster, faults, id, leader, *follower));
+            let paused = faults.of_process(NodeId::Broker(leader)).filter(|fault| fault.kind == FaultKind::Paused);
+            let causes = Vec::from_iter(paused.chain(of_followers).filter(|fault| blocks(fault)));
+            if !causes.is_empty() {
+                add(ProblemKind::Blocked, causes);
+            }
         }
     }
     all
+}
+
+/// Whether a fault stops the fetches of a broker that is running.
+fn blocks(fault: &Fault) -> bool {
+    (FaultKind::Paused..=FaultKind::Held).contains(&fault.kind) || fault.kind == FaultKind::HeldBack
 }
 
 /// The faults of the replicas that the controller could elect, or of all replicas if those have none.
@@ -139,7 +152,7 @@ pub(super) fn date(problem: &mut Problem, history: &History) {
         Offline | UnderMinIsr | UnderReplicated => {
             problem.partitions.iter().filter_map(|id| start_in(history, *id, problem.kind)).min()
         }
-        DeadLeader | DeadFollower => starts_of_causes.min(),
+        DeadLeader | DeadFollower | Blocked => starts_of_causes.min(),
         // The last of the faults has cost the majority.
         NoController => starts_of_causes.max(),
         // It was never possible to create it.

@@ -15,11 +15,11 @@ use replication::base::time::SimTime;
 use replication::message::Purpose;
 use simulation::ground_truth::BatchTruth;
 use simulation::history::{History, Position};
-use simulation::ledger::loss::{Cause, LossExplanation};
+use simulation::ledger::loss::{Cause, LossExplanation, Setting};
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
-use super::fault::{Faults, gravest};
+use super::fault::Faults;
 use super::{Detail, Problem, ProblemKind};
 use crate::board::tally::TallyIndex;
 
@@ -39,6 +39,32 @@ pub struct Loss {
     pub explanation: LossExplanation,
     /// The index of each batch among its producer's, and its number of records.
     batches: Vec<(u32, u32)>,
+}
+
+impl Loss {
+    /// The broker that was given the records, if they were lost because it failed or was replaced.
+    pub fn broker(&self) -> Option<BrokerId> {
+        match self.explanation.cause {
+            Cause::NotCopied { appended_by, .. } | Cause::DeposedLeader { appended_by, .. } => Some(appended_by),
+            Cause::NeverAppended { sent_to, .. } => sent_to,
+            _ => None,
+        }
+    }
+}
+
+/// A batch is not lost as long as its producer may send it again.
+pub fn lost_at(batch: &BatchTruth, explanation: &LossExplanation) -> SimTime {
+    batch.result.map_or(explanation.at, |result| result.at.max(explanation.at))
+}
+
+/// What playing the run again with other settings has shown about a loss.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Prevention {
+    Works(Vec<Setting>),
+    /// These were tried last, and records were lost all the same.
+    Fails(Vec<Setting>),
+    /// The run is too long, or cannot have these settings.
+    Untried(Vec<Setting>),
 }
 
 type Losses = Arc<[Arc<Loss>]>;
@@ -160,16 +186,16 @@ fn add(losses: &mut Vec<Loss>, ledger: &Ledger<'_>, producer: ClientId, mut batc
     };
     while let Some(first) = batches.first().and_then(explained) {
         let is_alike = |batch: &(u32, u32)| explained(batch).is_some_and(|(it, _)| it.cause == first.0.cause);
-        let (first_at, has_committed) = (first.0.at, first.1.committed.is_some());
+        let (first_at, has_committed) = (lost_at(&first.1, &first.0), first.1.committed.is_some());
         let alike;
         (alike, batches) = batches.split_at(1 + batches[1..].partition_point(is_alike));
         let (explanation, newest) = alike[1..].last().and_then(explained).unwrap_or(first);
-        let records = alike.iter().map(|(_, records)| records).sum();
+        let (records, last_at) = (alike.iter().map(|(_, records)| records).sum(), lost_at(&newest, &explanation));
         let is_same = |it: &&mut Loss| {
             (it.producer, it.partition, &it.explanation.cause) == (producer, newest.partition, &explanation.cause)
         };
         let Some(loss) = losses.iter_mut().rfind(is_same) else {
-            let (partition, last_at, batches) = (newest.partition, explanation.at, alike.to_vec());
+            let (partition, batches) = (newest.partition, alike.to_vec());
             losses.push(Loss {
                 producer,
                 partition,
@@ -183,7 +209,7 @@ fn add(losses: &mut Vec<Loss>, ledger: &Ledger<'_>, producer: ClientId, mut batc
             });
             continue;
         };
-        (loss.first_at, loss.last_at) = (loss.first_at.min(first_at), loss.last_at.max(explanation.at));
+        (loss.first_at, loss.last_at) = (loss.first_at.min(first_at), loss.last_at.max(last_at));
         loss.has_committed |= has_committed;
         loss.records += records;
         loss.batches.extend(alike);
@@ -193,28 +219,26 @@ fn add(losses: &mut Vec<Loss>, ledger: &Ledger<'_>, producer: ClientId, mut batc
     }
 }
 
-/// These losses as one problem. Its causes are the faults of the broker that was given the newest of the records, as far
-/// as they are older than the loss.
+/// These losses as one problem. Its causes are the faults of the brokers that were given the records, as far as they are
+/// older than the loss.
 pub fn problem(losses: &[Arc<Loss>], world: &World, faults: &Faults) -> Option<Problem> {
-    let newest = losses.last()?;
     let mut problem = Problem::new(ProblemKind::Lost, losses.iter().map(|loss| loss.first_at).min()?);
     problem.records = losses.iter().map(|loss| loss.records).sum();
     problem.partitions = Set::from_iter(losses.iter().filter_map(|loss| loss.partition)).into_iter().collect();
     problem.processes = Set::from_iter(losses.iter().map(|loss| NodeId::Client(loss.producer))).into_iter().collect();
-    problem.detail = Detail::Loss(newest.clone());
-    let broker = match newest.explanation.cause {
-        Cause::NotCopied { appended_by, .. } | Cause::DeposedLeader { appended_by, .. } => Some(appended_by),
-        Cause::NeverAppended { sent_to, .. } => sent_to,
-        _ => None,
-    };
-    if let Some(broker) = broker {
+    let mut losses = losses.to_vec();
+    sort_by_key(&mut losses, |loss| loss.explanation.promised);
+    let mut seen = Set::new();
+    for loss in losses.iter().rev() {
+        let Some(broker) = loss.broker().filter(|broker| seen.insert(*broker)) else { continue };
         let (cluster, node) = (&world.cluster, NodeId::Broker(broker));
         let mut causes = Vec::from_iter(faults.of_process(node).chain(faults.towards_controller(cluster, broker)));
-        if newest.newest.append.is_none() {
-            causes.extend(faults.between(cluster, NodeId::Client(newest.producer), node, Purpose::Client));
+        if loss.newest.append.is_none() {
+            causes.extend(faults.between(cluster, NodeId::Client(loss.producer), node, Purpose::Client));
         }
-        causes.retain(|fault| fault.since <= newest.last_at && !fault.is_slowness());
-        problem.add_causes(gravest(causes));
+        causes.retain(|fault| fault.since <= loss.last_at && !fault.is_slowness());
+        problem.add_causes(causes);
     }
+    problem.detail = Detail::Losses(losses.into());
     Some(problem)
 }

@@ -162,17 +162,15 @@ impl Trials<'_> {
             Rejected | Stalled => {
                 let is_elsewhere =
                     !problem.partitions.is_empty() && !other.partitions.is_empty() && !shares_partition(other);
-                other.kind.is_wait() && other.processes == problem.processes && !is_elsewhere
+                other.kind.is_wait() && problem.processes.contains(&other.processes[0]) && !is_elsewhere
             }
             Offline | DeadLeader => matches!(other.kind, Offline | DeadLeader) && shares_partition(other),
-            UnderMinIsr | DeadFollower | UnderReplicated => {
+            UnderMinIsr | DeadFollower | Blocked | UnderReplicated => {
                 let is_as_bad = other.kind == problem.kind || matches!(other.kind, Offline | UnderMinIsr);
                 is_as_bad && shares_partition(other)
             }
             Halted | Fault => {
-                other.kind == problem.kind
-                    && other.processes == problem.processes
-                    && other.causes[0].kind == problem.causes[0].kind
+                other.kind == problem.kind && problem.causes.iter().any(|it| it.lives_on_in(&other.causes[0]))
             }
             _ => other.kind == problem.kind,
         };

@@ -21,7 +21,7 @@ use simulation::world::World;
 
 use super::fault::{Fault, FaultKind, Faults, gravest};
 use super::health::{why_not_fetching, why_offline, why_out_of_sync};
-use super::{Detail, Problem, ProblemKind};
+use super::{Detail, Problem, ProblemKind, add_new};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Obstacle {
@@ -42,6 +42,8 @@ pub enum Obstacle {
     ProducerId,
     /// No fault is in the way: the cluster is recovering from one, or a setting holds the records back.
     None,
+    /// Only of merged problems: more than one of the above.
+    Several,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -50,6 +52,27 @@ pub struct Wait {
     pub obstacle: Obstacle,
     /// The errors in the latest responses for the waiting batches.
     pub errors: Set<ErrorCode>,
+    /// Every fault between the producer and the followers, including those that the records would meet next.
+    pub(super) further: Vec<Fault>,
+}
+
+impl Wait {
+    pub(super) fn add(&mut self, other: &Wait, is_older: bool) {
+        // A producer also asks for metadata, or has a backlog, because of any other obstacle.
+        let is_secondary = |obstacle| matches!(obstacle, Obstacle::Metadata | Obstacle::None);
+        if other.obstacle != self.obstacle && other.obstacle != Obstacle::None {
+            self.obstacle = match (is_secondary(self.obstacle), is_secondary(other.obstacle)) {
+                (true, _) => other.obstacle,
+                (false, true) => self.obstacle,
+                (false, false) => Obstacle::Several,
+            };
+        }
+        if is_older {
+            self.oldest = other.oldest;
+        }
+        self.errors.extend(other.errors.iter().copied());
+        add_new(&mut self.further, &other.further);
+    }
 }
 
 /// A producer's records without a result in one partition, or those that have no partition yet.
@@ -82,7 +105,7 @@ pub fn problems(world: &World, faults: &Faults, limit: Micros, only: Option<Topi
             let is_alike =
                 |it: &Problem| it.wait().is_some_and(|it| (it.oldest.producer, it.obstacle) == (client, obstacle));
             let index = all.iter().position(is_alike).unwrap_or_else(|| {
-                let detail = Detail::Wait(Wait { oldest: *oldest, obstacle, errors: Set::new() });
+                let detail = Detail::Wait(Wait { oldest: *oldest, obstacle, errors: Set::new(), further: Vec::new() });
                 let processes = vec![NodeId::Client(client)];
                 all.push(Problem { processes, detail, ..Problem::new(ProblemKind::Stalled, sent_at(*oldest)) });
                 all.len() - 1
@@ -93,6 +116,7 @@ pub fn problems(world: &World, faults: &Faults, limit: Micros, only: Option<Topi
             }
             if let Detail::Wait(wait) = &mut problem.detail {
                 wait.errors.extend(errors.iter().copied());
+                add_new(&mut wait.further, partition.and_then(|id| context.on_whole_way(id)).unwrap_or_default());
             }
             problem.partitions.extend(*partition);
             problem.records += records;
@@ -204,6 +228,21 @@ impl<'a> Context<'a> {
         };
         if_any(Obstacle::Follower, followers.flat_map(of_follower).collect())
             .or_else(|| if_any(Obstacle::Leader, to_leader))
+    }
+
+    /// `None` without a running leader, because the way is then about to change.
+    fn on_whole_way(&self, id: TopicPartition) -> Option<Vec<&'a Fault>> {
+        let (cluster, faults) = (self.cluster, self.faults);
+        let record = cluster.registration(id)?;
+        let is_running = |broker: &BrokerId| cluster.node(NodeId::Broker(*broker)).is_some();
+        let leader = record.leader.filter(is_running)?;
+        let mut all = self.on_way_to(leader);
+        let waits_for = |member: &&BrokerId| self.acks == Some(Acks::All) && **member != leader && is_running(member);
+        for &follower in record.isr.iter().filter(waits_for) {
+            all.extend(why_not_fetching(cluster, faults, id, leader, follower));
+            all.extend(faults.of_process(NodeId::Broker(follower)).filter(|fault| fault.is_slowness()));
+        }
+        Some(all)
     }
 
     /// The faults of a broker, and of the producer's link to it.

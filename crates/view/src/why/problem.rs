@@ -18,7 +18,21 @@ use crate::problem::{Detail, Problem, ProblemKind, Problems, health, loss, wait}
 
 /// The most relevant comes first. Empty if the question is about something healthy.
 pub fn problems_behind(question: &Question, problems: &Problems, history: &History) -> Vec<Problem> {
-    find(question, problems, history).unwrap_or_default()
+    let mut all = find(question, problems, history).unwrap_or_default();
+    merge(&mut all, ProblemKind::is_wait);
+    merge(&mut all, |kind| kind == ProblemKind::Fault);
+    all
+}
+
+/// Puts one problem in the place of all of a class, so that an answer starts with the whole cause and not with a part.
+/// Waits with different obstacles still follow it one by one.
+fn merge(all: &mut Vec<Problem>, is_of_class: fn(ProblemKind) -> bool) {
+    let Some(first) = all.iter().position(|problem| is_of_class(problem.kind)) else { return };
+    let Some(merged) = Problem::merged(all.iter().filter(|problem| is_of_class(problem.kind))) else { return };
+    if merged.wait().is_none_or(|wait| wait.obstacle != Obstacle::Several) {
+        all.retain(|problem| !is_of_class(problem.kind));
+    }
+    all.insert(first, merged);
 }
 
 fn find(question: &Question, problems: &Problems, history: &History) -> Option<Vec<Problem>> {
@@ -58,7 +72,17 @@ fn find(question: &Question, problems: &Problems, history: &History) -> Option<V
         }
         Question::Problem { about, node } => {
             let node = node.as_deref().map(process);
-            let mut all = listed(&|it| node.is_none_or(|id| id.is_some_and(|id| it.processes.contains(&id))));
+            let concerns = |it: &Problem| node.is_none_or(|id| id.is_some_and(|id| it.processes.contains(&id)));
+            let mut all = listed(&concerns);
+            if *about == Concern::Stall {
+                all.retain(|it| !it.kind.is_wait());
+                // A former leader that is cut off still acknowledges at once with acks=1.
+                let is_brief = |it: &Problem| cluster.now.since(it.since) <= LONG_WAIT;
+                all.extend(waits(None, &|it, wait| {
+                    concerns(it) && !(wait.obstacle == Obstacle::FormerLeader && is_brief(it))
+                }));
+                sort_by_key(&mut all, |it| (!it.kind.is_wait(), it.kind.is_loss()));
+            }
             if *about == Concern::Records {
                 sort_by_key(&mut all, |it| match it.kind {
                     Lost => (0, it.kind, it.since),
@@ -131,15 +155,15 @@ pub fn question_behind(problem: &Problem, world: &World) -> Option<Question> {
     let first = problem.partitions.first();
     let partition = || Some(name::partition(cluster.metadata(), *first?));
     Some(match (&problem.detail, problem.kind) {
-        (Detail::Loss(loss), _) => {
-            let id = world.truth.last_record_of(&loss.newest);
+        (Detail::Losses(losses), _) => {
+            let id = world.truth.last_record_of(&losses.last()?.newest);
             Question::Loss { producer: producer(id), n: id.n }
         }
         (Detail::Wait(wait), _) => Question::Acknowledgement { producer: producer(wait.oldest), n: wait.oldest.n },
         (_, Offline | DeadLeader) => Question::Leadership { partition: partition()? },
         (_, NoController) => Question::Quorum,
         (_, UnderMinIsr) => Question::Writes { partition: partition()? },
-        (_, DeadFollower) => Question::HighWatermark { partition: partition()?, broker: None },
+        (_, DeadFollower | Blocked) => Question::HighWatermark { partition: partition()?, broker: None },
         (_, UnderReplicated) => {
             let record = cluster.registration(*first?)?;
             let broker = record.replicas.iter().find(|broker| !record.isr.contains(broker))?.0;

@@ -610,6 +610,10 @@ impl Checker<'_> {
                 let named = lost_in_partition.iter().find(|row| Some(&row.name) == word(message, "name").as_ref())?;
                 lost_in_partition.iter().any(|row| cause(row) != cause(named) && row.sent_at <= named.sent_at)
             }
+            "newest-lost" => {
+                let named = lost_in_partition.iter().find(|row| Some(&row.name) == word(message, "name").as_ref())?;
+                lost_in_partition.len() > 1 && lost_in_partition.iter().all(|row| row.sent_at <= named.sent_at)
+            }
             "only-it-had" => lost_in_partition
                 .iter()
                 .any(|row| past_and_present_holders(row) == [number(message, "broker").unwrap() as i32].into()),

@@ -308,8 +308,8 @@ fn every_loss_halt_rejection_and_long_wait_is_told() {
     let mut report = Vec::new();
     for (what, count) in &findings.checks {
         let omissions = findings.omissions.remove(what).unwrap_or_default();
-        println!("{what}: checked {count} times, failed in {} seeds", omissions.len());
-        report.extend(omissions.iter().take(3).map(|(seed, story)| format!("{what}, seed {seed}: {story}")));
+        println!("{what}: checked {count} times, failed in {} seeds {:?}", omissions.len(), omissions.keys());
+        report.extend(omissions.iter().take(10).map(|(seed, story)| format!("{what}, seed {seed}: {story}")));
     }
     assert!(report.is_empty(), "{}", report.join("\n\n"));
     if std::env::var_os("HIGHWATER_SEEDS").is_none() {

@@ -113,7 +113,9 @@ fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
     user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
 
-    other.acts("start b2", 5).assert_last_caption("Broker 2 is back, but may not lead. | It did not stop cleanly");
+    other
+        .acts("start b2", 5)
+        .assert_last_caption("Broker 2 is back, but may not lead. orders-0 has no leader. | It did not stop cleanly");
     other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
 }
 

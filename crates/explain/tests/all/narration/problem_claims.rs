@@ -1,7 +1,7 @@
 //! Checks the sentences about the cluster's problems and faults against its state, without the list of problems.
 
 use explain::{Arg, Message};
-use replication::base::id::NodeId;
+use replication::base::id::{BrokerId, NodeId};
 use replication::log::metadata_record::PartitionRegistration;
 use simulation::network::Condition;
 use view::ledger::ProducerResult;
@@ -41,6 +41,19 @@ impl Checker<'_> {
             "problem-dead-follower" => counts(&|it, _| {
                 it.leader.is_some_and(|it| !self.is_down(it)) && it.isr.iter().any(|it| self.is_down(*it))
             })?,
+            "problem-blocked" => {
+                let id = self.id_of(&word(message, "partition")?)?;
+                let record = cluster.registration(id)?;
+                let leader = NodeId::Broker(record.leader?);
+                let is_stopped = |member: &BrokerId| {
+                    let node = NodeId::Broker(*member);
+                    let mut conditions = cluster.network.conditions().iter().filter(|(_, it)| it.cut || it.held);
+                    cluster.slot(node).is_some_and(|slot| slot.paused || slot.disk.held_back.contains(&id))
+                        || conditions.any(|(it, _)| [(node, leader), (leader, node)].contains(&(it.from, it.to)))
+                };
+                record.isr.iter().any(is_stopped) && number(message, "count")? <= image.partitions.len() as i64
+            }
+            "problem-lost" | "problem-lost-in-all" => number(message, "records")? == i64::from(self.ledger.counts.lost),
             "problem-under-min-isr" => counts(&|it, is_short| it.leader.is_some() && is_short)?,
             "problem-under-replicated" => counts(&|it, is_short| {
                 it.leader.is_some() && !is_short && it.isr.len() + it.adding_replicas.len() < it.replicas.len()
@@ -74,7 +87,7 @@ impl Checker<'_> {
             _ => return Some(Verdict::Unknown),
         };
         let clauses = match message.arg("because").or(message.arg("faults")) {
-            Some(Arg::Message(clauses)) => nested(clauses, "all"),
+            Some(Arg::Message(clauses)) => [nested(clauses, "others"), nested(clauses, "last")].concat(),
             _ => Vec::new(),
         };
         Some(Verdict::Is(holds && clauses.into_iter().all(|clause| self.is_in_force(clause) == Some(true))))
@@ -111,6 +124,11 @@ impl Checker<'_> {
         let others = |is_wanted: fn(&NodeId) -> bool| {
             Vec::from_iter(cluster.slots.keys().copied().filter(|it| is_wanted(it) && !nodes.contains(it)))
         };
+        let servers = others(|it| it.client().is_none());
+        let is_isolated = servers.is_empty() || all_links(&nodes, &servers, &|it| it.cut);
+        if clause.arg("is_isolated") == Some(&Arg::Bool(true)) && !is_isolated {
+            return Some(false);
+        }
         Some(match &*clause.id {
             "fault-down" => all_have(&|slot| slot.node().is_none()),
             "fault-halted" => {
@@ -118,10 +136,7 @@ impl Checker<'_> {
                     && nodes.iter().all(|it| self.world.truth.last_halt(*it).is_some())
             }
             "fault-paused" => all_have(&|slot| slot.paused),
-            "fault-isolated" => {
-                let servers = others(|it| it.client().is_none());
-                servers.is_empty() || all_links(&nodes, &servers, &|it| it.cut)
-            }
+            "fault-isolated" => is_isolated,
             "fault-client-cut-off" => all_links(&nodes, &others(|it| it.broker().is_some()), &|it| it.cut),
             "fault-cut-off" => all_links(&nodes, &self.processes(clause, "peers"), &|it| it.cut),
             "fault-cut" => between_ends(&|it| it.cut)?,

@@ -8,7 +8,7 @@ use scenario::free_play::CLUSTERS;
 use view::action::{Action as Request, Target};
 use view::board::viewport::Viewport;
 use view::board::{Board, ProblemKind};
-use view::why::Question;
+use view::why::{Concern, Question};
 
 use super::completeness::BusyRun;
 use super::user::User;
@@ -52,7 +52,8 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     );
     assert!(user.captions[0].starts_with("The producer sends with acks=all. The link"), "{:#?}", user.captions);
     let problems = user.board().problems;
-    assert_eq!(Vec::from_iter(problems.iter().map(|it| it.kind)), [ProblemKind::Stalled, ProblemKind::Fault]);
+    let kinds = [ProblemKind::Stalled, ProblemKind::Blocked, ProblemKind::Fault];
+    assert_eq!(Vec::from_iter(problems.iter().map(|it| it.kind)), kinds);
     assert_eq!(
         (&problems[0].partitions[..], &problems[0].causes[..]),
         (&["orders-0", "orders-2"].map(String::from)[..], &["b1", "b3"].map(String::from)[..])
@@ -91,8 +92,11 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     let lost = user.board().tally.unwrap().lost;
     user.assert_last_caption(&format!("Rack c is isolated. {lost} records are lost."));
     let why = user.presses_why();
-    assert!(why.starts_with(&format!("{lost} records are lost")) && why.contains("was cut off"), "{why}");
-    assert!(why.ends_with("use acks=all. To end the fault that caused it, reconnect rack c."), "{why}");
+    assert!(
+        why.starts_with(&format!("{lost} records are lost")) && why.contains("brokers 5 and 6, were cut off"),
+        "{why}"
+    );
+    assert!(why.ends_with("use acks=all. To clear the fault behind it, reconnect rack c."), "{why}");
 }
 
 #[test]
@@ -198,6 +202,95 @@ fn a_past_loss_stays_in_the_caption_below_a_new_outage() {
 }
 
 #[test]
+fn a_follower_that_cannot_fetch_is_told_with_acks_1_too() {
+    let mut user = User::of(CLUSTERS[1]);
+    // Broker 2 leads orders-1 and broker 3 orders-2, and each follows the other.
+    user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 5).assert_last_caption(
+        "The link between brokers 2 and 3 is cut. New records in 2 partitions can't be committed. |",
+    );
+}
+
+#[test]
+fn why_starts_with_every_fault_that_writes_are_waiting_for() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("all"), 1).acts("slow-disk b2 by=3s", 4).acts("cut b1-b2", 4).acts("pause b1", 3);
+    let why = user.presses_why();
+    let (cause, _) = why.split_once(". To fix it, ").expect(&why);
+    let faults = ["broker 1 is paused", "the link between brokers 1 and 2 is cut", "broker 2 has a slow disk"];
+    assert!(faults.iter().all(|fault| cause.contains(fault)), "{why}");
+}
+
+#[test]
+fn a_question_about_a_stall_is_not_answered_with_a_loss() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 0).acts("isolate b1", 15);
+    let mut asks = |about| user.asks(&Question::Problem { about, node: None });
+    assert!(
+        asks(Concern::Worst).contains("records are lost: the leader, broker 1, was cut off"),
+        "{}",
+        asks(Concern::Worst)
+    );
+    assert!(
+        asks(Concern::Stall).starts_with("New records in 3 partitions can't be committed: the link"),
+        "{}",
+        asks(Concern::Stall)
+    );
+}
+
+#[test]
+fn why_tells_each_way_in_which_records_were_lost() {
+    let mut user = User::of("cluster brokers=2\ntopic t assignment=1/2\nbegin");
+    user.acts("produce t a partition=0\nproduce t b{n} count=2 partition=1", 1).acts("lose-disk b1", 1);
+    user.acts("power-loss b2", 1);
+    let why = user.asks(&Question::Problem { about: Concern::Losses, node: None });
+    let ways = "2 because broker 2 lost power before flushing them; one because the disk of broker 1 was lost.";
+    assert!(why.starts_with(&format!("3 records are lost: {ways}")), "{why}");
+}
+
+#[test]
+fn two_faults_of_one_broker_share_their_subject() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("all"), 1).acts("crash b3", 14).acts("isolate b3", 4);
+    user.assert_last_caption("Broker 3 is down and isolated. 3 partitions are under-replicated. |");
+    assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 3, and start it again");
+}
+
+#[test]
+fn a_setting_is_named_only_if_the_run_loses_nothing_with_it() {
+    let three = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2";
+    let untried = "Using replication.factor=3 should prevent such a loss, but that couldn't be tested on this run.";
+    for (cluster, lines, prevention) in [
+        // A request to a dead broker would be sent again.
+        (three, "produce t w acks=0\nrun 1s\npause b1\nproduce t a acks=0\nrun 1s\ncrash b1", "use acks=1."),
+        // A leader that is cut off acknowledges with acks=1.
+        (three, "produce t w acks=1\nrun 1s\nisolate b1\nproduce t a acks=1", "use acks=all."),
+        // No replica had flushed it.
+        (three, "produce t a\nrun 1s\npower-loss b1 b2 b3\nstart b1 b2 b3", "use flush.messages=1."),
+        // One replica has lost its disk, and the others what they had not flushed.
+        (three, "produce t a\nrun 1s\npower-loss b1 b2\nlose-disk b3", "use flush.messages=1."),
+        // acks=all alone is not enough while the ISR has one member.
+        (
+            "cluster brokers=3\ntopic t assignment=1,2",
+            "stop b2\nrun 2s\nproduce t a acks=1\nrun 1s\nlose-disk b1\nstart b1 b2",
+            "use acks=all with min.insync.replicas=2.",
+        ),
+        ("cluster brokers=3\ntopic t assignment=1", "produce t a\nrun 1s\nlose-disk b1", "use replication.factor=3."),
+        ("cluster brokers=1\ntopic t assignment=1", "produce t a\nrun 1s\nlose-disk b1", untried),
+        // Every disk is lost, so more replicas would not have helped.
+        (
+            "cluster brokers=3\ntopic t assignment=1",
+            "produce t a\nrun 1s\nlose-disk b1 b2 b3",
+            "even with replication.factor=3, the same run loses records.",
+        ),
+    ] {
+        let mut user = User::of(&format!("{cluster}\nbegin"));
+        user.position = user.view.act(user.position, &format!("{lines}\nrun 25s")).unwrap().position;
+        let why = user.asks(&Question::Problem { about: Concern::Losses, node: None });
+        assert!(why.contains(prevention), "{lines}: {why}");
+    }
+}
+
+#[test]
 fn the_list_is_the_same_however_one_got_to_a_position() {
     for seed in [2, 4, 6] {
         let mut run = BusyRun::new(seed);
@@ -231,10 +324,13 @@ fn answers_at_random_moments() {
         let (narration, tally) = (user.narration(), user.board().tally);
         println!("\n{seed}: {}\n  {tally:?}", run.lines.join("; "));
         println!("  caption: {} | {}", english(&narration.headline), english(&narration.text));
-        println!(
-            "  why: {}",
-            if user.board().problems.is_empty() { "nothing is wrong".into() } else { user.presses_why() }
-        );
+        if user.board().problems.is_empty() {
+            println!("  nothing is wrong");
+            continue;
+        }
+        println!("  why: {}", user.presses_why());
+        let answer = ask(&mut user.view, &Question::Problem { about: Concern::Records, node: None });
+        println!("  further: {}", english(&answer.summary[1..]));
     }
 }
 

@@ -25,8 +25,8 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
         .assert_last_caption("Broker 1 is down. Broker 2 leads orders-0 now. | Writes waited up to");
     assert_eq!(
         user.captions[0],
-        "Broker 1 is down. The controller has not noticed yet. | Writes to one partition wait for a leader. With acks=all, \
-         writes to 2 partitions wait for a follower that is down."
+        "Broker 1 is down. The controller has not noticed yet. | Writes to one partition are waiting for a leader. With \
+         acks=all, writes to 2 partitions are waiting for a follower that is down."
     );
     assert!(user.captions.last().unwrap().ends_with("Nothing was lost. 3 partitions are under-replicated."));
     assert_eq!(user.view.ledger(0).counts.lost, 0);
@@ -221,13 +221,12 @@ fn any_story_can_keep_sending_with_each_acks() {
     for lines in stories {
         let mut user = after_story(&format!("topic t assignment=1,2,3/2,3,1\n{lines}"));
         for acks in ["all", "1", "0", "all"] {
-            // A producer that has crashed is a fault, which the headline names until it is replaced.
-            let start = if lines.contains("crash") {
-                "The producer sends "
-            } else {
-                "The producer sends 15 records a second to 2 partitions."
+            // Another producer takes the place of one that has crashed, so that stays down and in the headline.
+            let headline = match lines.contains("crash") {
+                true => format!("The producer sends with acks={acks}. producer-acks-1 is down. |"),
+                false => "The producer sends 15 records a second to 2 partitions. |".into(),
             };
-            user.keeps_sending(Some(acks), 1).assert_last_caption(start);
+            user.keeps_sending(Some(acks), 1).assert_last_caption(&headline);
             assert_eq!(sending(&mut user), Some((acks.into(), 15)), "{lines}");
         }
         user.keeps_sending(None, 1).assert_last_caption("The producer has stopped sending.");

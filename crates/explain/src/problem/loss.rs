@@ -1,0 +1,95 @@
+//! Says in one clause how records were lost.
+
+use std::sync::Arc;
+
+use replication::base::id::NodeId;
+use replication::base::set::Set;
+use simulation::cluster::End;
+use simulation::ledger::loss::Cause;
+use view::name;
+use view::problem::Problem;
+use view::problem::fault::{Fault, FaultKind};
+use view::problem::loss::Loss;
+
+use crate::Message;
+
+const MAX_WAYS: usize = 3;
+
+/// One clause if all records were lost in the same way, and otherwise one for each way, with its count. `None` if the loss
+/// to explain has one of the rare causes, which only the ledger's sentence covers.
+pub(super) fn how_lost(problem: &Problem) -> Option<Message> {
+    let (mut rest, mut ways) = (Vec::from_iter(problem.losses().iter().map(Arc::as_ref)), Vec::new());
+    clause(rest.last()?, problem, 1)?;
+    while let Some(&last) = rest.last().filter(|_| ways.len() < MAX_WAYS) {
+        let (own, state) = (clause(last, problem, 1), failover_state(last, problem));
+        let has_own_clause = |loss: &&Loss| clause(loss, problem, 1) == own;
+        let alike: Vec<&Loss>;
+        (alike, rest) = rest.into_iter().partition(|loss| match state {
+            Some(_) => failover_state(loss, problem) == state,
+            None => has_own_clause(loss),
+        });
+        let records = alike.iter().map(|loss| loss.records).sum();
+        let brokers = name::numbers(&Set::from_iter(alike.iter().filter_map(|loss| loss.broker())));
+        let because = match alike.iter().all(has_own_clause) {
+            true => clause(last, problem, records),
+            false => Some(message!("problem-leaders-replaced", records, brokers, state)),
+        };
+        if records == problem.records {
+            return because;
+        }
+        ways.extend(because.map(|because| message!("problem-share", records, because)));
+    }
+    Some(message!("problem-shares", all = ways))
+}
+
+/// One failover loses records in up to three ways: they were not copied, were accepted too late, or never arrived. For
+/// each of them this gives the state of the old leader, and `None` for any other loss.
+fn failover_state(loss: &Loss, problem: &Problem) -> Option<&'static str> {
+    let is_replacement =
+        |it: &Loss| matches!(it.explanation.cause, Cause::NotCopied { .. } | Cause::DeposedLeader { .. });
+    let mut all = [loss].into_iter().chain(problem.losses().iter().rev().map(Arc::as_ref));
+    let replacement =
+        all.find(|it| is_replacement(it) && (it.partition, it.broker()) == (loss.partition, loss.broker()))?;
+    Some(state(replacement, problem))
+}
+
+/// What was wrong with the broker that was given the records, as far as that is still known.
+fn state(loss: &Loss, problem: &Problem) -> &'static str {
+    let Some(broker) = loss.broker().map(NodeId::Broker) else { return "none" };
+    let is_own = |fault: &&Fault| fault.is_on(broker) || fault.has_link(NodeId::Client(loss.producer), broker);
+    let mut own = problem.causes.iter().filter(is_own);
+    let fault = match loss.explanation.cause {
+        Cause::NotCopied { end: Some(End::Crashed), .. } => return "crashed",
+        Cause::NotCopied { end: Some(End::PowerLost), .. } => return "power-lost",
+        Cause::NotCopied { end: Some(_), .. } => return "down",
+        Cause::NeverAppended { .. } => own.next(),
+        // It was still running when it was replaced.
+        _ => own.find(|fault| fault.kind > FaultKind::Halted),
+    };
+    match fault.map(|fault| fault.kind) {
+        Some(FaultKind::Down | FaultKind::Halted) => "down",
+        Some(FaultKind::Paused) => "paused",
+        Some(FaultKind::Isolated | FaultKind::Cut | FaultKind::Held) => "cut-off",
+        _ => "none",
+    }
+}
+
+fn clause(loss: &Loss, problem: &Problem, records: u32) -> Option<Message> {
+    let state = state(loss, problem);
+    Some(match &loss.explanation.cause {
+        Cause::NeverAppended { sent_to: Some(broker), .. } => {
+            message!("problem-never-appended", records, broker = broker.0, state)
+        }
+        Cause::NotCopied { appended_by, leader, .. } => {
+            message!("problem-not-copied", records, broker = appended_by.0, leader = leader.0, state)
+        }
+        Cause::DeposedLeader { appended_by, leader, .. } => {
+            message!("problem-deposed-leader", records, broker = appended_by.0, leader = leader.0, state)
+        }
+        Cause::UncleanElection { leader, .. } => message!("problem-unclean-election", records, leader = leader.0),
+        Cause::LastKnownLeader { leader, .. } => message!("problem-last-known-leader", records, leader = leader.0),
+        Cause::Unflushed { brokers, .. } => message!("problem-unflushed", records, brokers = name::numbers(brokers)),
+        Cause::DiskLost { brokers, .. } => message!("problem-disk-lost", records, brokers = name::numbers(brokers)),
+        _ => return None,
+    })
+}
