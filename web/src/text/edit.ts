@@ -2,6 +2,7 @@
 
 import type { ConfigListing, ConfigScope } from '../engine/view';
 import { editorsLabels } from './labels/editors';
+import { acksSuffix } from './menu';
 import type { Words } from './words';
 
 /**
@@ -25,7 +26,6 @@ export function appliedNote(words: Words, name: string, value: string): string {
 export function ownerName(words: Words, scope: ConfigScope, owner: string): string {
   const labels = editorsLabels(words);
   // Producers that share a name still have their own settings.
-  const acks = words.clients.get(owner)?.acks;
-  if (owner !== '') return words.nodeName(owner) + (acks === undefined ? '' : ` (acks=${acks})`);
+  if (owner !== '') return words.nodeName(owner) + acksSuffix(words, owner);
   return scope === 'topic' ? labels.clusterDefault : labels.allBrokers;
 }

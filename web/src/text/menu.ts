@@ -14,7 +14,13 @@ export function connectionTitle(words: Words, from: string, to: string | null): 
 
 export function peerLabel(words: Words, node: string | null): string {
   const labels = panelsLabels(words);
-  return node === null ? labels.allItsConnections : labels.connectionWith({ node });
+  return node === null ? labels.allItsConnections : labels.connectionWith({ node }) + acksSuffix(words, node);
+}
+
+/** Tells apart producers that share a name. */
+export function acksSuffix(words: Words, node: string): string {
+  const acks = words.clients.get(node)?.acks;
+  return acks === undefined ? '' : ` (acks=${acks})`;
 }
 
 /**
