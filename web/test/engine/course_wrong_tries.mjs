@@ -269,6 +269,13 @@ export const mistakes = [
   ['refused', 'Crash broker 1', 'Crash broker 1', 'broke the rule “Broker 1 stays up”'],
   ['all_can_mean_one', 'Send a record; wait 1s; Cut the power of broker 1', 'Send a record', 'too early'],
   [
+    'all_can_mean_one',
+    'Send a record; run; Shut down broker 2; Shut down broker 3; run; Cut the power of broker 1',
+    'Send a record',
+    'Take them out of the ISR first',
+  ],
+  ['one_power_cut', 'Cut the power of broker 1', 'Cut the power of broker 1', 'another move has to come before it'],
+  [
     'twice_in_the_log',
     "Lose the producer's next request; Send a record",
     "Lose the producer's next request",

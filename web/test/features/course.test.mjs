@@ -66,7 +66,8 @@ const ownChallenge = (lines) =>
     name: 'own',
     title: '',
     asks: false,
-    text: `cluster brokers=3\ntopic orders assignment=1,2,3\nsettle\nbegin\nchallenge "Try."\n${lines}`,
+    text: `cluster brokers=3\ntopic orders assignment=1,2,3\nproduce orders A\nsettle
+      begin\nchallenge "Try."\n${lines}`,
   });
 
 test('Let it run waits for the check of preferred leaders, which comes every five minutes', async () => {
@@ -86,4 +87,11 @@ test('a challenge that names no questions is told what its last move has led to'
   const { outcome, goal, reason } = tryOut(['crash b1']);
   assert.deepEqual([outcome, goal], ['rests', 'Broker 3 leads']);
   assert.match(reason, /Broker 2 leads/);
+});
+
+test('a move that wins only without any wait is not told to wait less', async () => {
+  const { tryOut } = await ownChallenge(`move "produce orders B"\nmove "crash b1"
+    goal once "B is sent while broker 1 runs" "producer sent=2 and b1 state=running"
+    goal "Broker 1 crashes without it" "b1 state=down and not b1.orders-0 contains=B"`);
+  assert.match(tryOut(['produce orders B', 'run 1s', 'crash b1']).mistake, /^“crash b1” came too late.*right away/);
 });
