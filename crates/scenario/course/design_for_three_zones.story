@@ -28,5 +28,7 @@ verb "A record is sent." "produce orders value=new; run until producer acknowled
 verb "Broker 1 loses its disk." "lose-disk b1; run 12s" group=disk if="producer sent=2 and b1 state=running"
 verb "Broker 3 loses its disk." "lose-disk b3; run 12s" group=disk if="producer sent=2 and b3 state=running"
 verb "Broker 5 loses its disk." "lose-disk b5; run 12s" group=disk if="producer sent=2 and b5 state=running"
+verb "Broker 2 loses its disk." "lose-disk b2; run 12s" group=disk if="producer sent=2 and b2 state=running"
+verb "Broker 4 loses its disk." "lose-disk b4; run 12s" group=disk if="producer sent=2 and b4 state=running"
 when "producer lost=1.." "An acknowledged record is lost." fails=true
 when "producer sent=2 acknowledged=1" "Writes have stopped." fails=true

@@ -21,6 +21,7 @@ pub mod session;
 pub mod story;
 pub mod sweep;
 pub mod tools;
+pub mod unclean_election;
 mod unsettled;
 pub mod verbs;
 pub mod work_budget;

@@ -11,13 +11,13 @@ use std::sync::Arc;
 use self::walk::Walk;
 use crate::facts::holds;
 use crate::language::command::{Command, Group, Line};
+use crate::language::declared::Declarations;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::language::verb::{ChoiceOption, Design, VerbCommand};
 use crate::session::Session;
 use crate::story::Story;
 use crate::sweep::variant::{is_played, sets, with_settings};
-use crate::tools::Tools;
 
 /// The index of an option for each choice.
 pub type Combination = Vec<usize>;
@@ -26,7 +26,7 @@ pub type Combination = Vec<usize>;
 pub struct Verbs {
     /// The story up to its last `verb`, `option`, `when` or `design` line, without its expectations.
     lines: Vec<Arc<Line>>,
-    tools: Tools,
+    declared: Declarations,
     /// The place of that last line.
     at: SourceLocation,
     pub choices: Vec<Vec<ChoiceOption>>,
@@ -80,7 +80,7 @@ impl Verbs {
             };
             written.push(index);
         }
-        Ok(Some(Verbs { lines, tools: story.declared.tools, at, choices, written, design }))
+        Ok(Some(Verbs { lines, declared: story.declared.clone(), at, choices, written, design }))
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &VerbCommand> {
@@ -100,6 +100,10 @@ impl Verbs {
         self.choices.iter().zip(combination).filter_map(|(choice, index)| choice.get(*index))
     }
 
+    pub fn cost(&self, combination: &[usize]) -> u32 {
+        self.options(combination).map(|option| option.cost).sum()
+    }
+
     /// The story, written with these options.
     pub fn text(&self, combination: &[usize]) -> String {
         let settings = Vec::from_iter(self.options(combination).flat_map(|option| option.settings.iter().cloned()));
@@ -108,7 +112,7 @@ impl Verbs {
     }
 
     /// Whether the search finds an attack on a design with these options, or the story cannot run with them.
-    fn falls(&self, combination: Combination) -> Result<bool, StoryError> {
+    pub fn falls(&self, combination: Combination) -> Result<bool, StoryError> {
         let (mut walk, mut has_run) = (Walk::new(self.clone(), vec![combination]), false);
         while let Some(run) = walk.advance()? {
             if run.attack.is_some() {
@@ -128,8 +132,7 @@ impl Verbs {
             return Err(self.refuted("no attack breaks the design as it is written", "the player has to change it"));
         }
         for combination in self.combinations() {
-            let cost: u32 = self.options(&combination).map(|option| option.cost).sum();
-            if cost <= budget && !self.falls(combination)? {
+            if self.cost(&combination) <= budget && !self.falls(combination)? {
                 return Ok(());
             }
         }

@@ -62,6 +62,7 @@ pub struct DesignView {
 
 /// The story with one option of each choice, after one sequence of presses.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct VerbRun {
     pub options: Vec<usize>,
@@ -71,6 +72,10 @@ pub struct VerbRun {
     pub from: u64,
     /// If a design has failed here: the index of the caption that says so, and the run as a story.
     pub attack: Option<(usize, String)>,
+    /// The design has failed only in the wait after the last press.
+    pub fails_later: bool,
+    /// The indices of the choices in which one other option, within the budget, stops the attack.
+    pub blamed: Vec<usize>,
 }
 
 fn read(text: &str) -> Result<Option<Verbs>, StoryError> {
@@ -136,6 +141,8 @@ impl WalkView {
             presses: run.presses.clone(),
             from: run.from,
             attack: run.attack.clone(),
+            fails_later: run.fails_later,
+            blamed: if run.attack.is_some() { self.walk.blamed_choices(run) } else { Vec::new() },
         }))
     }
 

@@ -165,5 +165,12 @@ searching = Searching …
 attackerMoves = The attacker’s moves, up to { $presses } in a row
 shortest = The shortest attack:
 playAgain = Play the attack again
+timePasses = Time passes, until any pending election has taken place.
+chosenOption = “{ $headline }: { $text }”
+blamed = { $count ->
+    [1] Your choice { AND($choices) } let this attack succeed.
+   *[other] Your choices { AND($choices) } let this attack succeed. Changing one of them stops it.
+}
+noSingleChoice = No single change within the budget is enough. Change two or more choices.
 held = Your design holds.
 searched = The search tried all { $runs } sequences of up to { $presses } of the attacker’s moves, and nothing else.

@@ -245,6 +245,13 @@ attackerMoves = Las jugadas del atacante, hasta { $presses } seguidas
 shortest = El ataque más corto:
 # en: 80461c27
 playAgain = Repetir el ataque
+timePasses = Pasa el tiempo, hasta que se celebra cualquier elección pendiente.
+chosenOption = “{ $headline }: { $text }”
+blamed = { $count ->
+    [1] Tu elección { AND($choices) } permitió este ataque.
+   *[other] Tus elecciones { AND($choices) } permitieron este ataque. Cambiar una de ellas lo detiene.
+}
+noSingleChoice = Ningún cambio único dentro del presupuesto basta. Cambia dos o más opciones.
 # en: ff2f66b2
 held = Tu diseño resiste.
 # en: a471e6dc

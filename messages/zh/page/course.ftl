@@ -245,6 +245,13 @@ attackerMoves = 攻击方的手段，最多连续 { $presses } 步
 shortest = 最短的攻击：
 # en: 80461c27
 playAgain = 再看一次攻击
+timePasses = 时间继续推进，直到待进行的选举完成。
+chosenOption = “{ $headline }：{ $text }”
+blamed = { $count ->
+    [1] 你选择的{ AND($choices) }让这次攻击得逞。
+   *[other] 你选择的{ AND($choices) }让这次攻击得逞。改变其中一项就能挡住它。
+}
+noSingleChoice = 预算内只改一项是不够的。请改变两项或更多。
 # en: ff2f66b2
 held = 你的设计顶住了。
 # en: a471e6dc

@@ -2181,7 +2181,15 @@ from: number,
 /**
  * If a design has failed here: the index of the caption that says so, and the run as a story.
  */
-attack: [number, string] | null, };
+attack: [number, string] | null, 
+/**
+ * The design has failed only in the wait after the last press.
+ */
+failsLater: boolean, 
+/**
+ * The indices of the choices in which one other option, within the budget, stops the attack.
+ */
+blamed: Array<number>, };
 
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
 

@@ -1,5 +1,5 @@
 //! Plays every sequence of presses that a story's verbs allow, the shortest first. Each run continues a clone of the
-//! run without its last press.
+//! run without its last press. A design is judged after each press, and again when all its consequences have played out.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -10,12 +10,14 @@ use super::{Combination, Verbs, when_now};
 use crate::facts::holds;
 use crate::language::command::{Command, Group};
 use crate::language::error::{Code, StoryError};
-use crate::language::limits;
 use crate::language::token::in_quotes;
+use crate::language::value::print_duration;
 use crate::language::verb::{Verb, VerbCommand, When};
+use crate::language::{limits, line};
 use crate::session::Session;
 use crate::session::user_actions::OpenOptions;
 use crate::sweep::variant::play;
+use crate::unclean_election::time_to_unclean_election;
 use crate::work_budget::WorkBudget;
 
 /// The story with one combination of options, after one sequence of presses.
@@ -30,6 +32,8 @@ pub struct Run {
     pub from: Position,
     /// If a design has failed here: the index of the `when` line that says so, and the run as a story.
     pub attack: Option<(usize, String)>,
+    /// The design has failed only in the wait after the last press.
+    pub fails_later: bool,
     /// The run as a story, with a caption for each press.
     text: String,
 }
@@ -87,10 +91,10 @@ impl Walk {
     fn start(&self, combination: Combination) -> Result<Run, StoryError> {
         let text = self.story.text(&combination);
         let options = OpenOptions { work_limit: Some(limits::SWEEP_RUN_WORK), ..OpenOptions::default() };
-        let mut session = Session::open_with(&text, options, self.story.tools)?;
+        let mut session = Session::open_with(&text, options, self.story.declared.tools)?;
         let from = session.history().end();
         session.history_mut().seek(from);
-        Ok(Run { combination, presses: Vec::new(), session, from, attack: None, text })
+        Ok(Run { combination, presses: Vec::new(), session, from, attack: None, fails_later: false, text })
     }
 
     fn press(&self, before: &Run, index: usize) -> Result<Run, StoryError> {
@@ -102,14 +106,71 @@ impl Walk {
             let first_wait = verb.lines.iter().position(|line| line.group == Group::Time);
             lines.insert(first_wait.unwrap_or(lines.len()), self.say(&verb.id, &verb.label, ""));
         }
+        let mut fails_later = false;
+        if self.story.design.is_some() && self.failure(&session).is_none() {
+            // The next press follows at once, so the wait is played on a clone.
+            let (mut later, mut waits) = (session.clone(), Vec::new());
+            self.play_out(&mut later, &mut waits)?;
+            session.runner.budget = later.runner.budget;
+            if self.failure(&later).is_some() {
+                (session, fails_later) = (later, true);
+                lines.extend(waits);
+            }
+        }
         let text = format!("{}{}\n", before.text, lines.join("\n"));
-        let shown = self.story.design.as_ref().and_then(|_| when_now(&session));
-        let attack = shown.filter(|index| self.captions[*index].fails).map(|index| {
+        let attack = self.failure(&session).map(|index| {
             let When { id, headline, text: explanation, .. } = &self.captions[index];
             (index, format!("{text}{}\n", self.say(id, headline, explanation)))
         });
         let (combination, presses) = (before.combination.clone(), [&before.presses[..], &[index]].concat());
-        Ok(Run { combination, presses, session, from: before.session.history().end(), attack, text })
+        Ok(Run { combination, presses, session, from: before.session.history().end(), attack, fails_later, text })
+    }
+
+    /// The index of the `when` line by which a design has failed at the session's position.
+    fn failure(&self, session: &Session) -> Option<usize> {
+        self.story.design.as_ref().and_then(|_| when_now(session)).filter(|index| self.captions[*index].fails)
+    }
+
+    /// Waits until the cluster has settled, and no unclean election lies ahead.
+    fn play_out(&self, session: &mut Session, lines: &mut Vec<String>) -> Result<(), StoryError> {
+        let mut wait = |session: &mut Session, text: &str| {
+            let parsed = line(self.story.at.line, text, &mut self.story.declared.clone())?;
+            parsed.map_or(Ok(()), |parsed| play(&mut session.runner, &parsed.into(), lines))
+        };
+        wait(session, "settle")?;
+        let cluster = &session.history().world().cluster;
+        let elections = cluster.partitions().into_iter().filter_map(|id| time_to_unclean_election(cluster, id));
+        let Some(time) = elections.max() else { return Ok(()) };
+        wait(session, &format!("run {}", print_duration(time.0)))?;
+        wait(session, "settle")
+    }
+
+    /// The choices that let an attack succeed: with another option of one of them alone, the design stays within the
+    /// budget, withstands the same presses, and falls to no shorter attack.
+    pub fn blamed_choices(&self, attack: &Run) -> Vec<usize> {
+        let budget = self.story.design.as_ref().map_or(0, |design| design.budget);
+        let stops_attack = |choice: usize, option: usize| {
+            let mut changed = attack.combination.clone();
+            changed[choice] = option;
+            changed != attack.combination
+                && self.story.cost(&changed) <= budget
+                && self.withstands(changed.clone(), &attack.presses)
+                && !self.falls_with_fewer(changed, attack.presses.len())
+        };
+        let choices = self.story.choices.iter().enumerate();
+        let blamed = choices.filter(|(choice, options)| (0..options.len()).any(|option| stops_attack(*choice, option)));
+        blamed.map(|(choice, _)| choice).collect()
+    }
+
+    fn falls_with_fewer(&self, combination: Combination, presses: usize) -> bool {
+        let mut walk = Walk::new(self.story.clone(), vec![combination]);
+        let runs = std::iter::from_fn(|| walk.advance().ok().flatten());
+        runs.take_while(|run| run.presses.len() < presses).any(|run| run.attack.is_some())
+    }
+
+    fn withstands(&self, combination: Combination, presses: &[usize]) -> bool {
+        let press = |run: Run, verb: &usize| self.press(&run, *verb).ok().filter(|next| next.attack.is_none());
+        self.start(combination).ok().and_then(|start| presses.iter().try_fold(start, press)).is_some()
     }
 
     /// The lines of a caption, which has the focus of the story's last one.

@@ -9,6 +9,7 @@ mod challenges;
 mod clients_and_versions;
 mod course;
 mod describe;
+mod designs;
 mod errors;
 mod gaps;
 mod groups;

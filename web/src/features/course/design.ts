@@ -3,7 +3,7 @@
 // the stage.
 
 import type { Engine, Walk } from '../../engine/engine';
-import type { DesignView, VerbOutline, VerbText } from '../../engine/view';
+import type { DesignView, VerbOutline, VerbRun, VerbText } from '../../engine/view';
 import { freeing, inSlices, type SlicedWork } from '../../model/run/sliced_work';
 import { sum } from '../../scene/geometry';
 import { hurryTo } from './challenge_time';
@@ -13,10 +13,12 @@ const SLICE_MS = 25;
 /** The time on screen of an attack, for each of its moves. */
 const PRESS_WALL_MS = 2_500;
 
+export type Attack = Pick<VerbRun, 'presses' | 'failsLater' | 'blamed'> & { failure: VerbText; story: string };
+
 /** `attack` is null if the design has held against all `runs`. */
 export interface DesignVerdict {
   runs: number;
-  attack: { presses: number[]; failure: VerbText; story: string } | null;
+  attack: Attack | null;
 }
 
 export class DesignPlay {
@@ -42,12 +44,12 @@ export class DesignPlay {
     return this.#search !== null;
   }
 
-  get #chosen() {
+  get chosen() {
     return this.outline.choices.flatMap(({ options }, choice) => options[this.options[choice] ?? 0] ?? []);
   }
 
   get cost(): number {
-    return sum(this.#chosen.map(({ cost }) => cost));
+    return sum(this.chosen.map(({ cost }) => cost));
   }
 
   choose(choice: number, option: number): void {
@@ -77,7 +79,7 @@ export class DesignPlay {
     if ('runs' in found) this.verdict = found;
     else this.error = found.message;
     if (this.verdict?.attack === null) {
-      const solution = this.#chosen
+      const solution = this.chosen
         .map(({ label }) => store.words.caption(label))
         .map(({ headline, text }) => `${headline}: ${text}`)
         .join(' · ');
@@ -93,7 +95,7 @@ export class DesignPlay {
     if (!attack || !(await this.#open(attack.story))) return;
     this.context.steer((presenter, player) => {
       const end = presenter.liveRun?.timeline.end;
-      if (end) hurryTo(presenter, player, end, attack.presses.length * PRESS_WALL_MS);
+      if (end) hurryTo(presenter, player, end, (attack.presses.length + Number(attack.failsLater)) * PRESS_WALL_MS);
     });
   }
 
@@ -114,6 +116,15 @@ export class DesignPlay {
   }
 }
 
+/** Whether two stories pose the same challenge, with whichever options they are written. */
+export function isSameDesign(engine: Engine, first: string, second: string): boolean {
+  const challengeOf = (text: string) => {
+    const { design, verbs, choices = [] } = engine.verbOutline(text) ?? {};
+    return JSON.stringify([design, verbs, choices.map(({ options }) => options)]);
+  };
+  return challengeOf(first) === challengeOf(second);
+}
+
 function* searchForAttack(walk: Walk, { captions }: VerbOutline): SlicedWork<DesignVerdict> {
   let deadline = performance.now() + SLICE_MS;
   let runs = 0;
@@ -121,7 +132,7 @@ function* searchForAttack(walk: Walk, { captions }: VerbOutline): SlicedWork<Des
     runs += Number(run.presses.length > 0);
     if (run.attack !== null) {
       const [caption, story] = run.attack;
-      return { runs, attack: { presses: run.presses, failure: captions[caption] as VerbText, story } };
+      return { runs, attack: { ...run, failure: captions[caption] as VerbText, story } };
     }
     if (performance.now() < deadline) continue;
     yield;

@@ -61,8 +61,12 @@ function verdictView(play: DesignPlay, { runs, attack }: DesignVerdict): Templat
       <p class="closing">${withGlossaryTerms(words, words.caption(play.design.closing).headline)}</p>
       ${progress() && actionButton(pageLabels(words).nextLevel, 'primary', openNextLevel)}`;
   const moves = attack.presses.flatMap((verb) => play.outline.verbs[verb] ?? []);
+  const blamed = attack.blamed
+    .flatMap((choice) => play.chosen[choice] ?? [])
+    .map(({ label }) => labels.chosenOption(words.caption(label)));
   return html`<p class="verdict">${words.caption(attack.failure).headline}</p>
+    <p>${blamed.length > 0 ? labels.blamed({ choices: blamed, count: blamed.length }) : labels.noSingleChoice}</p>
     <p class="quiet">${labels.shortest}</p>
-    <ol>${moves.map((verb) => moveItem(play, verb))}</ol>
+    <ol>${moves.map((verb) => moveItem(play, verb))}${attack.failsLater ? html`<li>${labels.timePasses}</li>` : nothing}</ol>
     ${actionButton(labels.playAgain, 'plain', () => play.playAttack())}`;
 }
