@@ -244,7 +244,7 @@ kafka?: string,
  */
 facts?: { [key in Fact]?: string }, };
 
-export type LossSource = { "kind": "set-up" } | { "kind": "run", position: number, } | { "kind": "paste" };
+export type LossSource = { "kind": "set-up" } | { "kind": "run", position: number, } | { "kind": "paste" } | { "kind": "settings" };
 
 export type FaultKind = "isolate" | "crash" | "power-loss" | "lose-disk";
 
@@ -283,3 +283,59 @@ settings: Array<string>, };
 export type LossOutcome = { "kind": "searching", faults: number, done: number, total: number, } | { "kind": "lost", case: number, faults: Array<InjectedFault>, story: string, } | { "kind": "not-found", neverAcknowledged: Array<number>, refusingWithOneDown: Array<number>, };
 
 export type InjectedFault = { kind: FaultKind, broker: number, };
+
+export type CheckReport = { search: LossReport, 
+/**
+ * The kinds of fault that were tried. A paste can add to those of the request.
+ */
+kinds: Array<FaultKind>, 
+/**
+ * Every case has acks=all, no unclean elections, a minimum ISR of at least 2 and a replica to spare.
+ */
+isRecommended: boolean, attack: AttackRun | null, fix: Fix | null, 
+/**
+ * Until then, the other fields may be incomplete.
+ */
+isDone: boolean, };
+
+export type AttackRun = { case: LossCase, story: string, steps: Array<AttackStep>, 
+/**
+ * Absent if the record is kept, or was lost in none of these ways.
+ */
+cause: LossCause | null, 
+/**
+ * With these settings, writes stop once this many of the partition's brokers are down.
+ */
+writesStopWith: number, };
+
+export type AttackStep = { act: AttackAct, 
+/**
+ * The broker that it happens to.
+ */
+broker: number | null, 
+/**
+ * The position in the story.
+ */
+position: number, record: RecordState, 
+/**
+ * The brokers whose logs have the record.
+ */
+holders: Array<number>, leader: number | null, };
+
+export type AttackAct = "send" | "isolate" | "crash" | "power-loss" | "lose-disk" | "start" | "reconnect" | "wait" | "await-election";
+
+export type RecordState = "unsent" | "unacknowledged" | "acknowledged" | "lost";
+
+export type LossCause = "never-appended" | "not-copied" | "deposed-leader" | "unclean-election" | "last-known-leader" | "unflushed" | "disk-lost";
+
+export type Fix = { changes: Array<SettingChange>, 
+/**
+ * The same attack against the changed settings.
+ */
+run: AttackRun, 
+/**
+ * The faults of the shortest attack on the changed settings; empty if the search found none.
+ */
+remaining: Array<FaultKind>, };
+
+export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages', value: string, };

@@ -1,4 +1,4 @@
-//! Exports the search behind "Can my settings lose a record?" as a separate WebAssembly module. The search needs the
+//! Exports the search behind "Would our settings lose a record?" as a separate WebAssembly module. The search needs the
 //! code that plays stories. The planner's module, which answers the other questions about a pasted cluster, leaves that
 //! code out, so that only those who search download it.
 //!
@@ -23,6 +23,23 @@ impl LossSearch {
     }
 
     /// Goes on for about this many steps of the engine, and returns the report so far.
+    pub fn advance(&mut self, steps: u32) -> Result<String, String> {
+        serde_json::to_string(&self.0.advance(steps.into())?).map_err(|error| error.to_string())
+    }
+}
+
+/// Like `LossSearch`, but it goes on to the smallest change of settings that stops the attack.
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct LossCheck(planner::loss::check::LossCheck);
+
+#[wasm_bindgen]
+impl LossCheck {
+    #[wasm_bindgen(constructor)]
+    pub fn new(text: &str, request: &str) -> Result<LossCheck, String> {
+        LossSearch::new(text, request).map(|search| LossCheck(planner::loss::check::LossCheck::new(search.0)))
+    }
+
     pub fn advance(&mut self, steps: u32) -> Result<String, String> {
         serde_json::to_string(&self.0.advance(steps.into())?).map_err(|error| error.to_string())
     }

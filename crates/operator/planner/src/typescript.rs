@@ -6,6 +6,7 @@ use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
 use crate::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, Target, Tone};
+use crate::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause, RecordState, SettingChange};
 use crate::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
 use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
 use crate::report::{Report, Request};
@@ -54,6 +55,14 @@ fn the_typescript_types_are_those_of_the_planner() {
         LossCase::decl,
         LossOutcome::decl,
         InjectedFault::decl,
+        CheckReport::decl,
+        AttackRun::decl,
+        AttackStep::decl,
+        AttackAct::decl,
+        RecordState::decl,
+        LossCause::decl,
+        Fix::decl,
+        SettingChange::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
     let expected = format!(

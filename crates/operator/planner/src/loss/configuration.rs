@@ -1,7 +1,7 @@
 //! The settings of one kind of partition, taken from a running cluster or a paste (text from the user's own cluster),
 //! and a small healthy cluster that has them. The search for a lost record begins on that cluster.
 
-use paste::basis::Fact;
+use paste::basis::{Fact, SAFE_COPIES};
 use paste::choices::Choices;
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
 use paste::layout::Layout;
@@ -11,16 +11,19 @@ use replication::base::id::NodeId;
 use replication::base::librdkafka::{CLIENT_SETTING, ClientLibrary};
 use replication::base::rule::Rule;
 use replication::base::version::{KafkaVersion, VERSION_SETTING};
+use replication::quorum::image::ELR_FEATURE;
 use simulation::world::World;
 
 use super::LossRequest;
 use super::reading::Reading;
-use super::start::{producers, user_partitions};
+use super::start::{MAX_COPIES, producers, user_partitions};
 use crate::settings::{
-    FLUSH_MESSAGES, allows_unclean_election, keep_modelled_settings, modelled_version, producer_settings,
+    FLUSH_MESSAGES, UNCLEAN_ELECTION, allows_unclean_election, keep_modelled_settings, modelled_version,
+    producer_settings,
 };
 
 const DEFAULT_PRODUCER: &str = "producer";
+pub(super) const REPLICATION_FACTOR: &str = "replication.factor";
 
 #[derive(Clone, Debug)]
 pub(super) struct Configuration {
@@ -133,6 +136,61 @@ impl Configuration {
             is_pasted: true,
             uses_zookeeper: layout.uses_zookeeper,
         })))
+    }
+
+    /// A topic with three replicas and otherwise Kafka's defaults, changed by lines of `name=value`.
+    pub fn of_settings(text: &str) -> Result<Configuration, String> {
+        let mut configuration = Configuration {
+            topic: "orders".into(),
+            replicas: (1..).take(SAFE_COPIES).collect(),
+            topic_settings: Settings::new(),
+            cluster_settings: Settings::new(),
+            combined_controllers: Vec::new(),
+            rules_off: Vec::new(),
+            producers: vec![default_producer(None, None)],
+            is_pasted: false,
+            uses_zookeeper: false,
+        };
+        for line in text.lines() {
+            let (name, value) = line.split_once('=').unwrap_or((line, ""));
+            configuration.set(name, value).map_err(|expected| format!("{line:.60}: expected {expected}."))?;
+        }
+        Ok(configuration)
+    }
+
+    /// Changes one of the settings that decide about a loss. The error is worded to follow "expected".
+    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        let parse = |fact: Fact| fact.parse(value).ok_or_else(|| fact.expected());
+        let number = |max: i64| value.trim().parse::<i64>().ok().filter(|number| (1..=max).contains(number));
+        match name {
+            REPLICATION_FACTOR => {
+                let copies = number(MAX_COPIES as i64).ok_or_else(|| format!("a number from 1 to {MAX_COPIES}"))?;
+                let taken = [&self.replicas[..], &self.combined_controllers[..]].concat();
+                let unused = (taken.iter().min().copied().unwrap_or(1)..).filter(|id| !taken.contains(id));
+                self.replicas = self.replicas.iter().copied().chain(unused).take(copies as usize).collect();
+            }
+            MIN_ISR => _ = self.topic_settings.insert(name.into(), parse(Fact::MinIsr)?),
+            UNCLEAN_ELECTION => _ = self.topic_settings.insert(name.into(), parse(Fact::UncleanElection)?),
+            FLUSH_MESSAGES => {
+                let messages = number(i64::MAX).ok_or("a number from 1")?;
+                self.topic_settings.insert(name.into(), messages.to_string());
+            }
+            ELR_FEATURE if ["0", "1"].contains(&value) => _ = self.cluster_settings.insert(name.into(), value.into()),
+            ELR_FEATURE => return Err("0 or 1".into()),
+            "acks" => {
+                let acks = parse(Fact::Acks)?;
+                self.producers.iter_mut().for_each(|(_, settings)| _ = settings.insert(name.into(), acks.clone()));
+            }
+            _ => return Err(format!("{REPLICATION_FACTOR}, {MIN_ISR}, {UNCLEAN_ELECTION} or acks")),
+        }
+        Ok(())
+    }
+
+    /// The same configuration without its other producers.
+    pub fn with_producer(&self, name: &str) -> Configuration {
+        let mut narrowed = self.clone();
+        narrowed.producers.retain(|(other, _)| other == name);
+        narrowed
     }
 
     fn version(&self) -> KafkaVersion {

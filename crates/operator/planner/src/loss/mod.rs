@@ -3,8 +3,9 @@
 //! `start` turns a story or a paste (text from the user's own cluster) into the clusters to begin with. A `trial` is a
 //! clone of one, with the moves made so far. A *move* is a fault, the repair of a broker, the sending of the record, or
 //! a wait. This file visits the trials in the order of their number of faults, and `story` writes down the first that
-//! loses the record.
+//! loses the record. `check` adds the smallest change of settings that stops that attack.
 
+pub mod check;
 mod configuration;
 mod reading;
 mod start;
@@ -18,6 +19,7 @@ use paste::basis::{Basis, Fact};
 use serde::{Deserialize, Serialize};
 
 use reading::Reading;
+use story::{Ending, WrittenRun};
 use trial::{Move, Signature, Trial};
 
 pub use start::MAX_COPIES;
@@ -51,6 +53,11 @@ impl FaultKind {
         }
     }
 
+    /// Each kind weighs four times as much as the next milder one.
+    fn severity(self) -> u32 {
+        1 << (2 * self as u32)
+    }
+
     fn damages_disk(self) -> bool {
         matches!(self, FaultKind::PowerLoss | FaultKind::LoseDisk)
     }
@@ -67,6 +74,8 @@ pub enum LossSource {
     Run { position: u32 },
     /// Configuration files or the output of Kafka's tools.
     Paste,
+    /// Lines of `name=value`, which change a topic with three replicas and otherwise Kafka's defaults.
+    Settings,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
@@ -171,6 +180,8 @@ pub struct LossSearch {
     acknowledged: BTreeSet<usize>,
     runs: usize,
     result: Option<LossOutcome>,
+    /// The trial that has lost its record, and its story.
+    loss: Option<(Trial, WrittenRun)>,
 }
 
 impl LossSearch {
@@ -183,6 +194,10 @@ impl LossSearch {
         request.allow.extend(reading.loses_disks.then_some(FaultKind::LoseDisk));
         request.allow.sort();
         request.allow.dedup();
+        Ok(LossSearch::starting_with(starts, reading, request))
+    }
+
+    fn starting_with(starts: Vec<Trial>, reading: Reading, request: LossRequest) -> LossSearch {
         let mut search = LossSearch {
             request,
             starts: starts.clone(),
@@ -196,9 +211,10 @@ impl LossSearch {
             acknowledged: BTreeSet::new(),
             runs: 0,
             result: None,
+            loss: None,
         };
         starts.into_iter().for_each(|start| search.visit(start));
-        Ok(search)
+        search
     }
 
     /// Continues for about this many steps of the engine, or to the end of the search.
@@ -218,7 +234,9 @@ impl LossSearch {
             }
             if trial.is_lost_for_good() {
                 let (case, faults) = (trial.case.index, trial.faults().collect());
-                self.result = Some(LossOutcome::Lost { case, faults, story: story::write(&trial)? });
+                let written = story::write(&trial.repaired(), Ending::Lost)?;
+                self.result = Some(LossOutcome::Lost { case, faults, story: written.story.clone() });
+                self.loss = Some((trial, written));
             } else {
                 self.visit(trial);
             }

@@ -56,7 +56,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
             let is_small = world.cluster.partitions().len() <= MAX_PARTITIONS_OF_A_SET_UP;
             // `feeds` are the steady writers, which keep sending records.
             if is_small && world.cluster.feeds.is_empty() && is_idle_enough(&world) {
-                add_trials(&set_up.into(), &world, &mut trials)?;
+                add_trials(&set_up.into(), &world, None, &mut trials)?;
                 Vec::new()
             } else {
                 reading.notes.push("The set-up is too large or too busy to be cloned for every run.".into());
@@ -68,6 +68,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
         }
         LossSource::Paste if is_plain_story(text) => Configuration::of_cluster(&run_set_up(text)?.1, acks, false),
         LossSource::Paste => Configuration::of_paste(text, request, &mut reading)?,
+        LossSource::Settings => vec![Configuration::of_settings(text)?],
     };
     check_case_count(configurations.len())?;
     if request.source != LossSource::SetUp {
@@ -78,21 +79,26 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     reading.notes.extend(configurations.first().into_iter().flat_map(Configuration::notes_on_software));
     reading.notes.extend(configurations.first().map(|_| HEALTHY_START_NOTE.into()));
     for configuration in &configurations {
-        check_copies(&configuration.topic, configuration.replicas.len())?;
-        let (set_up, world) = run_set_up(&configuration.set_up())
-            .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
-        if !is_idle_enough(&world) {
-            return Err(format!(
-                "With these settings an idle cluster takes over {MAX_IDLE_STEPS} steps a second, which is the most that the \
-                 search takes. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer controllers."
-            ));
-        }
-        add_trials(&set_up.into(), &world, &mut trials)?;
+        add_trials_for(configuration, &mut trials)?;
     }
     if trials.is_empty() {
         return Err("There is no topic to send a record to. In a story, create one before `begin`.".into());
     }
     Ok((trials, reading))
+}
+
+/// Starts a healthy cluster with this configuration, and adds its trials.
+pub(super) fn add_trials_for(configuration: &Configuration, trials: &mut Vec<Trial>) -> Result<(), String> {
+    check_copies(&configuration.topic, configuration.replicas.len())?;
+    let (set_up, world) = run_set_up(&configuration.set_up())
+        .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
+    if !is_idle_enough(&world) {
+        return Err(format!(
+            "With these settings an idle cluster takes over {MAX_IDLE_STEPS} steps a second, which is the most that the \
+             search takes. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer controllers."
+        ));
+    }
+    add_trials(&set_up.into(), &world, Some(configuration), trials)
 }
 
 /// The version or client that a request names, if it names one.
@@ -153,7 +159,12 @@ fn can_send(config: &ProducerConfig) -> bool {
 }
 
 /// Adds a trial for each pair of a partition and a producer in `world`, except pairs equivalent to an earlier one.
-fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Result<(), String> {
+fn add_trials(
+    set_up: &Rc<str>,
+    world: &World,
+    configuration: Option<&Configuration>,
+    trials: &mut Vec<Trial>,
+) -> Result<(), String> {
     let cluster = &world.cluster;
     let Some(image) = cluster.metadata() else { return Ok(()) };
     let controllers = cluster.controllers().filter_map(|id| cluster.slot(NodeId::Controller(id)));
@@ -176,6 +187,7 @@ fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Resul
                     settings: relevant_settings(cluster, partition, config),
                 },
                 set_up: set_up.clone(),
+                configuration: configuration.map(|all| all.with_producer(&cluster.clients[usize::from(producer.0)])),
                 partition,
                 replicas: replicas.clone(),
                 record: RecordId { producer, n: cluster.sent_by(producer) },

@@ -1,6 +1,6 @@
-//! Writes a story from a trial (one run of the search for a loss) that lost its record.
-//! Each line is run as it is written: captions and `expect` lines say what
-//! that run shows, and the ledger (the account of what became of every record) has to confirm the loss in it.
+//! Writes a story from a trial (one run of the search for a loss) that lost its record, or kept it through the same
+//! faults. Each line is run as it is written: captions and `expect` lines say what that run shows, and the ledger (the
+//! account of what became of every record) has to confirm the ending in it.
 
 use kafka_tools::TOOLS;
 use paste::words::{agree, brokers, commas, count};
@@ -16,6 +16,7 @@ use scenario::language::token::in_quotes;
 use scenario::language::value::print_duration;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
+use serde::Serialize;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::loss::{Cause, LossExplanation, Setting};
 use simulation::ledger::{Fate, Ledger};
@@ -23,8 +24,65 @@ use simulation::ledger::{Fate, Ledger};
 use super::FaultKind;
 use super::trial::{Case, Event, KEY, Trial};
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Ending {
+    Lost,
+    Kept,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct WrittenRun {
+    pub story: String,
+    pub steps: Vec<AttackStep>,
+    /// `None` if the record is kept.
+    pub cause: Option<Cause>,
+}
+
+/// One act of an attack, and the state once the cluster has reacted to it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AttackStep {
+    pub act: AttackAct,
+    /// The broker that it happens to.
+    pub broker: Option<i32>,
+    /// The position in the story.
+    pub position: u32,
+    pub record: RecordState,
+    /// The brokers whose logs have the record.
+    pub holders: Vec<i32>,
+    pub leader: Option<i32>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum AttackAct {
+    Send,
+    Isolate,
+    Crash,
+    PowerLoss,
+    LoseDisk,
+    Start,
+    Reconnect,
+    /// The cluster reacts to a fault that came just before the send.
+    Wait,
+    AwaitElection,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum RecordState {
+    Unsent,
+    Unacknowledged,
+    Acknowledged,
+    Lost,
+}
+
 struct Writer<'a> {
     case: &'a Case,
+    ending: Ending,
+    steps: Vec<AttackStep>,
     runner: Runner,
     /// What the lines so far have declared, which the parser needs for the next line.
     declared: Declarations,
@@ -39,24 +97,34 @@ struct Writer<'a> {
     has_narrated_loss: bool,
 }
 
-pub(super) fn write(trial: &Trial) -> Result<String, String> {
+/// `trial` has every broker back.
+pub(super) fn write(trial: &Trial, ending: Ending) -> Result<WrittenRun, String> {
     let failed = |cause: String| {
-        format!("The search found a loss, but its story does not replay, which is a bug in Highwater: {cause}")
+        format!("The search found a run whose story does not replay, which is a bug in Highwater: {cause}")
     };
-    let mut writer = Writer::new(trial).map_err(|error| failed(error.to_string()))?;
-    writer.write_all(&trial.repaired().events).map_err(|error| failed(error.to_string()))?;
-    writer.loss().map(|_| writer.text.clone()).ok_or_else(|| failed("the record is kept".into()))
+    let mut writer = Writer::new(trial, ending).map_err(|error| failed(error.to_string()))?;
+    writer.write_all(&trial.events).map_err(|error| failed(error.to_string()))?;
+    let cause = writer.loss().map(|loss| loss.cause);
+    if cause.is_some() != (ending == Ending::Lost) {
+        return Err(failed("it ends differently".into()));
+    }
+    Ok(WrittenRun { story: writer.text, steps: writer.steps, cause })
 }
 
 impl<'a> Writer<'a> {
-    fn new(trial: &'a Trial) -> Result<Writer<'a>, StoryError> {
+    fn new(trial: &'a Trial, ending: Ending) -> Result<Writer<'a>, StoryError> {
         let case = &*trial.case;
         let set_up = Story::parse(&case.set_up, TOOLS)?;
         let runner = run(&set_up)?;
         let all_faults = trial.faults().count();
-        let summary = format!("An acknowledged record is lost with {}.", count(all_faults, "fault"));
+        let summary = match ending {
+            Ending::Lost => format!("An acknowledged record is lost with {}.", count(all_faults, "fault")),
+            Ending::Kept => format!("An acknowledged record survives {}.", count(all_faults, "fault")),
+        };
         Ok(Writer {
             case,
+            ending,
+            steps: Vec::new(),
             producer: runner.history.world().cluster.clients[usize::from(case.record.producer.0)].to_string(),
             partition: format!("{}-{}", case.summary.topic, case.partition.partition),
             runner,
@@ -71,19 +139,56 @@ impl<'a> Writer<'a> {
 
     fn write_all(&mut self, events: &[Event]) -> Result<(), StoryError> {
         let summary = &self.case.summary;
-        let headline = format!("These settings can lose a record with {}.", count(self.all_faults, "fault"));
+        let faults = count(self.all_faults, "fault");
         let settings =
             format!("{} has {}: {}.", self.partition, count(summary.copies, "copy"), summary.settings.join(", "));
         self.run_and_write("begin")?;
-        self.say(&headline, &format!("{settings} The search found no way with fewer faults."))?;
+        match self.ending {
+            Ending::Lost => self.say(
+                &format!("These settings can lose a record with {faults}."),
+                &format!("{settings} The search found no way with fewer faults."),
+            ),
+            Ending::Kept => self.say("The same attack meets the changed settings.", &settings),
+        }?;
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
+            self.note_step(event);
             // Each wait gets a caption. The last one needs none if the loss has been told: `write_ending` follows.
             if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_narrated_loss) {
                 self.write_reaction()?;
             }
         }
         self.write_ending()
+    }
+
+    /// Adds the step that ends with this event. A wait belongs to the fault or repair before it.
+    fn note_step(&mut self, event: &Event) {
+        let (act, broker) = match *event {
+            Event::Delay(_) => return,
+            Event::Send | Event::UnacknowledgedSend(_) => (AttackAct::Send, None),
+            Event::Fault(FaultKind::Isolate, broker) => (AttackAct::Isolate, Some(broker.0)),
+            Event::Fault(FaultKind::Crash, broker) => (AttackAct::Crash, Some(broker.0)),
+            Event::Fault(FaultKind::PowerLoss, broker) => (AttackAct::PowerLoss, Some(broker.0)),
+            Event::Fault(FaultKind::LoseDisk, broker) => (AttackAct::LoseDisk, Some(broker.0)),
+            Event::Start(broker) | Event::Resume(broker) => (AttackAct::Start, Some(broker.0)),
+            Event::Heal(broker, _) => (AttackAct::Reconnect, Some(broker.0)),
+            Event::AwaitElection(_) => (AttackAct::AwaitElection, None),
+            Event::Wait(_) => match self.steps.pop_if(|step| step.act != AttackAct::Send) {
+                Some(step) => (step.act, step.broker),
+                None => (AttackAct::Wait, None),
+            },
+        };
+        let is_sent = act == AttackAct::Send || self.steps.iter().any(|step| step.act == AttackAct::Send);
+        let record = match self.batch() {
+            _ if self.loss().is_some() => RecordState::Lost,
+            Some(batch) if self.ledger().is_acknowledged(&batch) => RecordState::Acknowledged,
+            _ if is_sent => RecordState::Unacknowledged,
+            _ => RecordState::Unsent,
+        };
+        let registration = self.runner.history.world().cluster.registration(self.case.partition);
+        let leader = registration.and_then(|registration| registration.leader).map(|leader| leader.0);
+        let (position, holders) = (self.runner.mark().position as u32, self.holders());
+        self.steps.push(AttackStep { act, broker, position, record, holders, leader });
     }
 
     fn write_event(&mut self, event: &Event) -> Result<(), StoryError> {
@@ -117,6 +222,18 @@ impl<'a> Writer<'a> {
                 self.say(&format!("Broker {id} is connected again."), "Its process has run all the time.")
             }
             Event::Send => self.write_send(),
+            Event::UnacknowledgedSend(time) => {
+                self.write_produce()?;
+                self.run_and_write(&format!("run {}", print_duration(time.0)))?;
+                self.say(&format!("Record {KEY} is sent, but not acknowledged."), &self.record_location())
+            }
+            Event::AwaitElection(time) => {
+                self.run_and_write(&format!("run {}", print_duration(time.0)))?;
+                self.say(
+                    "The controller checks for unclean elections.",
+                    "It does so every five minutes by default (unclean.leader.election.interval.ms).",
+                )
+            }
             Event::Delay(time) => {
                 self.text +=
                     "# The record is to reach the leader between two fetches of the follower that leads next.\n";
@@ -126,10 +243,14 @@ impl<'a> Writer<'a> {
         }
     }
 
+    fn write_produce(&mut self) -> Result<(), StoryError> {
+        let (topic, number) = (&self.case.summary.topic, self.case.partition.partition);
+        self.run_and_write(&format!("produce {topic} key={KEY} partition={number} from={}", self.producer))
+    }
+
     fn write_send(&mut self) -> Result<(), StoryError> {
-        let (topic, number, producer) =
-            (&self.case.summary.topic, self.case.partition.partition, self.producer.clone());
-        self.run_and_write(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
+        let producer = self.producer.clone();
+        self.write_produce()?;
         // Records of the set-up may still be under way, so a run on a clone finds the `acknowledged=` count to wait
         // for.
         let mut probe = self.runner.history.clone();
@@ -188,7 +309,13 @@ impl<'a> Writer<'a> {
             true => "The ledger knows no setting that would have prevented this.".into(),
             false => format!("This run would have ended otherwise with {}.", ways.join(", or with ")),
         };
-        self.say("The faults are over, and the record stays lost.", &format!("{} {remedy}", self.record_location()))?;
+        let location = self.record_location();
+        match self.ending {
+            Ending::Lost => {
+                self.say("The faults are over, and the record stays lost.", &format!("{location} {remedy}"))
+            }
+            Ending::Kept => self.say("The faults are over, and the record is acknowledged and kept.", &location),
+        }?;
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
         self.write_expect(&producer, "sent=0", &["acknowledged", "lost"])?;
         self.write_expect(&partition, "leader=none", &["leader", "leo"])?;
@@ -213,11 +340,16 @@ impl<'a> Writer<'a> {
         (ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost).then(|| ledger.explain_loss(&batch))
     }
 
+    fn holders(&self) -> Vec<i32> {
+        let Some(batch) = self.batch() else { return Vec::new() };
+        Vec::from_iter(self.ledger().holders(&batch).map(|(broker, ..)| broker.0))
+    }
+
     /// A sentence on the logs that have the record. Empty before the send.
     fn record_location(&self) -> String {
-        let Some(batch) = self.batch() else { return String::new() };
-        let holders = Vec::from_iter(self.ledger().holders(&batch).map(|(broker, ..)| broker.0));
+        let holders = self.holders();
         match holders.len() {
+            _ if self.batch().is_none() => String::new(),
             0 => "The record is in no log.".into(),
             n => format!("The record is in the {} of {}.", agree(n, "log", "logs"), brokers(&holders)),
         }

@@ -8,10 +8,13 @@ use std::sync::Arc;
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
 use replication::base::time::{Micros, SimTime};
+use replication::log::log::Log;
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use replication::message::{Connection, Purpose};
+use scenario::unclean_election::time_to_unclean_election;
 use simulation::act::{Act, Direction, LinkSelector, Operation};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
@@ -23,6 +26,7 @@ use simulation::recorder::StepNotes;
 use simulation::track::Track;
 use simulation::world::World;
 
+use super::configuration::Configuration;
 use super::{FaultKind, InjectedFault, LossCase};
 
 /// The key of the record that the search tries to lose.
@@ -32,6 +36,8 @@ pub(super) const KEY: &str = "paid";
 const POLL_INTERVAL: Micros = Micros(250_000);
 /// A send that is not acknowledged this long after `linger.ms` counts as refused.
 const SEND_TIMEOUT: Micros = Micros(5_000_000);
+/// By then a producer with the default `delivery.timeout.ms` of Java has succeeded or given up.
+const RETRY_TIMEOUT: Micros = Micros(125_000_000);
 
 /// What all trials of one partition and producer share.
 #[derive(Debug)]
@@ -41,6 +47,8 @@ pub(super) struct Case {
     pub summary: LossCase,
     /// The story's lines before `begin`.
     pub set_up: Rc<str>,
+    /// The settings that those lines were written from, with only this producer. `None` for a story's own lines.
+    pub configuration: Option<Configuration>,
     pub partition: TopicPartition,
     pub replicas: Vec<BrokerId>,
     /// The record that the search tries to lose.
@@ -61,6 +69,8 @@ pub(super) enum Move {
     SendBetweenFetches,
     Repair(BrokerId),
     Wait,
+    /// Waits until the controller's periodic check has elected an out-of-sync replica.
+    AwaitElection,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -83,6 +93,10 @@ pub(super) enum Event {
     Heal(BrokerId, Option<Vec<LinkSelector>>),
     /// Sends the record and waits for its acknowledgement.
     Send,
+    /// Sends the record, which is not acknowledged within this time.
+    UnacknowledgedSend(Micros),
+    /// Time passes until the controller's periodic check for unclean elections.
+    AwaitElection(Micros),
     /// Time passes before the send.
     Delay(Micros),
     /// Time passes while the cluster reacts.
@@ -132,11 +146,13 @@ impl Trial {
         })
     }
 
-    /// The severity of all faults once `next` is made. It orders runs with equally many faults.
+    /// The severity of all faults. It orders runs with equally many of them.
+    pub fn severity(&self) -> u32 {
+        self.faults().map(|fault| fault.kind.severity()).sum()
+    }
+
     pub fn severity_after(&self, next: Move) -> u32 {
-        let added = if let Move::Fault(kind, ..) = next { Some(kind) } else { None };
-        // Each kind of fault weighs four times as much as the next milder one.
-        self.faults().map(|fault| fault.kind).chain(added).map(|kind| 1 << (2 * kind as u32)).sum()
+        self.severity() + if let Move::Fault(kind, ..) = next { kind.severity() } else { 0 }
     }
 
     /// The possible next moves that add no fault.
@@ -146,7 +162,10 @@ impl Trial {
             moves.push(Move::Send);
             moves.extend((self.case.acks == Acks::Leader).then_some(Move::SendBetweenFetches));
         }
-        moves.extend((!self.has_reacted()).then_some(Move::Wait));
+        match self.has_reacted() {
+            true => moves.extend(self.time_to_election().map(|_| Move::AwaitElection)),
+            false => moves.push(Move::Wait),
+        }
         moves.extend(self.distinct_replicas(|health| health != Health::Healthy).into_iter().map(Move::Repair));
         moves
     }
@@ -188,8 +207,50 @@ impl Trial {
             }
             Move::Repair(broker) => self.repair(broker),
             Move::Wait => self.wait(),
+            Move::AwaitElection => {
+                let Some(time) = self.time_to_election() else { return false };
+                self.run_for(time);
+                self.events.push(Event::AwaitElection(time));
+                self.wait();
+            }
         }
         true
+    }
+
+    /// This trial after the events of one with other settings. Each wait lasts until this cluster has reacted. A record
+    /// that is not acknowledged at once stays with the producer, which has time for its retries at the end.
+    pub fn repeating(&self, events: &[Event]) -> Trial {
+        let mut trial = self.clone();
+        for event in events {
+            match *event {
+                Event::Fault(kind, broker) => trial.inject(kind, broker),
+                Event::Start(broker) | Event::Resume(broker) | Event::Heal(broker, _) => trial.bring_back(broker),
+                Event::Send | Event::UnacknowledgedSend(_) => {
+                    let (start, patience) = (trial.world.cluster.now, trial.case.linger + SEND_TIMEOUT);
+                    if !trial.send(SEND_TIMEOUT) {
+                        trial.run_for((start + patience).since(trial.world.cluster.now));
+                        trial.events.pop();
+                        trial.events.push(Event::UnacknowledgedSend(patience));
+                    }
+                }
+                Event::Delay(time) | Event::AwaitElection(time) => {
+                    trial.run_for(time);
+                    trial.events.push(event.clone());
+                }
+                Event::Wait(_) => trial.wait(),
+            }
+        }
+        let is_over = |trial: &Trial| trial.batch().is_some_and(|batch| batch.result.is_some()) && trial.has_reacted();
+        if !is_over(&trial) {
+            trial.wait_until(RETRY_TIMEOUT, is_over);
+        }
+        trial
+    }
+
+    /// Whether the record is acknowledged, and in the log of the leader.
+    pub fn is_kept(&self) -> bool {
+        let log = self.world.cluster.leaders_log(self.case.partition);
+        self.is_acknowledged() && log.is_some_and(|(_, log)| self.copy_in(log).is_some())
     }
 
     pub fn is_acknowledged(&self) -> bool {
@@ -228,6 +289,15 @@ impl Trial {
         })
     }
 
+    /// How many of the replicas have to be down before a record is no longer acknowledged.
+    pub fn brokers_down_to_stop_writes(&self) -> usize {
+        let mut trial = self.clone();
+        let still_accepts = self.case.replicas.iter().take_while(|broker| {
+            trial.make(Move::Fault(FaultKind::Crash, **broker, AfterFault::Wait)) && trial.clone().make(Move::Send)
+        });
+        still_accepts.count() + 1
+    }
+
     // ── the abstract state ──
 
     pub fn signature(&self, disk_faults_left: Option<usize>) -> Signature {
@@ -253,9 +323,7 @@ impl Trial {
         // `truth.ends` lists every end of a process, oldest first. The last one tells how a broker went down.
         let ended = self.world.truth.ends.iter().rev().find(|ended| ended.node == node && health == Health::Down);
         let log = cluster.log(broker, partition);
-        let copy = log.and_then(|log| {
-            log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record))
-        });
+        let copy = log.and_then(|log| self.copy_in(log));
         // On a combined node, `colocated_node` is the controller that shares the broker's process.
         let controller = cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node)?.controller());
         let facts = [
@@ -271,11 +339,21 @@ impl Trial {
             // Whether the planner keeps the replica from fetching, so that it stays out of sync.
             cluster.is_held_back(broker, partition),
             copy.is_some(),
-            copy.zip(log).is_some_and(|(copy, log)| copy.base_offset < log.recovery_point()),
+            copy.zip(log).is_some_and(|(copy, log)| copy < log.recovery_point()),
             controller.is_some(),
             controller.is_some() && controller == cluster.active_controller(),
         ];
         facts.into_iter().fold(health as u32, |bits, fact| bits << 1 | u32::from(fact))
+    }
+
+    /// The base offset of the record's batch, if the log has it.
+    fn copy_in(&self, log: &Log) -> Option<Offset> {
+        let batch = log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record));
+        batch.map(|batch| batch.base_offset)
+    }
+
+    fn time_to_election(&self) -> Option<Micros> {
+        time_to_unclean_election(&self.world.cluster, self.case.partition)
     }
 
     /// The replicas whose health is wanted. Of several in the same state, only the first is returned.
@@ -373,6 +451,11 @@ impl Trial {
     }
 
     fn repair(&mut self, broker: BrokerId) {
+        self.bring_back(broker);
+        self.wait();
+    }
+
+    fn bring_back(&mut self, broker: BrokerId) {
         match self.health(broker) {
             Health::Healthy => {}
             Health::Down => {
@@ -385,7 +468,6 @@ impl Trial {
             }
             Health::Isolated => self.heal(broker),
         }
-        self.wait();
     }
 
     fn heal(&mut self, broker: BrokerId) {
@@ -447,8 +529,12 @@ impl Trial {
     }
 
     fn wait(&mut self) {
+        self.wait_until(self.case.reaction_timeout, Trial::has_reacted);
+    }
+
+    fn wait_until(&mut self, timeout: Micros, is_over: impl Fn(&Trial) -> bool) {
         let mut waited = 0;
-        while waited == 0 || (waited < self.case.reaction_timeout.0 && !self.has_reacted()) {
+        while waited == 0 || (waited < timeout.0 && !is_over(self)) {
             self.run_for(POLL_INTERVAL);
             waited += POLL_INTERVAL.0;
         }

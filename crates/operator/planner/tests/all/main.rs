@@ -6,6 +6,7 @@
 mod advice;
 mod answers;
 mod assurances;
+mod check;
 mod claims;
 mod commands;
 mod controllers;
