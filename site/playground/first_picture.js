@@ -8,7 +8,7 @@
   }
   // The still is free play as it opens, in English. A history entry has a state if the user has changed its run.
   const hideStill = () => document.documentElement.classList.add('other-run');
-  const namesOther = /[?&](story|at|controls|learn|theme|lang(?!=en\b))\b|#v\d/i.test(url.search + url.hash);
+  const namesOther = /[?&](story|check|at|controls|learn|theme|lang(?!=en\b))\b|#v\d/i.test(url.search + url.hash);
   if (namesOther || Object.values(history.state ?? {}).some(Boolean)) hideStill();
   for (const event of ['popstate', 'highwater-ready']) addEventListener(event, hideStill, true);
 }

@@ -9,7 +9,7 @@ run 1s
 begin
 say start "This is your design." "Record A is acknowledged."
 focus racks disks
-design "Survive a power cut in the whole building." "Site a may lose power, or one of its disks. Lose no acknowledged record, and keep writing while broker 1 is shut down." budget=4 presses=3 closing="Copies in memory protect only if they do not lose power together. Where they may, every write has to wait for the disks."
+design "Survive a power cut in the whole building." "Site a (rack a in the picture) may lose power, or one of its disks. Lose no acknowledged record, and keep writing while broker 1 is shut down. A write needs min.insync.replicas copies in sync." budget=4 presses=3 closing="Copies in memory protect only if they do not lose power together. Where they may, every write has to wait for the disks."
 option "Sites of the copies" "a" assignment=1 cost=1
 option "Sites of the copies" "a a" assignment=1,2 cost=2
 option "Sites of the copies" "a a a" assignment=1,2,3 cost=3

@@ -9,7 +9,7 @@ run 1s
 begin
 say start "This is your design." "Record A is acknowledged."
 focus racks
-design "Lose nothing when a site burns down." "A site may be cut off before the fire. Writes may stop then, but must go on while one broker is shut down." budget=4 presses=3 closing="The minimum has to be larger than the copies at any one site, and smaller than all copies. With two sites that takes four."
+design "Lose nothing when a site burns down." "A site (a rack in the picture) may be cut off before the fire. Writes may stop then, but must go on while one broker is shut down." budget=4 presses=3 closing="The minimum has to be larger than the copies at any one site, and smaller than all copies. With two sites that takes four."
 option "Sites of the copies" "a a" assignment=1,2 cost=2
 option "Sites of the copies" "a b" assignment=1,3 cost=2
 option "Sites of the copies" "a a b" assignment=1,2,3 cost=3

@@ -38,6 +38,7 @@ searchPlaceholder = Search, or paste a log line
 comparedWithKafka = Compared with Kafka
 share = Share
 whatIf = What if …?
+whatIfAcksAll = What if acks=all?
 help = Help
 
 # `acts` counts the user's actions that are queued until the engine has loaded.
@@ -94,7 +95,10 @@ changedUntitledStory = A story, changed
 inspect = Inspect
 allPartitions = All partitions
 cluster = Cluster
-findLoss = Can my settings lose a record?
+findLoss = Would our settings lose a record?
+# The switch between that page and "Your cluster".
+whatToCheck = What to check
+yourSettings = Your settings
 settings = Settings
 olderKafka = This cluster runs Kafka { $version }.
 

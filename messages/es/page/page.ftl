@@ -49,6 +49,7 @@ comparedWithKafka = Comparado con Kafka
 share = Compartir
 # en: 0adaffef
 whatIf = ¿Y si …?
+whatIfAcksAll = ¿Y con acks=all?
 # en: 73a44295
 help = Ayuda
 # en: 0bb4e43d
@@ -124,8 +125,9 @@ inspect = Examinar
 allPartitions = Particiones
 # en: 8ec7f9bb
 cluster = Clúster
-# en: d932eec3
-findLoss = ¿Pueden mis ajustes perder un registro?
+findLoss = ¿Perderían nuestros ajustes un registro?
+whatToCheck = Qué comprobar
+yourSettings = Tus ajustes
 # en: 1da93c95
 settings = Ajustes
 # en: b0a2a958

@@ -1,94 +1,147 @@
-# en: 2db8166c
-title = 我的设置会丢记录吗？
-# en: 0e8b30c4
-tabs =
-    .stage = 舞台上的集群
-    .paste = 我自己的设置
-# en: 11f610ba
-introduction = Highwater 在集群的拷贝上尝试各种故障，寻找能丢失已确认记录的最少故障。
-# en: 7460a09b
+introduction = Highwater 在模拟集群上尝试各种故障，并播放能丢失已确认记录的最少故障。
+replicationFactor = 副本因子
+uncleanElection = Unclean 选举
+remove = 移除
+paste = 粘贴配置
 pasteLabel = Broker、主题和生产者的配置，或 Kafka 工具的输出。文本只留在这个浏览器中。
-# en: ef7e89a3
+checkText = 检查这段文本
 openFile = 打开文件
-# en: a50741f5
-acks = 生产者的 acks
-# en: 7d761d7d
-asConfigured = 按配置
-# en: de06a55d
-allowedFaults = 可能发生的故障
-# en: c5ca8cfc
+useStage = 使用舞台上的集群
+more = 客户端、版本和故障
+producerClient = 生产者的客户端
+kafkaVersion = Kafka 版本
+allowedFaults = 故障种类
 kinds =
     .isolate = 网络中断
     .crash = 崩溃
     .power-loss = 断电
     .lose-disk = 磁盘丢失
-# en: b752c1af
+kindHints =
+    .isolate = 只有客户端还能连上该 Broker。
+    .crash = 进程结束，数据保留。
+    .power-loss = 未刷盘的数据丢失。
+    .lose-disk = 该 Broker 的数据全部丢失。
 maxFaults = 故障数上限
-# en: 2d003201
-search = 搜索
-# en: f4a1cabd
-stop = 停止
-# en: 3154305e
-progress = 正在尝试 { $faults } 个故障。已运行 { $runs } 次。
-# en: 52852f9d
-stopped = 在 { $runs } 次运行后停止。搜索不完整，所以没有答案。
-# en: eda76d0d
+badParameter = 地址中有 { $given }；有效的值是 { AND($valid) }。
+
+searching = 正在搜索……
+progress = { $faults ->
+    [0] 正在尝试没有故障的运行。
+   *[other] 正在尝试 { $faults } 个故障。
+}
+lookingForFix = 记录可能丢失。正在寻找能避免它的最小改动。
+noAnswer = 没有答案。
 failed = 搜索无法加载或已失败：{ $detail }
-# en: c66d678a
-lossFound = { $count } 个故障就会丢失一条已确认的记录。
-# en: 7bde8185
-weakestCombination = 在 { $count } 种设置组合中，没有哪种会因更少的故障丢失记录。
-# en: 82bad72e
-play = 播放
-# en: 6ac2f00a
-storyTitle = 一条丢失的记录
-# en: 874adbd9
-notFound = 没有发现丢失。这不是证明。
-# en: 8df8c90d
-notFoundAsAssumed = 如果下面假设的值成立，则没有发现丢失。这不是证明。
-# en: 0afaf598
+counted =
+    .isolate = { $count } 次网络中断
+    .crash = { $count } 次崩溃
+    .power-loss = { $count } 次断电
+    .lose-disk = { $count } 次磁盘丢失
+lost = 会。只需 { $failures }。
+recommended = 这些就是推荐的设置。
+recommendedAsAssumed = 如果假设的值成立，这些就是推荐的设置。
+stillLost = 它们仍可能丢失记录，需要 { $failures }。
+causes =
+    .never-appended = 使用 acks=0 时，即使没有 Leader 追加这条记录，生产者也报告成功。
+    .not-copied = 继任者还没复制这条记录，Leader 就被替换了。
+    .deposed-leader = Leader 在得知自己已被替换之前接受了这条记录。
+    .unclean-election = Unclean 选举选出了一个不同步的副本。
+    .last-known-leader = 没有已知完整的副本，所以最后已知的 Leader 当选。
+    .unflushed = 断电时这条记录还没有刷盘。
+    .disk-lost = 这条记录随磁盘一起丢失。
+leadsWithout = 随后 Broker { $broker } 成为 Leader，但它没有这条记录。
+fewest = { $count ->
+    [1] 不需要第二个故障。
+   *[other] 搜索没有找到少于 { $count } 个故障的办法。
+}
+mayBeFewer = 有些行没能读懂，所以更少的故障也可能足够。
+notFound = 在最多 { $most } 个故障下没有发现丢失。
+asAssumed = 这取决于下面假设的值。
+noProof = 这不是证明。
+someRefuse = 这些设置也可能拒绝写入，见下文。
+inconclusive = 未知。没有发现丢失，但下面这些行可能改变结果。
+acceptsNothing = 这些设置不接受写入，所以无可丢失。
+
+sources =
+    .paste = 来自你的文本。
+    .stage = 来自舞台上的集群。
 searchedSettings = { $topic }: { $copies } 个副本, { $settings }
-# en: 85e4ae4a
-neverAcknowledged = 没有哪次运行的记录得到确认，所以无可丢失。
-# en: df0af780
-refusesWrites = 一个 Broker 宕机时，写入会被拒绝。
-# en: ab40e302
-searchSummary = 已尝试：{ $runs } 次运行，每次最多 { $most } 个故障（{ AND($kinds) }），到达了 { $states } 种不同的状态。
-# en: a8a5765b
-method = 每次运行发送一条记录。故障以任意顺序落在持有副本的 Broker 上，发生在发送之前或确认之后。集群对每个故障作出反应，Broker 以任意顺序恢复。
-# en: 2b990f79
-notTried = 未尝试：其他时刻的故障、单条连接中断、客户端或独立控制器的故障，以及其他延迟。
-# en: 08dc823c
-assumptions = 所作的假设
-# en: 089607cb
-faults =
+weakestCombination = 这是 { $count } 种设置组合中最弱的一种。其他组合可能也需要改动。
+linkHolds = 链接只包含表单中的设置，即 { $topic } 的设置。
+
+play = 播放攻击
+steps = 攻击的步骤
+acts =
+    .send = 发送一条记录
     .isolate = Broker { $broker } 被切断
     .crash = Broker { $broker } 崩溃
     .power-loss = Broker { $broker } 断电
     .lose-disk = Broker { $broker } 丢失磁盘
-# en: c3ebc242
-inconclusive = 未知：没有找到丢失，但上面这些行可能改变结果。
-# en: 8326938f
-kafkaVersion = Kafka 版本
-# en: 0287bd15
-producerClient = 生产者的客户端
+    .start = Broker { $broker } 重启
+    .reconnect = Broker { $broker } 恢复连接
+    .wait = 控制器作出反应
+    .await-election = 选举定时器触发
+asGiven = 使用这些设置
+withChange = 使用 { AND($changes) }
+endsLost = 最终丢失
+endsKept = 最终保住
+record =
+    .unsent = 记录还没有发送。
+    .unacknowledged = 尚未确认。
+    .acknowledged = 已报告写入。
+    .lost = 已报告写入，但已丢失。
+holders = { $count ->
+    [0] 没有 Broker 持有它。
+    [1] 只有 Broker { $brokers } 持有它。
+   *[other] Broker { AND($brokers) } 持有它。
+}
+open = 打开这次运行
+storyTitle = 一条丢失的记录
+keptTitle = 同样的攻击，不同的设置
 
-# en: 78689921
+smallestChange = 能挡住它的最小改动
+beyondRecommended = 如果连这种情况也要扛住
+noFix = 尝试过的改动都挡不住这次攻击：acks、最小 ISR、Unclean 选举、多一个副本，以及每条记录都刷盘。
+copy = 复制
+copied = 已复制
+selected = 已选中
+places =
+    .acks = 写在每个向该主题写入的生产者的配置中。
+    .unclean = 写在主题配置中，它会覆盖集群的默认值。
+    .replicas = 用于 kafka-topics --create。已有的主题需要重分配（kafka-reassign-partitions）。
+    .minimum = 写在主题配置中。请先确认每个分区都有 { $value } 个同步副本，否则它的写入会立即停止。
+    .flush = 写在主题配置中。
+price = 代价
+writesStop = { $down ->
+    [1] 只要一个 Broker 宕机，写入就会停止。
+   *[other] { $copies } 个 Broker 中有 { $down } 个宕机时，写入停止。
+}
+before = 之前需要 { $down } 个。
+asBefore = 这一点没有变。
+costs =
+    .acks = 每次写入都要等待所有同步副本。
+    .replicas = 每条记录存放在 { $value } 个 Broker 上。
+    .flush = 每次写入都要等待磁盘。Kafka 的文档建议改用复制。
+retriesUntil = 在这里，生产者要到第 { $step } 步才得到确认。
+leaderlessUntil = 分区到第 { $step } 步才有 Leader。
+remainingRisk = 仍可能发生什么
+remaining = { $count } 个故障仍可能丢失记录：{ $failures }。
+applyChange = 检查改动后的设置
+
+tried = 尝试了什么
+neverAcknowledged = 没有哪次运行的记录得到确认，所以无可丢失。
+refusesWrites = 一个 Broker 宕机时，写入会被拒绝。
+searchSummary = { $runs } 次运行，每次最多 { $most } 个故障（{ AND($kinds) }），到达了 { $states } 种不同的状态。
+method = 每次运行发送一条记录。持有副本的 Broker 以任意顺序发生故障，时间在发送之前或确认之后。集群对每个故障作出反应，Broker 以任意顺序恢复。
+notTried = 未尝试：其他时刻的故障、单条连接中断、客户端或独立控制器的故障、运维人员的命令，以及其他延迟。
+software = 集群以 KRaft 模式运行 Kafka { $kafka }，开始时所有副本都是同步的。生产者的客户端是 { $client }。
+tryMore = 尝试最多 { $most } 个故障
+
 levelTitle = 经得住考验的设置
-# en: 9a4a4da7
-levelTabs =
-    .level = 你的设置
-# en: a4d5b0c2
-task = 为三个 Broker 选择设置。然后搜索会尝试用最多三个故障丢失一条已确认的记录：任意的网络中断，加上一次磁盘丢失。任一 Broker 宕机时，写入还必须能继续。
-# en: 6486b3fc
-copies = 副本数
-# en: cc2d8051
-startSearch = 试着攻破它们
-# en: bf479aec
+task = 选择设置，使最多三个故障也不会丢失已确认的记录：任意的网络中断，加上一次磁盘丢失。任一 Broker 宕机时，写入还必须能继续。
+levelLost = 还不行。{ $failures }就会丢失一条记录。
 levelRejectsWrites = 还不行。没有丢失任何记录，但一个 Broker 宕机时这些设置会拒绝写入。
-# en: fdf66e3b
 solved = 完成。搜索没有发现丢失，而且一个 Broker 宕机时写入仍能继续。
-# en: ed16450d
-closingRemark = 每次确认时都有两个同步副本，丢一块磁盘后仍剩一个可以当 Leader。如果再加上崩溃，三个故障也能攻破这些设置：请在“查看 › 修改”中的“我的设置会丢记录吗？”里试试。
-# en: 9b0082c5
+closingRemark = 每次确认时都有两个同步副本，丢一块磁盘后仍剩一个可以当 Leader。如果再加上崩溃，三个故障也能攻破这些设置。
+tryAllFailures = 看看那次攻击
 finish = 完成课程

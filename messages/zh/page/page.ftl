@@ -49,6 +49,7 @@ comparedWithKafka = 与 Kafka 的对比
 share = 分享
 # en: 0adaffef
 whatIf = 如果……？
+whatIfAcksAll = 如果 acks=all？
 # en: 73a44295
 help = 帮助
 # en: 0bb4e43d
@@ -121,8 +122,9 @@ inspect = 查看
 allPartitions = 所有分区
 # en: 8ec7f9bb
 cluster = 集群
-# en: d932eec3
-findLoss = 我的设置会丢记录吗？
+findLoss = 我们的设置会丢记录吗？
+whatToCheck = 检查什么
+yourSettings = 你的设置
 # en: 1da93c95
 settings = 设置
 # en: b0a2a958

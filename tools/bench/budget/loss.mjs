@@ -1,50 +1,48 @@
 // @ts-check
-// "Can my settings lose a record?" on the page: from the press on Search to the answer. Each search starts a fresh
-// worker, and the first also compiles its module.
+// "Would our settings lose a record?": from opening the page to its first answer, and from the press on a setting to
+// the whole answer, with the fix and the risk that remains. The first search also starts the worker.
 
-import { element, engineReady, withSite } from './site.mjs';
+import { withSite } from './site.mjs';
 
 /**
- * The name, the pasted settings, the faults that are not allowed, and the answer.
- * @type {[string, string, string[], string][]}
+ * Each press changes the settings of the one before: the setting, its value, the settings then, and the answer.
+ * @type {[string, string, string, string][]}
  */
-const SEARCHES = [
-  ['acks=1', 'acks=1', ['Lost disk'], 'lost with 1 fault'],
-  ['min ISR 1', 'min.insync.replicas=1', ['Lost disk'], 'lost with 3 faults'],
-  [
-    'min ISR 2, unclean election',
-    'min.insync.replicas=2\nunclean.leader.election.enable=true',
-    ['Power loss', 'Lost disk'],
-    'lost with 3 faults',
-  ],
-  ['min ISR 2, power loss', 'min.insync.replicas=2', ['Lost disk'], 'lost with 3 faults'],
-  ['min ISR 2, no loss', 'min.insync.replicas=2', ['Power loss', 'Lost disk'], 'No loss was found'],
+const PRESSES = [
+  ['min.insync.replicas', '2', 'the recommended settings', 'These are the recommended'],
+  ['Unclean leader election', 'true', 'min ISR 2, unclean election', '3 network cuts'],
+  ['acks', '1', 'acks=1, unclean election', 'one network cut'],
+  ['Unclean leader election', 'false', 'acks=1, min ISR 2', 'one network cut'],
+  ['acks', 'all', 'the recommended settings again', 'These are the recommended'],
+  ['min.insync.replicas', '3', 'min ISR 3', '2 crashes and one power loss'],
+  ['Replication factor', '2', 'two replicas', 'one crash and one power loss'],
+  ['Replication factor', '4', 'four replicas', 'No loss was found'],
 ];
 
-/** Another build need not have the search. @param {import('../../budget.mjs').Build} build */
+/** Another build need not have the page. @param {import('../../budget.mjs').Build} build */
 export async function figures(build) {
   if (!build.isOurs) return [];
   return withSite(build, [], async (site) => {
     const tab = await site.newTab();
-    const button = (/** @type {string} */ name) => tab.getByRole('button', { name, exact: true });
-    await tab.goto(site.hosting(element('cluster brokers=1\ntopic t\nbegin')));
-    await engineReady(tab);
-    await button('Inspect').click();
-    await tab.getByRole('tab', { name: 'Change', exact: true }).click();
-    await tab.getByRole('button', { name: 'Can my settings lose a record?' }).click();
-    await tab.getByRole('tab', { name: 'My own settings' }).click();
     /** @type {import('./report.mjs').Figure[]} */
     const all = [];
-    for (const [name, settings, forbidden, answer] of SEARCHES) {
-      await tab.locator('.loss textarea').fill(`default.replication.factor=3\n${settings}`);
-      for (const fault of forbidden) await tab.getByRole('checkbox', { name: fault }).click();
+    const time = async (/** @type {string} */ what, /** @type {() => Promise<unknown>} */ work) => {
       const start = performance.now();
-      await button('Search').click();
-      await tab.locator('.loss-result h3').waitFor();
-      all.push({ what: `three copies, ${name}`, value: performance.now() - start, unit: 'ms', target: '≤ 5,000 ms' });
-      const found = (await tab.locator('.loss-result h3').textContent()) ?? '';
-      if (!found.includes(answer)) throw new Error(`${name}: expected "${answer}", found "${found}"`);
-      for (const fault of forbidden) await tab.getByRole('checkbox', { name: fault }).click();
+      await work();
+      all.push({ what, value: performance.now() - start, unit: 'ms', target: '≤ 2,000 ms' });
+    };
+    const answer = (/** @type {string} */ words) => tab.locator('.check-verdict h3').getByText(words).waitFor();
+    await time('opening ?check', async () => {
+      await tab.goto(`${site.address}?check`);
+      await answer('Yes.');
+    });
+    await tab.locator('.attack-stage .st-row').first().waitFor();
+    for (const [name, value, what, words] of PRESSES) {
+      const button = tab.getByRole('group', { name, exact: true }).getByRole('button', { name: value, exact: true });
+      await time(what, async () => {
+        await button.click();
+        await answer(words);
+      });
     }
     return all;
   });

@@ -31,7 +31,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     writeTimer = undefined;
     const { currentBranch } = store.state;
     const link = await (await loadLinkMaker())?.makeLink(store);
-    if (!link || store.state.currentBranch !== currentBranch) return;
+    if (!link || store.state.currentBranch !== currentBranch || store.state.lossSearch !== null) return;
     // Names from the user's own cluster stay out of the address.
     if (store.showsPastedNames) history.updateEntryState({ privateLink: link });
     else history.replaceLink(link);
@@ -39,11 +39,17 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
 
   return (store: Store, before: State): void => {
     const { words, state } = store;
-    const { playing, hasInteracted, shownRun, story, problem, clusterPage, coursePage } = state;
+    const { playing, hasInteracted, shownRun, story, problem, clusterPage, coursePage, lossSearch } = state;
     if (problem !== before.problem && problem?.kind === 'engine-stopped') void offerPanicLink(host, store);
-    if (host.hasAttribute('data-free-play') && story !== before.story) document.title = tabTitle(state);
+    const hasCheckChanged = lossSearch !== before.lossSearch;
+    if (host.hasAttribute('data-free-play') && (story !== before.story || hasCheckChanged)) document.title = tabTitle(state);
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
-    if (needsHistoryEntry(before, state)) {
+    if (lossSearch !== null) {
+      if (!lossSearch.level && hasCheckChanged) history.showCheck(lossSearch.settings ?? {});
+      else if (lossSearch.level && !before.lossSearch?.level) history.pushStory(null, lossSearch.level);
+      return void cancelWrite();
+    }
+    if (hasCheckChanged || needsHistoryEntry(before, state)) {
       cancelWrite();
       history.pushStory(story?.name ?? null, story?.level);
     }
@@ -73,8 +79,9 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   };
 }
 
-function tabTitle({ words, story }: State): string {
+function tabTitle({ words, story, lossSearch }: State): string {
   const labels = pageLabels(words);
+  if (lossSearch !== null) return `${labels.findLoss} · ${labels.name}`;
   const isTitled = story?.title && story.title !== labels.freePlay;
   return isTitled ? `${story.title} · ${labels.name}` : labels.documentTitle;
 }

@@ -88,7 +88,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       part: 'loss',
       request: ({ lossSearch }) => lossSearch,
       script: () => import('../features/find_loss/find_loss'),
-      create: ({ FindLossDialog }) => new FindLossDialog(root, store),
+      create: ({ CheckPage }) => new CheckPage(root, store),
       intent: (request) => ({ kind: 'find-loss', request }),
     }),
     lazyDialog(store, {

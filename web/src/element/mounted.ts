@@ -181,6 +181,8 @@ export class MountedPlayground implements MountedElement {
     const { privateLink, clusterOpen } = this.#history.entryState;
     const link = this.#host.link ?? privateLink ?? null;
     if (clusterOpen) this.#queuedIntents.push({ kind: 'your-cluster', open: true });
+    const settings = this.#history.checkSettings;
+    if (settings !== null) this.#queuedIntents.push({ kind: 'find-loss', request: { settings } });
     if (this.#history.asksForControls) this.#queuedIntents.push({ kind: 'take-over' });
     const change = link === null ? this.#host.getAttribute('what-if') : null;
     // With `at`, the comparison opens at the moment shown, and otherwise at its end.

@@ -2,6 +2,8 @@
 // does nothing. Each story gets an entry in the browser's history, so Reload, Back and Forward show what the address
 // says. Within a story, the entry's fragment is replaced by a link (`#v1.…`) to the moment shown.
 
+import { type CheckSettings, checkSettingsIn, withCheckSettings } from '../model/subjects/check';
+
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at', 'learn'];
 
@@ -9,6 +11,14 @@ const PARAMETERS = ['story', 'at', 'learn'];
 const TAKE_OVER = 'take-over';
 
 const hasLink = ({ hash }: URL) => /^#v\d/i.test(hash);
+
+/** The page's address without all that says what is shown. */
+function plainAddress(): URL {
+  const address = withCheckSettings(location.href, null);
+  address.hash = '';
+  for (const parameter of [...PARAMETERS, TAKE_OVER]) address.searchParams.delete(parameter);
+  return address;
+}
 
 /** Kept in `history.state` rather than in the address, so that nobody copies it by accident. */
 interface EntryState {
@@ -49,6 +59,11 @@ export class PageHistory {
     return this.#element.hasAttribute('fragment') && this.#address.searchParams.has(TAKE_OVER);
   }
 
+  /** The settings in the address, if it is that of "Would our settings lose a record?". */
+  get checkSettings(): CheckSettings | null {
+    return this.#element.hasAttribute('fragment') ? checkSettingsIn(this.#address) : null;
+  }
+
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
   needsLinkFor(name: string | null): boolean {
     return !this.#mirroredParameters.includes('story') && name !== this.#element.getAttribute('story');
@@ -58,12 +73,16 @@ export class PageHistory {
    * Starts an entry for another story. `name` is null unless the story is shipped; `level` is its level in the course.
    */
   pushStory(name: string | null, level?: string): void {
-    const address = new URL(location.href);
-    address.hash = '';
-    for (const parameter of [...PARAMETERS, TAKE_OVER]) address.searchParams.delete(parameter);
+    const address = plainAddress();
     if (name !== null) address.searchParams.set('story', name);
     if (level) address.searchParams.set('learn', level);
     this.#write('pushState', address, { privateLink: null, clusterOpen: false, coursePage: null, entryId: null });
+  }
+
+  /** That page gets one entry, whose address follows its settings. The entry keeps the id of the run behind it. */
+  showCheck(settings: CheckSettings): void {
+    const address = withCheckSettings(plainAddress().href, settings);
+    this.#write(this.checkSettings ? 'replaceState' : 'pushState', address, { clusterOpen: false, coursePage: null });
   }
 
   replaceLink(link: string): void {

@@ -2,7 +2,7 @@
 
 import { loadOnce } from './download';
 import type { LossInput } from './loss_service';
-import type { LossReport } from './plan';
+import type { CheckReport } from './plan';
 import { compileLossSearch } from './wasm_modules';
 import { loadWorker, WorkerClient } from './worker_client';
 
@@ -13,11 +13,11 @@ export class LossClient extends WorkerClient<LossInput, null> {
   protected load = loadLossSearch;
 
   /** Yields a report after each slice. The next slice is computed only when the caller asks for the next report. */
-  async *search(input: LossInput): AsyncGenerator<LossReport> {
+  async *search(input: LossInput): AsyncGenerator<CheckReport> {
     for (;;) {
-      const report = await this.call<LossReport>(input, null);
+      const report = await this.call<CheckReport>(input, null);
       yield report;
-      if (report.outcome.kind !== 'searching') return;
+      if (report.isDone) return;
       // Without a worker the search runs on the page's thread, so let the page draw between slices.
       if (this.areWorkersForbidden) await new Promise((resume) => setTimeout(resume));
     }

@@ -1,12 +1,12 @@
 // The worker's script that searches for faults that lose a record. Each call computes a slice of the search and reports
 // the progress.
 
-import init, { LossSearch } from '../../engine/loss.js';
+import init, { LossCheck } from '../../engine/loss.js';
 import type { LossRequest } from './plan';
 import { createService } from './worker_service';
 
 export interface LossInput {
-  /** A story or pasted settings, as `request.source` says. It describes the cluster to test. */
+  /** A story, a paste or settings, as `request.source` says. It describes the cluster to test. */
   text: string;
   request: LossRequest;
 }
@@ -14,8 +14,8 @@ export interface LossInput {
 /** Steps of the engine in one slice: about 50 ms, which the page's thread can bear where workers are forbidden. */
 const SLICE_STEPS = 8_000;
 
-export const serve = createService<LossInput, null, LossSearch>(
+export const serve = createService<LossInput, null, LossCheck>(
   init,
-  ({ text, request }) => new LossSearch(text, JSON.stringify(request)),
+  ({ text, request }) => new LossCheck(text, JSON.stringify(request)),
   (getSearch) => getSearch().advance(SLICE_STEPS),
 );

@@ -3,6 +3,7 @@
 import { packageUrl } from '../engine/package_url';
 import { captionStop } from '../engine/timeline';
 import type { ShownRun } from '../model/store/state';
+import { withCheckSettings } from '../model/subjects/check';
 import type { Words } from '../text/words';
 
 /**
@@ -11,7 +12,7 @@ import type { Words } from '../text/words';
  */
 export function pageAddress(words: Words, element: HTMLElement): string {
   if (!element.hasAttribute('fragment')) return packageUrl(words.language ? `./?lang=${words.language.code}` : './');
-  const address = new URL(location.href);
+  const address = withCheckSettings(location.href, null);
   address.hash = '';
   // These parameters are dropped, so that the link's fragment alone decides what opens.
   for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over']) address.searchParams.delete(name);

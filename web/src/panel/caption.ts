@@ -26,7 +26,9 @@ export function caption(state: StateWithRun, isMinimal: boolean, send: Send): Te
   const text = shown?.text ?? story?.summary ?? '';
   const isStoryOver = !isLive(shownRun) && shownRun.nextAction !== 'step';
   const offersWhatIf = !isMinimal && (isStoryOver || shownRun.narration !== null);
-  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
+  const change = hasLostWithWeakAcks(shownRun) ? 'acks=all' : null;
+  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: null } });
+  const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
       <h2 id="headline">${headline}</h2>
@@ -37,11 +39,17 @@ export function caption(state: StateWithRun, isMinimal: boolean, send: Send): Te
       ${nextButton(state, send)}
       <div class="caption-links">
         ${state.playing === null ? secondaryButton(words, shownRun, send) : nothing}${changesPopover(words, shownRun)}
-        ${offersWhatIf ? button(labels.whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}
+        ${offersWhatIf ? button(whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}
       </div>
     </div>
     ${sendingLimitNote(state) ?? idleStopNote(state, send)}
   </section>`;
+}
+
+/** Whether free play has lost a record of a producer with acks=0 or acks=1. */
+function hasLostWithWeakAcks({ isFreePlay, board: { problems, producers } }: ShownRun): boolean {
+  const loss = problems?.find(({ kind }) => kind === 'lost' || kind === 'past-loss');
+  return isFreePlay && producers.some(({ node, acks }) => acks !== 'all' && loss?.processes.includes(node));
 }
 
 /** Says what the acks that the user has just chosen waits for, until there is something else to tell. */

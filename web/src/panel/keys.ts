@@ -25,11 +25,11 @@ const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
  * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not
  * use.
  */
-export function handleClickerKey(event: KeyboardEvent, { clusterPage, whatIf }: State, send: Send): void {
+export function handleClickerKey(event: KeyboardEvent, { clusterPage, lossSearch, whatIf }: State, send: Send): void {
   const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-  // "Your cluster", or the list of changes of "What if", is shown in place of the stage.
-  const isStageReplaced = clusterPage !== null || whatIf?.change === null;
+  // A page under *Check*, or the list of changes of "What if", is shown in place of the stage.
+  const isStageReplaced = clusterPage !== null || lossSearch !== null || whatIf?.change === null;
   if (kind === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
   // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
   const keyUsers = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;

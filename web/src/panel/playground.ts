@@ -37,6 +37,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
   const showsCluster = !isMinimal && state.clusterPage !== null && !isClusterLoading && state.progressPercent === null;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
   return html`<section class="playground ${isMinimal ? 'bare' : ''} ${showsCluster ? 'shows-cluster' : ''}"
+      ?data-checks=${state.lossSearch !== null}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
     @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send, hasSite)}

@@ -38,7 +38,7 @@ export const editor = (page) => page.getByRole('textbox', { name: 'Story text' }
 export const headline = (page, words) => page.locator('#headline').getByText(words);
 
 /** The entries of the dock's tab Change. */
-const CHANGES = ['Cluster', 'Settings', 'What if …?', 'Can my settings lose a record?'];
+const CHANGES = ['Cluster', 'Settings', 'What if …?', 'Would our settings lose a record?'];
 
 /**
  * Opens the Inspect dock, unless it is open.

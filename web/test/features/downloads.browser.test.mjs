@@ -95,16 +95,7 @@ const onDemand = [
     isDone: sees((page) => page.getByText(/partitions lack a copy/)),
     retry: (page) => control(page, 'Try an example').click(),
   },
-  {
-    async start(page) {
-      await openTool(page, 'Can my settings lose a record?');
-      control(page, 'Search')
-        .click()
-        .catch(() => {});
-    },
-    isDone: sees((page) => page.locator('.loss-result h3')),
-    retry: (page) => control(page, 'Search').click(),
-  },
+  tool('Would our settings lose a record?', (page) => page.locator('.attack, .check-tried')),
   {
     start: (page) =>
       page.locator('highwater-playground').evaluate((one, name) => one.setAttribute('link', name), '#v1.x'),
@@ -163,7 +154,7 @@ async function tour() {
 /** @param {Page} page */
 async function close(page) {
   if (await page.locator('dialog[open], .course').count()) await page.keyboard.press('Escape');
-  if (await page.locator('.what-if').isVisible()) await control(page, 'Close').click();
+  if (await page.locator('.what-if, .check').isVisible()) await control(page, 'Close').click();
   if (await page.locator('.cluster-page').isVisible()) await control(page, 'Free play').click();
 }
 

@@ -1,5 +1,5 @@
 // @ts-check
-// "Can my settings lose a record?" as a person uses it. What the search finds is tested in crates/operator/planner.
+// "Would our settings lose a record?" as a person uses it. What the search finds is tested in crates/operator/planner.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -12,64 +12,95 @@ import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/sit
 const site = await openSite();
 after(() => site.close());
 
-const TOOL = 'Can my settings lose a record?';
+const TOOL = 'Would our settings lose a record?';
 const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 
 /** @param {Page} page @param {string} group @param {string} name */
-const choose = (page, group, name) =>
-  control(page.locator('dialog[open]').getByRole('group', { name: group }), name).click();
+const choose = (page, group, name) => control(page.getByRole('group', { name: group, exact: true }), name).click();
 /** @param {Page} page @param {string | RegExp} words */
-const waitForResult = (page, words) => page.locator('.loss-result').getByText(words).waitFor();
+const answerHas = (page, words) => page.locator('.check-answer[aria-busy=false]').getByText(words).first().waitFor();
+/** @param {Page} page */
+const query = (page) => new URL(page.url()).search;
 
-test('the search says what it tried, stops, reads a paste, and plays the loss that it finds', async () => {
+test('the page opens with its answer, plays both runs, and keeps the settings in its address', async () => {
+  const { page, problems } = await openPage(site, still);
+  // The first answer needs no search.
+  /** @type {(value?: unknown) => void} */
+  let release = () => {};
+  const released = new Promise((resolve) => {
+    release = resolve;
+  });
+  await page.route('**/*.loss.wasm*', (route) => released.then(() => route.continue()));
+  await page.goto(`${site.address}?check`);
+  await answerHas(page, 'Yes. It takes 2 network cuts and one power loss.');
+  assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
+  await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Before, it took 3.');
+  await answerHas(page, 'one network cut, one crash and one power loss');
+  await page.locator('.attack-run[data-ending=kept] .st-row').first().waitFor();
+  await control(page, /A record is sent/).click();
+  const states = await page.locator('.attack-foot b').allTextContents();
+  assert.deepEqual(states, ['Reported as written.', 'Not acknowledged yet.']);
+  assert.equal(await seriousViolations(page), '');
+  release();
+
+  await control(page, 'Check the changed settings').click();
+  await answerHas(page, 'These are the recommended settings.');
+  await choose(page, 'Replication factor', '2');
+  await answerHas(page, 'Yes. It takes one crash and one power loss.');
+  const settings = 'replication.factor=2&min.insync.replicas=2&unclean.leader.election.enable=false&acks=all';
+  assert.equal(query(page), `?check&${settings}`);
+  await page.reload();
+  await answerHas(page, '--replication-factor 3');
+
+  await control(page, 'Open this run').first().click();
+  await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
+  assert.match(await of(page, 'text'), /^power-loss b\d$.*^expect producer acknowledged=1 lost=1$/ms);
+  assert.equal(query(page), '');
+  await page.goBack();
+  await answerHas(page, 'Yes. It takes one crash and one power loss.');
+
+  await page.goto(`${site.address}?check&ACKS=2.`);
+  await answerHas(page, 'acks=2: expected 0, 1 or all.');
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
+test('the stage and a paste are searched, and only their settings reach the address', async () => {
   const { page, problems } = await openPage(site, still);
   await page.goto(site.address);
   await waitForEngine(page);
   await openTool(page, TOOL);
-  await choose(page, 'Faults at most', '1');
-  await control(page, 'Search').click();
-  await waitForResult(page, 'No loss was found. That is not a proof.');
-  await waitForResult(page, 'orders: 3 copies, acks=all, min.insync.replicas=2');
-  await waitForResult(page, /Tried: \d+ runs with up to 1 fault \(Network cut, Crash, Power loss and Lost disk\)/);
+  await page.getByText('Client, version and failures').click();
+  await choose(page, 'Failures at most', '1');
+  await answerHas(page, 'No loss was found with one failure.');
+  await answerHas(page, 'orders: 3 replicas, acks=all, min.insync.replicas=2');
+  await answerHas(page, /\d+ runs with up to 1 failure \(Network cut, Crash, Power loss and Lost disk\)/);
 
-  await page.getByRole('tab', { name: 'My own settings' }).click();
-  const paste = page.locator('.loss textarea');
-  await paste.fill('hello');
-  await control(page, 'Search').click();
-  await waitForResult(page, 'No setting that bears on a loss was found in this text');
+  await page.getByText('Paste a configuration').click();
+  const check = async (/** @type {string} */ text) => {
+    await page.locator('.check textarea').fill(text);
+    await control(page, 'Check this text').click();
+  };
+  await check('hello');
+  await answerHas(page, 'No setting that bears on a loss was found in this text');
+  await check('min.insync.replicas=2\nack=1');
+  await answerHas(page, 'Unknown. No loss was found');
+  await answerHas(page, 'Not understood: line 2: ack; did you mean acks?');
+  assert.equal(await page.locator('.check-settings [aria-pressed=true], .check-link').count(), 0);
 
-  await paste.fill('min.insync.replicas=2\nack=1');
-  await control(page, 'Search').click();
-  await waitForResult(page, 'Not understood: line 2: ack; did you mean acks?');
-  await waitForResult(page, 'Unknown: no loss was found');
-
-  // The page presses Stop itself, as soon as there is progress, so the search cannot end first.
-  await paste.fill('default.replication.factor=5');
-  await choose(page, 'Faults at most', '5');
-  await page.locator('.loss-run').evaluate((run) => {
-    const observer = new MutationObserver(() => {
-      if (!run.textContent?.includes('Trying')) return;
-      observer.disconnect();
-      run.querySelector('button')?.click();
-    });
-    observer.observe(run, { subtree: true, childList: true, characterData: true });
-  });
-  await control(page, 'Search').click();
-  await waitForResult(page, /^Stopped after \d+ runs?\. The search is incomplete/);
-
-  const buffer = Buffer.from('\ufeff# producer\r\nacks = 1\r\nreplication.factor=2\r\n', 'utf16le');
-  await page.getByLabel('Open files').setInputFiles({ name: 'app.properties', mimeType: 'text/plain', buffer });
-  await page.locator('.loss-result p').waitFor({ state: 'detached' });
-  await control(page, 'Search').click();
-  await waitForResult(page, 'An acknowledged record is lost with 1 fault.');
-  await waitForResult(page, 'example: 2 copies, acks=1');
+  const listing =
+    'Topic: secret\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:\r\n' +
+    '\tTopic: secret\tPartition: 0\tLeader: 7\tReplicas: 7,9\tIsr: 7,9\r\nacks = 1\r\n';
+  const buffer = Buffer.from(`\ufeff${listing}`, 'utf16le');
+  await page.getByLabel('Open files').setInputFiles({ name: 'topics.txt', mimeType: 'text/plain', buffer });
+  await answerHas(page, 'secret: 2 replicas, acks=1');
+  await page.waitForURL(/replication\.factor=2&.*acks=1&.*max-failures=1$/);
+  assert.doesNotMatch(page.url() + (await page.evaluate(() => JSON.stringify(sessionStorage))), /secret/);
   assert.equal(await seriousViolations(page), '');
 
-  await control(page, 'Play it').click();
-  await headline(page, 'These settings can lose a record with 1 fault.').waitFor();
-  assert.match(await of(page, 'text'), /^isolate b1$.*^expect producer acknowledged=1 lost=1$/ms);
-  await page.evaluate(`document.querySelector('highwater-playground').seek('step-4')`);
-  await headline(page, 'The acknowledged record is lost.').waitFor();
+  await control(page.locator('.check'), 'Close').click();
+  await page.locator('.board').waitFor();
+  assert.equal(query(page), '');
   await page.close();
   assert.deepEqual(problems, []);
 });
@@ -79,12 +110,13 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
     ...still,
     policy: "worker-src 'none'",
   });
-  await control(page, 'Your cluster').click();
+  await control(page, 'Check').click();
+  await control(page.locator('.check'), 'Your cluster').click();
   await control(page, 'Try an example').click();
   await control(page.locator('.cluster'), TOOL).click();
-  await control(page, 'Search').click();
-  await waitForResult(page, 'payments: 2 copies, acks=all, min.insync.replicas=1');
-  await control(page, 'Play it').click();
+  await answerHas(page, 'payments: 2 replicas, acks=all, min.insync.replicas=1');
+  await answerHas(page, 'This is the weakest of 2 combinations');
+  await control(page, 'Open this run').first().click();
   await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
   await page.close();
 });
@@ -94,20 +126,39 @@ test('the last level is won by settings that lose nothing and still accept write
   await page.goto(`${site.address}?learn=unbreakable`);
   const attack = async (/** @type {Record<string, string>} */ settings, /** @type {string} */ verdict) => {
     for (const [name, value] of Object.entries(settings)) await choose(page, name, value);
-    await control(page, 'Try to break them').click();
-    await waitForResult(page, verdict);
+    await answerHas(page, verdict);
   };
-  await attack({ Copies: '3', acks: 'all', 'min.insync.replicas': '2' }, 'is lost with 3 faults');
-  await control(page, 'Play it').click();
+  await attack({ 'Replication factor': '3', acks: 'all', 'min.insync.replicas': '2' }, 'is lost with 3 network cuts');
+  assert.equal(await page.locator('.check-fix, [data-ending=kept]').count(), 0);
+  await control(page, 'Open this run').click();
   await headline(page, 'These settings can lose a record with 3 faults.').waitFor();
-  const level = page.locator('[data-level=unbreakable]');
+  const level = page.locator('[data-level=unbreakable]').last();
   await control(page, 'Learn').click();
   await level.click();
-  await attack({ 'unclean.leader.election.enable': 'false', 'min.insync.replicas': '3' }, 'Not yet.');
+  await attack({ 'min.insync.replicas': '3', 'Unclean leader election': 'false' }, 'reject writes while one broker');
   await attack({ 'min.insync.replicas': '2' }, 'Solved.');
-  await page.keyboard.press('Escape');
+  await control(page, 'Finish the course').click();
+  await page.locator('.course').waitFor();
   await control(page, 'Learn').click();
   await level.getByText('replication-factor=3 min.insync.replicas=2').waitFor();
+  await page.close();
+  assert.deepEqual(problems, []);
+});
+
+test('after a loss in free play, one press shows the same run with acks=all', async () => {
+  const { page, problems } = await openPage(site, still);
+  await page.goto(site.address);
+  await waitForEngine(page);
+  await control(page, /^Try: send/i).click();
+  // Following the suggestions leads to a record that is lost with acks=1.
+  const compare = control(page, 'What if acks=all?');
+  while (!(await compare.isVisible())) {
+    await compare.or(page.locator('.caption .primary')).first().waitFor();
+    if (!(await compare.isVisible())) await page.locator('.caption .primary').click({ timeout: 2000 }).catch(() => {});
+  }
+  await compare.click();
+  await page.locator('.what-if-outcome').last().getByText('No record is lost or stored twice.').waitFor();
+  await page.locator('.what-if-outcome [data-lost]').first().waitFor();
   await page.close();
   assert.deepEqual(problems, []);
 });

@@ -35,6 +35,8 @@ test('a link to a design opens the challenge with its options, ready to be attac
   assert.match((await chosen.allInnerTexts()).join('|'), /^2\b.*\|2\|all\|forbidden$/s);
   await page.getByRole('button', { name: 'Attack my design' }).click();
   await page.locator('.design-verdict[data-news=held]').waitFor();
+  // It is the course's level, and not only its story.
+  await page.getByRole('button', { name: 'Next level' }).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -18,6 +18,7 @@ import { courseLabels } from '../../text/labels/course';
 import { isOnSite, sitePage } from '../../text/site_pages';
 import { withTranslatedTitles } from '../../text/translation';
 import { CoursePage, PROGRESS_LINK, ROUTE_END } from './course_page';
+import { isSameDesign } from './design';
 import style from './learn.css?inline';
 import { type Lesson, lessonOf } from './lesson';
 import type { LessonContext, Notes } from './lesson_context';
@@ -44,6 +45,7 @@ export class Learn implements Driver {
   /** The text of the story on screen, if it is a lesson. */
   #lessonText: string | null = null;
   #lesson: Lesson | null = null;
+  #linkedDesign: string | undefined;
   /** The `data-news` attribute at the last draw. A change of it scrolls its element into view. */
   #lastNewsKey: string | undefined;
 
@@ -76,7 +78,8 @@ export class Learn implements Driver {
 
   update(): void {
     const { coursePage, story, shownRun } = this.#store.state;
-    if (!this.#isCourseRequested && (coursePage !== null || story?.level)) void this.#fetchCourse(coursePage);
+    const needsCourse = coursePage !== null || story?.level || shownRun?.lesson === 'design';
+    if (!this.#isCourseRequested && needsCourse) void this.#fetchCourse(coursePage);
     if (coursePage !== this.#handledPage && this.#course.chapters.length > 0) this.#showPage(coursePage);
     // Only shipped stories have a name, and they are never lessons.
     const isLesson = story?.name === null && Boolean(story.level || shownRun?.lesson);
@@ -106,15 +109,24 @@ export class Learn implements Driver {
     if (this.#lifetime.signal.aborted) return;
     if (course === null) return this.#requestPage(null);
     this.#course.chapters = withTranslatedTitles(this.#store.words, course.chapters);
+    this.#findLinkedDesign();
     this.update();
   }
 
   /** The level on screen. A story that was edited is no longer the level that it came from, but a design is. */
   get #level(): Level | undefined {
-    const { story } = this.#store.state;
+    const name = this.#store.state.story?.level ?? this.#linkedDesign;
     return this.#course.levels.find(
-      ({ name, kind, text }) => name === story?.level && (kind === 'design' || text === this.#lessonText),
+      (level) => level.name === name && (level.kind === 'design' || level.text === this.#lessonText),
     );
+  }
+
+  /** A link has only the story of a design. This finds the level that it came from. */
+  #findLinkedDesign(): void {
+    const text = this.#store.state.shownRun?.lesson === 'design' ? this.#lessonText : null;
+    const poses = ({ kind, text: levelText }: Level) =>
+      kind === 'design' && text && levelText && this.#store.read(({ engine }) => isSameDesign(engine, levelText, text));
+    this.#linkedDesign = this.#course.levels.find(poses)?.name;
   }
 
   /**
@@ -164,15 +176,8 @@ export class Learn implements Driver {
   }
 
   /** One level has no story: the learner chooses settings, and the search for a lost record tests them. */
-  async #openSearchLevel(name: string): Promise<void> {
-    this.#requestPage('');
-    const script = await this.#store.download('loss', import('../find_loss/find_loss'), () => this.#requestPage(name));
-    const onSolved = (text: string) => {
-      this.#course.progress.record(name, { done: true, solutions: [{ text, moves: 0 }] });
-      this.#course.redraw();
-    };
-    const onNext = () => this.#openNeighbour(1, name);
-    if (!this.#lifetime.signal.aborted) script?.openLossLevel(this.#root, this.#store, { onSolved, onNext });
+  #openSearchLevel(level: string): void {
+    this.#store.send({ kind: 'find-loss', request: { level } });
   }
 
   #chapterOf(levelName: string | undefined): Chapter | undefined {
@@ -196,6 +201,7 @@ export class Learn implements Driver {
     this.#lesson?.stop?.();
     this.#lessonText = text;
     this.#lesson = null;
+    this.#findLinkedDesign();
     if (text === null) return;
     const store = this.#store;
     const { progress } = this.#course;
@@ -225,6 +231,9 @@ export class Learn implements Driver {
   }
 
   handle(intent: Intent): boolean {
+    if (intent.kind === 'level-solved')
+      this.#course.progress.record(intent.level, { done: true, solutions: [{ text: intent.solution, moves: 0 }] });
+    else if (intent.kind === 'level-finished') this.#openNeighbour(1, intent.level);
     const { shownRun, story, whatIf } = this.#store.state;
     const asksForMissingCourse = intent.kind === 'learn' && intent.page !== null && this.#course.chapters.length === 0;
     // An earlier download may have failed, so let `update` try again.
@@ -262,15 +271,15 @@ export class Learn implements Driver {
   #answerByKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
-    if (!isAnswerKey || this.#root.querySelector(':modal, .course') || this.#store.state.whatIf !== null) return;
+    if (!isAnswerKey || this.#root.querySelector(':modal, .course, .check') || this.#store.state.whatIf !== null) return;
     if (this.#lesson?.answer?.(Number(key) - 1)) event.preventDefault();
   }
 
   readonly #draw = (): void => {
     const lesson = this.#lesson;
     const container = this.#container;
-    const { shownRun, whatIf } = this.#store.state;
-    if (lesson === null || shownRun === null || whatIf !== null) {
+    const { shownRun, whatIf, lossSearch } = this.#store.state;
+    if (lesson === null || shownRun === null || whatIf !== null || lossSearch !== null) {
       container.remove();
       return;
     }

@@ -6,7 +6,7 @@ import type { Frames } from '../../engine/frames';
 import { DENSE_WAIT_SAMPLES, positionsWithinLimits } from '../../engine/reel_positions';
 import { lastWhere } from '../../engine/sorted';
 import { captionStop, type Timeline } from '../../engine/timeline';
-import type { Board, Caption, MessageView, Place, TimelinePart } from '../../engine/view';
+import type { Board, Caption, LayerName, MessageView, Place, TimelinePart } from '../../engine/view';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { captionAt } from '../../model/playback/grouping';
 import { openingPlace } from '../../model/run/opening_place';
@@ -70,17 +70,27 @@ function withHeartbeats(frame: Frame): Frame {
   return { ...frame, idleMessages: true, board: { ...board, messages: board.messages.filter(isShown) } };
 }
 
+/** For a run that is shown without its captions: the positions to stop at, and the layers to draw. */
+interface Uncaptioned {
+  stops: readonly number[];
+  layers: LayerName[];
+}
+
 /** Reads all frames of a run. Throws if it is too long. */
-export function trackOf(words: Words, run: AnyRun): Track {
+export function trackOf(words: Words, run: AnyRun, uncaptioned?: Uncaptioned): Track {
   const { timeline, frames } = run;
   const positions = figurePositions(frames, frames.timeline(0));
   const viewport = figureViewport(timeline.partitions);
   const frameAt = (position: number, caption: Caption | null) => {
     const board = run.board(position, viewport);
     const recentEvents = frames.latestEvents(position, eventsNeeded(timeline, board));
+    if (uncaptioned)
+      return figureFrame({ words, board: { ...board, layers: uncaptioned.layers }, timeline, recentEvents });
     return withHeartbeats(figureFrame({ words, board, timeline, caption, recentEvents }));
   };
-  const stops = stopsOf(run).map(({ position, time, caption }) => ({ ...frameAt(position, caption), time }));
+  const stops =
+    uncaptioned?.stops.map((position) => frameAt(position, null)) ??
+    stopsOf(run).map(({ position, time, caption }) => ({ ...frameAt(position, caption), time }));
   const segments = stops.flatMap((stop, index): Segment[] => {
     const rest = { start: index - STOP_MARGIN, end: index + STOP_MARGIN, frame: stop, endTime: stop.time };
     const next = stops[index + 1];

@@ -7,6 +7,7 @@ import { isPlannerLoaded, loadPlanner } from '../../engine/planner';
 import type { PlannerInput } from '../../engine/planner_service';
 import type { PastedContent } from '../../model/store/intent';
 import type { Store } from '../../model/store/store';
+import { checkTabs } from '../../panel/check_tabs';
 import { setModal } from '../../panel/controls';
 import { sharedStyleSheet } from '../../render/sheet';
 import { yourClusterLabels } from '../../text/labels/your_cluster';
@@ -105,8 +106,8 @@ export class ClusterPage {
     // A cluster that was built by clicking has no pasted text, so the search for a loss gets the story that builds it.
     const paste = shownAnalysis?.input.text || shownAnalysis?.setup || '';
     const choices = shownAnalysis?.input.choices ?? NO_CHOICES;
-    const request = { paste, facts: chosenFacts(choices), kafka: choices.kafka };
-    const findLoss = () => this.#store.send({ kind: 'find-loss', request });
+    const source = { kind: 'paste', text: paste, facts: chosenFacts(choices), kafka: choices.kafka } as const;
+    const findLoss = () => this.#store.send({ kind: 'find-loss', request: { source } });
     if (this.#store.isFullPage && analysis !== null && analysis.input !== this.#savedInput) {
       this.#savedInput = analysis.input;
       this.#hasSavingFailed = !saveInput(analysis.storableText, analysis.input.choices);
@@ -114,6 +115,7 @@ export class ClusterPage {
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${labels.name} aria-busy=${isBusy}>
+          ${shownAnalysis === null ? checkTabs(words, 'yourCluster', (intent) => this.#store.send(intent)) : nothing}
           ${this.#hasSavingFailed ? html`<p class="paste-warnings" role="alert">${labels.notSaved}</p>` : nothing}
           ${
             shownAnalysis === null

@@ -6,7 +6,7 @@ import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
 import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
-import type { LossSearchStart } from '../subjects/software';
+import type { CheckRequest } from '../subjects/check';
 import type { MenuTarget } from '../subjects/target';
 
 /** The name of a tab of the Inspect dock. `features/inspect` lists them; `dock.ts` has those that the store knows. */
@@ -115,11 +115,14 @@ export type Intent =
    */
   | { kind: 'tab'; tab: Tab; pauses?: boolean; choice?: MenuChoice }
   | { kind: 'help' | 'find-story' | 'share'; open: boolean }
-  /** Opens "Can my settings lose a record?"; null closes it. */
-  | { kind: 'find-loss'; request: LossSearchStart | null }
+  /** Opens "Would our settings lose a record?"; null closes it. */
+  | { kind: 'find-loss'; request: CheckRequest | null }
   | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
   /** Opens a page of the course: '' for its list of levels. Null closes it. */
   | { kind: 'learn'; page: string | null }
+  /** These two tell the course that its level without a story is solved, and that the learner goes on from it. */
+  | { kind: 'level-finished'; level: string }
+  | { kind: 'level-solved'; level: string; solution: string }
   /** Opens a story from its text. `level` is its name in the course, if it has one. */
   | { kind: 'own-story'; text: string; title: string; level?: string }
   /** Explains the Kafka rule of this name in a pop-up beside `at`; null closes it. */

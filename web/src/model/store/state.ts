@@ -28,7 +28,7 @@ import type { LaneRows } from '../run/lanes';
 import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
-import type { LossSearchStart } from '../subjects/software';
+import type { CheckRequest } from '../subjects/check';
 import type { MenuTarget } from '../subjects/target';
 import type { Editing, FailedStory, MenuChoice, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 
@@ -149,8 +149,8 @@ export class State {
   tabChoice: MenuChoice | null = null;
   helpOpen = false;
   failedStory: FailedStory | null = null;
-  /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
-  lossSearch: LossSearchStart | null = null;
+  /** Set while "Would our settings lose a record?" is shown in the place of the stage: to what it is asked. */
+  lossSearch: CheckRequest | null = null;
   finderOpen = false;
   /** The requested page of the course: '' for its list, or the name of a chapter or a level. Null if it is closed. */
   coursePage: string | null = null;

@@ -44,6 +44,9 @@ import { StoryOpener, type StoryRequest } from './story_opener';
 
 type Handler<Kind extends Intent['kind']> = (intent: Intent & { kind: Kind }, state: State) => unknown;
 
+/** Of the pages that take the place of the stage, only one is open at a time. */
+const NO_PAGE = { coursePage: null, clusterPage: null, lossSearch: null };
+
 export class Store {
   readonly download: Download;
   /** False in an embed, which must not use the storage of the site around it. */
@@ -437,10 +440,15 @@ export class Store {
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
     learn: ({ page }) =>
-      this.#setAndPauseIf(page !== null, { coursePage: page, ...(page !== null && { clusterPage: null }) }),
-    'find-loss': this.#withSession(({ request }) => this.#setAndPauseIf(request !== null, { lossSearch: request })),
+      this.#setAndPauseIf(page !== null, { ...(page !== null && NO_PAGE), coursePage: page }),
+    // The course takes these two, as a driver.
+    'level-finished': () => {},
+    'level-solved': () => {},
+    'find-loss': this.#betterWithSession(({ request }) =>
+      this.#setAndPauseIf(request !== null, { ...(request && { ...NO_PAGE, whatIf: null }), lossSearch: request }),
+    ),
     'your-cluster': ({ open, pasted }) =>
-      this.#setAndPauseIf(open, { clusterPage: open ? (pasted ?? true) : null, whatIf: null, coursePage: null }),
+      this.#setAndPauseIf(open, { ...NO_PAGE, whatIf: null, clusterPage: open ? (pasted ?? true) : null }),
     edit: this.#withSession(({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null })),
     share: this.#withSession(({ open }, { playing }) =>
       this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),

@@ -1,4 +1,4 @@
-//! "Can my settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
+//! "Would our settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
 //!
 //! `start` turns a story or a paste (text from the user's own cluster) into the clusters to begin with. A `trial` is a
 //! clone of one, with the moves made so far. A *move* is a fault, the repair of a broker, the sending of the record, or

@@ -1,0 +1,64 @@
+// What the page "Would our settings lose a record?" is asked, and how its address says so: `?check&acks=1`.
+
+import type { LossRequest } from '../../engine/plan';
+
+const CHECK = 'check';
+
+/** In the order of the address. The last four choose the software and limit the search. */
+const PARAMETERS = [
+  'replication.factor',
+  'min.insync.replicas',
+  'unclean.leader.election.enable',
+  'acks',
+  'flush.messages',
+  'eligible.leader.replicas.version',
+  'client',
+  'kafka',
+  'failures',
+  'max-failures',
+] as const;
+
+export type CheckSettings = { [Name in (typeof PARAMETERS)[number]]?: string };
+
+/** A paste, with the facts and the version that were chosen for it in "Your cluster". */
+type Paste = { kind: 'paste'; text: string; facts?: LossRequest['facts']; kafka?: string | undefined };
+
+/** An empty request shows the page as it was left. */
+export interface CheckRequest {
+  /** With a `source`, Kafka's settings among these are the ones that the search found there. */
+  settings?: CheckSettings;
+  /** It never goes into the address. */
+  source?: Paste | { kind: 'stage' };
+  /** The page is the course's level of this name. */
+  level?: string;
+}
+
+/** The known ones among pairs of a name and a value. */
+export function checkSettingsOf(pairs: Iterable<readonly string[]>): CheckSettings {
+  // Mail and chat programs append the punctuation that follows a link.
+  const tidy = (text = '') =>
+    text
+      .replace(/[\s.,;)>]+$/, '')
+      .trim()
+      .toLowerCase();
+  const given = new Map([...pairs].map(([name, value]) => [tidy(name), tidy(value)]));
+  return Object.fromEntries(PARAMETERS.flatMap((name) => (given.has(name) ? [[name, given.get(name)]] : [])));
+}
+
+/** Null if the address is not that of the page. */
+export const checkSettingsIn = ({ searchParams }: URL): CheckSettings | null =>
+  searchParams.has(CHECK) ? checkSettingsOf(searchParams) : null;
+
+/** The address with these settings, or with null without the page. Its other parameters stay. */
+export function withCheckSettings(href: string, settings: CheckSettings | null): URL {
+  const address = new URL(href);
+  const isOurs = (name: string) => [CHECK, ...PARAMETERS].includes(name.toLowerCase());
+  if (address.searchParams.has(CHECK))
+    for (const name of [...address.searchParams.keys()].filter(isOurs)) address.searchParams.delete(name);
+  if (settings === null) return address;
+  const pairs = PARAMETERS.flatMap((name) =>
+    settings[name] === undefined ? [] : `${name}=${encodeURIComponent(settings[name]).replaceAll('%2C', ',')}`,
+  );
+  address.search = [address.search, CHECK, ...pairs].filter(Boolean).join('&');
+  return address;
+}

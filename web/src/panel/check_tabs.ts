@@ -1,0 +1,17 @@
+// The switch between the two pages under *Check*. Each of them also adopts check_tabs.css.
+
+import { html, type TemplateResult } from 'lit/html.js';
+import type { Intent, Send } from '../model/store/intent';
+import { pageLabels } from '../text/labels/page';
+import type { Words } from '../text/words';
+
+export function checkTabs(words: Words, current: 'yourSettings' | 'yourCluster', send: Send): TemplateResult {
+  const labels = pageLabels(words);
+  const tab = (name: typeof current, intent: Intent) =>
+    name === current
+      ? html`<span aria-current="page">${labels[name]}</span>`
+      : html`<button type="button" @click=${() => send(intent)}>${labels[name]}</button>`;
+  return html`<div class="check-tabs" role="group" aria-label=${labels.whatToCheck}>
+    ${tab('yourSettings', { kind: 'find-loss', request: {} })}${tab('yourCluster', { kind: 'your-cluster', open: true })}
+  </div>`;
+}
