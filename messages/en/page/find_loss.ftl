@@ -42,24 +42,34 @@ failed = The search could not be loaded or has failed: { $detail }
 counted =
     .isolate = { $count ->
         [1] one network cut
+        [2] two network cuts
+        [3] three network cuts
        *[other] { $count } network cuts
     }
     .crash = { $count ->
         [1] one crash
+        [2] two crashes
+        [3] three crashes
        *[other] { $count } crashes
     }
     .power-loss = { $count ->
         [1] one power loss
+        [2] two power losses
+        [3] three power losses
        *[other] { $count } power losses
     }
     .lose-disk = { $count ->
         [1] one lost disk
+        [2] two lost disks
+        [3] three lost disks
        *[other] { $count } lost disks
     }
 lost = Yes. It takes { $failures }.
 recommended = These are the recommended settings.
 recommendedAsAssumed = If the assumed values hold, these are the recommended settings.
-stillLost = They can still lose a record, with { $failures }.
+stillLost = They can still lose a record.
+itTakes = It takes { $failures }.
+onlyKinds = Only these kinds of failure were tried: { AND($kinds) }.
 causes =
     .never-appended = With acks=0 the producer reports success although no leader has appended the record.
     .not-copied = The leader is replaced before its successor has copied the record.
@@ -112,8 +122,8 @@ acts =
     .await-election = The election timer fires
 asGiven = With these settings
 withChange = With { AND($changes) }
-endsLost = Ends lost
-endsKept = Ends kept
+endsLost = Record lost
+endsKept = Record kept
 record =
     .unsent = The record has not been sent yet.
     .unacknowledged = Not acknowledged yet.

@@ -245,12 +245,16 @@ attackerMoves = Las jugadas del atacante, hasta { $presses } seguidas
 shortest = El ataque más corto:
 # en: 80461c27
 playAgain = Repetir el ataque
+# en: c18a11cb
 timePasses = Pasa el tiempo, hasta que se celebra cualquier elección pendiente.
+# en: b1b46281
 chosenOption = “{ $headline }: { $text }”
+# en: fccf8798
 blamed = { $count ->
     [1] Tu elección { AND($choices) } permitió este ataque.
    *[other] Tus elecciones { AND($choices) } permitieron este ataque. Cambiar una de ellas lo detiene.
 }
+# en: d7e71e88
 noSingleChoice = Ningún cambio único dentro del presupuesto basta. Cambia dos o más opciones.
 # en: ff2f66b2
 held = Tu diseño resiste.

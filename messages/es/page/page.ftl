@@ -49,6 +49,7 @@ comparedWithKafka = Comparado con Kafka
 share = Compartir
 # en: 0adaffef
 whatIf = ¿Y si …?
+# en: b97b627d
 whatIfAcksAll = ¿Y con acks=all?
 # en: 73a44295
 help = Ayuda
@@ -125,8 +126,11 @@ inspect = Examinar
 allPartitions = Particiones
 # en: 8ec7f9bb
 cluster = Clúster
+# en: c879c61c
 findLoss = ¿Perderían nuestros ajustes un registro?
+# en: e39898a3
 whatToCheck = Qué comprobar
+# en: adba9a1b
 yourSettings = Tus ajustes
 # en: 1da93c95
 settings = Ajustes

@@ -245,12 +245,16 @@ attackerMoves = 攻击方的手段，最多连续 { $presses } 步
 shortest = 最短的攻击：
 # en: 80461c27
 playAgain = 再看一次攻击
+# en: c18a11cb
 timePasses = 时间继续推进，直到待进行的选举完成。
+# en: b1b46281
 chosenOption = “{ $headline }：{ $text }”
+# en: fccf8798
 blamed = { $count ->
     [1] 你选择的{ AND($choices) }让这次攻击得逞。
    *[other] 你选择的{ AND($choices) }让这次攻击得逞。改变其中一项就能挡住它。
 }
+# en: d7e71e88
 noSingleChoice = 预算内只改一项是不够的。请改变两项或更多。
 # en: ff2f66b2
 held = 你的设计顶住了。

@@ -49,6 +49,7 @@ comparedWithKafka = 与 Kafka 的对比
 share = 分享
 # en: 0adaffef
 whatIf = 如果……？
+# en: b97b627d
 whatIfAcksAll = 如果 acks=all？
 # en: 73a44295
 help = 帮助
@@ -122,8 +123,11 @@ inspect = 查看
 allPartitions = 所有分区
 # en: 8ec7f9bb
 cluster = 集群
+# en: c879c61c
 findLoss = 我们的设置会丢记录吗？
+# en: e39898a3
 whatToCheck = 检查什么
+# en: adba9a1b
 yourSettings = 你的设置
 # en: 1da93c95
 settings = 设置

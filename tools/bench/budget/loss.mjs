@@ -10,11 +10,11 @@ import { withSite } from './site.mjs';
  */
 const PRESSES = [
   ['min.insync.replicas', '2', 'the recommended settings', 'These are the recommended'],
-  ['Unclean leader election', 'true', 'min ISR 2, unclean election', '3 network cuts'],
+  ['Unclean leader election', 'true', 'min ISR 2, unclean election', 'three network cuts'],
   ['acks', '1', 'acks=1, unclean election', 'one network cut'],
   ['Unclean leader election', 'false', 'acks=1, min ISR 2', 'one network cut'],
   ['acks', 'all', 'the recommended settings again', 'These are the recommended'],
-  ['min.insync.replicas', '3', 'min ISR 3', '2 crashes and one power loss'],
+  ['min.insync.replicas', '3', 'min ISR 3', 'two crashes and one power loss'],
   ['Replication factor', '2', 'two replicas', 'one crash and one power loss'],
   ['Replication factor', '4', 'four replicas', 'No loss was found'],
 ];

@@ -42,7 +42,8 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const { playing, hasInteracted, shownRun, story, problem, clusterPage, coursePage, lossSearch } = state;
     if (problem !== before.problem && problem?.kind === 'engine-stopped') void offerPanicLink(host, store);
     const hasCheckChanged = lossSearch !== before.lossSearch;
-    if (host.hasAttribute('data-free-play') && (story !== before.story || hasCheckChanged)) document.title = tabTitle(state);
+    if (host.hasAttribute('data-free-play') && (story !== before.story || hasCheckChanged))
+      document.title = tabTitle(state);
     if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
     if (lossSearch !== null) {
       if (!lossSearch.level && hasCheckChanged) history.showCheck(lossSearch.settings ?? {});

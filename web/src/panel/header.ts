@@ -35,7 +35,7 @@ export function header(state: State, send: Send, hasSite: boolean): unknown {
 
 function currentSection({ words, clusterPage, coursePage, lossSearch, story, shownRun }: State): Section {
   if (coursePage !== null) return 'learn';
-  if (lossSearch !== null) return 'check';
+  if (lossSearch !== null) return lossSearch.level ? 'learn' : 'check';
   if (clusterPage !== null || story?.title === pageLabels(words).yourCluster) return 'yourCluster';
   if (shownRun?.isFreePlay) return 'freePlay';
   if (story?.level) return 'learn';

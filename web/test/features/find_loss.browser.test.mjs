@@ -4,7 +4,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, headline, openTool } from '../browser/controls.mjs';
+import { playUntil } from '../browser/clock.mjs';
+import { control, desktop, headline, openTool } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -32,7 +33,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   });
   await page.route('**/*.loss.wasm*', (route) => released.then(() => route.continue()));
   await page.goto(`${site.address}?check`);
-  await answerHas(page, 'Yes. It takes 2 network cuts and one power loss.');
+  await answerHas(page, 'Yes. It takes two network cuts and one power loss.');
   assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
   await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Before, it took 3.');
   await answerHas(page, 'one network cut, one crash and one power loss');
@@ -128,7 +129,10 @@ test('the last level is won by settings that lose nothing and still accept write
     for (const [name, value] of Object.entries(settings)) await choose(page, name, value);
     await answerHas(page, verdict);
   };
-  await attack({ 'Replication factor': '3', acks: 'all', 'min.insync.replicas': '2' }, 'is lost with 3 network cuts');
+  await attack(
+    { 'Replication factor': '3', acks: 'all', 'min.insync.replicas': '2' },
+    'is lost with three network cuts',
+  );
   assert.equal(await page.locator('.check-fix, [data-ending=kept]').count(), 0);
   await control(page, 'Open this run').click();
   await headline(page, 'These settings can lose a record with 3 faults.').waitFor();
@@ -146,17 +150,15 @@ test('the last level is won by settings that lose nothing and still accept write
 });
 
 test('after a loss in free play, one press shows the same run with acks=all', async () => {
-  const { page, problems } = await openPage(site, still);
+  const { page, problems } = await openPage(site, desktop);
   await page.goto(site.address);
   await waitForEngine(page);
-  await control(page, /^Try: send/i).click();
-  // Following the suggestions leads to a record that is lost with acks=1.
-  const compare = control(page, 'What if acks=all?');
-  while (!(await compare.isVisible())) {
-    await compare.or(page.locator('.caption .primary')).first().waitFor();
-    if (!(await compare.isVisible())) await page.locator('.caption .primary').click({ timeout: 2000 }).catch(() => {});
+  await page.getByRole('radio', { name: /acks=1/ }).check({ force: true });
+  await control(page, 'Send a record').click();
+  for (const name of ['Try: crash the leader now', 'What if acks=all?']) {
+    await playUntil(page, control(page, name));
+    await control(page, name).click();
   }
-  await compare.click();
   await page.locator('.what-if-outcome').last().getByText('No record is lost or stored twice.').waitFor();
   await page.locator('.what-if-outcome [data-lost]').first().waitFor();
   await page.close();

@@ -120,7 +120,13 @@ export class DesignPlay {
 export function isSameDesign(engine: Engine, first: string, second: string): boolean {
   const challengeOf = (text: string) => {
     const { design, verbs, choices = [] } = engine.verbOutline(text) ?? {};
-    return JSON.stringify([design?.task.headline, design?.budget, design?.presses, verbs, choices.map(({ options }) => options)]);
+    return JSON.stringify([
+      design?.task.headline,
+      design?.budget,
+      design?.presses,
+      verbs,
+      choices.map(({ options }) => options),
+    ]);
   };
   return challengeOf(first) === challengeOf(second);
 }

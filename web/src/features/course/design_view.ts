@@ -67,6 +67,7 @@ function verdictView(play: DesignPlay, { runs, attack }: DesignVerdict): Templat
   return html`<p class="verdict">${words.caption(attack.failure).headline}</p>
     <p>${blamed.length > 0 ? labels.blamed({ choices: blamed, count: blamed.length }) : labels.noSingleChoice}</p>
     <p class="quiet">${labels.shortest}</p>
-    <ol>${moves.map((verb) => moveItem(play, verb))}${attack.failsLater ? html`<li>${labels.timePasses}</li>` : nothing}</ol>
+    <ol>${moves.map((verb) => moveItem(play, verb))}
+      ${attack.failsLater ? html`<li>${labels.timePasses}</li>` : nothing}</ol>
     ${actionButton(labels.playAgain, 'plain', () => play.playAttack())}`;
 }

@@ -271,7 +271,8 @@ export class Learn implements Driver {
   #answerByKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
-    if (!isAnswerKey || this.#root.querySelector(':modal, .course, .check') || this.#store.state.whatIf !== null) return;
+    if (!isAnswerKey || this.#root.querySelector(':modal, .course, .check') || this.#store.state.whatIf !== null)
+      return;
     if (this.#lesson?.answer?.(Number(key) - 1)) event.preventDefault();
   }
 

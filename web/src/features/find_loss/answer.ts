@@ -37,6 +37,8 @@ export function verdictOf({ words, report, request: { level }, most }: Answer): 
   const { outcome, condition, isInconclusive, cases } = report.search;
   const recommended = condition === '' ? labels.recommended : labels.recommendedAsAssumed;
   const isRecommended = report.isRecommended && !level;
+  const isLimited = report.kinds.length < FAULT_KINDS.length && !level;
+  const onlyKinds = isLimited && labels.onlyKinds({ kinds: report.kinds.map((kind) => labels.kinds[kind]) });
   if (outcome.kind === 'lost' && report.attack !== null) {
     const kinds = outcome.faults.map(({ kind }) => kind);
     const failures = failuresInWords(words, kinds);
@@ -45,12 +47,13 @@ export function verdictOf({ words, report, request: { level }, most }: Answer): 
     const lost = level ? labels.levelLost({ failures }) : labels.lost({ failures });
     return {
       tone: isRecommended ? 'caution' : 'bad',
-      headline: isRecommended ? recommended : lost,
+      headline: isRecommended ? `${recommended} ${labels.stillLost}` : lost,
       sentences: [
-        isRecommended && labels.stillLost({ failures }),
+        isRecommended && labels.itTakes({ failures }),
         cause && labels.causes[cause],
         leader !== null && labels.leadsWithout({ broker: leader }),
         isInconclusive ? labels.mayBeFewer : labels.fewest({ count: kinds.length }),
+        onlyKinds,
       ],
     };
   }
@@ -64,7 +67,12 @@ export function verdictOf({ words, report, request: { level }, most }: Answer): 
   if (isInconclusive) return say('caution', labels.inconclusive);
   if (acceptsNothing) return say('caution', labels.acceptsNothing);
   const notFound = labels.notFound({ most });
-  const caveats = [condition !== '' && labels.asAssumed, labels.noProof, !isSound(report) && labels.someRefuse];
+  const caveats = [
+    onlyKinds,
+    condition !== '' && labels.asAssumed,
+    labels.noProof,
+    !isSound(report) && labels.someRefuse,
+  ];
   return isRecommended ? say('plain', recommended, notFound, ...caveats) : say('plain', notFound, ...caveats);
 }
 
@@ -91,7 +99,8 @@ function sourceNote({ words, report: { search, attack }, request: { source } }: 
       ? clusterLabels.hint({ line })
       : clusterLabels.origins({ line: line ?? 0 })[origin];
   const fact = (basis: Basis) => html`<div data-origin=${basis.origin}><dt>${clusterLabels.names[basis.fact]}</dt>
-    <dd><b>${basis.origin === 'unknown' ? '?' : basis.value}</b> <span class="quiet">${originOf(basis)}</span></dd></div>`;
+    <dd><b>${basis.origin === 'unknown' ? '?' : basis.value}</b>
+      <span class="quiet">${originOf(basis)}</span></dd></div>`;
   const shown = attack?.case ?? search.cases[0];
   return html`<div class="check-source">
     ${search.warnings.map((warning) => html`<p class="check-warning" lang="en">${warning}</p>`)}
@@ -123,6 +132,9 @@ function fixView(answer: Answer, attack: AttackRun): TemplateResult {
   </div>`;
 }
 
+/** Lets a long name of a setting wrap between its words. */
+export const breakingAtDots = (text: string): unknown => text.split(/(?<=\.)/).map((part) => html`${part}<wbr />`);
+
 const SHORT_NAMES = {
   acks: 'acks',
   'unclean.leader.election.enable': 'unclean',
@@ -142,7 +154,7 @@ function lineToCopy(words: Words, { name, value }: SettingChange): unknown {
     if (!isCopied) getSelection()?.selectAllChildren(copyButton.previousElementSibling as Element);
   };
   // Another line gets new elements, so that its button does not still say "Copied".
-  const row = html`<div class="check-line"><code>${line}</code>
+  const row = html`<div class="check-line"><code>${breakingAtDots(line)}</code>
     <button type="button" class="plain" .textContent=${labels.copy} @click=${copy}></button></div>`;
   return html`${keyed(line, row)}<p class="quiet">${labels.places({ value })[SHORT_NAMES[name]]}</p>`;
 }
@@ -164,7 +176,8 @@ function priceOf(words: Words, attack: AttackRun, { changes, run }: Fix): string
     return short === 'unclean' || short === 'minimum' ? [] : labels.costs({ value })[short];
   };
   return [
-    `${stop} ${down === before ? labels.asBefore : labels.before({ down: before })}`,
+    // Writes that survive more failures than before are no price.
+    ...(down > before ? [] : [`${stop} ${down === before ? labels.asBefore : labels.before({ down: before })}`]),
     ...changes.flatMap(costOf),
     ...(acknowledgedAt > 0 ? [labels.retriesUntil({ step: acknowledgedAt })] : []),
     ...(ledAt > 0 ? [labels.leaderlessUntil({ step: ledAt })] : []),

@@ -12,6 +12,7 @@ import { FigureStage } from '../../render/stage/figure_stage';
 import { findLossLabels } from '../../text/labels/find_loss';
 import { timeLabels } from '../../text/labels/time';
 import { frameAt, type Track, trackOf } from '../figures/track';
+import { breakingAtDots } from './answer';
 import { FAULT_KINDS } from './question';
 
 const LAYERS: LayerName[] = ['roles', 'followers', 'high-watermark', 'isr', 'producer'];
@@ -148,7 +149,7 @@ export class AttackPlayer {
     const { record = 'unsent', holders = [] } = run.steps[Math.floor(this.#value) - 1] ?? {};
     const title = isKept ? labels.keptTitle : labels.storyTitle;
     return html`<section class="attack-run" data-ending=${isKept ? 'kept' : 'lost'}>
-      <h4><span>${isKept ? labels.withChange({ changes }) : labels.asGiven}</span>
+      <h4><span>${isKept ? breakingAtDots(labels.withChange({ changes })) : labels.asGiven}</span>
         <b>${isKept ? labels.endsKept : labels.endsLost}</b></h4>
       <div class="attack-stage"></div>
       <div class="attack-foot">

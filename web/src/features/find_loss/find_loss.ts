@@ -187,7 +187,8 @@ export class CheckPage implements Driver {
     this.#player?.destroy();
     const { attack = null, fix = null } = this.#answered?.report ?? {};
     // The level would be no challenge with its solution beside it.
-    this.#player = container && attack && new AttackPlayer(container, this.store, attack, this.#request.level ? null : fix);
+    this.#player =
+      container && attack && new AttackPlayer(container, this.store, attack, this.#request.level ? null : fix);
     // The words of the answer are painted first.
     setTimeout(() => this.update());
   }
@@ -203,7 +204,7 @@ export class CheckPage implements Driver {
     const answer = this.#answered && { ...form, ...this.#answered, send };
     const close = () => send(level ? { kind: 'learn', page: '' } : { kind: 'find-loss', request: null });
     return html`<div class="check-question">
-        <div class="check-top">${level ? nothing : checkTabs(words, 'yourSettings', send)}${closeButton(words, close)}</div>
+        ${level ? nothing : checkTabs(words, 'yourSettings', send)}${closeButton(words, close)}
         <h2 id="check-title" tabindex="-1">${level ? labels.levelTitle : pageLabels(words).findLoss}</h2>
         <p class="quiet">${level ? labels.task : labels.introduction}</p>
         ${settingsForm(form)}

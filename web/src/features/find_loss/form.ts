@@ -40,6 +40,9 @@ export function settingsForm(form: Form): TemplateResult {
   const row = (name: keyof typeof RECOMMENDED, label: string, values: string[]) => html`<div class="check-setting">
     <span aria-hidden="true">${label}</span>${settingChoices(form, name, label, asOptions(values))}</div>`;
   const counts = ['1', '2', '3'];
+  // Whoever opens a link should see that it has another client or version, also while those fields are folded.
+  const software = [settings.client, settings.kafka].filter((value) => value && form.areSettingsKnown).join(', ');
+  const more = software === '' ? labels.more : `${labels.more} (${software})`;
   // These come only from a paste, the stage or a fix, so they can only be removed.
   const rare = (['flush.messages', 'eligible.leader.replicas.version'] as const).filter((name) => name in settings);
   const removable = (name: (typeof rare)[number]) => html`<p class="check-rare"><code>${name}=${settings[name]}</code>
@@ -51,7 +54,7 @@ export function settingsForm(form: Form): TemplateResult {
       ${row('acks', 'acks', ['0', '1', 'all'])}
     </div>
     ${form.areSettingsKnown ? rare.map(removable) : nothing}
-    ${level ? nothing : [collapsible(labels.paste, pasteField(form)), collapsible(labels.more, moreFields(form))]}`;
+    ${level ? nothing : [collapsible(labels.paste, pasteField(form)), collapsible(more, moreFields(form))]}`;
 }
 
 function pasteField({ words, request: { source }, paste, useStage }: Form): TemplateResult {
@@ -75,7 +78,8 @@ function pasteField({ words, request: { source }, paste, useStage }: Form): Temp
         .value=${text} @paste=${submitSoon}></textarea></label>
     <div class="check-buttons">
       <button class="quiet-button">${labels.checkText}</button>
-      <label class="quiet-button check-file">${labels.openFile}<input type="file" multiple @change=${openFiles} /></label>
+      <label class="quiet-button check-file">${labels.openFile}
+        <input type="file" multiple @change=${openFiles} /></label>
     </div>
     ${button(labels.useStage, useStage, 'plain')}
   </form>`;
@@ -93,7 +97,8 @@ function moreFields(form: Form): TemplateResult {
       <span>${labels.kinds[kind]} <small class="hint quiet">${labels.kindHints[kind]}</small></span></label>`;
   };
   const field = (name: 'client' | 'kafka', label: string, options: Options<string>) =>
-    html`<div class="field"><span aria-hidden="true">${label}</span>${settingChoices(form, name, label, options)}</div>`;
+    html`<div class="field"><span aria-hidden="true">${label}</span>
+      ${settingChoices(form, name, label, options)}</div>`;
   return html`<div class="check-fields">
     ${field('client', labels.producerClient, PRODUCER_CLIENTS)}
     ${field('kafka', labels.kafkaVersion, asOptions(KAFKA_VERSIONS.map(([version]) => version)))}

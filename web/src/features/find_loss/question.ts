@@ -41,7 +41,9 @@ type Limits = Pick<LossRequest, 'allow' | 'faults' | 'diskFaults'>;
 const DEFAULT_BY_NAME: Record<string, string> = DEFAULTS;
 
 function withoutDefaults(settings: CheckSettings): CheckSettings {
-  return Object.fromEntries(Object.entries(settings).filter(([name, value]) => value && value !== DEFAULT_BY_NAME[name]));
+  return Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => value && value !== DEFAULT_BY_NAME[name]),
+  );
 }
 
 /** An empty value removes a setting. */
@@ -71,7 +73,10 @@ export function inputOf({ settings = {}, source, level }: CheckRequest, store: S
   const request = { ...(level ? LEVEL_LIMITS : { allow, faults: Number(most), diskFaults: null }), acks: null };
   if (source?.kind === 'paste') {
     const { text, facts, kafka } = source;
-    return { text, request: { ...request, source: { kind: 'paste' }, ...(facts && { facts }), ...(kafka && { kafka }) } };
+    return {
+      text,
+      request: { ...request, source: { kind: 'paste' }, ...(facts && { facts }), ...(kafka && { kafka }) },
+    };
   }
   if (source?.kind === 'stage') {
     const { shownRun, draft } = store.state;

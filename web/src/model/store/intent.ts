@@ -4,9 +4,9 @@
 import type { ActionRequest, ConfigView, MenuSection, Question, StoryError, StoryListing } from '../../engine/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
+import type { CheckRequest } from '../subjects/check';
 import type { Acks, Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
-import type { CheckRequest } from '../subjects/check';
 import type { MenuTarget } from '../subjects/target';
 
 /** The name of a tab of the Inspect dock. `features/inspect` lists them; `dock.ts` has those that the store knows. */

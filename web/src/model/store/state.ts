@@ -25,10 +25,10 @@ import type { Direction } from '../playback/playback';
 import type { PlaybackPlan } from '../playback/playback_plan';
 import type { Branch, StoryMetadata } from '../run/branch';
 import type { LaneRows } from '../run/lanes';
+import type { CheckRequest } from '../subjects/check';
 import type { Draft } from '../subjects/draft';
 import type { Entity } from '../subjects/entity';
 import type { FormValues } from '../subjects/form_values';
-import type { CheckRequest } from '../subjects/check';
 import type { MenuTarget } from '../subjects/target';
 import type { Editing, FailedStory, MenuChoice, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 

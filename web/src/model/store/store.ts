@@ -439,8 +439,7 @@ export class Store {
     rule: this.#withSession(({ rule }) => this.#presenter.set({ rule })),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
-    learn: ({ page }) =>
-      this.#setAndPauseIf(page !== null, { ...(page !== null && NO_PAGE), coursePage: page }),
+    learn: ({ page }) => this.#setAndPauseIf(page !== null, { ...(page !== null && NO_PAGE), coursePage: page }),
     // The course takes these two, as a driver.
     'level-finished': () => {},
     'level-solved': () => {},
