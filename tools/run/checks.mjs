@@ -111,7 +111,7 @@ function checksOf(owners, build) {
     afterBuild('repo', ['core'], 'No translation is broken', 'node tools/translations.mjs --quiet'),
     afterBuild('web', PAGE_OWNERS, 'Web unit tests', [vitest, ...ownFiles(/\.test\.ts$/)].join(' ')),
     // In one process, the engine and the stage's code are loaded and compiled once.
-    afterBuild('web', ['core'], 'Scenes', `${vitest} --no-isolate --maxWorkers=1 web/test/scenes`),
+    afterBuild('web', ['core'], 'Scenes', `${vitest} --maxWorkers=1 web/test/scenes`),
     afterBuild('web', ['site'], 'The installed package', nodeTests(testFiles('package', /\.test\.mjs$/))),
     {
       ...afterBuild('wasm', PAGE_OWNERS, 'The build in Node', nodeTests(ownFiles(/(?<!\.browser)\.test\.mjs$/))),

@@ -5,7 +5,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/run/branch';
 import { Store } from '../../src/model/store/store';
-import '../fixtures/animation_frames';
 import { englishWords } from '../../src/text/words';
 import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 

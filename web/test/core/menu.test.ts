@@ -8,7 +8,6 @@ import { Store } from '../../src/model/store/store';
 import { CONNECTION_FIELDS, formValueKey } from '../../src/model/subjects/form_values';
 import { type MenuTarget, menuTargetOf } from '../../src/model/subjects/target';
 import { asSentence } from '../../src/text/menu';
-import '../fixtures/animation_frames';
 import { englishWords } from '../../src/text/words';
 import { produced, start } from '../fixtures/boards';
 // @ts-expect-error: a script without types.

@@ -5,7 +5,6 @@ import { hostWithoutRestart } from '../../src/engine/engine';
 import { ConsoleState } from '../../src/features/console/console_state';
 import { Store } from '../../src/model/store/store';
 import { englishWords } from '../../src/text/words';
-import '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 
