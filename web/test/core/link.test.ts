@@ -88,12 +88,14 @@ const MAX_TIME_MICROS = 3_600_000_000;
 describe('a link', () => {
   it('is read as it was written', async () => {
     const random = seeded(7);
-    for (let i = 0; i < 2000; i++) {
-      const linked = randomContent(random);
+    const writeAndRead = async (linked: LinkContent) => {
       const link = await writeLink(linked);
       expect(link).toMatch(/^#v1\.[\w-]+$/);
       expect(await readLink(englishWords, link)).toEqual({ linked });
-    }
+    };
+    // Packing waits for another thread, so many links are under way at once.
+    for (let round = 0; round < 20; round++)
+      await Promise.all(Array.from({ length: 100 }, () => writeAndRead(randomContent(random))));
   });
 
   it('is read without its number sign too', async () => {

@@ -15,11 +15,15 @@ import { eventSchedule } from '../../src/model/playback/pacing';
 import { LOG_LINES } from '../../src/model/run/recent_events';
 import { sentences } from '../../src/text/catalog';
 import { createFormatter } from '../../src/text/formatter';
+import { onceFor } from '../../src/text/words';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 import { viewport } from '../fixtures/viewport';
 
-const format = createFormatter([sentences]);
+const formatter = createFormatter([sentences]);
+/** Most positions have the same log and answers as the one before, so each message is formatted once. */
+const formatJson = onceFor((json: string) => formatter(JSON.parse(json)));
+const format = (message: unknown) => formatJson(JSON.stringify(message));
 
 let engine: Engine;
 let files: Map<string, Uint8Array>;

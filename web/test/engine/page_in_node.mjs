@@ -5,7 +5,10 @@ import assert from 'node:assert/strict';
 import { hostWithoutRestart, loadShare } from './share.mjs';
 import { startEngine } from './shipped.mjs';
 
-export const engine = startEngine();
+const shipped = startEngine();
+const commands = shipped.commands();
+/** Each store asks for the list of commands, which takes longer to write than a short story takes to run. */
+export const engine = { ...shipped, commands: () => commands };
 /** The page's modules. Call `share.close()` at the end. */
 export const share = await loadShare();
 Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });
