@@ -4,17 +4,9 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { downloads } from '../../../tools/bench/budget/bytes.mjs';
-import { playUntil } from '../browser/clock.mjs';
-import {
-  chooseStory,
-  control,
-  desktop,
-  openDetails,
-  playUntilLogged,
-  sendFromForm,
-  slider,
-} from '../browser/controls.mjs';
+import { chooseStory, control, openDetails, sendFromForm, slider } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
+import { startEngine } from '../engine/shipped.mjs';
 
 const { onDemand } = downloads();
 const element = '<highwater-playground></highwater-playground>';
@@ -25,48 +17,26 @@ before(async () => {
 });
 after(() => site.close());
 
-test('the page shows the element without an error', async () => {
-  const { page, problems } = await openPage(site);
-  await page.goto(site.firstStory);
-  await shown(page);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
-
-test('two elements on one page share one module', async () => {
+test('two elements share one module, do not disturb each other, and can be taken out and put in again', async () => {
   const { page, problems, asked } = await openEmbed(site, element.repeat(2));
-  await page.locator('highwater-playground').nth(1).scrollIntoViewIfNeeded();
+  const elements = page.locator('highwater-playground');
+  await elements.nth(1).scrollIntoViewIfNeeded();
   await shown(page, 1);
   await Promise.all([waitForEngine(page, 0), waitForEngine(page, 1)]);
   assert.equal(asked.filter((file) => file.includes('playground.wasm')).length, 1);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
 
-test('two elements on one page do not disturb each other', async () => {
-  const { page } = await openEmbed(site, element.repeat(2));
-  await page.locator('highwater-playground').nth(1).scrollIntoViewIfNeeded();
+  const positions = () => elements.evaluateAll((all) => all.map(({ position }) => position));
+  const [first, second] = await positions();
+  await elements.nth(1).evaluate((element) => element.seek(element.position + 3));
+  assert.deepEqual(await positions(), [first, second + 3]);
+
+  await elements.nth(1).evaluate((element) => {
+    const parent = element.parentNode;
+    element.remove();
+    parent.append(element);
+  });
   await shown(page, 1);
-  const position = (nth) =>
-    page
-      .locator('highwater-playground')
-      .nth(nth)
-      .evaluate((element) => element.position);
-  const first = await position(0);
-  const second = await position(1);
-  await page
-    .locator('highwater-playground')
-    .nth(1)
-    .evaluate((element) => element.seek(element.position + 3));
-  assert.deepEqual([await position(0), await position(1)], [first, second + 3]);
-  await page.close();
-});
-
-test('the reel that the entry script has requested is not requested again', async () => {
-  const story = '<highwater-playground story="the_life_of_a_batch" controls="minimal"></highwater-playground>';
-  const { page, asked } = await openEmbed(site, story);
-  await shown(page);
-  assert.equal(asked.filter((file) => file === 'the_life_of_a_batch.reel').length, 1);
+  assert.deepEqual(problems, []);
   await page.close();
 });
 
@@ -238,81 +208,52 @@ test('on paper there are the words, the board and what happened, in ink on white
   await page.close();
 });
 
-test('a story can be written into the element', async () => {
-  const { page, problems } = await openEmbed(
-    site,
-    `<highwater-playground><script type="text/x-highwater">
-      # One broker only.
-      cluster brokers=1
-      topic logs assignment=1
-      begin
-      say one "One copy." "Nobody follows."
-      produce logs k1 acks=1
-      settle
-    </script></highwater-playground>`,
-  );
-  await shown(page);
-  await page.getByRole('heading', { name: 'One copy.' }).waitFor();
-  assert.deepEqual(problems, []);
-  await page.close();
-});
+test('a broken story in the element says what is wrong; once mended it plays, and agrees with the engine', async () => {
+  const story = `cluster brokers=3
+topic orders assignment=1,2,3
+begin
+say start "Broker 1 leads."
+crash b1
+run until orders-0 leader=2
+say elected "Broker 2 leads."
+run 1s`;
+  const { page, problems } = await openEmbed(site, '<body>');
+  const playground = page.locator('highwater-playground');
+  /** Writes the story indented, as it stands in HTML. Returns the first event that tells how it went. */
+  const write = (text) =>
+    page.evaluate((text) => {
+      if (document.body.children.length === 0)
+        document.body.innerHTML = '<highwater-playground><script type="text/x-highwater"></script>';
+      const element = document.querySelector('highwater-playground');
+      element.firstChild.textContent = `\n${text.replace(/^/gm, '      ')}\n`;
+      return new Promise((resolve) => {
+        for (const type of ['highwater-ready', 'highwater-trouble'])
+          element.addEventListener(type, (event) => resolve([type, Reflect.get(event, 'detail')?.kind]));
+      });
+    }, text);
+  const seek = (place) =>
+    playground.evaluate(
+      (element, place) =>
+        new Promise((resolve) => {
+          element.addEventListener('highwater-position', (event) => resolve(Reflect.get(event, 'detail')));
+          element.seek(place);
+        }),
+      place,
+    );
 
-test('a broken story shows where and what is wrong, and plays once it is mended', async () => {
-  const { page, problems } = await openEmbed(
-    site,
-    `<highwater-playground><script type="text/x-highwater">
-      cluster brokers=3
-      crash b9
-    </script></highwater-playground>`,
-  );
-  const alert = page.getByRole('alert');
-  await alert.waitFor();
-  assert.match(await alert.textContent(), /line 2, column \d+: .*b9/);
+  assert.deepEqual(await write('cluster brokers=3\ncrash b9'), ['highwater-trouble', 'story-broken']);
+  assert.match(await page.getByRole('alert').textContent(), /line 2, column \d+: .*b9/);
   assert.equal(await page.getByRole('button').count(), 0, 'no other story is offered in its place');
-  await page.locator('highwater-playground script').evaluate((script) => {
-    script.textContent = script.textContent.replace('b9', 'b1');
-  });
-  await shown(page);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
 
-test('an unknown story names those that there are', async () => {
-  const { page } = await openEmbed(site, '<highwater-playground story="no_such_story"></highwater-playground>');
-  const text = await page.getByRole('alert').textContent();
-  assert.match(text, /no_such_story/);
-  assert.match(text, /the_life_of_a_batch/);
-  await page.close();
-});
-
-test('a story plays before the engine is there, which takes over where it stands', async () => {
-  const { page, problems } = await openPage(site, { driven: true });
-  let arrive;
-  const arrives = new Promise((resolve) => {
-    arrive = resolve;
-  });
-  await page.route('**/*.wasm*', async (route) => {
-    await arrives;
-    await route.continue();
-  });
-  await page.goto(site.firstStory);
-  await openDetails(page);
-  const begin = await of(page, 'position');
-  await control(page, 'Play').click();
-  await playUntil(page, async () => (await of(page, 'position')) > begin);
-  await control(page, 'Pause').click();
-  await control(page, 'Play backwards').click();
-  await control(page, 'Play').waitFor();
-  await playUntil(page, async () => (await of(page, 'position')) === begin);
-  await slider(page).press('Shift+ArrowRight');
-  const place = await of(page, 'position');
-  await sendFromForm(page);
-  await page.getByText('Loading the engine').waitFor();
-  assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], [place, undefined]);
-  arrive();
-  await playUntilLogged(page, /produced|appended/);
-  assert.match(await of(page, 'text'), /key=ord-1045/);
-  assert.match(await of(page, 'digest'), /^[0-9a-f]{16}$/);
+  assert.deepEqual(await write(story), ['highwater-ready', undefined]);
+  await page.getByRole('heading', { name: 'Broker 1 leads.' }).waitFor();
+  const atStart = await of(page, 'digest');
+  const { caption, position } = await seek('elected');
+  assert.deepEqual([caption, position], ['elected', startEngine().open(story).timeline(0).captions[1]?.position]);
+  assert.ok(await page.locator('#headline').getByText('Broker 2 leads.').isVisible());
+  assert.notEqual(await of(page, 'digest'), atStart);
+  await seek('start');
+  assert.equal(await of(page, 'digest'), atStart);
   assert.deepEqual(problems, []);
   await page.close();
 });
@@ -340,7 +281,7 @@ test('when the engine takes over, the picture stays as it is', async () => {
   await page.close();
 });
 
-test('an element with the least controls needs no engine to play its story', async () => {
+test('an element with the least controls needs no engine to play its story, and its reel only once', async () => {
   const { page, problems, asked } = await openEmbed(
     site,
     '<highwater-playground story="acks_0_1_and_all_wait_for_different_things" controls="minimal">' +
@@ -354,8 +295,8 @@ test('an element with the least controls needs no engine to play its story', asy
   await slider(page).press('Home');
   assert.equal(await of(page, 'position'), begin);
   assert.deepEqual(
-    asked.filter((file) => file.includes('.wasm')),
-    [],
+    asked.filter((file) => /\.(wasm|reel)/.test(file)),
+    ['acks_0_1_and_all_wait_for_different_things.reel'],
   );
   assert.deepEqual(problems, []);
   await page.close();
@@ -419,59 +360,5 @@ test('a browser without WebAssembly plays the stories, and is told what it canno
   await chooseStory(page, 'unclean_election_loses_committed_records');
   await slider(page).press('End');
   assert.match(await of(page, 'text'), /elect unclean/);
-  await page.close();
-});
-
-test('an element that is taken out and put in again shows its story again', async () => {
-  const { page, problems } = await openEmbed(site, element);
-  await shown(page);
-  await page.locator('highwater-playground').evaluate((element) => {
-    const parent = element.parentNode;
-    element.remove();
-    parent.append(element);
-  });
-  await shown(page);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
-
-test('after an internal error of the engine, every element of the page is built again in a fresh one', async () => {
-  const { page, problems } = await openPage(site, desktop);
-  // The first instance traps as a panic does when it is asked to play on; the next one is sound.
-  await page.addInitScript(() => {
-    // Without it there is no warm-up, which could meet the trap first.
-    delete globalThis.requestIdleCallback;
-    const instantiate = WebAssembly.instantiate;
-    WebAssembly.instantiate = async (...args) => {
-      const instance = await instantiate(...args);
-      // The xz decoder is a module too.
-      if (!(instance instanceof WebAssembly.Instance)) return instance;
-      const session_extendBy = () => {
-        throw new WebAssembly.RuntimeError('unreachable');
-      };
-      return { module: args[0], instance: { exports: { ...instance.exports, session_extendBy } } };
-    };
-  });
-  await page.route('**/embed.html', (route) =>
-    route.fulfill({
-      contentType: 'text/html; charset=utf-8',
-      body: `<!doctype html><script type="module" src="highwater-playground.js"></script>${element.repeat(2)}`,
-    }),
-  );
-  await page.goto(`${site.address}embed.html`);
-  const [first, second] = [0, 1].map((nth) => page.locator('highwater-playground').nth(nth));
-  await second.scrollIntoViewIfNeeded();
-  await shown(page, 1);
-  await waitForEngine(page, 1);
-  await second.evaluate((element) => element.seek(element.position + 5));
-  const before = await second.evaluate(({ position, digest }) => [position, digest]);
-  await openDetails(first);
-  await sendFromForm(first, 'ord-7');
-  await playUntil(page, first.getByText('The engine stopped on an internal error'));
-  assert.match(await first.evaluate((element) => element.text), /key=ord-7/);
-  assert.deepEqual(await second.evaluate(({ position, digest }) => [position, digest]), before);
-  await control(first, 'Play').click();
-  await playUntil(page, first.locator('.log').getByText(/because every in-sync replica has it/));
-  assert.deepEqual(problems, []);
   await page.close();
 });

@@ -35,7 +35,7 @@ function outcomes(page, markup) {
   }, markup);
 }
 
-test('the HTML of every generator is read as the story that was written', async (context) => {
+test('the HTML of every generator is read as the story that was written, and no other code is', async (context) => {
   const page = await blankPage(context);
   for (const [name, generator] of Object.entries(generators)) {
     const html = readFileSync(`web/test/fixtures/generated_html/${name}.html`, 'utf8');
@@ -55,20 +55,15 @@ test('the HTML of every generator is read as the story that was written', async 
   ]) {
     assert.deepEqual(await outcomes(page, element(code)), [text], code);
   }
-});
 
-test('code beside the name of a story, or after the element, is not taken for a story', async (context) => {
-  const page = await blankPage(context);
+  // Code beside the name of a story, or after the element.
   const [named, first] = await outcomes(
     page,
     `${element('<pre>b1 → b2</pre>', 'story="replication_factor_one"')}<p>${element('')}</p><pre>ls</pre><p>More.</p>`,
   );
   assert.match(named, /topic notes/);
   assert.match(first, /topic orders\.placed/);
-});
-
-test('an unmarked <pre> that is no story is the fallback of the first story', async (context) => {
-  const page = await blankPage(context);
+  // An unmarked <pre> that is no story is the fallback of the first story.
   const diagrams = ['producer --> broker 1 --> broker 2', 'cluster\n  broker 1\n  broker 2', 'cluster of three'];
   const texts = await outcomes(page, diagrams.map((diagram) => element(`<pre>${diagram}</pre>`)).join(''));
   for (const text of texts) assert.match(text, /topic orders\.placed/);
@@ -86,21 +81,11 @@ test('an enlarged root font, as in Material for MkDocs, does not enlarge the ele
   assert.deepEqual(sizes[1], sizes[0]);
 });
 
-test('the first picture of a story of its own has no message of the set-up in it', async (context) => {
-  const page = await blankPage(context);
-  const text = 'cluster brokers=3\ntopic t assignment=1,2,3\nproducer till\nbegin\nproduce t a from=till\nsettle';
-  await outcomes(page, element(`<pre>${text}</pre>`));
-  const messages = page.locator('.st-motion .st-mover');
-  assert.equal(await messages.count(), 0);
-  await page.evaluate("document.querySelector('highwater-playground').step()");
-  await messages.first().waitFor({ state: 'attached' });
-});
-
-test('a story that cannot be played leaves the fallback, and a story file can take its place', async (context) => {
+test('a story that cannot be played is reported and leaves the fallback, until a story file comes', async (context) => {
   const page = await blankPage(context);
   for (const [attributes, code, error] of [
     ['', '<pre>clustre brokers=3</pre>', /line 1.*clustre/],
-    ['story="none"', '', /no story called none/],
+    ['story="none"', '', /no story called none.*the_life_of_a_batch/s],
     ['learn="three_copys"', '', /no level called three_copys.*three_copies/],
     ['src="index.html"', '', /a web page instead of a story/],
     ['src="none.story"', '', /none\.story: the server answered 404/],
@@ -115,10 +100,7 @@ test('a story that cannot be played leaves the fallback, and a story file can ta
   await page.evaluate("document.querySelector('highwater-playground').src = 'payments.story'");
   await page.getByRole('heading', { name: 'Two copies.' }).waitFor();
   assert.ok(!(await page.getByText('Fallback').isVisible()));
-});
 
-test('a change that cannot be compared is reported to the page', async (context) => {
-  const page = await blankPage(context);
   const message = await page.evaluate(
     (html) => {
       document.body.innerHTML = html;

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor, playUntil } from '../browser/clock.mjs';
-import { openDetails } from '../browser/controls.mjs';
+import { playFor } from '../browser/clock.mjs';
+import { openDetails, playToRest } from '../browser/controls.mjs';
 import { openSite, waitForEngine, withPage } from '../browser/site.mjs';
 
 let site;
@@ -15,7 +15,6 @@ before(async () => {
 after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', driven: true };
-const stopped = (page) => playUntil(page, page.getByRole('button', { name: 'Play', exact: true }));
 
 /** Presses Tab until the focus is on a button of this name. */
 async function tabTo(page, name) {
@@ -36,7 +35,7 @@ test('the first story is done by keyboard alone, to its end, and a replica is op
     while ((await page.getByRole('button', { name: 'Next story' }).count()) === 0) {
       assert.ok(presses < 30);
       await page.keyboard.press('Enter');
-      await stopped(page);
+      await playToRest(page);
       presses += 1;
     }
     await page

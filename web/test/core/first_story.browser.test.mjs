@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor, playUntil } from '../browser/clock.mjs';
+import { playFor } from '../browser/clock.mjs';
 import { openDetails, openTab } from '../browser/controls.mjs';
 import { of, openPage, openSite, waitForEngine, withPage } from '../browser/site.mjs';
 
@@ -13,10 +13,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const sizes = {
-  desktop: { viewport: { width: 1280, height: 800 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
-};
+const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 /** What there is to see, in this order: the headline, and the line of what happened. */
 const toSee = [
@@ -34,70 +31,54 @@ const toSee = [
 
 const headline = (page) => page.getByRole('heading', { level: 2 }).first();
 
-for (const [name, options] of Object.entries(sizes)) {
-  test(`a minute shows append, pull, high watermark, acknowledgement, and offers a leader crash, ${name}`, async () => {
-    await withPage(site, { ...options, driven: true }, async (page) => {
-      await openDetails(page);
-      await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
-      assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
-      assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');
-      await openTab(page, 'Why');
-      await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
-      await openTab(page, 'Events');
+test('a minute on a phone shows append, pull, high watermark, acknowledgement, and offers a leader crash', async () => {
+  await withPage(site, { ...phone, driven: true }, async (page) => {
+    await openDetails(page);
+    await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
+    assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');
+    await openTab(page, 'Why');
+    await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
+    await openTab(page, 'Events');
 
-      // Four words a second is slow for a headline.
-      const reading = async () => (await headline(page).textContent()).split(' ').length / 4;
-      const seen = [];
-      let seconds = await reading();
-      const suggestion = page.getByRole('button', { name: 'Skip to: crash broker 1' });
-      for (let clicks = 0; !(await suggestion.isVisible()); clicks++) {
-        assert.ok(clicks < 8, `after ${clicks} clicks: ${seen.join(' ')}`);
-        const before = await headline(page).textContent();
+    // Four words a second is slow for a headline.
+    const reading = async () => (await headline(page).textContent()).split(' ').length / 4;
+    const seen = [];
+    let seconds = await reading();
+    const suggestion = page.getByRole('button', { name: 'Skip to: crash broker 1' });
+    for (let clicks = 0; !(await suggestion.isVisible()); clicks++) {
+      assert.ok(clicks < 8, `after ${clicks} clicks: ${seen.join(' ')}`);
+      const before = await headline(page).textContent();
 
-        await page.getByRole('button', { name: 'Next step' }).click();
-        for (; await of(page, 'playing'); seconds += 0.3) await playFor(page, 300);
-        assert.notEqual(await headline(page).textContent(), before);
-        seconds += await reading();
-        const now = await headline(page).textContent();
-        const line = toSee.find(([said]) => said === now)?.[1];
-        if (line === undefined) continue;
-        seen.push(now);
-        await page.getByText(line).first().waitFor();
-      }
-      assert.deepEqual(
-        seen,
-        toSee.map(([said]) => said),
-      );
-      assert.ok(seconds < 60, `it takes ${Math.round(seconds)} s`);
-
-      await suggestion.click();
-      await page.getByRole('heading', { name: 'Nobody knows yet that broker 1 is gone.' }).waitFor();
-      await page.getByText('Broker 1 crashed').first().waitFor();
-    });
-  });
-}
-
-test('step by step the button says when the leader is about to be crashed', async () => {
-  await withPage(site, { ...sizes.desktop, driven: true }, async (page) => {
-    for (let clicks = 0; !(await page.getByRole('button', { name: 'Next: crash broker 1' }).isVisible()); clicks++) {
-      assert.ok(clicks < 14);
       await page.getByRole('button', { name: 'Next step' }).click();
-      await playUntil(page, page.getByRole('button', { name: 'Play', exact: true }));
+      for (; await of(page, 'playing'); seconds += 0.3) await playFor(page, 300);
+      assert.notEqual(await headline(page).textContent(), before);
+      seconds += await reading();
+      const now = await headline(page).textContent();
+      const line = toSee.find(([said]) => said === now)?.[1];
+      if (line === undefined) continue;
+      seen.push(now);
+      await page.getByText(line).first().waitFor();
     }
-    await page.getByRole('heading', { name: 'Three logs, one history.' }).waitFor();
-    await page.getByRole('button', { name: 'Next: crash broker 1' }).click();
-    await playFor(page, 8000);
+    assert.deepEqual(
+      seen,
+      toSee.map(([said]) => said),
+    );
+    assert.ok(seconds < 60, `it takes ${Math.round(seconds)} s`);
+
+    await suggestion.click();
     await page.getByRole('heading', { name: 'Nobody knows yet that broker 1 is gone.' }).waitFor();
+    await page.getByText('Broker 1 crashed').first().waitFor();
   });
 });
 
 test('on a phone the button is whole, however long the name of what comes next', async () => {
-  const { page, problems } = await openPage(site, sizes.phone);
+  const { page, problems } = await openPage(site, phone);
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records&at=5s`);
   const button = page.getByRole('button', { name: 'Next: crash broker 1' });
   await button.waitFor();
   const { x, width } = await button.boundingBox();
-  assert.ok(x >= 0 && x + width <= sizes.phone.viewport.width, `from ${x}, ${width} wide`);
+  assert.ok(x >= 0 && x + width <= phone.viewport.width, `from ${x}, ${width} wide`);
   assert.ok(await button.evaluate((button) => button.scrollWidth <= button.clientWidth), 'nothing is cut off');
   await waitForEngine(page);
   assert.deepEqual(problems, []);

@@ -1,4 +1,4 @@
-// The frame around the stage: its few controls, the Inspect dock, the named time line, and the pace of headlines.
+// The frame around the stage: its few controls, the Inspect dock, and the named time line.
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
@@ -14,7 +14,7 @@ import {
   runText,
   slider,
 } from '../browser/controls.mjs';
-import { of, openSite, withBorrowedPage } from '../browser/site.mjs';
+import { openSite, withBorrowedPage } from '../browser/site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -56,7 +56,10 @@ test('no tab of the dock covers a broker or the caption, and Escape closes it', 
     assert.equal(tabs.length, 9);
     for (const name of tabs) {
       await openTab(page, name);
-      await page.evaluate(() => new Promise((resume) => setTimeout(resume, 200)));
+      // Some tabs are drawn by scripts of their own.
+      await page
+        .locator('.side :is(.charts, .console-tab, .story-text, .internals-lists):empty')
+        .waitFor({ state: 'detached' });
       const [dock] = await boxesOf(page.locator('.side'));
       const [bar] = await boxesOf(page.locator('.time-bar'));
       const parts = await boxesOf(page.locator('.board, .caption'));
@@ -92,31 +95,6 @@ test('the lists of Internals are in their tab, and stay beside what is selected 
     assert.equal(await page.locator('.side .st-internals :focus').count(), 1);
     assert.equal(await page.locator('.board .st-internals').count(), 0);
     assert.equal(await page.locator('.side .st-internals [role=button][tabindex="0"]').count(), 1);
-  }));
-
-test('a comparison states a safety rule, and does not show its name', () =>
-  inFreePlay(async (page) => {
-    await openTool(page, 'What if …?');
-    await page.locator('.what-if summary').click();
-    await control(page, 'Switch it off').first().click();
-    await page
-      .locator('.what-if .caption-text')
-      .getByText(/The rule: \w+/)
-      .waitFor();
-    assert.deepEqual(await page.locator('.what-if-setting').allTextContents(), ['with the rule', 'without the rule']);
-  }));
-
-test('every headline of a send stays for 2 s', () =>
-  inFreePlay(async (page) => {
-    await control(page, 'Send a record').click();
-    const shownMs = new Map();
-    for (let text = ''; text !== 'Record D is safe.'; await playFor(page, 100)) {
-      text = await page.locator('#headline').textContent();
-      shownMs.set(text, (shownMs.get(text) ?? 0) + 100);
-      assert.ok(shownMs.get(text) < 5000, text);
-    }
-    const durations = [...shownMs.values()].slice(0, -1);
-    assert.ok(durations.length >= 3 && durations.every((ms) => ms >= 2000), String([...shownMs]));
   }));
 
 test('a suggested loss moves the choice of acks, is named on the time line, and shows no internal name', () =>
@@ -159,21 +137,6 @@ test('the rail is whole after a partition is added', () =>
       ['.rail', '.rail-played', '.playhead'].map((part) => boxesOf(page.locator(part))),
     );
     assert.ok(played.width > 0 && Math.abs(played.left - rail.left) < 1 && Math.abs(played.right - playhead.left) < 1);
-  }));
-
-test('the last step of a story answers its question and leads to the next story', () =>
-  withBorrowedPage(site, laptop, `${site.address}?story=replication_factor_one`, async (page) => {
-    for (let presses = 0; !(await control(page, 'Next story').isVisible()); presses++) {
-      assert.ok(presses < 40);
-      await page.locator('.caption .primary').click();
-    }
-    assert.match(await page.locator('.fold-note').textContent(), /^(\d+) of \1$/);
-    await page.locator('.story-answer').getByText('Is one copy enough?').waitFor();
-    assert.ok(await control(page, 'What if …?').isVisible());
-    const text = await of(page, 'text');
-    await control(page, 'Next story').click();
-    await page.waitForURL(({ searchParams }) => searchParams.get('story') !== 'replication_factor_one');
-    assert.notEqual(await of(page, 'text'), text);
   }));
 
 test('a direction mark in a key does not reverse the words around it', () =>

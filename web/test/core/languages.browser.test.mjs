@@ -1,4 +1,5 @@
 // The page in Spanish and Chinese. No test here fails because a translation is missing: that text may be English.
+// web/test/scenes/highlights.test.ts compares what the captions highlight.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -60,20 +61,10 @@ async function lookAtStep() {
     element.checkVisibility() &&
     (element.scrollWidth > element.clientWidth + 1 || element.getBoundingClientRect().right > innerWidth + 1);
   const controls = [...root.querySelectorAll(':is(.header, .caption, .time-bar, .lesson) button, #headline')];
-  const nameOf = (element) => [
-    element.classList[0],
-    element.closest('[data-broker]')?.dataset.broker,
-    element.closest('[data-kind]')?.dataset.kind,
-  ];
   return {
     headline: find('#headline')?.textContent,
     // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text counts
     text: root.innerText,
-    lit: [...root.querySelectorAll('.st-glow, .st-ring, .look-litCard, .path-litWire')]
-      .map((element) => nameOf(element).join())
-      // How many of the highlighted records fit into a row depends on the width of their labels.
-      .filter((name, index, names) => names.indexOf(name) === index)
-      .sort(),
     faults: [
       ...illegibleTexts(stage),
       ...collisionsOn(stage),
@@ -162,26 +153,25 @@ async function stepsIn(code) {
   return steps;
 }
 
-test('in each language, stories and chapter 1 have no English, nothing clipped, and the same highlights', async () => {
-  const inEnglish = await stepsIn('en');
-  assert.ok([...inEnglish.values()].some(({ lit }) => lit.length > 0));
+test('in each language, stories and chapter 1 have no English and nothing clipped', async () => {
+  const kindOf = (fault) => fault.replace(/".*?"/g, '');
   const faults = [];
+  let inEnglish;
   for (const { code } of languages()) {
     const known = vocabulary(code);
     const steps = await stepsIn(code);
-    assert.ok([...steps].some(([step, { headline }]) => headline !== inEnglish.get(step).headline));
-    for (const [step, { text, lit, names, ...look }] of steps) {
+    const stepsOfStory = [...steps].filter(([step]) => step.startsWith(`${storyNames[0]}/`));
+    assert.ok(stepsOfStory.some(([, { headline }]) => !storyText(storyNames[0]).includes(headline)));
+    for (const [step, { text, names, ...look }] of steps) {
       // The pieces of a name that is shortened in its middle are no words.
       const left = wordsOf(text.replace(/\S+…\S+/g, '')).filter(
         (word) => !known.has(word) && !names.toLowerCase().includes(word),
       );
-      const { lit: wanted, faults: ofEnglish } = inEnglish.get(step);
       // What is wrong in English too is no fault of the translation.
-      const kindOf = (fault) => fault.replace(/".*?"/g, '');
+      if (look.faults.length > 0) inEnglish ??= await stepsIn('en');
       const found = [
-        ...look.faults.filter((fault) => !ofEnglish.map(kindOf).includes(kindOf(fault))),
+        ...look.faults.filter((fault) => !inEnglish.get(step).faults.map(kindOf).includes(kindOf(fault))),
         ...[...new Set(left)].map((word) => `"${word}" is in no translation`),
-        ...(lit.join() === wanted.join() ? [] : [`highlights ${lit.join(' ')} instead of ${wanted.join(' ')}`]),
       ];
       faults.push(...found.map((fault) => `${code} ${step}: ${fault}`));
     }

@@ -1,22 +1,14 @@
-// Links on the page: opened at the moment they mean, and when they cannot be, with a message and nothing lost.
+// Links in the address and in the element's attribute, and what is loaded for them. opened_links.test.ts has what
+// the page then shows.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { playFor } from '../browser/clock.mjs';
-import {
-  broker,
-  control,
-  crashBroker,
-  desktop,
-  headline,
-  openDetails,
-  openTab,
-  slider,
-  withDetails,
-} from '../browser/controls.mjs';
+import { broker, control, crashBroker, desktop, slider, withDetails } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
-import { loadShare } from '../engine/share.mjs';
+import { hostWithoutRestart, loadShare } from '../engine/share.mjs';
+import { startEngine } from '../engine/shipped.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 const byAbout = (words) => golden.find(({ about }) => about.includes(words));
@@ -50,44 +42,18 @@ const go = (page, fragment) => page.evaluate((fragment) => location.assign(fragm
 
 /** A link that the page itself makes, at a caption of its first story, and the position it means. */
 async function fresh() {
-  const { page } = await openPage(site, desktop);
-  await page.goto(site.firstStory);
-  await waitForEngine(page);
-  await page.locator('highwater-playground').evaluate((element) => element.setAttribute('at', 'appended'));
-  await headline(page, /^The leader has the records/).waitFor();
-  const position = await of(page, 'position');
-  await control(page, 'Share').click();
-  const text = page.locator('.share textarea');
-  await text.waitFor();
-  let link = '';
-  while (!link.includes('#v1.')) link = await text.inputValue();
-  await page.close();
-  return { link: link.slice(link.indexOf('#v1.')), position };
+  const store = new share.Store(share.words, hostWithoutRestart(startEngine()), () => {});
+  store.open({ name: 'the_life_of_a_batch' }, 'appended');
+  while (store.state.progressPercent !== null) await new Promise(setImmediate);
+  const made = { link: await share.makeLink(store), position: store.state.shownRun.position };
+  store.close();
+  return made;
 }
 
 async function changed(link, change) {
   const { linked } = await share.readLink(share.words, link);
   return share.writeLink({ ...linked, ...change });
 }
-
-test('a link opens at its moment, with what was done and what was selected', async () => {
-  const acted = byAbout('several acts');
-  await withLink(acted.link, async (page) => {
-    await shown(page);
-    assert.equal(await of(page, 'position'), acted.position);
-    assert.match(await of(page, 'text'), /cut b3-b1\n[\s\S]*heal b3-b1\nproduce orders\.placed key=k9/);
-    await openDetails(page);
-    await page.getByRole('button', { name: /Your command at .*: cut b3-b1/ }).waitFor();
-    assert.equal(await trouble(page).count(), 0);
-  });
-  const selected = byAbout('selected record');
-  await withLink(selected.link, async (page) => {
-    await page.locator('.inspector').getByText('partitionLeaderEpoch').waitFor();
-    assert.equal(await of(page, 'position'), selected.position);
-    await openTab(page, 'Internals');
-    assert.ok(await page.getByLabel('what is flushed to disk').isChecked());
-  });
-});
 
 test('the element opens the link in its attribute, beside a strict content security policy', async () => {
   const { link, position } = byAbout('at a caption');
@@ -123,31 +89,24 @@ test('a link into a shipped story is shown from its reel: without controls no en
   await page.close();
 });
 
-test('what came of a link that was shown from a reel is said once the engine is there', async () => {
-  const { link } = await fresh();
-  await withLink(await changed(link, { outcome: 'f'.repeat(16) }), async (page) => {
-    await trouble(page).getByText('This link gives a different result than when it was made.').waitFor();
-    await page.locator('.time-bar').waitFor();
-  });
-});
-
-test('the notice of a link from another version unfolds the corrections, and can be closed', async () => {
-  const { link } = byAbout('at a caption');
-  await withLink(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
-    await trouble(page).getByText('It was made with engine 0.0.1;').waitFor();
-    await trouble(page).getByText('What was corrected').click();
-    await trouble(page).getByText('fences a silent broker').waitFor();
-    await trouble(page).getByRole('button', { name: 'Close' }).click();
-    await trouble(page).waitFor({ state: 'detached' });
-  });
-});
-
 test('a link opens with what mail and chat programs do to it', async () => {
   const { link, position } = byAbout('a person crashed a broker');
   await withLink(`${link.slice(0, 60).replace('#v', '#V')} ${link.slice(60)}&utm_source=chat).`, async (page) => {
     await waitForEngine(page);
     assert.deepEqual([await of(page, 'position'), await trouble(page).count()], [position, 0]);
   });
+});
+
+test("a link into a shipped story opens although the server lacks the stories' reels", async () => {
+  const { page } = await openPage(site, desktop);
+  await page.route('**/stories/*', (route) => route.fulfill({ status: 404 }));
+  for (const [i, { link, position }] of [byAbout('at a caption'), byAbout('several acts')].entries()) {
+    // A new query loads the page afresh. With only a new fragment the engine would be there already.
+    await page.goto(`${site.address}?${i}${link}`);
+    await waitForEngine(page);
+    assert.deepEqual([await of(page, 'position'), await trouble(page).count()], [position, 0]);
+  }
+  await page.close();
 });
 
 test('a link to a story that has no reel says what is wrong and leads to the first story', async () => {
@@ -171,28 +130,6 @@ test('a run that takes long is played when one has agreed to it', async () => {
   });
 });
 
-test('another link while working keeps what was done, and the way back', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await crashBroker(page, 3);
-    // While it plays, the run is computed on from frame to frame, and its text grows.
-    await control(page, 'Pause').click();
-    const done = await of(page, 'text');
-    const { link, position } = byAbout('a story of somebody, acted in');
-    await go(page, link);
-    await page.waitForFunction((to) => document.querySelector('highwater-playground').position === to, position);
-    assert.match(await of(page, 'text'), /brokers=2 racks=a,b/);
-
-    await go(page, '#v1.damaged');
-    await trouble(page).getByText('This link is damaged.').waitFor();
-    assert.equal(await of(page, 'position'), position, 'a bad link ends nothing');
-
-    await page.locator('.branches summary').click();
-    await page.getByRole('button', { name: /Go to “crash b3/ }).click();
-    await page.waitForFunction(() => document.querySelector('highwater-playground').text.includes('crash b3'));
-    assert.equal(await of(page, 'text'), done);
-  });
-});
-
 test('Try again opens the link that could not be opened, although the address has moved on', async () => {
   const { page } = await openPage(site, desktop);
   await page.route('**/*.open.js', (route) => route.fulfill({ status: 503 }));
@@ -207,6 +144,10 @@ test('Try again opens the link that could not be opened, although the address ha
   await control(page, 'Try again').click();
   await page.waitForFunction((to) => document.querySelector('highwater-playground').position === to, position);
   assert.match(await of(page, 'text'), /brokers=2 racks=a,b/);
+
+  await go(page, '#v1.damaged');
+  await trouble(page).getByText('This link is damaged.').waitFor();
+  assert.equal(await of(page, 'position'), position);
   await page.close();
 });
 
@@ -232,7 +173,7 @@ test('other fragments, and other elements, are left alone', async () => {
   await withLink('#some-heading', async (page) => {
     await shown(page);
     await slider(page).press('End');
-    await page.waitForTimeout(50);
+    await waitForEngine(page);
     assert.equal(await trouble(page).count(), 0);
   });
   const { link } = byAbout('at a caption');

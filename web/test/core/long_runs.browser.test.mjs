@@ -4,8 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { singleRecords } from '../../../tools/bench/budget/stories.mjs';
-import { editor, openTool } from '../browser/controls.mjs';
-import { of, openEmbed, openSite, withPage } from '../browser/site.mjs';
+import { of, openEmbed, openSite } from '../browser/site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -48,35 +47,4 @@ test('the element is ready after the last slice, and then does what it was asked
   assert.equal(await page.locator('.opening').count(), 0);
   assert.deepEqual(problems, []);
   await page.close();
-});
-
-test('a long line in the console shows its progress, and stopping it changes nothing', async () => {
-  const { page, problems } = await openEmbed(
-    site,
-    element('cluster brokers=16\ntopic t partitions=32 replication-factor=3\nbegin'),
-  );
-  await page.locator('.time-bar').waitFor();
-  const story = await of(page, 'text');
-  await openTool(page, 'Console');
-  await page.getByLabel('Kafka command').fill('run 3000s');
-  await page.keyboard.press('Enter');
-  await underWay(page);
-  await stop(page);
-  await page.getByRole('log').getByText('Stopped. This line changed nothing').waitFor();
-  assert.deepEqual([await of(page, 'text'), problems], [story, []]);
-  await page.close();
-});
-
-test('stopping a long story in the editor keeps its text and the run on screen', async () => {
-  await withPage(site, { reducedMotion: 'reduce' }, async (page) => {
-    const story = await of(page, 'text');
-    await openTool(page, 'Story text');
-    const field = editor(page);
-    await field.fill(longest);
-    await page.getByRole('button', { name: 'Run it' }).click();
-    await underWay(page);
-    await stop(page);
-    await page.locator('.opening').waitFor({ state: 'detached' });
-    assert.deepEqual([await field.inputValue(), await of(page, 'text')], [longest, story]);
-  });
 });

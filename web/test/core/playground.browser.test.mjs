@@ -1,9 +1,9 @@
-// The page as a person meets it: playing, stepping, producing, asking; by pointer, by keyboard, in every size and
-// theme.
+// The page by keyboard alone, under reduced motion, in every width, and on a phone.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor, playUntil } from '../browser/clock.mjs';
+import { setViewport } from '../browser/chromium.mjs';
+import { playFor } from '../browser/clock.mjs';
 import {
   control,
   desktop,
@@ -24,69 +24,6 @@ before(async () => {
 after(() => site.close());
 
 const moving = { ...desktop, reducedMotion: 'no-preference' };
-
-test('the first story plays to its end and back to its beginning, to the same state', async () => {
-  await withDetails(site, moving, async (page) => {
-    const position = await of(page, 'position');
-    const digest = await of(page, 'digest');
-    await page.getByLabel('Pace').selectOption('event 4');
-    await control(page, 'Play').click();
-    await control(page, 'Pause').waitFor();
-    await playToRest(page);
-    const end = [await of(page, 'position'), await of(page, 'digest')];
-    assert.ok(end[0] > position);
-    assert.notEqual(end[1], digest);
-    await page.getByLabel('Pace').selectOption('steady 1');
-    await control(page, 'Play backwards').click();
-    await control(page, 'Play backwards').waitFor({ state: 'detached' });
-    await playToRest(page);
-    assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], [position, digest]);
-    await page.getByLabel('Pace').selectOption('event 1');
-    await slider(page).press('End');
-    assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], end);
-  });
-});
-
-test('"Next step" leads through the first story, caption by caption, to the acknowledgement', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await page.getByLabel('Pace').selectOption('event 4');
-    const next = control(page, 'Next step').first();
-    const headline = page.locator('#headline');
-    const seen = [await headline.textContent()];
-    let told = '';
-    for (let i = 0; i < 40 && (await next.isVisible()); i++) {
-      await next.click();
-      await playToRest(page);
-      seen.push(await headline.textContent());
-      told += await page.locator('.happened').textContent();
-    }
-    assert.ok(new Set(seen).size >= 6, seen.join('\n'));
-    assert.match(told, /was told offsets 42–44 for .* because every in-sync replica has them \(acks=all\)/);
-  });
-});
-
-for (const [acks, told] of [
-  ['0', /With acks=0 no broker ever answers/],
-  ['1', /because the leader wrote it \(acks=1\)/],
-  ['all', /because every in-sync replica has it \(acks=all\)/],
-]) {
-  test(`a record produced with acks=${acks} is appended, and its producer is told what that promises`, async () => {
-    await withDetails(site, desktop, async (page) => {
-      await openTab(page, 'Produce');
-      await page.locator('[name=key]').fill('ord-7');
-      await page.locator('[name=value]').fill('a "quoted" value');
-      await control(page.locator('.produce .partition'), '0').click();
-      await control(page.locator('.produce .acks'), acks).click();
-      await page.locator('[name=value]').press('Enter');
-      await playUntilLogged(page, told);
-      await playUntil(page, async () =>
-        /appended record ord-7 \(offset 42\)\./.test(await page.locator('.happened').textContent()),
-      );
-      assert.equal(await page.locator('[name=key]').inputValue(), 'ord-8');
-      assert.match(await of(page, 'text'), /produce orders\.placed key=ord-7 value="a \\"quoted\\" value" partition=0/);
-    });
-  });
-}
 
 test('everything is reached and done by keyboard alone', async () => {
   await withDetails(site, moving, async (page) => {
@@ -151,9 +88,11 @@ test('everything is reached and done by keyboard alone', async () => {
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
     await page.keyboard.press('Home');
-    await page.locator('[name=key]').focus();
-    await page.keyboard.type('.,?');
+    await page.locator('[name=key]').fill('');
+    await page.keyboard.type('., ?');
     assert.equal(await of(page, 'position'), begin);
+    await page.keyboard.press('Enter');
+    assert.match(await of(page, 'text'), /\nproduce orders\.placed key="\., \?" /);
   });
 });
 
@@ -175,17 +114,22 @@ test('with reduced motion nothing is drawn between two moments', async () => {
   });
 });
 
-for (const width of [320, 390, 768, 1280]) {
-  test(`nothing scrolls sideways at ${width} px, nor with text of twice the size`, async () => {
-    await withDetails(site, { viewport: { width, height: 844 } }, async (page) => {
-      const wider = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
-      assert.ok((await wider()) <= 0);
-      await page.evaluate(() => document.documentElement.style.setProperty('font-size', '200%'));
-      await page.waitForTimeout(100);
-      assert.ok((await wider()) <= 0);
-    });
+test('nothing scrolls sideways at any width, nor with text of twice the size', async () => {
+  await withDetails(site, { viewport: { width: 1280, height: 844 } }, async (page) => {
+    for (const width of [1280, 768, 390, 320]) {
+      await setViewport(page, { width, height: 844 });
+      for (const size of ['100%', '200%']) {
+        const overflow = await page.evaluate(async (size) => {
+          document.documentElement.style.setProperty('font-size', size);
+          // The stage learns of a new size in one frame, and is drawn again in the next.
+          for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+          return document.documentElement.scrollWidth - innerWidth;
+        }, size);
+        assert.ok(overflow <= 0, `${width} px, text at ${size}`);
+      }
+    }
   });
-}
+});
 
 test('on a phone the tabs show one panel at a time, and produce sends', async () => {
   await withDetails(site, phone, async (page) => {

@@ -149,31 +149,34 @@ test('a panel that does not load is told in its place, and comes when it can; th
   await page.close();
 });
 
-for (const [file, button, dialog] of [
-  ['dialog', 'Share', /Share/],
-  ['edit', 'Story text', /Story text/],
-  ['story_finder', 'Stories', /want to know/],
-]) {
-  test(`what ${button} needs does not load: it is told, and asking again brings it`, async () => {
-    const { page } = await openPage(site, { viewport: { width: 1280, height: 800 } });
-    await page.route(`**/*.${file}.js`, (route) => route.abort());
-    await page.goto(site.firstStory);
-    await shown(page);
-    await waitForEngine(page);
-    const text = await of(page, 'text');
-    const open = () => (file === 'edit' ? openTool(page, button) : control(page, button).click());
+test('what Share, Story text or Stories needs does not load: it is told, and asking again brings it', async () => {
+  const parts = [
+    ['dialog', 'Share', /Share/],
+    ['story_finder', 'Stories', /want to know/],
+    ['edit', 'Story text', /Story text/],
+  ];
+  const { page } = await openPage(site, desktop);
+  for (const [file] of parts) await page.route(`**/*.${file}.js`, (route) => route.abort());
+  await page.goto(site.firstStory);
+  await waitForEngine(page);
+  const text = await of(page, 'text');
+  const notice = page.getByText('A part of this page could not be loaded.');
+  for (const [file, button, name] of parts) {
+    const open = () => (file === 'edit' ? openTool(page, String(button)) : control(page, button).click());
     await open();
-    await page.getByText('A part of this page could not be loaded.').waitFor();
+    await notice.waitFor();
     await page.unroute(`**/*.${file}.js`);
     await open();
     await page
-      .getByRole(file === 'edit' ? 'textbox' : 'dialog', { name: dialog })
+      .getByRole(file === 'edit' ? 'textbox' : 'dialog', { name })
       .first()
       .waitFor();
+    await notice.waitFor({ state: 'detached' });
     assert.equal(await of(page, 'text'), text);
-    await page.close();
-  });
-}
+    await page.keyboard.press('Escape');
+  }
+  await page.close();
+});
 
 test('a panic during the warm-up restarts the engine without a word', async () => {
   const { page, problems } = await openPage(site, desktop);

@@ -1,8 +1,8 @@
-// Acting on several processes at once, producing several records, and undoing; by pointer, by keyboard, by touch.
+// Choosing several processes, undoing and dragging; by pointer, by keyboard and by touch.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { broker, control, desktop, entry, menu, openTab, phone, unfold, withDetails } from '../browser/controls.mjs';
+import { broker, control, desktop, entry, menu, phone, unfold, withDetails } from '../browser/controls.mjs';
 import { of, openSite, withPage } from '../browser/site.mjs';
 
 let site;
@@ -11,27 +11,6 @@ before(async () => {
   site = await openSite();
 });
 after(() => site.close());
-
-test('several brokers are chosen one by one, and one line acts on all of them', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await broker(page, 1).click();
-    await unfold(page);
-    await entry(page, /^Select others as well/).click();
-    await broker(page, 3).click();
-    await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
-    await control(page, 'Act on all of them').click();
-    await menu(page).getByRole('heading', { name: 'Broker 1 and broker 3' }).waitFor();
-    await entry(page, /^Crash/).click();
-    await menu(page).waitFor({ state: 'hidden' });
-    assert.match(await of(page, 'text'), /\ncrash b1 b3\n/);
-    await page.getByRole('heading', { name: /^orders\.placed-\d: You crashed broker 1 and broker 3\./ }).waitFor();
-    await control(page, 'Act on all of them').click();
-    await entry(page, /^Start/).click();
-    assert.match(await of(page, 'text'), /\nstart b1 b3\n/);
-    await page.locator('.selection').getByRole('button', { name: 'Clear selection' }).click();
-    await page.locator('.selection').waitFor({ state: 'detached' });
-  });
-});
 
 test('with shift a click, or Enter, chooses one more', async () => {
   await withDetails(site, desktop, async (page) => {
@@ -51,8 +30,9 @@ test('with shift a click, or Enter, chooses one more', async () => {
   });
 });
 
-test('by keyboard alone two brokers are chosen and stopped', async () => {
+test('by keyboard alone two brokers are chosen and stopped, which is undone and redone', async () => {
   await withDetails(site, desktop, async (page) => {
+    const told = await of(page, 'text');
     await broker(page, 1).focus();
     await page.keyboard.press('Enter');
     await unfold(page);
@@ -64,6 +44,14 @@ test('by keyboard alone two brokers are chosen and stopped', async () => {
     await entry(page, /^Stop/).press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /\nstop b1 b2\n/);
+    const stopped = await of(page, 'text');
+    await broker(page, 3).press('Control+z');
+    assert.equal(await of(page, 'text'), told);
+    assert.equal(await page.locator('.st-row:not([data-state=running])').count(), 0);
+    await page.keyboard.press('Control+Shift+Z');
+    const redone = await of(page, 'text');
+    assert.match(redone, /\nstop b1 b2\n/);
+    assert.ok(stopped.startsWith(redone.split('stop b1 b2')[0]));
   });
 });
 
@@ -83,62 +71,6 @@ test('by touch two brokers are chosen and slowed', async () => {
     await page.keyboard.press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /\nslow-disk b1 b2 by=20ms\n/);
-  });
-});
-
-test('the form says where the key leads, and sends many with headers at a rate', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await openTab(page, 'Produce');
-    await page.getByText('Many records, size, headers').click();
-    // Kafka's own vectors: murmur2 of 21 is -973932308, of abc 479470107; the sign goes, the rest is taken modulo 2.
-    for (const [key, partition] of [
-      ['21', 0],
-      ['abc', 1],
-    ]) {
-      await page.getByRole('textbox', { name: 'Key' }).fill(key);
-      await page.locator('.produce').getByText(`Partition ${partition} by the key's murmur2 hash.`).waitFor();
-    }
-    await page.getByRole('textbox', { name: 'Key' }).fill('ord-7');
-    await page.getByRole('textbox', { name: 'Number of records' }).fill('3');
-    await page.getByRole('textbox', { name: 'Per second' }).fill('100');
-    await page.getByRole('textbox', { name: 'Headers' }).fill('source:test');
-    await page.keyboard.press('Enter');
-    const line =
-      'produce orders.placed key="ord-{n}" first=7 value=OrderPlaced headers=source:test count=3 rate=100 acks=all';
-    assert.ok((await of(page, 'text')).includes(line));
-    assert.equal(await page.getByRole('textbox', { name: 'Key' }).inputValue(), 'ord-10');
-    await page
-      .getByRole('heading', { name: 'Your 3 records go to orders.placed with acks=all, one every 10 ms.' })
-      .waitFor();
-    await page.getByRole('textbox', { name: 'Number of records' }).fill('many');
-    await page.keyboard.press('Enter');
-    await page
-      .locator('.produce')
-      .getByRole('alert')
-      .getByText(/cannot read many/)
-      .waitFor();
-    assert.equal(await page.getByRole('textbox', { name: 'Number of records' }).inputValue(), 'many');
-  });
-});
-
-test('undo goes to just before the last act and gives the story back; redo does it again', async () => {
-  await withDetails(site, desktop, async (page) => {
-    const told = await of(page, 'text');
-    await broker(page, 2).click();
-    await entry(page, /^Crash/).click();
-    await control(page, 'Pause').click();
-    const crashed = await of(page, 'text');
-    await broker(page, 1).focus();
-    await page.keyboard.press('Control+z');
-    await broker(page, 2).getByText('down').waitFor({ state: 'detached' });
-    assert.equal(await of(page, 'text'), told);
-    await page.keyboard.press('Control+Shift+Z');
-    assert.ok(crashed.startsWith((await of(page, 'text')).split('crash b2')[0]));
-    assert.match(await of(page, 'text'), /crash b2/);
-    await page.getByRole('button', { name: 'Undo crash b2' }).click();
-    assert.equal(await of(page, 'text'), told);
-    await page.getByRole('button', { name: 'Redo' }).click();
-    assert.match(await of(page, 'text'), /crash b2/);
   });
 });
 

@@ -1,11 +1,12 @@
-// The stage in stories and in other people's pages: what is in sight, where it is drawn, and what it says.
+// The stage in stories and in other people's pages: what is in sight, and where it is drawn.
+// captions.test.ts has what it says.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor, playUntil } from '../browser/clock.mjs';
+import { playUntil } from '../browser/clock.mjs';
 import { openTool, toggleLayer } from '../browser/controls.mjs';
-import { borrowPage, of, openPage, openSite, serveEmbed, shown, waitForEngine, withPage } from '../browser/site.mjs';
-import { collisions, headline, isInViewport, recordOn, rowOf, visibleTexts } from '../browser/visibility.mjs';
+import { borrowPage, openSite, serveEmbed, shown, waitForEngine, withPage } from '../browser/site.mjs';
+import { collisions, headline, isInViewport, recordOn, rowOf } from '../browser/visibility.mjs';
 
 let site;
 
@@ -16,7 +17,6 @@ after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 }, driven: true };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const wordsOf = async (locator) => (await locator.evaluate(visibleTexts)).map(({ words }) => words).join(' ');
 const THREE =
   'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';
 
@@ -47,65 +47,6 @@ test("a clicker's keys go on and back on the full page, whatever has the focus",
   });
 });
 
-test('the suggestions of free play show a failover, a loss and a refusal; Start over undoes it all', async () => {
-  const { page, problems } = await openPage(site, desktop);
-  await page.goto(site.address);
-  await waitForEngine(page);
-  await button(page, 'Send a record').click();
-  for (const [suggestion, told] of [
-    ['crash the leader', 'Broker 2 leads now.'],
-    ['start broker 1 again', 'Broker 1 is in sync again.'],
-    ['risk a record with acks=1', 'Only broker 2 has record E.'],
-    ['crash the leader now', 'Broker 1 leads now. Record E is lost.'],
-    ['start broker 2 again', 'Broker 2 cuts off what only it had.'],
-    ['crash the followers', 'Brokers 2 and 3 are not in sync any more.'],
-    ['send with acks=all', 'Refused: too few copies are in sync.'],
-  ]) {
-    await playUntil(page, button(page, `Try: ${suggestion}`));
-    await button(page, `Try: ${suggestion}`).click();
-    await playUntil(page, headline(page, told));
-  }
-  await button(page, 'Start over').click();
-  await headline(page, 'Kafka keeps three copies of this log.').waitFor();
-  assert.equal(await recordOn(page, 1, 3).count(), 0);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
-
-test('once an act in a story is at rest, Play and Play on show the routine, and the notice says so', async (t) => {
-  const page = await embed(t, { story: THREE });
-  await button(page, 'Crash: broker 3').click();
-  await playUntil(page, page.getByText('The cluster has come to rest.'));
-  assert.doesNotMatch(await page.locator('.note').textContent(), /\d/);
-  for (const name of ['Play', 'Play on']) {
-    const position = await of(page, 'position');
-    await button(page, name).click();
-    await playUntil(
-      page,
-      async () => (await of(page, 'position')) > position && (await page.locator('.st-mover').count()) > 0,
-    );
-    await playFor(page, 8000);
-    await button(page, 'Pause').click();
-  }
-});
-
-test('the headline says that a record is refused, and in the end that the producer gave up', async (t) => {
-  const page = await embed(t, { story: `${THREE}\nstop b2 b3\nrun 10s` });
-  await button(page, 'Send a record').click();
-  await playUntil(page, headline(page, 'Refused: too few copies are in sync.'));
-  assert.equal(await recordOn(page, 1, 3).count(), 0);
-  await playUntil(page, headline(page, /given up|was refused/));
-});
-
-test('with acks=0 nothing is called acknowledged, on the stage or in its internals', async (t) => {
-  const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
-  const sensor = page.getByRole('group', { name: 'sensor' });
-  assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent$/);
-  await toggleLayer(page);
-  await page.locator('.st-internals').getByRole('button', { name: 'sensor acks=0 · sent 1', exact: true }).waitFor();
-  await recordOn(page, 1, 3).waitFor();
-});
-
 for (const [width, size] of [
   [320, 'height:600px'],
   [760, 'height:480px'],
@@ -125,12 +66,6 @@ for (const [width, size] of [
     assert.deepEqual(await collisions(page), []);
   });
 }
-
-test('minimal controls neither offer nor promise acting and asking', async (t) => {
-  const page = await embed(t, { attributes: 'controls="minimal"' });
-  assert.doesNotMatch(await wordsOf(page.locator('.playground')), /\b(produce|send|crash|why)\b/i);
-  await button(page, 'Next step').waitFor();
-});
 
 for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) {
   test(`logs and arrows are drawn in their rows under ${scaled}`, async (t) => {
@@ -165,16 +100,6 @@ for (const partitions of [3, 6]) {
     assert.ok(await isInViewport(button(page, 'payments-0')));
   });
 }
-
-test('a reassignment shows which replica comes and which goes', async (t) => {
-  const story = `${THREE.replace('brokers=3', 'brokers=4')}\ncut b4-b1\nreassign orders-0 replicas=1,2,4\nrun 1s`;
-  const page = await embed(t, { story });
-  const roles = await page.locator('.st-row').allTextContents();
-  assert.deepEqual(
-    roles.map((role) => role.match(/being (added|removed)/)?.[0]),
-    [undefined, undefined, 'being removed', 'being added'],
-  );
-});
 
 for (const brokers of [6, 8]) {
   test(`${brokers} brokers and a long name are in sight, and no label covers another`, async (t) => {
@@ -213,15 +138,6 @@ test('the dock is closed at first, and stays open for who has opened it', async 
   });
 });
 
-test('a story shows the buttons of free play once the reader takes over', async (t) => {
-  const page = await embed(t, {});
-  assert.equal(await page.locator('.st-verb, .st-send').count(), 0);
-  await button(page, 'Take over').click();
-  await button(page, 'Send a record').waitFor();
-  await button(page, 'Crash: broker 1').click();
-  await playUntil(page, button(page, 'Start it again: broker 1'));
-});
-
 test('records have one colour, unless the host page gives each epoch its own', async (t) => {
   const coloursOf = (page) =>
     Promise.all(
@@ -238,12 +154,6 @@ test('records have one colour, unless the host page gives each epoch its own', a
     style.cssText += '--hw-epoch-0: rgb(1, 2, 3); --hw-epoch-1: rgb(4, 5, 6); --hw-on-epoch: rgb(250, 250, 0)';
   });
   assert.deepEqual(await coloursOf(page), ['rgb(250, 250, 0) on rgb(1, 2, 3)', 'rgb(250, 250, 0) on rgb(4, 5, 6)']);
-});
-
-test('a draw line leaves one log on one broker', async (t) => {
-  const page = await embed(t, { story: `${THREE}\ndraw log`, attributes: 'controls="minimal"' });
-  await recordOn(page, 1, 2).waitFor();
-  assert.equal(await wordsOf(page.locator('.st-stage')), 'orders-0 broker 1 k k k');
 });
 
 test('five brokers are in sight below the caption of a laptop', async (t) => {

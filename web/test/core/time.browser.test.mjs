@@ -1,21 +1,8 @@
-// Time as a person goes through it: playing to where nothing happens and on from there, steady pace both ways, the
-// lanes and their marks, the way from one run to another; by pointer and by keyboard alone.
+// The lanes of the time line, by pointer, by keyboard alone and by touch. time_bar.test.ts has what they show.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor, playUntil } from '../browser/clock.mjs';
-import {
-  broker,
-  control,
-  crashBroker,
-  desktop,
-  openDetails,
-  phone,
-  playToRest,
-  slider,
-  withDetails,
-} from '../browser/controls.mjs';
-import { openStory } from '../browser/legibility.mjs';
+import { broker, control, desktop, openDetails, phone, slider, withDetails } from '../browser/controls.mjs';
 import { of, openSite, serveEmbed, withBorrowedPage, withPage } from '../browser/site.mjs';
 
 let site;
@@ -41,51 +28,6 @@ async function withStory(lines, work, options = desktop) {
   });
 }
 
-test('where nothing happens for six minutes playing stops, says what is scheduled next, and leads there', async () => {
-  await withStory('run 1s\n', async (page) => {
-    const text = await of(page, 'text');
-    await control(page, 'Play').click();
-    await playToRest(page);
-    const note = page.locator('.stopped');
-    await note.getByText('The cluster has come to rest').waitFor();
-    const told = await note.textContent();
-    const [, minutes, rest = 0] = told.match(/preferred-leader check of controller 1 in (\d) min(?: (\d+) s)?/) ?? [];
-    assert.ok(minutes !== undefined, told);
-    assert.equal(await of(page, 'text'), text, 'looking ahead leaves the run as it is');
-    const stood = await seconds(page);
-    await page.getByRole('button', { name: 'Go there' }).click();
-    const there = await seconds(page);
-    assert.ok(Math.abs(there - stood - 60 * Number(minutes) - Number(rest)) <= 1, `${stood} ${told} ${there}`);
-    assert.equal(await note.count(), 0);
-    // The wait is on the time line now, and one can go back through it.
-    await slider(page).press('Home');
-    assert.ok((await seconds(page)) < 1);
-    await slider(page).press('End');
-    assert.equal(await seconds(page), there);
-  });
-});
-
-test('a run may be played on at steady pace, and back again to its very beginning', async () => {
-  await withStory('run 1s\n', async (page) => {
-    const position = await of(page, 'position');
-    const digest = await of(page, 'digest');
-    await page.getByLabel('Pace').selectOption('steady 100');
-    await control(page, 'Play').click();
-    await playUntil(page, async () => (await seconds(page)) > 60);
-    await control(page, 'Pause').click();
-    assert.ok((await seconds(page)) > 60);
-    await page.getByLabel('Pace').selectOption('steady 1000');
-    await control(page, 'Play backwards').click();
-    await playUntil(page, async () => (await of(page, 'position')) === position);
-    assert.equal(await of(page, 'digest'), digest);
-    await page.getByLabel('Pace').selectOption('steady 0.001');
-    await control(page, 'Play').click();
-    await playFor(page, 300);
-    await control(page, 'Pause').click();
-    assert.ok((await seconds(page)) <= 0.01);
-  });
-});
-
 const eventful = `produce t key=one partition=0 from=p
 run 200ms
 crash b2
@@ -96,57 +38,6 @@ run 200ms
 start b2
 run 3s
 `;
-
-test('outcomes, acts and bands are marks that lead to their places', async () => {
-  await withStory(eventful, async (page) => {
-    const mark = (name) => page.getByRole('button', { name }).first();
-    const go = async (name) => {
-      await mark(name).click({ force: true });
-      return seconds(page);
-    };
-    const told = await go(/^A producer was told that 1 record is stored, 0\.\d+ s\.$/);
-    assert.ok(told > 0 && told < 0.2, String(told));
-    await page
-      .locator('.log')
-      .getByText(/was told offset 0/)
-      .waitFor();
-    const refused = await go(/^A broker refused records/);
-    assert.ok(refused > 40, String(refused));
-    await page
-      .locator('.log')
-      .getByText(/NOT_ENOUGH_REPLICAS/)
-      .first()
-      .waitFor();
-    const failed = await go(/^A call failed permanently, 1 record/);
-    assert.ok(failed >= refused);
-    const act = await go(/^Story command at .*: crash b2/);
-    assert.ok(act < refused && act > told);
-    // A band is clicked like the place under the pointer, and by keyboard leads to where it begins.
-    const band = page.getByRole('button', { name: /^ISR 1, from/ });
-    await band.focus();
-    await page.keyboard.press('Enter');
-    const shrunk = await seconds(page);
-    assert.ok(shrunk > act && shrunk < refused, String(shrunk));
-    await page.locator('.log').getByText(/ISR/).filter({ visible: true }).first().waitFor();
-  });
-});
-
-test('a finding is a flag, and what is done by hand a pin, with the place where another run parts', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await page.evaluate(openStory, 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs');
-    await page.getByRole('button', { name: /^I-07 does not hold in orders\.placed-0: / }).click({ force: true });
-    await page.locator('.log').getByText(/I-07/).first().waitFor();
-    await slider(page).press('Home');
-    await crashBroker(page, 2);
-    await control(page, 'Pause').click();
-    await slider(page).press('End');
-    await page.getByRole('button', { name: /^Your command at 0\.000 s: crash b2$/ }).click({ force: true });
-    assert.equal(await seconds(page), 0);
-    await page
-      .getByRole('button', { name: 'The run “original” branches off at 0.000 s.' })
-      .waitFor({ state: 'attached' });
-  });
-});
 
 test('under the pointer one reads what was so there; a press goes there, and drags the place along', async () => {
   await withStory(eventful, async (page) => {
@@ -164,17 +55,19 @@ test('under the pointer one reads what was so there; a press goes there, and dra
     assert.ok((await seconds(page)) < later);
     await page.mouse.move(...at(0.9));
     assert.ok((await seconds(page)) < later, 'it is dragged only while it is pressed');
-  });
-});
 
-test('each other partition has a line; its name opens it in full', async () => {
-  await withStory(eventful, async (page) => {
-    const other = page.getByRole('button', { name: 'Show t-1 in full' });
-    const line = page.getByRole('img', { name: /^t-1, led by broker 2, from .* by/ });
-    await line.waitFor();
-    await other.click();
-    await page.getByRole('toolbar', { name: 'Who leads t-1' }).waitFor();
-    await page.getByRole('button', { name: 'Show t-0 in full' }).waitFor();
+    // A press near a mark goes exactly there, and a band leads by keyboard to where it begins.
+    const go = async (name) => {
+      await page.getByRole('button', { name }).first().click({ force: true });
+      return seconds(page);
+    };
+    const refused = await go(/^A broker refused records/);
+    await page.locator('.log .newest').getByText('NOT_ENOUGH_REPLICAS').first().waitFor();
+    const act = await go(/^Story command at .*: crash b2/);
+    await page.getByRole('button', { name: /^ISR 1, from/ }).press('Enter');
+    const shrunk = await seconds(page);
+    assert.ok(act < shrunk && shrunk < refused, String([act, shrunk, refused]));
+    await page.locator('.log').getByText(/ISR/).filter({ visible: true }).first().waitFor();
   });
 });
 
@@ -236,19 +129,6 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.keyboard.press('\\');
     assert.equal(await of(page, 'text'), crashed);
     assert.equal(await seconds(page), time);
-  });
-});
-
-test('a run that was left is there again when another story was opened in between', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await crashBroker(page, 3);
-    const crashed = await of(page, 'text');
-    await page.evaluate(openStory, 'replication_factor_one');
-    assert.notEqual(await of(page, 'text'), crashed);
-    await page.evaluate(openStory, 'the_life_of_a_batch');
-    await page.locator('.branches summary').getByText('original').click();
-    await page.getByRole('button', { name: /^Go to “crash b3/ }).click();
-    assert.ok((await of(page, 'text')).startsWith(crashed.split('\nrun to')[0]));
   });
 });
 

@@ -1,4 +1,5 @@
-// Your cluster as an operator uses it.
+// Your cluster as an operator uses it: pastes and files, what is in sight, the worker, and what is stored.
+// your_cluster.test.ts has what its controls change.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -107,82 +108,27 @@ test('operators get their answers from a paste and at most two clicks', async (t
   });
 });
 
-test('every form is read from a file, also in UTF-16 with CRLF and other blanks', () =>
+test('the page opens with the paste box and an answered example, and reads files that are chosen or dropped', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
-    await button(page, 'Your cluster').click();
-    for (const [name, reading] of Object.entries(JSON.parse(form('readings.json')))) {
-      const windows = `\ufeff${form(name).replaceAll('\n', '\r\n').replaceAll('\t', '\u00a0 ')}`;
-      for (const buffer of [Buffer.from(form(name)), Buffer.from(windows, 'utf16le')]) {
-        await page.getByLabel('Open a file').setInputFiles({ name, mimeType: 'text/plain', buffer });
-        await answered(page);
-        const titles = await page
-          .locator('.grid .number')
-          .evaluateAll((heads) => heads.map((head) => head.getAttribute('title') ?? ''));
-        const partitions = titles.map((title) => {
-          const [partition, leader, replicas, isr, elr] = title.split(/ \w+: /);
-          return [
-            partition,
-            leader === 'none' ? '-' : leader,
-            replicas,
-            isr?.split(',').sort().join() || '-',
-            elr || '-',
-          ].join(' ');
-        });
-        assert.deepEqual(partitions, reading.partitions);
-        assert.deepEqual((await page.locator('.grid .id').allTextContents()).map(Number), reading.brokers);
-        assert.deepEqual((await page.locator('.grid .id.off').allTextContents()).map(Number), reading.down);
-        const notes = await page.locator('.notes').textContent();
-        for (const said of reading.says) assert.ok(notes?.includes(said), `${name}: ${said}`);
-        await button(page, 'Change the paste').dispatchEvent('click');
-      }
-    }
-  }));
-
-test('a line that does not fit is shown above the verdict, and several nodes can be asked about together', () =>
-  withPage(site, laptop, async (/** @type {Page} */ page) => {
-    const input = (/** @type {string} */ name) =>
-      readFileSync(`crates/operator/planner/tests/pastes/${name}.txt`, 'utf8');
-    const headline = (/** @type {string} */ words) => page.locator('.headline').getByText(words).waitFor();
-    await paste(page, input('03-later-shrink'));
-    await headline('Does everything work? Unknown.');
-    const warning = await inSight(page.locator('.paste-warnings').getByText('orders-0 (line 5)'));
-    assert.ok(Number((await warning.boundingBox())?.y) < Number((await page.locator('.headline').boundingBox())?.y));
-
-    await paste(page, input('13-two-brokers-gone'));
-    await button(page, 'What if? (broker 4)').click();
-    await button(page, 'Gone for good').click();
-    await headline('What if broker 4 is gone for good?');
-    await page.getByLabel('Together with…').selectOption('Broker 5');
-    await headline('What if brokers 4 and 5 are gone for good?');
-    assert.deepEqual(await page.locator('.grid .chosen .id').allTextContents(), ['4', '5']);
-    assert.equal(await page.locator('.steps li').count(), 3);
-    assert.equal(await page.locator('.paste-warnings').count(), 0);
-
-    await button(page, 'What if? (controller 902)').click();
-    await headline('May I restart controller 902 now? Yes.');
-  }));
-
-test('the page opens with the paste box and an answered example, and an assumed fact is changed in place', () =>
-  withPage(site, laptop, async (/** @type {Page} */ page) => {
-    const headline = (/** @type {string} */ words) => page.locator('.headline').getByText(words).waitFor();
     await button(page, 'Your cluster').click();
     await inSight(page.locator('#paste'));
     await inSight(page.locator('.sample').getByText('Not yet.'));
     assert.equal(await page.locator('.collect code').isVisible(), false);
 
-    await paste(page, `${cluster}acks=\${ACKS}`);
-    await button(page, 'What if? (broker 4)').click();
-    await headline('Line 8 leaves acks open.');
-    const facts = page.getByRole('group', { name: 'The facts that decide this answer' });
-    await facts.getByLabel('acks').selectOption('all');
-    await headline('Yes, if the assumptions in the table hold');
-    await facts.getByLabel('Storage').selectOption('ephemeral');
-    await headline('Not safely: a broker comes back with an empty disk.');
-    await page.reload();
-    await button(page, 'Weak spots').click();
-    await headline('The storage is ephemeral');
-    await facts.getByLabel('Storage').selectOption('As in the paste');
-    await facts.locator('[data-origin=assumed]').getByLabel('Storage').waitFor();
+    const text = readFileSync('crates/operator/planner/tests/pastes/03-later-shrink.txt', 'utf8');
+    const buffer = Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
+    await page.getByLabel('Open a file').setInputFiles({ name: 'paste.txt', mimeType: 'text/plain', buffer });
+    const warning = await inSight(page.locator('.paste-warnings').getByText('orders-0 (line 5)'));
+    assert.ok(Number((await warning.boundingBox())?.y) < Number((await page.locator('.headline').boundingBox())?.y));
+
+    const dataTransfer = await page.evaluateHandle(() => {
+      const data = new DataTransfer();
+      data.items.add(new File(['<img src=x> hello'], 'notes.txt'));
+      return data;
+    });
+    await page.locator('.cluster').dispatchEvent('drop', { dataTransfer });
+    await page.getByRole('alert').getByText('Not understood: line 1').waitFor();
+    assert.equal(await page.locator('#paste').inputValue(), '<img src=x> hello');
   }));
 
 test('the tab stores no credential, and a reload gives the same answer', () =>
@@ -203,59 +149,15 @@ test('the tab stores no credential, and a reload gives the same answer', () =>
     assert.deepEqual(await weakSpots(), before);
   }));
 
-test('typed rates give a move its throttle and duration, and a throttle that is too low is warned of', () =>
+test('a cluster that is built in the dialog survives a reload', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
-    const sizes =
-      '{"brokers":[{"broker":4,"logDirs":[{"partitions":[{"partition":"billing-0","size":900000000000}]}]}]}';
-    await paste(page, `${cluster}${sizes}\n{"partitions":[{"topic":"billing","partition":0,"replicas":[4,3,2]}]}`);
-    /** @param {string} label @param {string} text */
-    const type = async (label, text) => {
-      await page.getByLabel(label, { exact: true }).fill(text);
-      await page.keyboard.press('Enter');
-    };
-    await type('Bandwidth of a broker', '1 Gbit/s');
-    await page.locator('.steps').getByText('--throttle 63000000').waitFor();
-    assert.match((await page.locator('.headline').textContent()) ?? '', /Copying 900 GB takes about 4 h/);
-    await type('Writes to all topics', '20 mb/s');
-    await type('Throttle', 'slow');
-    await page.getByRole('alert').getByText('The throttle "slow" is not valid').waitFor();
-    await type('Writes to all topics', 'billing=20 MB/s');
-    await type('Throttle', '5MB/s');
-    await page.locator('.headline').getByText('Not with this throttle.').waitFor();
-  }));
-
-test('a text that cannot be read stays in the field, and a second paste can be added to the first', () =>
-  withPage(site, laptop, async (/** @type {Page} */ page) => {
-    await paste(page, form('02-4x-filter-rows-without-header.txt'));
-    await paste(page, 'min.insync.replicas=3');
-    await button(page, 'Add it to that one instead').click();
-    await page.getByText('No: 3 partitions refuse writes.').waitFor();
-    const dataTransfer = await page.evaluateHandle(() => {
-      const data = new DataTransfer();
-      data.items.add(new File(['<img src=x> hello'], 'notes.txt'));
-      return data;
-    });
-    await page.locator('.cluster').dispatchEvent('drop', { dataTransfer });
-    await page.getByRole('alert').getByText('Not understood: line 1').waitFor();
-    assert.equal(await page.locator('#paste').inputValue(), '<img src=x> hello');
-  }));
-
-test('a cluster built by clicking survives a reload and becomes a story', () =>
-  withPage(site, laptop, async (/** @type {Page} */ page) => {
-    for (const name of ['Your cluster', 'Build one by clicking', 'Add a broker', 'Add a topic', 'Remove orders'])
-      await button(page, name).click();
-    await page.locator('.builder').getByLabel('Name of orders').waitFor({ state: 'detached' });
-    const changes = { 'Id of Broker 4': '44256', 'Rack of Broker 44256': 'b', 'Copies of topic2': '5' };
-    for (const [label, value] of Object.entries(changes)) {
-      await page.getByLabel(label).fill(value);
-      await page.keyboard.press('Tab');
-      await answered(page);
-    }
-    await page.getByText('topic2 has 5 copies, but the cluster has 4 running brokers').waitFor();
+    for (const name of ['Your cluster', 'Build one by clicking']) await button(page, name).click();
+    await page.getByLabel('Id of Broker 3').fill('44256');
+    await page.keyboard.press('Tab');
+    await page.getByLabel('Rack of Broker 44256').waitFor();
     await page.reload();
     await button(page, 'Open on the stage').click();
     await page.locator('.st-row[data-broker="44256"]').waitFor();
-    assert.match(await of(page, 'text'), /ids=1,2,3,44256 racks=,,,b.*\ngiven topic topic2 min.insync.replicas=2/);
   }));
 
 test('pasted names reach a link only after the page has asked', () =>

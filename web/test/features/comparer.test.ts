@@ -3,11 +3,14 @@
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { hostWithoutRestart } from '../../src/engine/engine';
 import { Comparer } from '../../src/features/compare/comparer';
+import { changeList, comparisonView } from '../../src/features/compare/templates';
+import type { Send } from '../../src/model/store/intent';
 import { Store } from '../../src/model/store/store';
 import { englishWords } from '../../src/text/words';
 import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
+import { openFreePlay, openPage, type Page } from '../fixtures/page';
 
 const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3\nsettle\nbegin\nproduce t k1 acks=1\nrun 2s\n';
 
@@ -69,4 +72,33 @@ it('closes if the engine panics, and does not try again', () => {
   store.refresh();
   expect(store.state).toMatchObject({ whatIf: null, problem: { kind: 'engine-stopped' } });
   expect(whatIf).toHaveBeenCalledOnce();
+});
+
+/** Opens the panel as the tab Change does. */
+async function whatIfOf(page: Page) {
+  await page.openTab('Change');
+  await page.press('What if …?', '.side');
+  store = page.store;
+  comparer = new Comparer(store);
+  const send: Send = (intent) => store.send(intent);
+  return page.view(() => {
+    const { shown, result } = comparer;
+    if (shown === null) return result && changeList(result, store.state, send);
+    return comparisonView(store.words, shown, store.state.rules.switches, send, () => {});
+  });
+}
+
+it('states a safety rule, and does not show its name', async () => {
+  const panel = await whatIfOf(await openFreePlay());
+  await panel.press('Switch it off');
+  expect(panel.text('.caption-text')).toMatch(/The rule: \w+/);
+  expect(panel.texts('.what-if-setting')).toEqual(['with the rule', 'without the rule']);
+});
+
+it('runs a story on the newest version of Kafka, while the page names the older one', async () => {
+  const page = await openPage({ name: 'kafka_3_9_trusts_the_last_replica_after_a_power_loss' });
+  expect(page.text('.older-kafka')).toContain('This cluster runs Kafka 3.9.');
+  const panel = await whatIfOf(page);
+  await panel.press('Kafka 4.3');
+  expect(panel.texts('.what-if-outcome').at(-1)).toContain('No record is lost or stored twice.');
 });

@@ -1,13 +1,14 @@
 // @ts-check
-// Controllers, groups and transactions, as a person sees and uses them.
+// Controllers, groups and transactions, by keyboard, with real fonts, and for axe. coordination.test.ts has what
+// the stage says of them.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { control, desktop, entry, headline, openTool, phone, toggleLayer } from '../browser/controls.mjs';
+import { control, desktop, entry, headline, phone, toggleLayer } from '../browser/controls.mjs';
 import { openSite, withBorrowedPage } from '../browser/site.mjs';
-import { collisions, isInViewport, recordOn } from '../browser/visibility.mjs';
+import { collisions, isInViewport } from '../browser/visibility.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -26,65 +27,12 @@ function visit(query, work, options = desktop) {
   return withBorrowedPage(site, options, site.address + query, work);
 }
 
-/** @param {Page} page @param {string | RegExp} name */
-async function fromClusterMenu(page, name) {
-  await openTool(page, 'Cluster');
-  await entry(page, name).click();
-}
-
 /** @param {Page} page @param {string} text */
 async function bring(page, text) {
   await control(page, 'Your cluster').click();
   await page.locator('#paste').fill(text);
   await control(page, 'Read it').click();
 }
-
-/** @param {Page} page @param {string | RegExp} words */
-const mark = (page, words) => page.locator('.st-mark').getByText(words);
-
-test('free play gets three controllers, which vote, go on without one and stop without two', () =>
-  visit('', async (page) => {
-    // This is the file's first test, so its page is new.
-    const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-    assert.doesNotMatch(scripts.join(), /extension/);
-    await fromClusterMenu(page, /^3$/);
-    await control(page, 'Crash: controller 1').click();
-    await playUntil(page, () =>
-      page
-        .locator('.st-speech')
-        .getByText(/\bvote\sfor\sme$/)
-        .first()
-        .isVisible(),
-    );
-    await playUntil(page, headline(page, /Controller [23] is active/));
-    await control(page, 'Crash: controller 2').click();
-    await playUntil(page, headline(page, 'no majority'));
-    await control(page, 'Send a record').click();
-    await playUntil(page, recordOn(page, 3, 3));
-    await control(page, /^Why\? The state/).click();
-    await page
-      .locator('.why')
-      .getByText(/majority/)
-      .first()
-      .waitFor();
-  }));
-
-test('a member waits for a transaction, and 100 internal partitions leave the stage as it is', () =>
-  visit('', async (page) => {
-    await fromClusterMenu(page, /^Add a group member/);
-    await playUntil(page, mark(page, 'saved 3'));
-    await fromClusterMenu(page, /^Add a transactional producer/);
-    await playUntil(page, headline(page, 'has a transaction open'));
-    await control(page, 'Send a record').click();
-    await playUntil(page, mark(page, 'held by writer-1'));
-    assert.ok(await mark(page, /member-1 (reads|at) 3/).isVisible());
-    assert.equal(await page.locator('.st-partition').count(), 1);
-    assert.match(await page.locator('.st-more').ariaSnapshot(), /"\+2\b/);
-    await control(page, /^Abort/).click();
-    await playUntil(page, mark(page, /member-1 (reads|at) 5/));
-    assert.match(String(await recordOn(page, 1, 3).getAttribute('aria-label')), /aborted transaction/);
-    assert.match(String(await recordOn(page, 1, 4).getAttribute('aria-label')), /abort marker/);
-  }));
 
 test('the keyboard reaches a group, whose member can crash and return', () =>
   visit('?story=a_commit_marker_leaves_a_lag_of_1&at=stuck', async (page) => {
@@ -135,13 +83,4 @@ test('a pasted group is told why its lag stays, and that plays on the stage', ()
     await headline(page, 'This is your cluster').waitFor();
     await page.getByLabel('Place in the run').press('End');
     await page.locator('[data-kind="group"]').getByText('lag 1').waitFor();
-  }));
-
-test('a pasted quorum opens with its controllers', () =>
-  visit('', async (page) => {
-    await bring(page, 'LeaderId: 102\nMaxFollowerLag: 0\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3]');
-    await page.getByRole('heading', { name: /controllers can fail\? 1 at a time/ }).waitFor();
-    await control(page, 'Open on the stage').click();
-    await page.locator('[data-controller="c102"][data-active]').waitFor();
-    assert.equal(await page.locator('.st-voter').count(), 3);
   }));

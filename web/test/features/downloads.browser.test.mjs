@@ -243,7 +243,8 @@ const files = playgroundFiles().filter((file) =>
   [notOfThePage, ofTranslation, afterFailure].every((pattern) => !pattern.test(file)),
 );
 
-test('the module of the search for a lost record comes only with that search', () => {
+test('the drawing of a quorum comes on demand, and the search for a lost record only with that search', () => {
+  assert.ok(stepOf.get('highwater-playground.extension.js'));
   const [search, planner] = ['loss', 'planner'].map((name) => stepOf.get(`highwater-playground.${name}.wasm`));
   assert.ok(search && planner && onDemand.indexOf(search) > onDemand.indexOf(planner));
 });

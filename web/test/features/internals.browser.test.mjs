@@ -1,11 +1,11 @@
 // The stage in a browser with its layer of internals: keys, clicks, what a frame may touch, sizes, paper, and what axe
-// finds.
+// finds. And the charts of the metrics.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, desktop, menu, openTool, phone, toggleLayer } from '../browser/controls.mjs';
-import { openSite, waitForEngine, withPage } from '../browser/site.mjs';
+import { control, desktop, headline, menu, openTool, phone, toggleLayer } from '../browser/controls.mjs';
+import { openSite, waitForEngine, withBorrowedPage, withPage } from '../browser/site.mjs';
 import { collisions, isInViewport } from '../browser/visibility.mjs';
 
 let site;
@@ -122,4 +122,22 @@ test('on a phone the other partition is a column beside the log, and the layer f
       assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 390, at);
     }
     assert.equal(await seriousViolations(page), '');
+  }));
+
+test('the metrics of an outage rise in the order of its severity, and a peak leads to its moment', () =>
+  withBorrowedPage(site, desktop, `${site.address}?story=metrics_follow_an_outage&at=start`, async (page) => {
+    await openTool(page, 'Metrics');
+    const chart = (name) => page.locator('.charts li', { has: page.getByRole('heading', { name }) });
+    await chart('PreferredReplicaImbalanceCount').waitFor();
+    const rises = [];
+    for (const name of ['UnderReplicatedPartitions', 'UnderMinIsrPartitionCount', 'OfflinePartitionsCount']) {
+      const changes = await chart(name).getByRole('img').getAttribute('aria-label');
+      assert.match(changes, /^0 from 0\.000 s, 1 from .*, 0 from [\d.]+ s$/, name);
+      rises.push(Number(changes.match(/1 from ([\d.]+)/)[1]));
+    }
+    // The follower is cut off after 1 s, and leaves the ISR after 1 to 1.5 times replica.lag.time.max.ms, here 10 s.
+    assert.ok(rises[0] > 10 && rises[0] < 16.5 && rises[0] < rises[1] && rises[1] < rises[2], String(rises));
+    assert.equal(await seriousViolations(page), '');
+    await chart('UnderReplicatedPartitions').getByRole('button').click();
+    await headline(page, /^Broker 3 cannot fetch, and is out of sync/).waitFor();
   }));

@@ -91,7 +91,7 @@ async function visit(options, query, work) {
 
 /**
  * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the
- * window, as has the goal. Returns the verdict, and for how long the page played after the last press.
+ * window, as has the goal. Returns the verdict.
  * @param {Page} page
  * @param {string[]} names
  */
@@ -106,34 +106,34 @@ function pressInSight(page, names) {
       const { x, y, width, height } = element.getBoundingClientRect();
       return element.contains(root.elementFromPoint(x + width / 2, y + height / 2));
     };
-    let playedMs = 0;
     const hidden = [...lesson.querySelectorAll('.goal li, .move, .challenge-time .primary')].find(
       (one) => !isInSight(one),
     );
-    if (hidden) return { verdict: `${hidden.textContent} is not in sight`, playedMs };
+    if (hidden) return { verdict: `${hidden.textContent} is not in sight` };
     for (const name of names) {
       if (lesson.querySelector('[data-outcome=solved]')) break;
       const button = buttonNamed(name);
       if (button === undefined || button.ariaDisabled === 'true' || !isInSight(button))
-        return { verdict: `${name} cannot be pressed`, playedMs };
+        return { verdict: `${name} cannot be pressed` };
       button.click();
       await Promise.resolve();
-      for (playedMs = 0; Reflect.get(root.host, 'playing') && playedMs < 10_000; playedMs += 100)
+      for (let playedMs = 0; Reflect.get(root.host, 'playing') && playedMs < 10_000; playedMs += 100)
         await Reflect.get(globalThis, 'nextFrame')(100);
     }
-    return { verdict: lesson.querySelector('.verdict')?.textContent ?? 'no verdict', playedMs };
+    return { verdict: lesson.querySelector('.verdict')?.textContent ?? 'no verdict' };
   }, names);
 }
 
-test('on a phone every challenge is solved through Let it run, within 3 s, with goal and moves in sight', () =>
-  visit({ ...phone, reducedMotion: 'no-preference' }, '?learn', async (page) => {
+// lesson.test.ts has how long each plays. Under reduced motion nothing has to be played.
+test('on a phone every challenge is solved through Let it run, with goal and moves in sight', () =>
+  visit(phone, '?learn', async (page) => {
     assert.ok(challenges.length >= 28);
     const faults = [];
     for (const { name, text } of challenges) {
       await page.locator(`.course [data-level="${name}"]`).dispatchEvent('click');
       await levelShown(page, name);
-      const { verdict, playedMs } = await pressInSight(page, buttonsOfSolution(text));
-      if (!verdict.startsWith('Solved in') || playedMs > 3000) faults.push(`${name}: ${verdict}, ${playedMs} ms`);
+      const { verdict } = await pressInSight(page, buttonsOfSolution(text));
+      if (!verdict.startsWith('Solved in')) faults.push(`${name}: ${verdict}`);
       await page.locator('.level-number').dispatchEvent('click');
     }
     assert.deepEqual(faults, []);
@@ -194,17 +194,6 @@ test('on a phone a long reason covers no broker', () =>
     const last = await page.locator('.st-row').last().boundingBox();
     const controls = await page.locator('.lesson .turn').boundingBox();
     assert.ok(first && last && controls && first.y >= 0 && last.y + last.height <= controls.y);
-  }));
-
-test('an open question hides the countdown that would answer it', () =>
-  visit(desktop, '?learn=when_the_leader_dies', async (page) => {
-    await levelShown(page, 'when_the_leader_dies');
-    await control(page, /^Next: crash/).click();
-    await playUntil(page, control(page, 'Less than a second'));
-    const countdown = page.locator('.st-timer');
-    assert.equal(await countdown.count(), 0);
-    await control(page, 'Less than a second').click();
-    await countdown.waitFor();
   }));
 
 test('the list is a page that survives a reload, and a solution for an earlier version of a level says so', () =>

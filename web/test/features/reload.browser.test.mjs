@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { playFor } from '../browser/clock.mjs';
-import { control, desktop, editor, openDetails, openTool, runText } from '../browser/controls.mjs';
+import { control, desktop, editor, openTool, runText } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -36,23 +36,31 @@ const actsOf = async (page) => (await of(page, 'text')).match(/OrderPlaced|crash
 const crash = (page, id) => page.locator(`[data-broker="${id}"] [data-verb="crash"]`).click();
 const STORY = 'cluster brokers=2\ntopic mine assignment=1,2\n';
 
-inFreePlay('ten quick sends are there after an immediate reload, at the same moment', async (page) => {
-  for (let i = 0; i < 10; i++) {
+inFreePlay(
+  'ten quick sends are there after an immediate reload, at the same moment, but not on a new visit',
+  async (page) => {
+    for (let i = 0; i < 10; i++) {
+      await control(page, 'Send a record').click();
+      await playFor(page, 400);
+    }
+    const before = [await actsOf(page), await of(page, 'position'), await of(page, 'digest')];
+    assert.equal(before[0].length, 10);
+    // Twice, because the first reload has to leave it saved.
+    for (let i = 0; i < 2; i++) {
+      await reload(page);
+      assert.deepEqual([await actsOf(page), await of(page, 'position'), await of(page, 'digest')], before);
+    }
     await control(page, 'Send a record').click();
-    await playFor(page, 400);
-  }
-  const before = [await actsOf(page), await of(page, 'position'), await of(page, 'digest')];
-  assert.equal(before[0].length, 10);
-  // Twice, because the first reload has to leave it saved.
-  for (let i = 0; i < 2; i++) {
-    await reload(page);
-    assert.deepEqual([await actsOf(page), await of(page, 'position'), await of(page, 'digest')], before);
-  }
-  await control(page, 'Send a record').click();
-  assert.equal((await actsOf(page)).length, 11);
-  // Three records of the set-up and ten sent before: the letters go on.
-  await page.locator('[data-kind="producer"] [data-name="N"]').waitFor();
-});
+    assert.equal((await actsOf(page)).length, 11);
+    // Three records of the set-up and ten sent before: the letters go on.
+    await page.locator('[data-kind="producer"] [data-name="N"]').waitFor();
+
+    await page.goto(`${site.address}gallery.css`);
+    await page.goto(site.address);
+    await waitForEngine(page);
+    assert.deepEqual(await actsOf(page), []);
+  },
+);
 
 inFreePlay('the last act is kept although the address changes while the reload waits for the server', async (page) => {
   await crash(page, 1);
@@ -72,33 +80,17 @@ inFreePlay('the last act is kept although the address changes while the reload w
   assert.deepEqual(await actsOf(page), ['crash b1', 'crash b2']);
 });
 
-inFreePlay('other branches keep their acts and names, and an undone act can be redone', async (page) => {
-  await openDetails(page);
-  await crash(page, 1);
-  await control(page, /^Undo/).click();
-  await crash(page, 2);
-  await playFor(page, 1000);
-  await crash(page, 3);
-  await control(page, /^Undo/).click();
-  await page.locator('.branches summary').click();
-  await page.getByLabel(/^Name of the run “crash b1/).fill('the leader');
-  await page.keyboard.press('Enter');
-  const list = () => page.locator('.branch-name').evaluateAll((all) => all.map((one) => Reflect.get(one, 'value')));
-  const names = await list();
-
-  await reload(page);
-  await page.locator('.branches summary').click();
-  assert.deepEqual([await list(), await actsOf(page)], [names, ['crash b2']]);
-  await control(page, 'Redo').click();
-  assert.deepEqual(await actsOf(page), ['crash b2', 'crash b3']);
-  await control(page, 'Go to “the leader” at the same time').click();
-  assert.deepEqual(await actsOf(page), ['crash b1']);
-});
-
-inFreePlay('text in the editor is kept, whether it was run or not', async (page) => {
+inFreePlay("the console's history and text in the editor are kept, whether that was run or not", async (page) => {
+  const prompt = page.getByLabel('Kafka command');
+  await openTool(page, 'Console');
+  await prompt.fill('kafka-topics --list');
+  await prompt.press('Enter');
   await openTool(page, 'Story text');
   await editor(page).fill(`${STORY}half a li`);
   await reload(page);
+  await openTool(page, 'Console');
+  await prompt.press('ArrowUp');
+  assert.equal(await prompt.inputValue(), 'kafka-topics --list');
   await openTool(page, 'Story text');
   assert.equal(await editor(page).inputValue(), `${STORY}half a li`);
   await page.keyboard.press('Escape');
@@ -108,25 +100,6 @@ inFreePlay('text in the editor is kept, whether it was run or not', async (page)
   assert.equal(await of(page, 'text'), STORY);
   await openTool(page, 'Story text');
   assert.equal(await editor(page).inputValue(), STORY);
-});
-
-inFreePlay("the console's history is kept", async (page) => {
-  const prompt = page.getByLabel('Kafka command');
-  await openTool(page, 'Console');
-  await prompt.fill('kafka-topics --list');
-  await prompt.press('Enter');
-  await reload(page);
-  await openTool(page, 'Console');
-  await prompt.press('ArrowUp');
-  assert.equal(await prompt.inputValue(), 'kafka-topics --list');
-});
-
-inFreePlay('a new visit to the plain address starts afresh', async (page) => {
-  await crash(page, 1);
-  await page.goto(`${site.address}gallery.css`);
-  await page.goto(site.address);
-  await waitForEngine(page);
-  assert.deepEqual(await actsOf(page), []);
 });
 
 test('acts made before the engine has loaded are kept, also through a reload without the engine', async () => {

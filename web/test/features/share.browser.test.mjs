@@ -210,17 +210,6 @@ test('nothing of it is loaded before it is asked for', async () => {
   await page.close();
 });
 
-test('a part that cannot be loaded is said to be missing, and the run goes on', async () => {
-  const { page } = await openPage(site, desktop);
-  await page.route(/dialog/, (route) => route.abort());
-  await page.goto(site.firstStory);
-  await shown(page);
-  await control(page, 'Share').click();
-  await page.getByText('A part of this page could not be loaded.').waitFor();
-  await slider(page).press('ArrowRight');
-  await page.close();
-});
-
 test('by keyboard: tabs by arrows, Escape closes and gives the focus back', async () => {
   await withBorrowedPage(site, desktop, site.firstStory, async (page) => {
     await control(page, 'Share').focus();

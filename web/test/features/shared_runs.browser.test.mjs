@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { of, openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
+import { openPage, openSite } from '../browser/site.mjs';
 
 /** @type {Awaited<ReturnType<typeof openSite>>} */
 let site;
@@ -15,17 +15,6 @@ after(() => site.close());
 
 /** @param {string} name */
 const fixture = (name) => readFileSync(`web/test/fixtures/embeds/${name}.txt`, 'utf8').trim();
-
-test('a Markdown embed of free play from 0.3.0 narrates the loss', async () => {
-  const story = `<pre class="language-highwater">${fixture('free_play_of_0.3.0')}</pre>`;
-  const body = `<highwater-playground at="8220335us" controls="minimal">${story}</highwater-playground>`;
-  const { page, problems } = await openEmbed(site, body);
-  await shown(page);
-  assert.match((await page.locator('.caption').textContent()) ?? '', /\bD\b.* lost/);
-  assert.match(await of(page, 'text'), /\ncrash b1\n/);
-  assert.deepEqual(problems, []);
-  await page.close();
-});
 
 test('a link to a design opens the challenge with its options, ready to be attacked', async () => {
   const { page, problems } = await openPage(site);

@@ -1,8 +1,8 @@
-// The run as a text: changed, its mistakes found, run again; a text from a file.
+// The story editor by keyboard, and with files. editors.test.ts has what it does with a text.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { desktop, openTool, slider, withDetails } from '../browser/controls.mjs';
+import { desktop, headline, openTool, slider, withDetails } from '../browser/controls.mjs';
 import { of, openSite } from '../browser/site.mjs';
 
 let site;
@@ -27,8 +27,12 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
       '# Mine.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b9\nproduce t k1 acks=1\nrun 20ms\n',
     );
     await state(page, '1 error');
+    const selected = () => text(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
     await page.keyboard.press('Control+Enter');
-    assert.equal(await text(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd)), 'b9');
+    assert.equal(await selected(), 'b9');
+    await page.keyboard.press('Control+Home');
+    await button(page, 'line 5, column 7').press('Enter');
+    assert.equal(await selected(), 'b9');
     assert.deepEqual(await tab(page).locator('.is-error').allTextContents(), ['b9']);
     await page.keyboard.type('b');
     assert.deepEqual(await tab(page).locator('.editor-proposals li').allTextContents(), ['b1', 'b2', 'b3']);
@@ -45,33 +49,27 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
   });
 });
 
-test('a mistake that only running finds is shown at its place, and what was typed stays', async () => {
+// web/test/core/story_input.test.ts has the other encodings. Node decodes Windows-1252 as Latin-1.
+test('a chosen file in Windows-1252 with curly quotes is the same run, and a dropped one is read too', async () => {
   await withDetails(site, desktop, async (page) => {
     await openTool(page, 'Story text');
-    const wrong = 'cluster brokers=2\ntopic t assignment=1\nbegin\nexpect t-0 leader=2\n';
-    await text(page).fill(wrong);
-    await button(page, 'Run it').click();
-    await state(page, 'The run failed:');
-    await tab(page).getByRole('button', { name: 'line 4, column 1' }).click();
-    assert.equal(await text(page).evaluate((area) => area.selectionStart), wrong.indexOf('expect'));
-    await page.keyboard.press('Escape');
-    await openTool(page, 'Story text');
-    assert.equal(await text(page).inputValue(), wrong);
-    await button(page, 'Discard changes').click();
-    assert.match(await text(page).inputValue(), /^# Three records in one batch/);
-  });
-});
+    const story =
+      'cluster brokers=3\ntopic orders replication-factor=3\nbegin\nsay one "Größe zählt." "Watch the leader."\n' +
+      'produce orders k1 value="grüße aus köln"\nrun 2s\n';
+    const digestAtTheEnd = async () => {
+      await button(page, 'Run it').click();
+      await state(page, 'This text is now on the stage.');
+      await headline(page, /^Größe zählt\.$/).waitFor();
+      await slider(page).press('End');
+      return of(page, 'digest');
+    };
+    await text(page).fill(story);
+    const clean = await digestAtTheEnd();
+    const buffer = Buffer.from(story.replaceAll('\n', '\r\n').replace(/"(.*?)"/g, '\x93$1\x94'), 'latin1');
+    await tab(page).locator('input[type=file]').setInputFiles({ name: 'mine.story', mimeType: 'text/plain', buffer });
+    await state(page, 'mine.story is loaded,');
+    assert.equal(await digestAtTheEnd(), clean);
 
-test('a file is opened, by choosing it and by dropping it; one that is too large is not read', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await openTool(page, 'Story text');
-    const file = (name, content) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
-    const input = tab(page).locator('input[type=file]');
-    await input.setInputFiles(file('mine.story', 'cluster brokers=2\n'));
-    await state(page, 'mine.story is loaded, and has not been run yet.');
-    await input.setInputFiles(file('large.story', 'x'.repeat(4_194_305)));
-    await state(page, /large\.story has 4,194,305 bytes; the limit is 4,194,304/);
-    assert.equal(await text(page).inputValue(), 'cluster brokers=2\n');
     const dropped = await page.evaluateHandle(() => {
       const transfer = new DataTransfer();
       transfer.items.add(

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
+import { setViewport } from '../browser/chromium.mjs';
 import { playUntil } from '../browser/clock.mjs';
 import { control, openTool } from '../browser/controls.mjs';
 import { of, openPage, openSite, waitForEngine } from '../browser/site.mjs';
@@ -42,21 +43,41 @@ async function assertBrokersInSight(page) {
   }
 }
 
-for (const [width, height] of [
-  [1280, 800],
-  [1024, 768],
-  [390, 844],
-]) {
-  test(`the brokers and their logs stay in sight beside the console, at ${width} × ${height}`, async () => {
-    await withConsole({ viewport: { width, height } }, async ({ page, prompt, log }) => {
-      await prompt.fill('kafka-topics --describe');
-      await prompt.press('Enter');
-      await log.getByText('Leader: 1').waitFor();
+test('the brokers and their logs stay in sight beside the console, on every screen', async () => {
+  await withConsole({ viewport: { width: 1280, height: 800 } }, async ({ page, prompt, log }) => {
+    await prompt.fill('kafka-topics --describe');
+    await prompt.press('Enter');
+    await log.getByText('Leader: 1').waitFor();
+    for (const [width, height] of [
+      [1280, 800],
+      [1024, 768],
+      [390, 844],
+    ]) {
+      await setViewport(page, { width, height });
+      await page.evaluate(async () => {
+        // The stage learns of a new size in one frame, and is drawn again in the next.
+        for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      });
       await assertBrokersInSight(page);
       assert.ok((await prompt.boundingBox()).y < height, 'the prompt is in the window');
-    });
+      // `withConsole` checks the last screen.
+      if (width > 390) assert.equal(await seriousViolations(page), '');
+    }
   });
-}
+});
+
+test("a tool's output wraps, explains the field that has the focus, and is copied", async () => {
+  const options = { viewport: { width: 1280, height: 800 }, permissions: ['clipboard-read', 'clipboard-write'] };
+  await withConsole(options, async ({ page, button }) => {
+    const output = page.locator('.output');
+    await output.getByText('Isr: 1,2,3').first().focus();
+    await page.locator('.meaning').getByText('acks=all waits for these').waitFor();
+    assert.ok(await output.evaluate((pre) => pre.scrollWidth <= pre.clientWidth), 'long lines wrap');
+    await button('Copy').click();
+    await page.locator('.meaning').getByText('Copied.').waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await output.textContent());
+  });
+});
 
 test('by keyboard: completion, history, undo, and a record from producer to consumer', async () => {
   await withConsole({ viewport: { width: 1280, height: 800 } }, async ({ page, button, prompt, log }) => {

@@ -1,4 +1,4 @@
-// Why: the rule behind a sentence, the reason of a refusal, the chain down to its root, the meaning of a term.
+// Why, rules and terms: the focus, what scrolls, and the way from a problem to its fix. dock.test.ts has their texts.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
@@ -14,7 +14,7 @@ import {
   slider,
   withDetails,
 } from '../browser/controls.mjs';
-import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine, withBorrowedPage } from '../browser/site.mjs';
 
 let site;
 
@@ -41,19 +41,25 @@ async function goTo(page, words) {
 /** Unfolds the chain below the cause and the fix. */
 const unfoldSteps = (why) => why.getByText('Step by step').click();
 
-test('a sentence of what happened opens its rule by key, with what goes wrong without it', async () => {
-  await withDetails(site, desktop, async (page) => {
-    await goTo(page, /High watermark 42 → 45/);
-    const line = page.locator('.log li', { hasText: 'High watermark 42 → 45' });
-    await line.getByRole('button', { name: 'The rule behind this' }).press('Enter');
+test('by keyboard a term opens its meaning, a sentence its rule, and a refusal its answer', async () => {
+  await withBorrowedPage(site, desktop, `${site.address}?story=min_isr_refuses_before_the_append`, async (page) => {
+    const term = page.locator('.caption .term').first();
+    const word = await term.textContent();
+    assert.equal(await page.getByRole('button', { name: word, exact: true }).first().textContent(), word);
+    await term.press('Enter');
+    await page.locator('#definition').getByText(word, { exact: false }).first().waitFor();
+    await page.keyboard.press('Escape');
+
+    await goTo(page, /NOT_ENOUGH_REPLICAS/);
+    await page.getByRole('button', { name: 'The rule behind this' }).last().press('Enter');
     const rule = page.getByRole('dialog', { name: 'The rule' });
-    await rule.getByText(/the lowest log end offset, as the leader knows it/).waitFor();
-    await rule.getByText(/Partition\.maybeIncrementLeaderHW/).waitFor();
-    await rule.getByText('min-isr-holds-high-watermark').waitFor();
-    await rule.getByText(/Without it a record is committed on fewer replicas than asked for\./).waitFor();
+    await rule.waitFor();
     await page.keyboard.press('Escape');
     await rule.waitFor({ state: 'hidden' });
     assert.match(await focused(page), /rule-sign/);
+
+    await page.getByRole('button', { name: 'Why was this refused?' }).last().press('Enter');
+    await page.locator('.why h3:focus').waitFor();
   });
 });
 
@@ -68,20 +74,6 @@ test('on a phone a tap opens the rule and a tap beside it closes it', async () =
     await page.locator('#headline').tap();
     await rule.waitFor({ state: 'hidden' });
   });
-});
-
-test('a refused produce is asked about where it is told', async () => {
-  const story = '<highwater-playground story="min_isr_refuses_before_the_append"></highwater-playground>';
-  const { page, problems } = await openEmbed(site, story, desktop);
-  await waitForEngine(page);
-  await goTo(page, /NOT_ENOUGH_REPLICAS/);
-  await page.getByRole('button', { name: 'Why was this refused?' }).last().click();
-  const why = page.locator('.why');
-  await why.getByText(/asks for 2\. Nothing was written/).waitFor();
-  assert.match(await why.locator('.chain .root').last().textContent(), /\S/);
-  assert.equal(await focused(page), '', 'the answer has the focus');
-  assert.deepEqual(problems, []);
-  await page.close();
 });
 
 test('on a phone a long answer is part of the page: one thing scrolls, and every root can be seen', async () => {
@@ -104,17 +96,6 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
     assert.ok((await root.boundingBox()).y < 844);
   }
   await page.close();
-});
-
-test('a term opens its meaning by key, and is read with its line', async () => {
-  await withDetails(site, desktop, async (page) => {
-    const term = page.locator('.caption .term').first();
-    const word = await term.textContent();
-    assert.equal(await page.getByRole('button', { name: word, exact: true }).first().textContent(), word);
-    await term.press('Enter');
-    await page.locator('#definition').getByText(word, { exact: false }).first().waitFor();
-    assert.ok((await of(page, 'position')) >= 0);
-  });
 });
 
 test('beside the stage a long answer is shown from its top, folded between its start and its conclusion', async () => {

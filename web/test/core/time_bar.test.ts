@@ -1,0 +1,170 @@
+// Going through time with the controls of the time bar and the caption, on the real engine.
+
+import { describe, expect, it } from 'vitest';
+import { laneDataOf } from '../../src/panel/lane_data';
+import { playFor } from '../fixtures/animation_frames';
+import { FIRST_STORY, openDetails, openPage, type Page } from '../fixtures/page';
+
+const placeOf = ({ shownRun, store }: Page) => ({ position: shownRun.position, digest: store.digest });
+
+const setPace = (page: Page, value: string) => page.dispatch(page.all('.pace select')[0], ['change'], { value });
+
+function openStory(lines: string): Promise<Page> {
+  const setUp = `cluster brokers=3
+topic t assignment=1,2,3/2,3,1 min.insync.replicas=2
+producer p acks=all enable.idempotence=false retries=0
+begin`;
+  return openDetails({ text: `${setUp}\n${lines}\n` }, { controls: 'full' });
+}
+
+describe('the first story', () => {
+  it('plays to its end and back to its beginning, to the same state', async () => {
+    const page = await openDetails(FIRST_STORY, { reducedMotion: false });
+    const start = placeOf(page);
+    await setPace(page, 'event 4');
+    await page.press('Play');
+    expect(page.buttons('.controls')).toContain('Pause');
+    await page.playToRest();
+    const end = placeOf(page);
+    expect(end.position).toBeGreaterThan(start.position);
+    expect(end.digest).not.toBe(start.digest);
+    await setPace(page, 'steady 1');
+    await page.press('Play backwards');
+    expect(page.buttons('.controls')).not.toContain('Play backwards');
+    await page.playToRest();
+    expect(placeOf(page)).toEqual(start);
+    await setPace(page, 'event 1');
+    await page.send({ kind: 'end' });
+    expect(placeOf(page)).toEqual(end);
+  });
+
+  it('leads step by step to the acknowledgement, and says when the leader is about to be crashed', async () => {
+    const page = await openDetails();
+    const headlines = [page.headline];
+    let told = '';
+    while (page.buttons('.caption').includes('Next step') && headlines.length <= 14) {
+      await page.press('Next step');
+      await page.playToRest();
+      headlines.push(page.headline);
+      told += page.text('.happened');
+    }
+    expect(new Set(headlines).size).toBeGreaterThanOrEqual(6);
+    expect(told).toMatch(/was told offsets 42–44 for .* because every in-sync replica has them \(acks=all\)/);
+    expect(page.headline).toBe('Three logs, one history.');
+    await page.press('Next: crash broker 1');
+    playFor(8000);
+    expect(page.headline).toBe('Nobody knows yet that broker 1 is gone.');
+  });
+});
+
+it('stops where nothing happens for six minutes, says what is scheduled next, and leads there', async () => {
+  const page = await openStory('run 1s');
+  const { storyText } = page;
+  await page.press('Play');
+  await page.playToRest();
+  const note = page.text('.stopped');
+  expect(note).toContain('The cluster has come to rest');
+  const [, minutes, seconds = 0] = /preferred-leader check of controller 1 in (\d) min(?: (\d+) s)?/.exec(note) ?? [];
+  expect(minutes, note).toBeDefined();
+  expect(page.storyText, 'looking ahead leaves the run as it is').toBe(storyText);
+  const stood = page.seconds;
+  await page.press('Go there');
+  const there = page.seconds;
+  expect(Math.abs(there - stood - 60 * Number(minutes) - Number(seconds))).toBeLessThanOrEqual(1);
+  expect(page.all('.stopped')).toEqual([]);
+  // The wait is on the time line now, and one can go back through it.
+  await page.send({ kind: 'start' });
+  expect(page.seconds).toBeLessThan(1);
+  await page.send({ kind: 'end' });
+  expect(page.seconds).toBe(there);
+});
+
+it('plays on at a steady pace, and back again to the very beginning', async () => {
+  const page = await openStory('run 1s');
+  const start = placeOf(page);
+  await setPace(page, 'steady 100');
+  await page.press('Play');
+  await page.until(() => page.seconds > 60);
+  await page.press('Pause');
+  expect(page.seconds).toBeGreaterThan(60);
+  await setPace(page, 'steady 1000');
+  await page.press('Play backwards');
+  await page.until(() => page.shownRun.position === start.position);
+  expect(placeOf(page)).toEqual(start);
+  await setPace(page, 'steady 0.001');
+  await page.press('Play');
+  playFor(300);
+  await page.press('Pause');
+  expect(page.seconds).toBeLessThanOrEqual(0.01);
+});
+
+describe('the lanes', () => {
+  /** Goes where a press on the mark leads. */
+  async function goToMark(page: Page, name: RegExp): Promise<number> {
+    expect(page.buttons('.lanes')).toContainEqual(expect.stringMatching(name));
+    const { clients, acts } = laneDataOf({ ...page.store.state, shownRun: page.shownRun });
+    const { position = 0, time = 0 } = [...clients, ...acts].find(({ description }) => name.test(description)) ?? {};
+    await page.send({ kind: 'go', position, time });
+    return page.seconds;
+  }
+
+  const eventful = `produce t key=one partition=0 from=p
+run 200ms
+crash b2
+crash b3
+run 40s
+produce t key=two partition=0 from=p
+run 200ms
+start b2
+run 3s`;
+
+  it('have marks for outcomes and acts, which lead to their places', async () => {
+    const page = await openStory(eventful);
+    const told = await goToMark(page, /^A producer was told that 1 record is stored, 0\.\d+ s\.$/);
+    expect(told).toSatisfy((seconds: number) => seconds > 0 && seconds < 0.2);
+    expect(page.text('.log')).toContain('was told offset 0');
+    const refused = await goToMark(page, /^A broker refused records/);
+    expect(refused).toBeGreaterThan(40);
+    expect(page.text('.log')).toContain('NOT_ENOUGH_REPLICAS');
+    expect(await goToMark(page, /^A call failed permanently, 1 record/)).toBeGreaterThanOrEqual(refused);
+    const act = await goToMark(page, /^Story command at .*: crash b2/);
+    expect(act).toSatisfy((seconds: number) => seconds > told && seconds < refused);
+  });
+
+  it("have a flag for a finding, a pin for the user's act, and the place where another run parts", async () => {
+    const page = await openDetails({ name: 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs' });
+    await goToMark(page, /^I-07 does not hold in orders\.placed-0: /);
+    expect(page.text('.log')).toContain('I-07');
+    await page.send({ kind: 'start' });
+    await page.choose({ kind: 'broker', id: 2 }, /^Crash/);
+    await page.send({ kind: 'pause' }, { kind: 'end' });
+    expect(await goToMark(page, /^Your command at 0\.000 s: crash b2$/)).toBe(0);
+    expect(page.buttons('.lanes')).toContain('The run “original” branches off at 0.000 s.');
+  });
+
+  it('have a line for each other partition, whose name opens it in full', async () => {
+    const page = await openStory(eventful);
+    const labels = (within: string) => page.all(within).map(({ attributes }) => attributes['aria-label']);
+    expect(labels('.other [role=img]')).toEqual([expect.stringMatching(/^t-1, led by broker 2, from .* by/)]);
+    await page.press('Show t-1 in full');
+    expect(labels('.lanes [role=toolbar]')).toContain('Who leads t-1');
+    expect(page.buttons('.lanes')).toContain('Show t-0 in full');
+  });
+});
+
+it('ends a story with the answer to its question, and leads to the next story', async () => {
+  const page = await openPage({ name: 'replication_factor_one' });
+  // The page has the questions from the cards of the story finder.
+  page.store.set({ stories: page.store.state.stories.map((story) => ({ ...story, question: `${story.title}?` })) });
+  for (let presses = 0; !page.buttons('.caption').includes('Next story'); presses++) {
+    expect(presses).toBeLessThan(40);
+    await page.press(page.text('.caption .primary'));
+  }
+  const { storyText, store } = page;
+  expect(page.text('.fold-note')).toMatch(/^(\d+) of \1$/);
+  expect(page.text('.story-answer')).toBe(`${store.state.story?.title}? ${store.state.story?.summary}`);
+  expect(page.buttons('.caption')).toContain('What if …?');
+  await page.press('Next story');
+  expect(store.state.story?.name).not.toBe('replication_factor_one');
+  expect(page.storyText).not.toBe(storyText);
+});
