@@ -76,8 +76,8 @@ causes =
     .deposed-leader = A leader accepts the record before it learns that it has been replaced.
     .unclean-election = An unclean election chooses an out-of-sync replica.
     .last-known-leader = No replica is known to be complete, so the last known leader is elected.
-    .unflushed = The record has not been flushed to disk when the power fails.
-    .disk-lost = The record goes with the lost disk.
+    .unflushed = A broker loses the unflushed record when its power fails.
+    .disk-lost = A broker loses the record with its disk.
 leadsWithout = Broker { $broker } then leads without the record.
 fewest = { $count ->
     [1] No second failure is needed.

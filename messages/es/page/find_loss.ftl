@@ -86,15 +86,15 @@ stillLost = Aun así pueden perder un registro.
 itTakes = Basta con { $failures }.
 # en: e8849efb
 onlyKinds = Solo se probaron estos tipos de fallo: { AND($kinds) }.
-# en: 66ee3c9c
+# en: 2713e1d0
 causes =
     .never-appended = Con acks=0 el productor da el envío por bueno aunque ningún líder ha añadido el registro.
     .not-copied = El líder es sustituido antes de que su sucesor copie el registro.
     .deposed-leader = Un líder acepta el registro antes de saber que ha sido sustituido.
     .unclean-election = Una elección no limpia escoge una réplica no sincronizada.
     .last-known-leader = No se sabe de ninguna réplica completa, así que se elige al último líder conocido.
-    .unflushed = El registro no se ha volcado a disco cuando se va la luz.
-    .disk-lost = El registro desaparece con el disco perdido.
+    .unflushed = Un broker pierde el registro sin volcar cuando se le va la luz.
+    .disk-lost = Un broker pierde el registro junto con su disco.
 # en: 3f780ac1
 leadsWithout = Después, el broker { $broker } lidera sin el registro.
 # en: c0a5f0a5

@@ -72,15 +72,15 @@ stillLost = 它们仍可能丢失记录。
 itTakes = 需要 { $failures }。
 # en: e8849efb
 onlyKinds = 只尝试了这些故障种类：{ AND($kinds) }。
-# en: 66ee3c9c
+# en: 2713e1d0
 causes =
     .never-appended = 使用 acks=0 时，即使没有 Leader 追加这条记录，生产者也报告成功。
     .not-copied = 继任者还没复制这条记录，Leader 就被替换了。
     .deposed-leader = Leader 在得知自己已被替换之前接受了这条记录。
     .unclean-election = Unclean 选举选出了一个不同步的副本。
     .last-known-leader = 没有已知完整的副本，所以最后已知的 Leader 当选。
-    .unflushed = 断电时这条记录还没有刷盘。
-    .disk-lost = 这条记录随磁盘一起丢失。
+    .unflushed = 一个 Broker 断电，丢失了尚未刷盘的记录。
+    .disk-lost = 一个 Broker 的磁盘连同这条记录一起丢失。
 # en: 3f780ac1
 leadsWithout = 随后 Broker { $broker } 成为 Leader，但它没有这条记录。
 # en: c0a5f0a5

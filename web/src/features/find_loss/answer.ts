@@ -47,7 +47,7 @@ export function verdictOf({ words, report, request: { level }, most }: Answer): 
     const lost = level ? labels.levelLost({ failures }) : labels.lost({ failures });
     return {
       tone: isRecommended ? 'caution' : 'bad',
-      headline: isRecommended ? `${recommended} ${labels.stillLost}` : lost,
+      headline: isRecommended ? `${recommended}\n${labels.stillLost}` : lost,
       sentences: [
         isRecommended && labels.itTakes({ failures }),
         cause && labels.causes[cause],

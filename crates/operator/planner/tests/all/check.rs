@@ -148,7 +148,7 @@ fn the_fix_is_the_smallest_step_towards_the_recommended_settings() {
 /// Below the minimum ISR the leader rejects the record, and the producer retries it until the followers are back.
 #[test]
 fn a_fix_that_rejects_the_record_at_first_stores_it_in_the_end() {
-    let report = verified("", as_on_the_page());
+    let report = verified(&settings(3, 1, false, "all"), as_on_the_page());
     assert_eq!(changes(&report), ["min.insync.replicas=2"]);
     let steps = report.fix.unwrap().run.steps;
     assert!(steps.iter().any(|step| step.record == RecordState::Unacknowledged));

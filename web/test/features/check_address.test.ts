@@ -1,0 +1,44 @@
+// The address of "Would our settings lose a record?".
+
+import { expect, test } from 'vitest';
+import { changed, hasDefaultAnswer, settingsOf } from '../../src/features/find_loss/question';
+import { checkSettingsIn, withCheckSettings } from '../../src/model/subjects/check';
+
+const PAGE = 'https://example.org/highwater/';
+const settingsIn = (query: string) => checkSettingsIn(new URL(PAGE + query));
+
+test('settings are written readably, beside the other parameters, and read back', () => {
+  const settings = { acks: '1', failures: 'crash,lose-disk', 'replication.factor': '2' };
+  const address = withCheckSettings(`${PAGE}?lang=es&check&kafka=3.9`, settings);
+  expect(address.search).toBe('?lang=es&check&replication.factor=2&acks=1&failures=crash,lose-disk');
+  expect(checkSettingsIn(address)).toEqual(settings);
+  expect(withCheckSettings(address.href, null).search).toBe('?lang=es');
+});
+
+test('an address is read as people type and forward it', () => {
+  expect(settingsIn('?check&utm_source=chat&Min.Insync.Replicas=2&acks=ALL).')).toEqual({
+    'min.insync.replicas': '2',
+    acks: 'all',
+  });
+  expect(settingsIn('?acks=1')).toBeNull();
+  expect(withCheckSettings(`${PAGE}?client=ours`, null).search).toBe('?client=ours');
+});
+
+test('the recorded answer is shown only for the default question', () => {
+  expect(hasDefaultAnswer({ settings: changed({}, {}) })).toBe(true);
+  for (const settings of [{ acks: '' }, { kafka: '3.9' }, { 'flush.messages': '1' }, { 'max-failures': '2' }])
+    expect(hasDefaultAnswer({ settings })).toBe(false);
+  expect(hasDefaultAnswer({ source: { kind: 'stage' } })).toBe(false);
+});
+
+test('of a paste, the address gets the settings and no name', () => {
+  const found = { topic: 'secret', copies: 2, settings: ['acks=1', 'min.insync.replicas=1', 'kafka=3.9'] };
+  expect(settingsOf(found, { client: 'librdkafka', 'max-failures': '2' })).toEqual({
+    'replication.factor': '2',
+    'min.insync.replicas': '1',
+    'unclean.leader.election.enable': 'false',
+    acks: '1',
+    kafka: '3.9',
+    'max-failures': '2',
+  });
+});
