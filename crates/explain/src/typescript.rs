@@ -95,6 +95,7 @@ fn declarations() -> String {
         crate::stage::Countdown,
         crate::stage::Stress,
         crate::stage::BrokerNotes,
+        crate::stage::DiskNotes,
         crate::stage::PartitionNotes,
         crate::stage::Isr,
         crate::stage::IsrToken,

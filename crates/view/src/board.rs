@@ -96,6 +96,10 @@ pub struct Board {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<ProblemView>>", optional))]
     pub problems: Vec<ProblemView>,
+    /// The newest partitions whose topics have been deleted. A topic of the same name may have been created since.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<String>>", optional))]
+    pub deleted_partitions: Vec<String>,
     /// Present while the user has *Keep sending* on.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -112,7 +116,8 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub tally: Option<Tally>,
-    /// The tally for a reader who is being asked what will happen: lost records are still at risk. Present if it differs.
+    /// The tally for a reader who is being asked what will happen: lost records are still at risk. Present if it
+    /// differs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub tally_without_forecasts: Option<Tally>,
@@ -245,6 +250,10 @@ pub struct PartitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub lost: Option<Vec<LostRecordView>>,
+    /// How many records it has lost in all. Present if it has lost some, and is open.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub lost_count: Option<u32>,
     /// The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
     /// that a leader has reached. Present only if the partition is open.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -354,11 +363,16 @@ pub struct ReplicaView {
     pub all_flushed: bool,
     /// The first offset at which its log differs from the leader's. It will truncate to there when it fetches.
     pub diverges_at: Option<i64>,
-    /// The newest records and those beside landmarks, oldest first. Empty unless the partition is open.
+    /// The newest records, those beside landmarks and the survivors of compaction, oldest first. Empty unless the
+    /// partition is open.
     pub records: Vec<RecordView>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub storage: Option<storage::ReplicaStorage>,
+    /// Present if its partition has its `landmarks`, and compaction has removed some of its newest records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub compaction: Option<storage::CompactionView>,
     pub epochs: Vec<EpochView>,
     /// A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
     pub leader_knows: Option<i64>,
@@ -399,7 +413,8 @@ pub struct ReplicaView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub cut: Option<Vec<LostRecordView>>,
-    /// The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention setting.
+    /// The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention
+    /// setting.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub log_bytes: Option<u64>,
@@ -528,8 +543,8 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub tally: Option<ProducerTally>,
-    /// The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
-    /// cluster has a bandwidth limit or a throttle.
+    /// The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if
+    /// the cluster has a bandwidth limit or a throttle.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub latency: Option<i64>,

@@ -15,6 +15,7 @@ pub mod wait;
 use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, SimTime};
 use scenario::session::Session;
@@ -27,15 +28,14 @@ use self::fault::{Baseline, Fault, FaultKind, Faults};
 use self::loss::{Loss, LossReader, Prevention};
 use self::wait::{Obstacle, Wait};
 pub use crate::board::ProblemKind;
-use crate::board::ProblemView;
 use crate::board::tally::TallyIndex;
+use crate::board::{Board, ProblemView};
 use crate::long_wait::{LONG_WAIT, LongWaits};
 use crate::name;
 use crate::time::Clock;
 
 /// A loss ranks first for this long, unless a later fault causes an outage.
 const LOSS_IS_NEWS: Micros = Micros(10_000_000);
-const MAX_NAMED_PARTITIONS: usize = 40;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Problem {
@@ -110,8 +110,9 @@ impl Problem {
         Some(merged)
     }
 
-    pub fn view(&self, cluster: &Cluster, clock: Clock) -> ProblemView {
-        let named = self.partitions.iter().take(MAX_NAMED_PARTITIONS);
+    /// `on_board` has the partitions of the board that will list it.
+    pub fn view(&self, cluster: &Cluster, clock: Clock, on_board: &Set<TopicPartition>) -> ProblemView {
+        let named = self.partitions.iter().filter(|id| on_board.contains(*id));
         let mut causes = Vec::new();
         for node in self.causes.iter().flat_map(Fault::holders).map(|node| name::node(cluster, node)) {
             if !causes.contains(&node) {
@@ -122,6 +123,7 @@ impl Problem {
             kind: self.kind,
             since: clock.time(self.since),
             count: if self.records > 0 { self.records } else { self.partitions.len() as u32 },
+            partition_count: self.partitions.len() as u32,
             partitions: named.map(|id| name::partition(cluster.metadata(), *id)).collect(),
             processes: self.processes.iter().map(|node| name::node(cluster, *node)).collect(),
             causes,
@@ -162,6 +164,22 @@ impl Problems {
 
     pub fn loss(&self) -> Option<&Problem> {
         self.list.iter().find(|problem| problem.kind.is_loss())
+    }
+
+    /// The list for a board, which names only the board's partitions.
+    pub fn views(&self, board: &Board, cluster: &Cluster, clock: Clock) -> Vec<ProblemView> {
+        let on_board = board.partitions.iter().filter_map(|it| cluster.partition_named(&it.topic, it.partition));
+        let on_board = Set::from_iter(on_board);
+        self.list.iter().map(|problem| problem.view(cluster, clock, &on_board)).collect()
+    }
+
+    /// Tells each partition that lists its last few lost records how many it has lost in all.
+    pub fn count_losses(&self, board: &mut Board, cluster: &Cluster) {
+        for view in board.partitions.iter_mut().filter(|it| it.lost.is_some()) {
+            let id = cluster.partition_named(&view.topic, view.partition);
+            let records = self.losses.iter().filter(|loss| loss.partition == id).map(|loss| loss.records);
+            view.lost_count = Some(records.sum()).filter(|count| *count > 0);
+        }
     }
 
     /// Whether the controller has yet to notice that a broker is down.

@@ -30,7 +30,7 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 use crate::action::{self, Action, MenuView, Target};
 use crate::board::Board;
 use crate::board::metric::{MetricView, metrics};
-use crate::board::read::{add_capacity, add_racks, add_splits, board, remove_closed_clients};
+use crate::board::read::{add_capacity, add_deleted_partitions, add_racks, add_splits, board, remove_closed_clients};
 use crate::board::record_status::annotate;
 use crate::board::send::named_sends;
 use crate::board::tally::TallyIndex;
@@ -187,7 +187,8 @@ impl SessionView {
         let problems = self.problems();
         let world = self.session.history().world();
         let mut board = board(&world.cluster, &world.truth, self.clock, viewport);
-        board.problems = problems.list.iter().map(|problem| problem.view(&world.cluster, self.clock)).collect();
+        board.problems = problems.views(&board, &world.cluster, self.clock);
+        add_deleted_partitions(&mut board, self.session.history());
         remove_closed_clients(&mut board, self.session.history());
         add_capacity(&mut board, world, forecast.as_deref(), self.clock);
         add_racks(&mut board);
@@ -198,6 +199,7 @@ impl SessionView {
             let off_log = self.tally_index.add_to(&mut board, self.session.history());
             add_tapes(&mut board, &self.session, &off_log, self.clock);
             annotate(&mut board, self.session.history(), self.clock);
+            problems.count_losses(&mut board, &world.cluster);
             board.sends = named_sends(&board.producers);
         }
         board

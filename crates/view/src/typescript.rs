@@ -30,6 +30,7 @@ fn declarations() -> String {
         DiskView,
         crate::board::storage::LogDirView,
         crate::board::storage::ReplicaStorage,
+        crate::board::storage::CompactionView,
         RecoveryView,
         ThrottleView,
         BacklogView,

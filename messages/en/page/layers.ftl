@@ -74,10 +74,18 @@ inUse = { $name } { $limit }/s: replication { $replication } %, clients { $clien
     .short = { $name } { $limit }/s: { $used } % used
 throttle = replication throttled to { $rate }/s
     .short = throttle { $rate }/s
-disk = disk { $usage }
-halted = halted, disk full: { $usage }
-    .short = halted: disk full
-usage = { $used } of { $capacity }
+
+# `name` is a log directory, or `disk` for a broker's only one.
+disk = disk
+diskUse = { $name }: { $used } of { $capacity }
+    .short = { $name } { $percent } %
+    .shorter = { $percent } %
+diskFailed = { $why ->
+    [full] ✕ { $name } is full
+   *[broken] ✕ { $name } has failed
+}
+    .short = ✕ { $name }
+    .shorter = ✕
 recovery = recovering its log: { $bytes } to read, { DURATION($micros) } left
     .short = recovering, { DURATION($micros) } left
 sizeOfEach = { $size } each
@@ -87,23 +95,8 @@ noRack = no rack
 timeLeft = { DURATION($micros) } left
 written = written { $rate }/s
 copied = copied { $rate }/s
-copiedInBursts = copied in bursts, up to { $rate }/s on average
-    .short = copied ≤ { $rate }/s
-directory = { $path }: { $count ->
-    [one] 1 replica
-   *[other] { $count } replicas
-}
-directoryUse = { $path }: { $used } of { $capacity }
-directoryBroken = { $path }: broken
-directoryOffline = { $why ->
-    [full] { $path }: full, offline
-    [broken] { $path }: broken, offline
-   *[other] { $path }: offline
-}
-moreDirectories = +{ $count } more disks
-inDirectory = in { $path }
-movingTo = moving to { $path }
-replicaOffline = { $path } has failed
+throttledTo = throttled to { $rate }/s
+    .short = throttle { $rate }/s
 cleanedCell = gone
 tombstoneCell = null
 undeleted = deleted, but still here
@@ -204,8 +197,11 @@ role = { $role ->
     }
 }
 
+controllersDown = { $count } of { $of } down
+
 # On a broker that runs in the same process as a controller.
 sameNode = one node with { NODE($node) }
+    .short = + { NODE($node) }
 
 ## Consumer groups on the stage. A saved offset is what Kafka calls a committed offset.
 

@@ -16,18 +16,13 @@ partitionCount = { $count ->
 }
 troubled =
     .noLeader = { $count } without a leader
+    .waiting = { $count } with waiting writes
     .underMinIsr = { $count } under min ISR
     .underReplicated = { $count } under-replicated
 stalled = stalled
-stalledCount = { $count } stalled
 label = The whole cluster: each broker with its partitions
 wholeCluster = ‹ Whole cluster
-hint = { $leader } leads · Press a partition to see its logs
-    .short = { $leader } leads
 
-# Above the tile of a leader that lacks a replica.
-inSyncBadge = { $count } of { $of }
-    .short = { $count }/{ $of }
 holds = partitions: { $count }
 morePartitions = Further partitions on this broker: { $count }
 moreBrokers = brokers left out: { $count }
@@ -36,8 +31,7 @@ andInternal = { $partitions } + { $count } internal
 brokersDown = { $count } of { $of } brokers down
 rackActions = Actions for rack { $rack }
 tilesOf = tiles: { $topic }
-inFocus = blue arrows: followers fetch { $partition }
-    .short = arrows: { $partition }
+deletedTopic = { $topic } deleted
 
 ## Tapes: the picture of a busy cluster, in which each record is a mark that glides through the high watermark.
 

@@ -3,6 +3,8 @@
 
 stage = The cluster: a row for each broker, a column for each partition
 noTopic = no topic
+deleted = deleted
+createdAgain = created again
 filesStay = any old files stay on its disk
 morePartitions = +{ $count }
 showPartition = Show { $name }
@@ -44,6 +46,7 @@ linksBriefly =
     .held = held link
     .slow = slow link
 leader = ★ leader
+    .short = ★
 
 # The broker is down, but the controller still lists it as the leader.
 stillNamed = still named leader
@@ -51,7 +54,7 @@ named = named leader
 leaderInOldEpoch = ★ leader, still in epoch { $epoch }
 down = down
 
-# By how the process ended. `halted` (its disk is full) gives no reason, because the disk gauge shows it.
+# By how the process ended. `halted` (its disk is full) gives no reason, because the disk’s box shows it.
 downBy =
     .stopped = down: stopped
     .crashed = down: crashed
@@ -59,6 +62,7 @@ downBy =
     .disk-lost = down: disk lost
     .halted = down
 unregistered = not registered
+diskFailed = disk failed
 membership =
     .in = in sync
     .out = not in sync
@@ -88,6 +92,10 @@ shownAs = shown as
 lost = lost
 diverges = will be cut
 
+# The leader has the same records, because their producer has retried.
+sentAgain = sent again, so these will be cut
+    .short = sent again
+
 # With a rule of Kafka switched off, a diverged tail may stay.
 differs = differs
 reused = lost: offset { $offset } is reused
@@ -102,6 +110,7 @@ fetchesWait = { $count ->
     [1] 1 fetch waits
    *[other] { $count } fetches wait
 }
+    .short = { $count } waiting
 fetchHeld = fetch held
 answerHeld = answer held
 oldAnswerHeld = old answer held
@@ -121,7 +130,6 @@ controller = controller
 metrics = metrics
 producer = producer
 consumer = consumer
-producerTo = producer → { $partition }
 readsFrom = from broker { $broker }
 took = { $result } in { DURATION($micros) }
 
@@ -157,7 +165,6 @@ sendBriefly = Send
 keepSending = Keep sending
 keepSendingHint = Sends records steadily, with keys that spread over the partitions. Time then runs at its real speed.
 sendingRate = Keep sending, in records a second
-producerByKey = producer → by key
 byKey = spreads records by key
     .short = → by key
 spreadByKey = Spread records by key
@@ -306,13 +313,27 @@ moreBrokers = { $count ->
     [1] +1 broker
    *[other] +{ $count } brokers
 }
+# Follows `moreBrokers`.
+inTrouble = { $brokers }, { $count } in trouble
+memberCount = { $count ->
+    [1] 1 member
+   *[other] { $count } members
+}
 earlierRecords = +{ $count } earlier
+readBeforeDeletion = { $count } before the deletion
 readElsewhere = { $count } from other partitions
 toPartition = sends to { $partition }
     .short = → { $partition }
 folded = { $count ->
     [1] 1 record is not drawn
    *[other] { $count } records are not drawn
+}
+
+# Below the number in a fold whose records compaction has removed.
+removed = gone
+removedRecords = { $count ->
+    [1] Compaction has removed 1 record
+   *[other] Compaction has removed { $count } records
 }
 
 # In the place of a record that a log lacks, although it has later ones.

@@ -96,13 +96,8 @@ inUse = { $name } { $limit }/s: replicación { $replication } %, clientes { $cli
 # en: 5b5797cd
 throttle = replicación limitada a { $rate }/s
     .short = límite { $rate }/s
-# en: 31d3a796
-disk = disco { $usage }
-# en: 1d30db2e
-halted = parado, disco lleno: { $usage }
-    .short = parado: disco lleno
-# en: 42e7be58
-usage = { $used } de { $capacity }
+# en: e4f86907
+disk = disco
 # en: 231b4856
 recovery = recupera su log: { $bytes } por leer, faltan { DURATION($micros) }
     .short = recupera, faltan { DURATION($micros) }
@@ -120,32 +115,6 @@ timeLeft = quedan { DURATION($micros) }
 written = escrito { $rate }/s
 # en: 816496d2
 copied = copiado { $rate }/s
-# en: d2f2801c
-copiedInBursts = copiado a ráfagas, hasta { $rate }/s de media
-    .short = copiado ≤ { $rate }/s
-# en: c655c14f
-directory = { $path }: { $count ->
-    [one] 1 réplica
-   *[other] { $count } réplicas
-}
-# en: 5ba0f2a9
-directoryUse = { $path }: { $used } de { $capacity }
-# en: 298ae955
-directoryBroken = { $path }: roto
-# en: 10308cab
-directoryOffline = { $why ->
-    [full] { $path }: lleno, inactivo
-    [broken] { $path }: roto, inactivo
-   *[other] { $path }: inactivo
-}
-# en: 1cb6c09f
-moreDirectories = +{ $count } discos más
-# en: 22748417
-inDirectory = en { $path }
-# en: b671d116
-movingTo = pasando a { $path }
-# en: 20b517eb
-replicaOffline = { $path } ha fallado
 # en: 81a58927
 cleanedCell = hueco
 # en: 90a1d15f
@@ -255,8 +224,9 @@ role = { $role ->
        *[false] sin líder
     }
 }
-# en: e0e619f0
+# en: 5e02c4bc
 sameNode = un nodo con { NODE($node) }
+    .short = + { NODE($node) }
 
 # en: db605b50
 members = { $count ->
@@ -420,3 +390,19 @@ fetch = fetch { $offset }
 diverging = trunca tu log
 # en: 10f085a9
 metadataRequest = metadatos
+# en: b8878a5b
+diskUse = { $name }: { $used } de { $capacity }
+    .short = { $name } { $percent } %
+    .shorter = { $percent } %
+# en: 5f093d29
+diskFailed = { $why ->
+    [full] ✕ { $name } está lleno
+   *[broken] ✕ { $name } ha fallado
+}
+    .short = ✕ { $name }
+    .shorter = ✕
+# en: 616d861e
+throttledTo = limitado a { $rate }/s
+    .short = límite { $rate }/s
+# en: 5c5298a0
+controllersDown = caídos: { $count } de { $of }

@@ -1,22 +1,23 @@
 # en: 25347b30
 title = Leyenda
-# en: 277b84a5
+# en: ca8b180b
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = Guardado aquí, pero aún sin confirmar.
     .lost = Un registro perdido.
     .diverging = El líder no lo tiene, así que se truncará.
     .water = Los registros confirmados están en el agua, hasta el high watermark. Los consumidores se detienen ahí.
-    .fetch = El lugar del próximo registro. Un seguidor pide desde aquí, y un punto es un fetch que espera.
+    .fetch = El lugar del próximo registro. Un seguidor pide desde aquí, y su fetch espera en el líder hasta que haya un registro.
     .inFlight = Un registro en camino.
     .isr = Una réplica sincronizada. La barra bajo las fichas es min.insync.replicas.
     .outOfSync = Una réplica en marcha, pero no sincronizada. Si hay muy pocas sincronizadas, el contorno del líder también es ámbar.
-    .gauge = Un temporizador, una red o un disco limitados, o cuánto de un log está copiado.
+    .gauge = Un temporizador, el uso de una red limitada, o las tasas a las que se escribe y se copia un log.
     .split = Una división de la red. Un recuadro sombreado alrededor de brokers es un rack.
-    .fold = Un pliegue: estos registros no se dibujan.
+    .fold = Un pliegue: estos registros no se dibujan. Es rojo si se han perdido, y discontinuo si la compactación los ha eliminado.
     .eligible = Una réplica que no está sincronizada, pero puede liderar (ELR).
     .hole = Un hueco: este log tiene registros posteriores, pero ninguno en este offset.
-    .tile = En el clúster entero, una réplica de la partición 0. El líder tiene la estrella, y ‖ indica que la partición está atascada.
+    .tile = En el clúster entero, una réplica de la partición 0. El líder está relleno y tiene la estrella. Un punto ámbar indica que está subreplicada, ‖ que está atascada, y el rojo sólido que no tiene líder. Las flechas muestran los fetch de la partición enmarcada. Pulsa una casilla para ver sus logs.
+    .disk = Un disco con sus réplicas, lleno hasta donde está en uso. Una cruz indica que ha fallado o está lleno.
 # en: f6a080f2
 marks =
     .chip = Un registro que este cliente envió o leyó. Azul es confirmado, con contorno aún no, y rojo es perdido o rechazado.

@@ -15,21 +15,16 @@ partitionCount = { $count ->
     [1] { $count } partición
    *[other] { $count } particiones
 }
-# en: 50820d01
+# en: 58c59739
 troubled =
     .noLeader = { $count } sin líder
     .underMinIsr = { $count } bajo ISR mín.
     .underReplicated = { $count } subreplicada
+    .waiting = { $count } con escrituras en espera
 # en: 54c60b49
 label = Todo el clúster: cada broker con sus particiones
 # en: 765667e1
 wholeCluster = ‹ Todo el clúster
-# en: 42893506
-hint = { $leader } lidera · Pulsa una partición para ver sus logs
-    .short = { $leader } lidera
-# en: 02bd15ad
-inSyncBadge = { $count } de { $of }
-    .short = { $count }/{ $of }
 # en: d041ef04
 holds = particiones: { $count }
 # en: c1e3507e
@@ -46,13 +41,8 @@ brokersDown = brokers caídos: { $count } de { $of }
 rackActions = Acciones para el rack { $rack }
 # en: f68b4e22
 tilesOf = casillas: { $topic }
-# en: 8dc54e93
-inFocus = flechas azules: los seguidores piden { $partition }
-    .short = flechas: { $partition }
 # en: 391a6762
 stalled = atasco
-# en: e86a4733
-stalledCount = { $count } atasc.
 
 # en: c0818303
 told = lo que se dijo al productor
@@ -83,3 +73,5 @@ scale = Esta red está ralentizada. Una real tiene la misma ventana de riesgo, m
     .short = Red ralentizada. La ventana de riesgo real es mucho más corta.
 # en: 293fe411
 description = { $partition }: high watermark { $highWatermark }, { $waiting } en espera, { $atRisk } en riesgo, perdidos: { $lost }.
+# en: 514639f6
+deletedTopic = { $topic } eliminado

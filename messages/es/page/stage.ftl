@@ -53,8 +53,9 @@ linksBriefly =
     .cut = sin red
     .held = retenido
     .slow = red lenta
-# en: 9c7652fe
+# en: c6bff189
 leader = ★ líder
+    .short = ★
 # en: d95d596a
 stillNamed = aún figura de líder
 # en: 6ab41fac
@@ -128,11 +129,12 @@ behindBriefly = { $records } atrás
 # en: 71a82d56
 fetch = pide offset { $offset }
     .short = fetch { $offset }
-# en: 5e61e6f0
+# en: 7e59537b
 fetchesWait = { $count ->
     [1] 1 fetch espera
    *[other] { $count } fetch esperan
 }
+    .short = { $count } en espera
 # en: 2c17bd64
 fetchHeld = fetch retenido
 # en: 5e0b4183
@@ -158,8 +160,6 @@ controller = controlador
 producer = productor
 # en: 6a1f4be0
 consumer = consumidor
-# en: 1389df18
-producerTo = productor → { $partition }
 # en: 0792fe2c
 readsFrom = del broker { $broker }
 # en: f6fe4441
@@ -205,8 +205,6 @@ sendBriefly = Enviar
 keepSending = Seguir enviando
 # en: 9a45134e
 keepSendingHint = Envía registros sin parar, con claves que se reparten entre las particiones. El tiempo va entonces a su velocidad real.
-# en: b7b660e9
-producerByKey = productor → por clave
 # en: b64487c4
 byKey = reparte por clave
     .short = → por clave
@@ -436,3 +434,28 @@ responses =
     .OffsetForLeaderEpoch = en este offset
 # en: 681cabb3
 answer = respuesta
+# en: bfece9c4
+deleted = eliminado
+# en: 8753525d
+createdAgain = creado de nuevo
+# en: 22568b28
+diskFailed = fallo de disco
+# en: 14e695f0
+sentAgain = reenviados; estos se truncarán
+    .short = reenviados
+# en: be4de4e2
+inTrouble = { $brokers }, { $count } con fallos
+# en: d0d4f5e0
+memberCount = { $count ->
+    [1] 1 miembro
+   *[other] { $count } miembros
+}
+# en: d5961bcd
+readBeforeDeletion = { $count } antes de la eliminación
+# en: bff9f051
+removed = huecos
+# en: 939f7022
+removedRecords = { $count ->
+    [1] La compactación ha eliminado 1 registro
+   *[other] La compactación ha eliminado { $count } registros
+}

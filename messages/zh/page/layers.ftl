@@ -92,13 +92,8 @@ inUse = { $name } { $limit }/s：复制 { $replication }%，客户端 { $clients
 # en: 5b5797cd
 throttle = 复制限流 { $rate }/s
     .short = 限流 { $rate }/s
-# en: 31d3a796
-disk = 磁盘 { $usage }
-# en: 1d30db2e
-halted = 已终止，磁盘满：{ $usage }
-    .short = 已终止：磁盘满
-# en: 42e7be58
-usage = { $used } / { $capacity }
+# en: e4f86907
+disk = 磁盘
 # en: 231b4856
 recovery = 日志恢复中：待读 { $bytes }，还需 { DURATION($micros) }
     .short = 恢复中，还需 { DURATION($micros) }
@@ -116,29 +111,6 @@ timeLeft = 还需 { DURATION($micros) }
 written = 写入 { $rate }/s
 # en: 816496d2
 copied = 复制 { $rate }/s
-# en: d2f2801c
-copiedInBursts = 间歇复制，平均至多 { $rate }/s
-    .short = 复制 ≤ { $rate }/s
-# en: c655c14f
-directory = { $path }：{ $count } 个副本
-# en: 5ba0f2a9
-directoryUse = { $path }：{ $used } / { $capacity }
-# en: 298ae955
-directoryBroken = { $path }：损坏
-# en: 10308cab
-directoryOffline = { $why ->
-    [full] { $path }：已满，离线
-    [broken] { $path }：损坏，离线
-   *[other] { $path }：离线
-}
-# en: 1cb6c09f
-moreDirectories = 另有 { $count } 块磁盘
-# en: 22748417
-inDirectory = 位于 { $path }
-# en: b671d116
-movingTo = 正迁往 { $path }
-# en: 20b517eb
-replicaOffline = { $path } 故障
 # en: 81a58927
 cleanedCell = 已清
 # en: 90a1d15f
@@ -245,8 +217,9 @@ role = { $role ->
        *[false] 无 Leader
     }
 }
-# en: e0e619f0
+# en: 5e02c4bc
 sameNode = 与 { NODE($node) } 同一节点
+    .short = + { NODE($node) }
 
 # en: db605b50
 members = { $count } 个成员
@@ -404,3 +377,19 @@ fetch = 拉取 { $offset }
 diverging = 请截断日志
 # en: 10f085a9
 metadataRequest = 元数据
+# en: b8878a5b
+diskUse = { $name }：{ $used } / { $capacity }
+    .short = { $name } { $percent } %
+    .shorter = { $percent } %
+# en: 5f093d29
+diskFailed = { $why ->
+    [full] ✕ { $name } 已满
+   *[broken] ✕ { $name } 故障
+}
+    .short = ✕ { $name }
+    .shorter = ✕
+# en: 616d861e
+throttledTo = 复制限流 { $rate }/s
+    .short = 限流 { $rate }/s
+# en: 5c5298a0
+controllersDown = { $of } 个中 { $count } 个宕机

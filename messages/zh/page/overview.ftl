@@ -12,21 +12,16 @@ next = 下一页分区
 inSync = { $count }/{ $of } 同步
 # en: b12004bf
 partitionCount = { $count } 个分区
-# en: 50820d01
+# en: 58c59739
 troubled =
     .noLeader = { $count } 无 Leader
     .underMinIsr = { $count } 低于最小 ISR
     .underReplicated = { $count } 副本不足
+    .waiting = { $count } 有写入在等待
 # en: 54c60b49
 label = 整个集群：每个 Broker 及其分区
 # en: 765667e1
 wholeCluster = ‹ 整个集群
-# en: 42893506
-hint = { $leader } Leader · 点按分区可查看其日志
-    .short = { $leader } Leader
-# en: 02bd15ad
-inSyncBadge = { $count } / { $of }
-    .short = { $count }/{ $of }
 # en: d041ef04
 holds = 分区数：{ $count }
 # en: c1e3507e
@@ -43,13 +38,8 @@ brokersDown = { $of } 个 Broker 中有 { $count } 个宕机
 rackActions = 机架 { $rack } 的操作
 # en: f68b4e22
 tilesOf = 方块：{ $topic }
-# en: 8dc54e93
-inFocus = 蓝色箭头：Follower 拉取 { $partition }
-    .short = 箭头：{ $partition }
 # en: 391a6762
 stalled = 停滞
-# en: e86a4733
-stalledCount = { $count } 停滞
 
 # en: c0818303
 told = 生产者得知的结果
@@ -80,3 +70,5 @@ scale = 这里的网络被放慢了。真实网络也有同样的风险窗口，
     .short = 网络被放慢了。真实的风险窗口短得多。
 # en: 293fe411
 description = { $partition }：高水位 { $highWatermark }，{ $waiting } 条等待中，{ $atRisk } 条有风险，{ $lost } 条丢失。
+# en: 514639f6
+deletedTopic = { $topic } 已删除

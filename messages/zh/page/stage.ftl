@@ -52,8 +52,9 @@ linksBriefly =
     .cut = 连接断开
     .held = 连接扣留
     .slow = 连接缓慢
-# en: 9c7652fe
+# en: c6bff189
 leader = ★ Leader
+    .short = ★
 # en: d95d596a
 stillNamed = 名义上仍是 Leader
 # en: 6ab41fac
@@ -124,11 +125,12 @@ behindBriefly = 落后 { $records } 条
 # en: 71a82d56
 fetch = 拉取偏移量 { $offset }
     .short = 拉取 { $offset }
-# en: 5e61e6f0
+# en: 7e59537b
 fetchesWait = { $count ->
     [1] 1 个拉取等待
    *[other] { $count } 个拉取等待
 }
+    .short = { $count } 个等待
 # en: 2c17bd64
 fetchHeld = fetch 被扣留
 # en: 5e0b4183
@@ -154,8 +156,6 @@ controller = 控制器
 producer = 生产者
 # en: 6a1f4be0
 consumer = 消费者
-# en: 1389df18
-producerTo = 生产者 → { $partition }
 # en: 0792fe2c
 readsFrom = 来自 broker { $broker }
 # en: f6fe4441
@@ -201,8 +201,6 @@ sendBriefly = 发送
 keepSending = 持续发送
 # en: 9a45134e
 keepSendingHint = 持续发送记录，按键分散到各个分区。此时时间以真实速度流逝。
-# en: b7b660e9
-producerByKey = 生产者 → 按键
 # en: b64487c4
 byKey = 按键分散记录
     .short = → 按键
@@ -414,3 +412,22 @@ responses =
     .OffsetForLeaderEpoch = 止于此偏移量
 # en: 681cabb3
 answer = 响应
+# en: bfece9c4
+deleted = 已删除
+# en: 8753525d
+createdAgain = 已重新创建
+# en: 22568b28
+diskFailed = 磁盘故障
+# en: 14e695f0
+sentAgain = 已重发，这些将被截断
+    .short = 已重发
+# en: be4de4e2
+inTrouble = { $brokers }，{ $count } 个有故障
+# en: d0d4f5e0
+memberCount = { $count } 个成员
+# en: d5961bcd
+readBeforeDeletion = 删除前的 { $count } 条
+# en: bff9f051
+removed = 已清
+# en: 939f7022
+removedRecords = 日志压缩已清除 { $count } 条记录

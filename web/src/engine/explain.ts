@@ -415,7 +415,11 @@ isLarge?: boolean,
  */
 chips?: Array<Chip>, 
 /**
- * The filled parts of a bar below it.
+ * How many more records it is about, which came before those.
+ */
+earlier?: number, 
+/**
+ * The filled parts of the bar that it stands in.
  */
 bar?: Array<BarPart>, countdown?: Countdown, 
 /**
@@ -477,13 +481,31 @@ state: Array<Note>,
  */
 status: Array<Note>, 
 /**
- * Log recovery, disk space, throttle and bandwidth, the most important first.
+ * Log recovery, throttle and bandwidth, the most important first.
  */
-gauges: Array<Note>, internals: Array<Note>, 
+gauges: Array<Note>, disks?: Array<DiskNotes>, internals: Array<Note>, 
 /**
  * How many replicas it has in all. Present only if the board is paginated, and so lacks some of them.
  */
 replicas?: number, };
+
+export type DiskNotes = { 
+/**
+ * Its log directory. `None` if it is its broker's only one.
+ */
+path: string | null, 
+/**
+ * Its name, with its use or its failure.
+ */
+label: Note, 
+/**
+ * `None` if its size is not limited.
+ */
+fill: BarPart | null, hasFailed: boolean, 
+/**
+ * How many replicas it holds. `None` if it holds all of its broker's.
+ */
+replicas: number | null, };
 
 export type PartitionNotes = { name: string, replicas: Array<ReplicaNotes>, isr: Isr, 
 /**

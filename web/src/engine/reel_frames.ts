@@ -94,13 +94,18 @@ export class ReelFrames implements Frames {
 /** The engine includes this many records on each side of a landmark. */
 const LANDMARK_REACH = 2;
 
-function clipRecords({ records, logEndOffset }: ReplicaView, { landmarks = [] }: PartitionView, viewport: Viewport) {
+function clipRecords(
+  { records, logEndOffset }: ReplicaView,
+  { landmarks = [], replicas }: PartitionView,
+  viewport: Viewport,
+) {
   const isBeside = (offset: number, landmark: number) =>
     offset >= landmark - LANDMARK_REACH && offset < landmark + LANDMARK_REACH;
+  const survivors = replicas.flatMap(({ compaction }) => compaction?.survivors ?? []);
   return records.filter(
     ({ offset }) =>
       offset >= logEndOffset - viewport.records ||
-      (viewport.landmarks && landmarks.some((landmark) => isBeside(offset, landmark))),
+      (viewport.landmarks && (survivors.includes(offset) || landmarks.some((landmark) => isBeside(offset, landmark)))),
   );
 }
 
@@ -126,7 +131,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
     partitions: board.partitions.map((partition) => ({
       ...omitUnless(
         showsLog(partition.name),
-        ['lost', 'committed', 'refused'],
+        ['lost', 'lostCount', 'committed', 'refused'],
         omitUnless(
           showsLog(partition.name) && viewport.landmarks === true,
           ['landmarks'],
@@ -134,7 +139,11 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
         ),
       ),
       replicas: partition.replicas.map((replica) => ({
-        ...omitUnless(showsLog(partition.name), ['cut'], replica),
+        ...omitUnless(
+          showsLog(partition.name),
+          ['cut'],
+          omitUnless(showsLog(partition.name) && viewport.landmarks === true, ['compaction'], replica),
+        ),
         records: showsLog(partition.name) ? clipRecords(replica, partition, viewport) : [],
       })),
     })),

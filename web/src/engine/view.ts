@@ -46,6 +46,10 @@ layers?: Array<LayerName>,
  */
 problems?: Array<ProblemView>, 
 /**
+ * The newest partitions whose topics have been deleted. A topic of the same name may have been created since.
+ */
+deletedPartitions?: Array<string>, 
+/**
  * Present while the user has *Keep sending* on.
  */
 sending?: SendingView, 
@@ -80,7 +84,11 @@ since: number,
  */
 count: number, 
 /**
- * The first 40 of its partitions.
+ * How many partitions it affects.
+ */
+partitionCount: number, 
+/**
+ * Those of its partitions that the board has.
  */
 partitions: Array<string>, 
 /**
@@ -147,6 +155,16 @@ failedDir: string | null, isCompacted: boolean,
  * The first few deleted keys of which it still has a value, because it never got their tombstones.
  */
 undeletedKeys: Array<string>, };
+
+export type CompactionView = { 
+/**
+ * From this offset on, every record is removed unless it is one of the `survivors`.
+ */
+from: number, 
+/**
+ * Their offsets, the newest first.
+ */
+survivors: Array<number>, };
 
 export type RecoveryView = { bytes: number, bytesLeft: number, endsAt: number, };
 
@@ -502,6 +520,10 @@ replicas: Array<ReplicaView>,
  */
 lost?: Array<LostRecordView>, 
 /**
+ * How many records it has lost in all. Present if it has lost some, and is open.
+ */
+lostCount?: number, 
+/**
  * The offset below which records are committed: the high watermark of the leader, or while none acts, the highest
  * that a leader has reached. Present only if the partition is open.
  */
@@ -570,9 +592,14 @@ allFlushed: boolean,
  */
 divergesAt: number | null, 
 /**
- * The newest records and those beside landmarks, oldest first. Empty unless the partition is open.
+ * The newest records, those beside landmarks and the survivors of compaction, oldest first. Empty unless the partition
+ * is open.
  */
-records: Array<RecordView>, storage?: ReplicaStorage, epochs: Array<EpochView>, 
+records: Array<RecordView>, storage?: ReplicaStorage, 
+/**
+ * Present if its partition has its `landmarks`, and compaction has removed some of its newest records.
+ */
+compaction?: CompactionView, epochs: Array<EpochView>, 
 /**
  * A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
  */

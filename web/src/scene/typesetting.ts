@@ -18,7 +18,7 @@ export function fitsIn(width: number, { measure, small }: Type, isBold = false, 
 
 const BREAKS = [
   // After a space, hyphen, dot or underscore, but not before a final number, within a decimal one, or before a unit.
-  /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$|(?<=\d\.)\d|(?<=\d )(?:[KMG]B|[mµ]?s)\b)/,
+  /(?<=[^_][ _.-])(?=[^ ])(?!\d+\b\.?$|(?<=\d\.)\d|(?<=\d )(?:(?:[KMG]?B|[mµ]?s)\b|%))/,
   /(?<= )(?=\d)/,
   // After a Chinese character.
   /(?<=[\u2e80-\ud7ff，：])(?![，：、）])/,

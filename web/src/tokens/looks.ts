@@ -41,6 +41,10 @@ export const boxLooks = {
   mayLead: { stroke: 'ink', strokeWidth: 2, dashed: true },
   doubtful: { stroke: 'warning', strokeWidth: 2, dashed: true },
   rack: { fill: 'panel' },
+  deadRack: { fill: 'amber 30% paper', stroke: 'warning', strokeWidth: 2.5 },
+  disk: { fill: 'card', stroke: 'wire', strokeWidth: 1.5 },
+  failedDisk: { fill: 'error 10% card', stroke: 'error', strokeWidth: 2.5 },
+  deletedName: { colour: 'quiet', bold: true, struck: true },
   water: { fill: 'water 15% transparent' },
   glow: { fill: 'water 15% transparent' },
   ring: { stroke: 'ink', strokeWidth: 2 },
@@ -51,7 +55,7 @@ export const boxLooks = {
   unsent: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet' },
   dormant: { ...record, fill: 'hatch', stroke: 'hatch', colour: 'quiet' },
   aborted: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet', struck: true },
-  cleaned: { ...record, fill: 'card', stroke: 'hatch', colour: 'quiet', dashed: true },
+  cleaned: { fill: 'card', stroke: 'wire', strokeWidth: 1.5, colour: 'quiet', dashed: true },
   tombstone: { ...record, fill: 'ink', stroke: 'ink', colour: 'paper', struck: true },
   marker: { ...record, fill: 'card', stroke: 'ink', colour: 'ink' },
   anomalous: { ...record, fill: 'warning', stroke: 'warning', colour: 'paper' },
@@ -61,6 +65,8 @@ export const boxLooks = {
   lostAndTruncated: { ...record, fill: 'card', stroke: 'error', dashed: true, colour: 'error', struck: true },
   refused: { ...record, fill: 'card', stroke: 'error', colour: 'error' },
   fold: { fill: 'hatch', colour: 'quiet' },
+  lostFold: { fill: 'error 14% card', stroke: 'error', colour: 'error' },
+  divergingFold: { fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
   hole: { strokeWidth: 2, stroke: 'warning', dashed: true, colour: 'warning', bold: true },
   slot: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
   litSlot: { stroke: 'ink', strokeWidth: 1.5, dashed: true },
@@ -69,8 +75,7 @@ export const boxLooks = {
 
   follower: { fill: 'accent 14% card', stroke: 'accent 45% card', colour: 'accent', bold: true },
   stalled: { ...record, fill: 'warning 14% card', stroke: 'warning', colour: 'warning' },
-  shortLeader: { ...record, fill: 'warning', stroke: 'warning', colour: 'paper' },
-  refusingLeader: { ...record, fill: 'error', stroke: 'error', colour: 'paper' },
+  troubleMark: { fill: AT_RISK, stroke: 'card', strokeWidth: 1.5 },
 
   waitingCount: { fill: 'card', stroke: 'wire', colour: 'quiet', bold: true },
   atRiskCount: { fill: AT_RISK, colour: 'on-amber', bold: true },
@@ -86,6 +91,11 @@ export const boxLooks = {
   inkBar: { fill: 'ink' },
   accentBar: { fill: 'accent' },
   faultBar: { fill: 'warning' },
+  // A gauge and a disk are filled with these, behind their text.
+  gauge: { fill: 'card', stroke: 'wire' },
+  accentFill: { fill: 'water 40% card' },
+  inkFill: { fill: 'ink 24% card' },
+  faultFill: { fill: 'amber 50% card' },
 } satisfies Record<string, Look>;
 
 export const pathLooks = {

@@ -49,7 +49,7 @@ test('a rack is crashed, started, cut off and healed, and limits are set from th
   };
   await control(page, 'More actions: rack a').click();
   await submit(/^Set its disk size/, '10MB');
-  for (const id of [1, 2]) await playUntil(page, gauge(id, 'disk 4 MB of 10 MB'));
+  for (const id of [1, 2]) await playUntil(page, gauge(id, 'disk: 4 MB of 10 MB'));
   await broker(page, 3).click();
   await submit(/^Limit its bandwidth/, '1MB/s');
   await playUntil(page, gauge(3, '1 MB/s'));

@@ -64,6 +64,8 @@ describe('logs', () => {
     const retried = LOST.replace('from=hasty', 'from=shop').replace('crash b1', 'hold shop>b2; crash b1');
     expect(looksOf(row(retried, 1))).toEqual(['dormant', 'dormant', 'diverging']);
     expect(textOf(row(retried, 1))).toContain('will be cut');
+    expect(textOf(row(retried, 1))).not.toContain('sent again');
+    expect(textOf(row(`${retried}; release shop>b2; run 40s`, 1))).toContain('sent again');
   });
 
   it('do not give a loss away while a question is open', () => {
@@ -331,7 +333,7 @@ describe('the facts that captions state', () => {
 
   it('say how far a follower is behind', () => {
     const lines = 'bandwidth b3 1MB/s only=network; produce t key=k{n} count=8 size=500KB from=hasty; run 200ms';
-    expect(textsOf(row(lines, 3), 'gauge')[0]).toMatch(/^4 MB behind/);
+    expect(textsOf(row(lines, 3), 'gauge')).toContainEqual(expect.stringMatching(/^4 MB behind/));
   });
 });
 

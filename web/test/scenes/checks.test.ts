@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { Rect } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { subjectsOf } from '../fixtures/caption_subjects.mjs';
+import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
 import { newStore, type Picture, picturesOf, untilComputed } from './picture';
 import { missingSubjects } from './subjects';
@@ -61,4 +62,16 @@ it('notices a client without its card', () => {
     'reader is not drawn',
     'the consumer is not drawn',
   ]);
+});
+
+it('notices a partition that is hidden while a less important one is shown', () => {
+  const [shown] = picture.frame.board.partitions;
+  if (shown === undefined) throw new Error('The story has no partition.');
+  const board = { ...picture.frame.board, partitions: [shown, { ...shown, name: 'other-0' }] };
+  const problem = { kind: 'offline', since: 0, count: 1, partitionCount: 1 } as const;
+  const inTrouble = { ...board, problems: [{ ...problem, processes: [], causes: [], partitions: ['other-0'] }] };
+  const faults = (change: Partial<Picture['frame']>) =>
+    misplacedRoom({ ...picture, frame: { ...picture.frame, focus: [], board, ...change } });
+  const fault = `partition other-0 is hidden, but ${shown.name} is shown`;
+  expect([faults({}), faults({ focus: ['other-0'] }), faults({ board: inTrouble })]).toEqual([[], [fault], [fault]]);
 });

@@ -74,7 +74,7 @@ export async function untilComputed(store: Store): Promise<void> {
 }
 
 /** The store's picture on each screen, in each language. */
-export function picturesOf(store: Store, { hasAnswer = false } = {}): Picture[] {
+export function picturesOf(store: Store, { hasAnswer = false, inLanguages = languages } = {}): Picture[] {
   const frameNow = () => ({ ...frameOf(store.state, shownRunOf(store)), picture: kindOfPicture(store.state) });
   // Only a board shows which logs are on the stage, and so which records the next board needs.
   // A stage that is too narrow for the tapes has tiles, and needs the partition in focus.
@@ -85,7 +85,7 @@ export function picturesOf(store: Store, { hasAnswer = false } = {}): Picture[] 
     const taken = (hasAnswer ? screen.answerHeight : 0) + (frame.picture === 'partition' ? STRIP_ROOM : 0);
     return { ...screen, stage: { ...screen.stage, height: screen.stage.height - taken } };
   });
-  return languages.flatMap((words) => picturesOn(rooms, { ...frame, words }));
+  return inLanguages.flatMap((words) => picturesOn(rooms, { ...frame, words }));
 }
 
 export function picturesOn(rooms: readonly Screen[], given: Frame): Picture[] {

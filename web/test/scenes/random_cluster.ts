@@ -19,6 +19,8 @@ const KEYS = [
   '3f2b8c1e-9a4d-4e7b-b1c2-5d6e7f8a{n}',
   '订单编号{n}',
 ];
+const DISKS = ['/data/1', '/data/2', '/mnt/kafka/nvme-2', '/mnt/kafka/nvme-3'];
+const COMPACTION = 'cleanup.policy=compact segment.ms=200 min.cleanable.dirty.ratio=0.01';
 const WAITS = ['1ms', '8ms', '300ms', '2s', '12s'];
 const ACT_COUNT = 6;
 
@@ -44,6 +46,11 @@ export function randomCluster(seed: number): RandomCluster {
   const hasTransactions = oneIn(5);
   const members = oneIn(3) ? some(CONSUMERS, 1 + below(4)) : [];
   const reader = members.length === 0 && oneIn(2) ? oneOf(CONSUMERS) : null;
+  const groups = oneIn(2) ? ['billing'] : ['billing', 'search'];
+  const disks = oneIn(4) ? DISKS.slice(0, 1 + upTo(3)) : [];
+  const hasDiskLimit = oneIn(6);
+  const isCompacted = oneIn(5);
+  const settings = `min.insync.replicas=${minIsr} ${isCompacted ? COMPACTION : ''}`;
 
   const partition = () => {
     const { name, partitions } = oneOf(topics);
@@ -57,22 +64,28 @@ export function randomCluster(seed: number): RandomCluster {
     `cluster brokers=${brokers.length} seed=${seed}`,
     ...(racks.length > 0 ? [`racks=${brokers.map((_, index) => racks[index % racks.length])}`] : []),
     ...(controllers > 0 ? [`controllers=${controllers}`] : []),
+    ...(disks.length > 0 ? [`log.dirs=${disks}`] : []),
+    ...(isCompacted ? ['log.cleaner.backoff.ms=1000'] : []),
     `offsets.topic.replication.factor=${internalCopies} transaction.state.log.replication.factor=${internalCopies}`,
     `transaction.state.log.min.isr=${Math.min(2, internalCopies)}`,
   ];
   const story = [
     cluster.join(' '),
     ...topics.map(
-      ({ name, partitions }) =>
-        `topic ${name} partitions=${partitions} replication-factor=${copies} min.insync.replicas=${minIsr}`,
+      ({ name, partitions }) => `topic ${name} partitions=${partitions} replication-factor=${copies} ${settings}`,
     ),
+    ...(hasDiskLimit ? brokers.map((name) => `capacity ${name} ${oneOf(['2MB', '40MB'])}`) : []),
     `producer ${producer} ${hasTransactions ? 'transactional.id=tx-1' : `acks=${oneOf(['0', '1', 'all', 'all'])}`}`,
-    ...members.map((name) => `consumer ${name} group.id=billing auto.offset.reset=earliest`),
+    ...members.map((name) => `consumer ${name} group.id=${oneOf(groups)} auto.offset.reset=earliest`),
     ...members.map((name) => `subscribe ${topicNames[0]} by=${name}`),
     ...(reader ? [`consumer ${reader}${hasTransactions ? ' isolation.level=read_committed' : ''}`] : []),
     ...(reader ? [`consume ${partition()} by=${reader}`] : []),
     'run 5s',
     ...inTransaction(produce(oneIn(5) ? 1 + below(480) : upTo(30))),
+    ...(isCompacted
+      ? [`produce ${topicNames[0]} key=tea value={n} count=${upTo(60)} from=${producer}`].flatMap(inTransaction)
+      : []),
+    ...(isCompacted ? ['run 1s', ...inTransaction(produce(upTo(9)))] : []),
     'run 2s',
     'begin',
   ];
@@ -86,6 +99,8 @@ export function randomCluster(seed: number): RandomCluster {
     () => `${oneOf(['cut', 'hold'])} ${broker()}-${broker()}`,
     () => `elect ${oneOf(['preferred', 'unclean'])} ${partition()}`,
     () => `reassign ${partition()} replicas=${some(brokers, copies).map((name) => name.slice(1))}`,
+    ...(disks.length > 0 ? [() => `fail-disk ${broker()} ${oneOf(disks)}`] : []),
+    ...(topics.length > 1 && oneIn(3) ? [() => `delete-topic ${oneOf(topics).name}`] : []),
     ...(racks.length > 0 ? [() => `crash rack=${oneOf(racks)}`] : []),
     ...(controllers > 0 ? [() => `crash c${1 + below(controllers)}`] : []),
     ...(members.length > 0 ? [() => `${oneOf(['crash', 'close', 'stop-polling'])} ${oneOf(members)}`] : []),

@@ -1,20 +1,26 @@
-// The picture of seeded random clusters, at their start and after each act, in each language and on each screen.
-// `HIGHWATER_CLUSTERS` is a number of seeds, or a range such as `17-17`.
+// The picture of seeded random clusters, at their start and after each act, on each screen.
+// `HIGHWATER_CLUSTERS` is a number of seeds, or a range such as `17-17`. The first seeds are drawn in every language,
+// and each later one in one of them.
 
 import { expect, it } from 'vitest';
 import { pictureOf } from '../../src/model/subjects/picture';
+import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
-import { nameOf, newStore, picturesOf, shownRunOf, untilComputed } from './picture';
+import { languages, nameOf, newStore, picturesOf, shownRunOf, untilComputed } from './picture';
 import { randomCluster } from './random_cluster';
 import { brokenRules } from './rules';
 
-const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? 20}`.split('-').map(Number);
+const DEFAULT_SEEDS = 20;
+const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? DEFAULT_SEEDS}`.split('-').map(Number);
 const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
 
 it.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))('cluster %i', async (seed) => {
+  // A long run must let the test runner hear from this worker.
+  await new Promise((resolve) => setTimeout(resolve));
   const { story, acts } = randomCluster(seed);
   const store = newStore();
   store.open({ text: story });
+  const inLanguages = languages.filter((_, index) => seed <= DEFAULT_SEEDS || index === seed % languages.length);
   const faults = new Map<string, string>();
   for (const [index, act] of [null, ...acts].entries()) {
     if (act !== null && store.act(act) !== null) continue;
@@ -24,14 +30,13 @@ it.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))('
     if (ledger === null) throw new Error('The run has no ledger.');
     // A large cluster alternates between the whole picture and the logs of one partition.
     if (pictureOf(store.state) !== undefined) store.send({ kind: 'overview', isOn: index % 2 === seed % 2 });
-    for (const picture of picturesOf(store))
-      for (const fault of [...illegibleParts(picture), ...brokenRules(picture, ledger)])
+    for (const picture of picturesOf(store, { inLanguages }))
+      for (const fault of [...illegibleParts(picture), ...brokenRules(picture, ledger), ...misplacedRoom(picture)])
         if (!faults.has(fault)) faults.set(fault, `after ${index} acts, ${nameOf(picture)}: ${fault}`);
   }
-  expect(
-    shownRunOf(store).timeline.acts.some(({ byHand }) => byHand),
-    'the engine takes some of the acts',
-  ).toBe(true);
-  expect([...faults.values()], store.storyText ?? '').toEqual([]);
+  const hasActs = shownRunOf(store).timeline.acts.some(({ byHand }) => byHand);
+  const text = store.storyText ?? '';
   store.close();
+  expect(hasActs, 'the engine takes some of the acts').toBe(true);
+  expect([...faults.values()], text).toEqual([]);
 });

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import groups from '../../../crates/scenario/stories.json';
 import { subjectsOf } from '../fixtures/caption_subjects.mjs';
+import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
 import { languages, nameOf, newStore, type Picture, picturesOf, shownRunOf, untilComputed } from './picture';
 import { missingSubjects } from './subjects';
@@ -36,7 +37,7 @@ it.each(groups.flatMap(({ stories }) => stories.map(({ name }) => name)))(
       const pictures = picturesOf(store, { hasAnswer: shownRunOf(store).nextAction === 'story' });
       const looks = pictures.filter(({ frame }) => frame.words.code === 'en').map(looksOf);
       for (const [i, picture] of pictures.entries()) {
-        const found = [...illegibleParts(picture), ...missingSubjects(picture, subjects)];
+        const found = [...illegibleParts(picture), ...missingSubjects(picture, subjects), ...misplacedRoom(picture)];
         if (i < looksBefore.length && looks[i] === looksBefore[i]) found.push('the same picture as before');
         faults.push(...found.map((fault) => `${id}, ${nameOf(picture)}: ${fault}`));
       }

@@ -6,6 +6,7 @@ use serde::Serialize;
 use simulation::cluster::Cluster;
 use view::board::{Board, BrokerView, LinkState, LinkView, ProcessState};
 
+use super::disk::{self, DiskNotes};
 use super::gauge;
 use super::note::{Countdown, Detail, Look, Note, OUTCOME};
 use crate::Subject;
@@ -19,8 +20,11 @@ pub struct BrokerNotes {
     pub state: Vec<Note>,
     /// Its session, and its connections to clients and controllers.
     pub status: Vec<Note>,
-    /// Log recovery, disk space, throttle and bandwidth, the most important first.
+    /// Log recovery, throttle and bandwidth, the most important first.
     pub gauges: Vec<Note>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<DiskNotes>>", optional))]
+    pub disks: Vec<DiskNotes>,
     pub internals: Vec<Note>,
     /// How many replicas it has in all. Present only if the board is paginated, and so lacks some of them.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -38,7 +42,8 @@ pub(super) fn describe(cluster: &Cluster, board: &Board, broker: &BrokerView) ->
         id: broker.id,
         state: state_notes(broker),
         status,
-        gauges: gauge::of_broker(broker, board.time),
+        gauges: gauge::of_broker(board, broker),
+        disks: disk::of_broker(broker),
         internals: Vec::from_iter(super::internals::metadata_lag(broker)),
         replicas: cluster.metadata().filter(|_| !board.topics.is_empty()).map(|image| {
             image.partitions.values().filter(|it| it.replicas.contains(&BrokerId(broker.id))).count() as u32
@@ -47,7 +52,7 @@ pub(super) fn describe(cluster: &Cluster, board: &Board, broker: &BrokerView) ->
 }
 
 fn state_notes(broker: &BrokerView) -> Vec<Note> {
-    let note = |priority, wording| Note::new(Look::Fault, priority, wording).part("state");
+    let note = |priority, wording| Note::new(Look::Anomalous, priority, wording).part("state");
     if broker.state == ProcessState::Down {
         let Some(ended) = broker.ended else { return vec![note(OUTCOME, label!("stage.down"))] };
         let mut notes = vec![note(OUTCOME, label!("stage.downBy", key = key_of(&ended))).or(label!("stage.down"))];
@@ -66,6 +71,9 @@ fn state_notes(broker: &BrokerView) -> Vec<Note> {
     }
     if broker.slow_disk > 0 {
         conditions.push(label!("board.slowDisk"));
+    }
+    if broker.dirs.iter().flatten().any(|dir| dir.offline.is_some()) {
+        conditions.push(label!("stage.diskFailed"));
     }
     if conditions.is_empty() { Vec::new() } else { vec![note(OUTCOME, joined(conditions, ", "))] }
 }

@@ -112,7 +112,7 @@ fn record_count(world: &World, card: &ClientCard) -> Option<u64> {
 }
 
 fn card(node: &str, kind: ClientKind, state: Option<ProcessState>) -> ClientCard {
-    let notes = Vec::from_iter(state.map(|state| Note::new(Look::Fault, OUTCOME + 3, process_state(state))));
+    let notes = Vec::from_iter(state.map(|state| Note::new(Look::Anomalous, OUTCOME + 3, process_state(state))));
     ClientCard {
         node: node.into(),
         kind,

@@ -1,81 +1,41 @@
-//! Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: notes with a bar below them.
+//! Bandwidth, log recovery and the rates of a follower that catches up are gauges: notes that stand in a bar.
 
-use replication::base::sort::sort_by_key;
-use view::board::storage::LogDirView;
-use view::board::{BacklogView, BandwidthView, BrokerView, Outlook, ProcessState, ReplicaView, ResourceView};
+use view::board::{BacklogView, BandwidthView, Board, BrokerView, Outlook, ProcessState, ReplicaView, ResourceView};
 use view::why::Question;
 
 use super::note::{BarPart, IMPORTANT, Look, Note, OUTCOME};
 use super::replica::Replica;
 use crate::label::{Wording, bytes, joined, whole_seconds};
 
-const DISK_WARNING_PERCENT: u64 = 80;
-
 /// `filled` of the bar's `whole` is amber in a warning, and otherwise blue.
 fn gauge(wording: Wording, is_warning: bool, filled: u64, whole: u64) -> Note {
-    let (look, bar_look) = if is_warning { (Look::Fault, Look::FaultBar) } else { (Look::Plain, Look::AccentBar) };
-    let bar = vec![BarPart { amount: filled.min(whole), of: whole.max(1), look: bar_look }];
-    Note { bar, ..Note::new(look, IMPORTANT, wording).part("gauge").on_new_line() }
+    let look = if is_warning { Look::FaultBar } else { Look::AccentBar };
+    let bar = vec![BarPart { amount: filled.min(whole), of: whole.max(1), look }];
+    Note { bar, ..Note::new(Look::Strong, IMPORTANT, wording).part("gauge").on_new_line() }
 }
 
-/// A broker's card has room for this many directories. Failed ones come first, and then the fullest.
-const LISTED_DIRECTORIES: usize = 3;
-
-fn of_directories(broker: &BrokerView, dirs: &[LogDirView]) -> Vec<Note> {
-    let has_failed = |dir: &LogDirView| dir.is_broken || dir.offline.is_some();
-    let mut listed = Vec::from_iter(dirs);
-    if dirs.len() > LISTED_DIRECTORIES {
-        sort_by_key(&mut listed, |dir| (!has_failed(dir), u64::MAX - dir.used));
-        listed.truncate(LISTED_DIRECTORIES - 1);
-    }
-    let question = (dirs.len() > 1).then_some(Question::Disk { broker: broker.id });
-    let mut notes = Vec::from_iter(listed.iter().map(|dir| {
-        let (path, whole) = (&dir.path, dir.capacity.unwrap_or(u64::MAX));
-        let wording = match (dir.offline, dir.capacity) {
-            (Some(why), _) => label!("layers.directoryOffline", path, why),
-            _ if dir.is_broken => label!("layers.directoryBroken", path),
-            (_, Some(capacity)) => {
-                label!("layers.directoryUse", path, used = bytes(dir.used), capacity = bytes(capacity))
-            }
-            (_, None) => label!("layers.directory", path, count = dir.replicas),
-        };
-        let mut note =
-            gauge(wording, has_failed(dir) || dir.used >= whole / 100 * DISK_WARNING_PERCENT, dir.used, whole);
-        note.bar.retain(|_| dir.capacity.is_some());
-        Note { question: question.clone(), ..note }
-    }));
-    if let count @ 1.. = dirs.len() - listed.len() {
-        notes.push(Note { bar: Vec::new(), question, ..gauge(label!("layers.moreDirectories", count), false, 0, 1) });
-    }
-    notes
-}
-
-pub(super) fn of_broker(broker: &BrokerView, time: i64) -> Vec<Note> {
+pub(super) fn of_broker(board: &Board, broker: &BrokerView) -> Vec<Note> {
     let mut gauges = Vec::new();
     if let Some(recovery) = &broker.recovery {
-        let micros = whole_seconds(recovery.ends_at - time);
+        let micros = whole_seconds(recovery.ends_at - board.time);
         let wording = label!("layers.recovery", bytes = bytes(recovery.bytes_left), micros);
         gauges.push(gauge(wording, true, recovery.bytes.saturating_sub(recovery.bytes_left), recovery.bytes));
-    }
-    if let Some(dirs) = &broker.dirs {
-        gauges.extend(of_directories(broker, dirs));
-    } else if let Some(disk) = &broker.disk {
-        let usage = label!("layers.usage", used = bytes(disk.used), capacity = bytes(disk.capacity));
-        let has_halted = broker.halted.is_some();
-        let wording = if has_halted { label!("layers.halted", usage) } else { label!("layers.disk", usage) };
-        let is_warning =
-            has_halted || disk.used.saturating_mul(100) >= disk.capacity.saturating_mul(DISK_WARNING_PERCENT);
-        let question = Some(Question::Disk { broker: broker.id });
-        gauges.push(Note { question, ..gauge(wording, is_warning, disk.used, disk.capacity) });
     }
     if broker.state == ProcessState::Down {
         return gauges;
     }
-    if let Some(rate) = broker.throttle.iter().flat_map(|it| [it.leader, it.follower]).flatten().min() {
+    // The two bars of a follower that catches up say what limits it, for its own broker and for its leader's.
+    let mut backlogs = board.partitions.iter().flat_map(|partition| {
+        let is_involved = move |it: &&ReplicaView| it.broker == broker.id || partition.leader == Some(broker.id);
+        partition.replicas.iter().filter(is_involved).filter_map(|it| it.backlog.as_ref())
+    });
+    let is_throttle_drawn = backlogs.any(|it| it.outlook != Outlook::Unknown && binding_throttle(it).is_some());
+    let throttles = broker.throttle.iter().filter(|_| !is_throttle_drawn);
+    if let Some(rate) = throttles.flat_map(|it| [it.leader, it.follower]).flatten().min() {
         let wording = label!("layers.throttle", rate = bytes(rate));
         gauges.push(Note::new(Look::Marker, IMPORTANT, wording).part("gauge").on_new_line());
     }
-    if broker.recovery.is_none() {
+    if broker.recovery.is_none() && !is_throttle_drawn {
         gauges.extend(broker.bandwidth.as_ref().and_then(bandwidth));
     }
     gauges
@@ -110,7 +70,7 @@ fn bandwidth(all: &BandwidthView) -> Option<Note> {
 pub(super) fn backlog(Replica { board, partition, broker, view, .. }: Replica<'_>) -> Vec<Note> {
     let Some(backlog) = view.backlog.as_ref().filter(|_| broker.state != ProcessState::Down) else { return Vec::new() };
     let behind = label!("layers.behind", bytes = bytes(backlog.bytes));
-    let mut note = Note { bar: Vec::new(), priority: OUTCOME, ..gauge(behind.clone(), true, 0, 1) };
+    let mut note = Note::new(Look::Fault, OUTCOME, behind.clone()).part("gauge").on_new_line();
     let outlook = match (backlog.outlook, backlog.ends_at) {
         (Outlook::NotCatchingUp, _) => Some(label!("layers.notCatchingUp")),
         (_, Some(ends_at)) => Some(label!("layers.timeLeft", micros = whole_seconds(ends_at - board.time))),
@@ -121,24 +81,28 @@ pub(super) fn backlog(Replica { board, partition, broker, view, .. }: Replica<'_
         note.wordings.insert(0, joined(vec![behind, outlook], ", "));
         notes = rates(backlog);
     }
-    notes.insert(0, note);
+    notes.push(note);
     let question = Question::Backlog { partition: partition.name.clone(), broker: broker.id };
     notes.into_iter().map(|note| Note { question: Some(question.clone()), ..note }).collect()
 }
 
-/// Two bars on one scale: how fast the leader's log grows, and how fast the follower copies it.
+/// The rate of the throttle, if that is what limits the follower.
+fn binding_throttle(backlog: &BacklogView) -> Option<u64> {
+    backlog.bottleneck.filter(|it| backlog.throttled && it.kind.is_throttle()).map(|it| it.limit)
+}
+
+/// Two bars on one scale: how fast the leader's log grows, and how fast the follower may copy it.
 fn rates(backlog: &BacklogView) -> Vec<Note> {
-    // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict it.
-    let limit = backlog.bottleneck.filter(|it| backlog.throttled && it.kind.is_throttle()).map(|it| it.limit);
-    let (copied, wording) = match limit.filter(|limit| backlog.rate > *limit) {
-        Some(limit) => (limit, label!("layers.copiedInBursts", rate = bytes(limit))),
+    // A throttle limits a long average, so the rate of a few bursts would seem to contradict it.
+    let (copied, wording) = match binding_throttle(backlog) {
+        Some(limit) => (limit, label!("layers.throttledTo", rate = bytes(limit))),
         None => (backlog.rate, label!("layers.copied", rate = bytes(backlog.rate))),
     };
     let (written, scale) = (backlog.write_rate, backlog.write_rate.max(copied));
     let mut written = gauge(label!("layers.written", rate = bytes(written)), false, written, scale);
     written.bar[0].look = Look::InkBar;
     let copied = gauge(wording, backlog.outlook == Outlook::NotCatchingUp, copied, scale);
-    vec![Note { priority: OUTCOME, ..written }, Note { priority: OUTCOME, is_attached: true, ..copied }]
+    vec![Note { priority: OUTCOME + 1, ..written }, Note { priority: OUTCOME + 1, is_attached: true, ..copied }]
 }
 
 /// At the leader, if all its records have the same given size.

@@ -5,7 +5,7 @@ use replication::base::offset::Offset;
 use serde::Serialize;
 use view::board::{PartitionView, ProcessEnd, RecordMark, RecordNature, RecordView, ReplicaRole, ReplicaView};
 
-use super::note::{Chip, Detail, Look, Note, OUTCOME, push_alternatives};
+use super::note::{Chip, Detail, IMPORTANT, Look, Note, OUTCOME, push_alternatives};
 use super::replica::Replica;
 use crate::label::{Wording, joined, key_of, verbatim};
 
@@ -148,28 +148,15 @@ fn outcome(look: Look, wording: Wording) -> Note {
 
 pub(super) fn outcome_notes(replica: Replica<'_>) -> Vec<Note> {
     let mut notes = Vec::from_iter(refusal_note(replica));
-    if let Some(storage) = &replica.view.storage {
-        notes.extend(
-            storage.failed_dir.as_ref().map(|path| outcome(Look::Fault, label!("layers.replicaOffline", path))),
-        );
-        notes.extend(storage.moving_to.as_ref().map(|path| outcome(Look::Strong, label!("layers.movingTo", path))));
-        let place = storage.dir.as_ref().filter(|_| storage.failed_dir.is_none() && storage.moving_to.is_none());
-        notes.extend(place.map(|path| Note::new(Look::Quiet, 0, label!("layers.inDirectory", path)).on_new_line()));
-        if !storage.undeleted_keys.is_empty() {
-            let chips = storage.undeleted_keys.iter().map(|key| Chip {
-                name: key.clone(),
-                look: Look::Anomalous,
-                offset: None,
-            });
-            notes.push(Note {
-                chips: chips.collect(),
-                is_large: true,
-                ..outcome(Look::Fault, label!("layers.undeleted"))
-            });
-        }
+    if let Some(keys) = replica.view.storage.as_ref().map(|it| &it.undeleted_keys).filter(|keys| !keys.is_empty()) {
+        let chips = keys.iter().map(|key| Chip { name: key.clone(), look: Look::Anomalous, offset: None });
+        notes.push(Note { chips: chips.collect(), is_large: true, ..outcome(Look::Fault, label!("layers.undeleted")) });
     }
     // What has gone wrong in the partition is said once, at its leader.
     if replica.view.is_recorded_leader {
+        if replica.board.deleted_partitions.contains(&replica.partition.name) {
+            notes.push(Note { priority: IMPORTANT, ..outcome(Look::Anomalous, label!("stage.createdAgain")) });
+        }
         push_alternatives(&mut notes, loss_notes(replica));
         notes
             .extend([RecordMark::Duplicate, RecordMark::Reordered].into_iter().filter_map(|it| mark_note(replica, it)));
@@ -201,7 +188,8 @@ fn loss_notes(Replica { partition, view, .. }: Replica<'_>) -> Vec<Note> {
             note.wordings.insert(0, label!("stage.reused", offset));
         }
         let chips = lost[first..].iter().map(|it| Chip { name: it.name.clone(), look: Look::Lost, offset: None });
-        Note { chips: chips.collect(), offset: Some(offset), is_large: true, ..note }
+        let earlier = partition.lost_count.unwrap_or_default().saturating_sub((lost.len() - first) as u32);
+        Note { chips: chips.collect(), earlier, offset: Some(offset), is_large: true, ..note }
     };
     (0..lost.len()).map(from).collect()
 }
@@ -248,7 +236,11 @@ pub(super) fn tail_notes(replica: Replica<'_>) -> Vec<Note> {
         alternatives.push(about(record, note.when(Detail::Forecasts)));
     }
     if let Some(record) = last_with(Look::Diverging) {
-        alternatives.push(about(record, Note::fault(fate()).on_new_line().when(Detail::Forecasts)));
+        let note = match board.rules_off.is_empty() && is_sent_again(replica) {
+            true => Note::fault(label!("stage.sentAgain")),
+            false => Note::fault(fate()),
+        };
+        alternatives.push(about(record, note.on_new_line().when(Detail::Forecasts)));
     }
     if let Some(record) = view.records.last().filter(|last| last.name.is_some() && is_only_copy(replica, last)) {
         let wording = label!("stage.onlyCopy");
@@ -259,6 +251,13 @@ pub(super) fn tail_notes(replica: Replica<'_>) -> Vec<Note> {
     let mut notes = Vec::new();
     push_alternatives(&mut notes, alternatives);
     notes
+}
+
+/// Whether the leader has the first of this replica's diverging records too, because its producer has retried.
+fn is_sent_again(Replica { partition, view, .. }: Replica<'_>) -> bool {
+    let Some(first) = view.records.iter().find(|it| it.diverges && !it.producer.is_empty()) else { return false };
+    let leaders = partition.replicas.iter().filter(|it| it.is_recorded_leader);
+    leaders.flat_map(|it| &it.records).any(|other| other.n == first.n && other.producer == first.producer)
 }
 
 /// Whether there are other replicas, and none has the record. After a retry another may have it at another offset.

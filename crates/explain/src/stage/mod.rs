@@ -1,5 +1,5 @@
-//! Describes the stage, the page's picture of logs: the state of each record, the notes on replicas and brokers, and the
-//! lines of each card. The page decides only where these go, and which of them have room.
+//! Describes the stage, the page's picture of logs: the state of each record, the notes on replicas and brokers, and
+//! the lines of each card. The page decides only where these go, and which of them have room.
 //!
 //! A description depends on the board alone, and not on what the reader has switched on or on the caption, so that a
 //! reel can record it. What is shown only sometimes says when, by a `Detail`.
@@ -7,6 +7,7 @@
 mod broker;
 pub(crate) mod caption;
 mod client;
+mod disk;
 mod fetch;
 mod gauge;
 mod group;
@@ -26,6 +27,7 @@ use view::session::SessionView;
 
 pub use self::broker::BrokerNotes;
 pub use self::client::{ClientCard, ClientKind, Destination, ListedRecord};
+pub use self::disk::DiskNotes;
 pub use self::fetch::{Fetch, FetchPhase};
 pub use self::group::{GroupCard, MemberNotes};
 pub use self::log::{Hole, RecordRun, Truncation};

@@ -123,7 +123,11 @@ pub struct Note {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<Chip>>", optional))]
     pub chips: Vec<Chip>,
-    /// The filled parts of a bar below it.
+    /// How many more records it is about, which came before those.
+    #[serde(skip_serializing_if = "is_default")]
+    #[cfg_attr(test, ts(as = "Option<u32>", optional))]
+    pub earlier: u32,
+    /// The filled parts of the bar that it stands in.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(test, ts(as = "Option<Vec<BarPart>>", optional))]
     pub bar: Vec<BarPart>,

@@ -7,7 +7,7 @@ use simulation::cluster::Cluster;
 use view::board::{Board, PartitionView, RoleStatus};
 use view::why::Question;
 
-use super::note::{Detail, Look, Note, push_alternatives};
+use super::note::{Detail, IMPORTANT, Look, Note, push_alternatives};
 use super::replica::{self, Replica, ReplicaNotes};
 use super::{broker_by_id, group};
 use crate::label::{Wording, joined, verbatim};
@@ -152,7 +152,7 @@ fn isr(partition: &PartitionView) -> Isr {
     };
     let needed = partition.effective_min_insync_replicas;
     let remark = match partition.leader {
-        None => Note::fault(label!("board.noLeader")),
+        None => Note::new(Look::Loss, IMPORTANT, label!("board.noLeader")),
         Some(_) if partition.under_min_isr => Note::fault(label!("stage.tooFew", needed)),
         Some(_) if needed > 1 => Note::quiet(label!("stage.needs", needed)),
         Some(_) => Note::quiet(label!("stage.needs", needed)).when(Detail::AboutMinIsr),
@@ -161,7 +161,7 @@ fn isr(partition: &PartitionView) -> Isr {
     Isr {
         tokens: brokers.iter().map(token).collect(),
         needed,
-        is_fault: remark.look == Look::Fault,
+        is_fault: remark.look != Look::Quiet,
         description: joined(vec![members, remark.wordings[0].clone()], " · "),
         remark,
     }
@@ -170,7 +170,7 @@ fn isr(partition: &PartitionView) -> Isr {
 fn decision(partition: &PartitionView) -> Vec<Note> {
     let (look, who) = match partition.leader {
         Some(broker) => (Look::Plain, label!("stage.brokerLeads", broker)),
-        None => (Look::Fault, label!("board.noLeader")),
+        None => (Look::Loss, label!("board.noLeader")),
     };
     let note = |wording| Note::new(look, 0, wording).on_new_line();
     let with_epoch = joined(vec![who.clone(), label!("board.epoch", epoch = partition.leader_epoch)], ", ");

@@ -52,6 +52,7 @@ fn voter(board: &Board, quorum: &QuorumView, controller: &ControllerView, member
         ),
     };
     let role_look = match member.follows {
+        _ if controller.state != ProcessState::Running => Look::Anomalous,
         _ if is_working(controller) => Look::Strong,
         Some(_) => Look::Quiet,
         None => Look::Fault,

@@ -212,8 +212,8 @@ fn delay_notes(Replica { board, partition, broker, .. }: Replica<'_>) -> Vec<Not
     notes
 }
 
-/// Counts down to when the follower's removal from the ISR is due. `None` during the first twentieth of that time, since
-/// brief lag is normal, and while the quorum has no majority.
+/// Counts down to when the follower's removal from the ISR is due. `None` during the first twentieth of that time,
+/// since brief lag is normal, and while the quorum has no majority.
 fn lag_countdown(board: &Board, view: &ReplicaView) -> Option<Countdown> {
     let (since, until) = (view.caught_up_at?, view.lag_ends?);
     let is_shown = view.removal_blocked.is_none() && 20 * (board.time - since) > until - since;
@@ -224,7 +224,8 @@ fn lag_notes(Replica { board, broker, view, .. }: Replica<'_>) -> Vec<Note> {
     // The end of the session comes first, and removes the follower too.
     let countdown = lag_countdown(board, view).filter(|_| session_countdown(board, broker).is_none());
     let mut notes = Vec::new();
-    if view.behind > 0 && view.diverges_at.is_none() && view.role != ReplicaRole::Offline {
+    // A backlog says it in bytes.
+    if view.behind > 0 && view.backlog.is_none() && view.diverges_at.is_none() && view.role != ReplicaRole::Offline {
         let records = view.behind;
         let behind = |look, priority| {
             let note = Note::new(look, priority, label!("stage.behind", records));
@@ -247,7 +248,8 @@ fn lag_notes(Replica { board, broker, view, .. }: Replica<'_>) -> Vec<Note> {
     notes
 }
 
-/// That of a leader that has been replaced is always worth showing, and that of a follower only where it is the subject.
+/// That of a leader that has been replaced is always worth showing, and that of a follower only where it is the
+/// subject.
 fn own_watermark(view: &ReplicaView) -> Option<Note> {
     let offset = view.high_watermark.filter(|_| view.role_status != RoleStatus::Leads)?;
     let note = Note::new(Look::Strong, 0, label!("stage.ownWatermark", offset)).on_new_line();
@@ -261,7 +263,8 @@ fn own_watermark(view: &ReplicaView) -> Option<Note> {
 fn offset_notes(view: &ReplicaView) -> Vec<Note> {
     let mut notes = Vec::new();
     // The leader knows -1 before a follower's first fetch.
-    if let Some(offset) = view.leader_knows.filter(|known| *known >= 0 && *known != view.log_end_offset) {
+    let is_news = |known: &i64| *known >= 0 && *known != view.log_end_offset && view.backlog.is_none();
+    if let Some(offset) = view.leader_knows.filter(is_news) {
         let note = Note::plain(label!("stage.leaderKnows", offset)).when(Detail::Fetches);
         notes.push(note.unless(Detail::FreePlay).unless(Detail::Internals));
     }

@@ -59,7 +59,10 @@ pub struct ProblemView {
     pub since: i64,
     /// The records that are lost or waiting, or else the partitions that it affects.
     pub count: u32,
-    /// The first 40 of its partitions.
+    /// How many partitions it affects.
+    #[serde(rename = "partitionCount")]
+    pub partition_count: u32,
+    /// Those of its partitions that the board has.
     pub partitions: Vec<String>,
     /// The producers whose records it affects, or the processes that have the fault.
     pub processes: Vec<String>,

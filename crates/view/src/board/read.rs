@@ -6,6 +6,7 @@
 
 pub(crate) mod capacity;
 mod closed;
+mod deleted;
 mod derived;
 mod group;
 mod landmark;
@@ -40,6 +41,7 @@ use simulation::network::{Condition, Path};
 
 pub use self::capacity::{add_capacity, disk, has_halted};
 pub use self::closed::remove_closed_clients;
+pub use self::deleted::add_deleted_partitions;
 pub use self::rack::{add_racks, add_splits};
 pub use self::storage::log_dirs;
 use crate::board::health;
@@ -84,6 +86,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         free_play: None,
         layers: None,
         problems: Vec::new(),
+        deleted_partitions: Vec::new(),
         sending: None,
         sending_ended_at: None,
         sends: Vec::new(),
@@ -219,6 +222,7 @@ impl BoardReader<'_> {
                 stalled_since: None,
                 refused: None,
                 landmarks: None,
+                lost_count: None,
                 is_open: *open,
                 topic: image.topic_name(id.topic).map(ToString::to_string).unwrap_or_default(),
                 partition: id.partition,
@@ -304,6 +308,7 @@ impl BoardReader<'_> {
             diverging_epoch: None,
             cut: None,
             storage: None,
+            compaction: None,
             log_bytes: None,
             backlog: None,
             records: self.newest_records(log, hosted, diverges_at, records),

@@ -29,3 +29,13 @@ pub struct ReplicaStorage {
     /// The first few deleted keys of which it still has a value, because it never got their tombstones.
     pub undeleted_keys: Vec<String>,
 }
+
+/// What compaction has left of the end of a log.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CompactionView {
+    /// From this offset on, every record is removed unless it is one of the `survivors`.
+    pub from: i64,
+    /// Their offsets, the newest first.
+    pub survivors: Vec<i64>,
+}

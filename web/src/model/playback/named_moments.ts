@@ -40,11 +40,22 @@ export function namedMoments(
   const truncations = timeline.moments.filter(({ kind }) => kind === 'truncated');
   const all = [
     ...timeline.captions.map((caption) => named(captionStop(caption), '', 'plain', 'step')),
-    ...timeline.acts.flatMap((act) => momentOfAct(words, act, board.sends ?? []) ?? []),
+    ...withFaultsJoined(timeline.acts.flatMap((act) => momentOfAct(words, act, board.sends ?? []) ?? [])),
     ...inView.map((moment) => momentOfPartition(words, moment)),
     ...truncations.map((moment) => named(moment, labels.moments.truncated, 'plain', 'act')),
   ];
   return all.filter(({ position }) => position >= timeline.begin.position).sort((a, b) => a.position - b.position);
+}
+
+/** Two faults at one instant have one place on the time line, so they share a name. Otherwise one would be left out. */
+function withFaultsJoined(moments: readonly NamedMoment[]): NamedMoment[] {
+  const isPair = (one?: NamedMoment, other?: NamedMoment) =>
+    one?.tone === 'fault' && other?.tone === 'fault' && one.time === other.time;
+  return moments.map((moment, index) => {
+    const next = moments[index + 1];
+    if (isPair(moments[index - 1], moment)) return { ...moment, rank: RANKS.act };
+    return isPair(moment, next) ? { ...moment, name: `${moment.name}, ${next?.name}` } : moment;
+  });
 }
 
 function momentOfAct(words: Words, act: ActView, sends: readonly NamedSend[]): NamedMoment | null {

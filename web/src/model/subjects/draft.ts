@@ -23,13 +23,18 @@ export function fitDraft(draft: Draft, timeline: Timeline): Draft {
   return isGone ? { ...draft, partition: 'auto' } : draft;
 }
 
-/** What the stage's *Send* button sends: one record with the draft's key, value and acks. */
+/**
+ * What the stage's *Send* button sends: one record with the draft's key, value and acks. A compacted topic rejects a
+ * record without a key, so there it gets one.
+ */
 export function singleRecordDraft(
   draft: Draft,
-  { topic, partition }: PartitionView,
+  { topic, partition, replicas }: PartitionView,
   { acks = draft.acks, byKey = false }: { acks?: Acks; byKey?: boolean },
 ): Draft {
-  return { ...draft, topic, partition: byKey ? 'by-key' : partition, acks, count: '', rate: '', headers: '' };
+  const needsKey = draft.key === '' && replicas.some(({ storage }) => storage?.isCompacted);
+  const key = needsKey ? 'k1' : draft.key;
+  return { ...draft, key, topic, partition: byKey ? 'by-key' : partition, acks, count: '', rate: '', headers: '' };
 }
 
 /** With `losesAnswer`, the network drops the leader's response. */

@@ -1,14 +1,16 @@
 // Draws a broker's card: its name, what is wrong with it, its buttons if there is room, and its tiles. Constants are in
 // em.
 
+import type { DiskNotes } from '../../engine/explain';
 import type { BrokerView } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
-import { isSelected } from '../frame';
-import { bottom, inflate, type Rect, right } from '../geometry';
+import { type Frame, isSelected } from '../frame';
+import { bottom, inflate, type Rect, right, sum } from '../geometry';
 import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
+import { diskShape, disksOf, insideDisk, isOnDisk } from '../stage/disks';
 import { buttonHeight } from '../stage/layout';
 import { flow, type Note } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
@@ -16,7 +18,16 @@ import { commandButtons } from '../stage/rows';
 import { isHighlighted } from '../stage/subjects';
 import type { Type } from '../typesetting';
 import type { PlacedBroker } from './placement';
-import { focusRing, importanceOf, moreShape, SYMBOLS, slotsIn, type Tile, type TileFormat, tileShapes } from './tiles';
+import {
+  focusRing,
+  moreShape,
+  SYMBOLS,
+  slotsIn,
+  type Tile,
+  type TileFormat,
+  tileShapes,
+  tilesByImportance,
+} from './tiles';
 
 const PADDING = { roomy: 0.7, tight: 0.25 };
 const MIN_ROOMY = { width: 9, height: 5.5 };
@@ -25,6 +36,9 @@ const BUTTON = { width: 5, minCardWidth: 12, minCardHeight: 6.8 };
 const MIN_WIDTH_FOR_NAME = 5.6;
 /** Tiles stand beside a broker's id if they cannot stand below it. */
 const ID_WIDTH = 2.2;
+/** Narrower disks stand one above the other. */
+const MIN_DISK_WIDTH = 5.5;
+const DISK_LABEL_WIDTH = 5.6;
 /** Between the name, the button and the tiles. */
 const GAP = 0.3;
 /** A lower card has tighter corners. */
@@ -33,7 +47,7 @@ const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
 const ONE_LINE_HEADER = 1.5;
 
 /** The parts of a card. All cards of a picture have the same. */
-export function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, small }: Type) {
+function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, small }: Type) {
   const isRoomy = rect.width >= MIN_ROOMY.width * em && rect.height >= MIN_ROOMY.height * em;
   const padding = (isRoomy ? PADDING.roomy : PADDING.tight) * em;
   const inner = inflate(rect, -padding - (isRoomy ? 0 : 2), -padding);
@@ -70,33 +84,76 @@ export interface BrokerContent extends PlacedBroker {
   replicaCount: number;
 }
 
+/** A box for tiles: all of a card's, or those on one of its disks. */
+interface Shelf extends Pick<BrokerContent, 'tiles' | 'replicaCount'> {
+  box: Rect;
+  disk?: { notes: DiskNotes; rect: Rect; label: Rect };
+}
+
+/** A shelf for each disk, side by side or else one above the other. A card without room for that has a single one. */
+export function shelvesOf({ broker, rect, tiles, replicaCount }: BrokerContent, plan: StagePlan, type: Type): Shelf[] {
+  const { em, small } = type;
+  const { tiles: area } = divideCard(rect, plan, type);
+  const disks = disksOf(plan.frame, broker);
+  const gap = GAP * em;
+  const line = LINE_HEIGHT * small;
+  const width = (area.width + gap) / disks.length - gap;
+  const height = (area.height + gap) / disks.length - gap;
+  const shelves = disks.map((notes, index) => {
+    const rect =
+      width >= MIN_DISK_WIDTH * em
+        ? { ...area, x: area.x + index * (width + gap), width }
+        : { ...area, y: area.y + index * (height + gap), height };
+    const inside = insideDisk(rect, type);
+    const own = tiles.filter(({ replica }) => isOnDisk(replica, notes));
+    // Only the engine knows of the replicas on other pages.
+    const count = replicaCount > tiles.length ? Math.max(own.length, notes.replicas ?? replicaCount) : own.length;
+    // In a low box the label stands beside the tiles.
+    const isLow = inside.height < line + gap + MIN_TARGET;
+    const label = isLow ? { ...inside, width: DISK_LABEL_WIDTH * em } : { ...inside, height: line };
+    const box = isLow
+      ? { ...inside, x: right(label) + gap, width: inside.width - label.width - gap }
+      : { ...inside, y: bottom(label) + gap / 2, height: inside.height - line - gap };
+    return { tiles: own, replicaCount: count, box, disk: { notes, rect, label } };
+  });
+  // A replica that its broker has not created yet is on no disk.
+  const holdsAll =
+    sum(shelves.map((shelf) => shelf.tiles.length)) === tiles.length &&
+    sum(shelves.map((shelf) => shelf.replicaCount)) >= replicaCount;
+  const hasRoom =
+    shelves.length > 0 && shelves.every(({ box }) => box.height >= MIN_TARGET && box.width >= 2 * MIN_TARGET + gap);
+  return hasRoom && holdsAll ? shelves : [{ tiles, replicaCount, box: area }];
+}
+
 /** One for each tile, and one for the number of those on other pages. */
-export const slotsWanted = ({ tiles, replicaCount }: Pick<BrokerContent, 'tiles' | 'replicaCount'>): number =>
-  Math.min(replicaCount, tiles.length + 1);
+const slotsWanted = ({ tiles, replicaCount }: Shelf): number => Math.min(replicaCount, tiles.length + 1);
+
+export const fitsAll = (shelf: Shelf, format: TileFormat): boolean =>
+  slotsIn(shelf.box, format, slotsWanted(shelf)).length === slotsWanted(shelf);
 
 /** The tiles that get a place, in their order, and the place for the number of the others. */
 function placeTiles(
-  { tiles, replicaCount }: BrokerContent,
-  box: Rect,
+  frame: Frame,
+  shelf: Shelf,
   format: TileFormat,
   focus: string | undefined,
   hasRoomBesideName: boolean,
 ) {
-  const slots = slotsIn(box, format, slotsWanted({ tiles, replicaCount }));
+  const { tiles, replicaCount, box } = shelf;
+  const slots = slotsIn(box, format, slotsWanted(shelf));
   // The number takes the last slot only if it cannot stand beside the name.
   const count = replicaCount <= slots.length || hasRoomBesideName ? slots.length : Math.max(0, slots.length - 1);
-  const rank = (tile: Tile) => (tile.partition.name === focus ? Number.POSITIVE_INFINITY : importanceOf(tile));
-  const kept = new Set(tiles.toSorted((a, b) => rank(b) - rank(a) || 0).slice(0, count));
+  const ranked = tilesByImportance(frame, tiles, focus);
+  const kept = new Set(ranked.slice(0, count));
   const inOrder = tiles.filter((tile) => kept.has(tile));
   // Arrows arrive from below, and would seem to point at a tile in their way. So the one in focus is in the last line.
   const focusIndex = inOrder.findIndex(({ partition }) => partition.name === focus);
   const lastLine = slots.findIndex(({ y }) => y === slots[inOrder.length - 1]?.y);
   if (focusIndex >= 0 && focusIndex < lastLine) inOrder.splice(lastLine, 0, ...inOrder.splice(focusIndex, 1));
   const placed = inOrder.map((tile, index) => ({ tile, rect: slots[index] as Rect }));
-  const firstOmitted = tiles.find((tile) => !kept.has(tile))?.partition.name;
   // A box that is too small for a tile may still hold the number.
   const moreSlot = slots.length === 0 && !hasRoomBesideName && box.width >= MIN_TARGET ? box : slots[placed.length];
-  return { placed, omitted: replicaCount - placed.length, firstOmitted, moreSlot };
+  return { placed, omitted: replicaCount - placed.length, firstOmitted: ranked[count]?.partition.name, moreSlot };
 }
 
 function troubleNotes(plan: StagePlan, broker: BrokerView): Note[] {
@@ -132,14 +189,12 @@ export function brokerShapes(
   const hasOwnLine = header.height > ONE_LINE_HEADER * line;
   const moreWidth = measure(`+${content.replicaCount}`, type.small) + 2;
   const beside = { ...header, x: right(header) - moreWidth, width: moreWidth, height: line };
-  const {
-    placed,
-    omitted,
-    firstOmitted,
-    moreSlot: freeSlot,
-  } = placeTiles(content, box, format, focus, beside.x >= nameEnd);
-  const hasMoreBeside = omitted > 0 && freeSlot === undefined && beside.x >= nameEnd;
-  const moreSlot = hasMoreBeside ? beside : freeSlot;
+  const shelves = shelvesOf(content, plan, type).map((shelf) => {
+    const mayStandBeside = shelf.disk === undefined && beside.x >= nameEnd;
+    const tiles = placeTiles(frame, shelf, format, focus, mayStandBeside);
+    return { ...shelf, ...tiles, moreSlot: tiles.moreSlot ?? (mayStandBeside ? beside : undefined) };
+  });
+  const hasMoreBeside = shelves.some(({ omitted, moreSlot }) => omitted > 0 && moreSlot === beside);
   const noteBox = hasOwnLine
     ? { ...header, y: header.y + line, height: header.height - line }
     : { ...header, x: nameEnd, width: (hasMoreBeside ? beside.x : right(header)) - nameEnd };
@@ -165,7 +220,7 @@ export function brokerShapes(
     interaction: { entity, tooltip: description },
   };
 
-  const focusTile = placed.find(({ tile }) => tile.partition.name === focus)?.rect;
+  const focusTile = shelves.flatMap(({ placed }) => placed).find(({ tile }) => tile.partition.name === focus)?.rect;
   const holdsFocus = content.tiles.some(({ partition }) => partition.name === focus);
   const isLit = isHighlighted(frame, broker.node) || (holdsFocus && focusTile === undefined);
   const runningLook = isLit ? 'litCard' : 'card';
@@ -179,13 +234,20 @@ export function brokerShapes(
     title,
     ...setNotes.shapes,
     ...(button ? commandButtons(words, broker.controls, broker.node, button, type) : []),
-    ...placed.flatMap((each) => tileShapes(words, each.tile, each.rect, format, type)),
+    ...shelves.flatMap(({ disk, placed, omitted, firstOmitted, moreSlot }) => {
+      const tiles = [
+        ...placed.flatMap((each) => tileShapes(words, each.tile, each.rect, format, type)),
+        ...(omitted > 0 && moreSlot ? [moreShape(words, omitted, firstOmitted, moreSlot, type)] : []),
+      ];
+      if (disk === undefined) return tiles;
+      const box = diskShape(frame, broker, disk.notes, disk.rect, disk.label, [], type);
+      return { ...box, children: [...(box.children ?? []), ...tiles] };
+    }),
     ...(focusTile ? [focusRing(focusTile)] : []),
-    ...(omitted > 0 && moreSlot ? [moreShape(words, omitted, firstOmitted, moreSlot, type)] : []),
   ];
   const attributes = { role: 'group', 'aria-label': description, 'data-broker': broker.id, 'data-state': broker.state };
   const shape: Shape = { part: 'host', key: broker.id, rect, children, attributes };
   /** Tiles are left out, and the card has no room to say so. */
-  const isUncounted = omitted > 0 && moreSlot === undefined;
+  const isUncounted = shelves.some(({ omitted, moreSlot }) => omitted > 0 && moreSlot === undefined);
   return { shape, focusTile, isUncounted };
 }

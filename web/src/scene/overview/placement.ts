@@ -3,6 +3,7 @@
 
 import type { BrokerView } from '../../engine/view';
 import type { Rect } from '../geometry';
+import { mostImportant } from '../importance';
 
 export interface PlacedBroker {
   broker: BrokerView;
@@ -26,7 +27,7 @@ export interface Placement {
   omitted: number;
 }
 
-const CARD = { minWidth: 2.7, minHeight: 1.8, maxHeight: 13, aspect: 1.5 };
+const CARD = { minWidth: 2.7, minHeight: 1.8, maxHeight: 17, aspect: 1.5 };
 /** Cards that would be lower than this get narrow streets. */
 const MIN_ROOMY_HEIGHT = 4.6;
 const NARROW_STREET = 0.45;
@@ -121,10 +122,8 @@ export function placeBrokers(
   const byRack = rackNames.map((name) => brokers.filter(({ rack }) => rack === name));
   const inRacks = rackNames.some((name) => name !== null) && arrange(byRack, true, area, em, street);
   if (inRacks) return { ...inRacks, omitted: 0 };
-  const ranked = brokers.toSorted((a, b) => importance(b) - importance(a));
   for (let count = brokers.length; count > 0; count -= 1) {
-    const kept = new Set(ranked.slice(0, count));
-    const placed = arrange([brokers.filter((broker) => kept.has(broker))], false, area, em, street);
+    const placed = arrange([mostImportant(brokers, count, importance)], false, area, em, street);
     if (placed) return { ...placed, omitted: brokers.length - count };
   }
   return { racks: [], brokers: [], street, omitted: brokers.length };

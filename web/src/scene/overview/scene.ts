@@ -3,14 +3,17 @@
 // own, in their usual places.
 
 import type { BrokerView, PartitionView } from '../../engine/view';
+import { partitionId } from '../../model/subjects/partition_name';
 import { overviewLabels } from '../../text/labels/overview';
+import type { Frame } from '../frame';
 import { bottom, type Rect, right } from '../geometry';
+import { IMPORTANCE, importanceOfProcess } from '../importance';
 import { button, MIN_TARGET, type Shape } from '../shape';
 import { formOf, placeCards } from '../stage/card_places';
 import { cardShape, omittedCardShapes } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { describedBroker } from '../stage/described';
-import { rackDivider } from '../stage/dividers';
+import { rackDivider, rackLook } from '../stage/dividers';
 import { headingControls } from '../stage/heading';
 import { CARD_GAP, heightsFor, type StageSize, stageLayout } from '../stage/layout';
 import { flow, type Note, notesOf, PRIORITY } from '../stage/notes';
@@ -18,13 +21,12 @@ import type { Card, StageLayout, StagePlan } from '../stage/plan';
 import { type StageScene, stagePlan } from '../stage/scene';
 import { brokersInOrder } from '../stage/selection';
 import { speechOf } from '../stage/speech';
-import { isHighlighted } from '../stage/subjects';
 import { fitsIn, shorten } from '../typesetting';
 import { focusArrows } from './arrows';
-import { type BrokerContent, brokerShapes, divideCard, slotsWanted } from './brokers';
+import { type BrokerContent, brokerShapes, fitsAll, shelvesOf } from './brokers';
 import { type PlacedRack, placeBrokers } from './placement';
 import { isPaginated, summaryNotes } from './summary';
-import { SYMBOLS, slotsIn, type Tile, tileFormats } from './tiles';
+import { SYMBOLS, type Tile, tileFormats } from './tiles';
 
 /** The overview asks for the height of a stage with this many rows of logs. */
 const ROWS = { minimum: 2, preferred: 3 };
@@ -40,7 +42,7 @@ const HEADING_GAP = { edge: 0.2, left: 0.8, right: 0.5 };
 /** The plan of a stage with so many rows, whose layout gives the overview its fonts and the clients their places. */
 function withRows(plan: StagePlan, count: number): StagePlan {
   const brokers = plan.frame.board.brokers.slice(0, 1).flatMap((broker) => Array<BrokerView>(count).fill(broker));
-  return { ...plan, brokers, dividers: brokers.map(() => 0), markLines: 0, noteLines: 0 };
+  return { ...plan, brokers, dividers: brokers.map(() => 0), markLines: 0, noteLines: 0, diskLines: 0 };
 }
 
 /** The brokers get all the height that the heading and the cards below leave. */
@@ -79,15 +81,15 @@ function rackShape({ name, rect, title }: PlacedRack, brokers: Shape[], plan: St
   const nameRect = { ...title, width: measure(text, small, true) + 1 };
   const stateX = right(nameRect) + RACK_TITLE.gap * em;
   const stateBox = { ...title, x: stateX, width: right(title) - menuWidth - stateX };
-  const states = divider?.state ? [{ wordings: [divider.state, SYMBOLS.trouble], look: 'fault' } as const] : [];
+  const states = divider?.state ? [{ wordings: [divider.state, SYMBOLS.trouble], look: 'anomalous' } as const] : [];
   const menu = button('others', { ...title, x: right(title) - menuWidth, width: menuWidth }, '…', small, {
     look: 'faded',
     attributes: { 'aria-label': overviewLabels(words).rackActions({ rack: name }), 'aria-haspopup': 'dialog' },
     interaction: { menu: { kind: 'rack', name: name ?? '' } },
   });
   const children: Shape[] = [
-    { part: 'rack', rect, look: 'rack', corners: 'card' },
-    { part: 'note', rect: nameRect, look: 'faded', text, fontSize: small },
+    { part: 'rack', rect, look: rackLook(frame, name), corners: 'card' },
+    { part: 'note', rect: nameRect, look: divider?.state ? 'strong' : 'faded', text, fontSize: small },
     ...flow(states, stateBox, layout, { isCentred: true }).shapes,
     ...(menuWidth > 0 ? [menu] : []),
     ...brokers,
@@ -124,6 +126,13 @@ function withFocusNamed(plan: StagePlan): StagePlan {
   return { ...plan, cards: plan.cards.map(named) };
 }
 
+/** Those that have not been created again. */
+function deletedTopics({ board, timeline }: Frame): string[] {
+  const existing = [...board.topics.map(({ name }) => name), ...board.partitions.map(({ topic }) => topic)];
+  const topics = new Set(board.deletedPartitions?.flatMap((name) => partitionId(timeline, name)?.topic ?? []));
+  return [...topics].filter((topic) => !existing.includes(topic));
+}
+
 function overviewScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame } = plan;
   const { words, board } = frame;
@@ -133,10 +142,9 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
   const partitions = partitionsWithTiles(plan, focus);
   const tiles = partitions.flatMap((partition) => partition.replicas.map((replica): Tile => ({ partition, replica })));
 
-  const importance = ({ id, node, state }: BrokerView) =>
-    4 * Number(focus?.assigned.includes(id) ?? 0) +
-    2 * Number(isHighlighted(frame, node)) +
-    Number(state !== 'running');
+  // Of equals, those with the arrows come first.
+  const importance = ({ id, node }: BrokerView) =>
+    importanceOfProcess(frame, node) + (focus?.assigned.includes(id) ? IMPORTANCE.trouble / 2 : 0);
   const street = STREET * (size.space ?? USUAL_SPACE);
   const placement = placeBrokers(brokersInOrder(board), importance, layout.body, layout.em, street);
   const contents = placement.brokers.map((placed): BrokerContent => {
@@ -145,10 +153,9 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
     return { ...placed, tiles: own, replicaCount: describedBroker(frame, id)?.replicas ?? own.length };
   });
 
-  const mostTiles = Math.max(0, ...contents.map(slotsWanted));
-  const box = divideCard(contents[0]?.rect ?? layout.body, plan, layout).tiles;
   const formats = tileFormats(partitions, Math.max(0, ...contents.map(({ replicaCount }) => replicaCount)), layout);
-  const format = formats.find((each) => slotsIn(box, each, mostTiles).length === mostTiles) ?? formats.at(-1);
+  const shelves = contents.flatMap((content) => shelvesOf(content, plan, layout));
+  const format = formats.find((each) => shelves.every((shelf) => fitsAll(shelf, each))) ?? formats.at(-1);
   const drawn = contents.flatMap((content) =>
     format ? { ...content, ...brokerShapes(content, format, focus?.name, plan, layout) } : [],
   );
@@ -173,10 +180,10 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
       priority: PRIORITY.important,
     }),
     ...notesOf(abbreviations, { priority: PRIORITY.important }),
-    ...(focus
-      ? [{ wordings: labels.inFocus({ partition: focus.name }), look: 'accent', startsLine: true } as const]
-      : []),
-    { wordings: labels.hint({ leader: SYMBOLS.leader }), priority: PRIORITY.aside },
+    ...notesOf(
+      deletedTopics(frame).map((topic) => labels.deletedTopic({ topic })),
+      { look: 'fault' },
+    ),
   ];
 
   const speech = speechOf(plan);

@@ -4,7 +4,8 @@
 import type { PartitionView } from '../../engine/view';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
-import { clamp, type Rect, right } from '../geometry';
+import { clamp, type Rect, right, sum } from '../geometry';
+import { byImportance, importanceOfPartition } from '../importance';
 import { button, FOCUSABLE, type Shape } from '../shape';
 import { flow } from '../stage/notes';
 import { fitsIn, shorten, type Type } from '../typesetting';
@@ -24,12 +25,16 @@ const CHIP_LOOKS = {
   healthy: 'follower',
   underReplicated: 'diverging',
   underMinIsr: 'refused',
-  noLeader: 'refused',
+  noLeader: 'lost',
 } as const;
 const CHIP_SYMBOLS = { healthy: '', underReplicated: SYMBOLS.trouble, underMinIsr: '!!', noLeader: SYMBOLS.noLeader };
 
-/** As many neighbours of the open partition as fit, and the number of the others. */
-function chipShapes({ words, board }: Frame, open: readonly string[], area: Rect, type: Type): Shape[] {
+/**
+ * As many partitions as fit, by their importance and then by their nearness to the open one, and the number of the
+ * others.
+ */
+function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Type): Shape[] {
+  const { words, board } = frame;
   const { em, small, measure } = type;
   const all = board.partitions.toSorted((a, b) => Number(a.isInternal ?? false) - Number(b.isInternal ?? false));
   const textOf = (partition: PartitionView) => {
@@ -40,11 +45,14 @@ function chipShapes({ words, board }: Frame, open: readonly string[], area: Rect
   const widthOf = (text: string) => measure(text, small, true) + CHIP.padding * em;
   const stepOf = (partition: PartitionView) => widthOf(textOf(partition)) + CHIP.gap * em;
   const moreWidth = widthOf(`+${board.partitionCount}`);
-  // The window grows around the open partition.
   const centre = all.findIndex(({ name }) => name === open[0]);
   const nearestFirst = [...all.entries()].sort(([a], [b]) => Math.abs(a - centre) - Math.abs(b - centre));
-  let room = area.width - moreWidth;
-  const kept = nearestFirst.filter(([, partition]) => {
+  const ranked = byImportance(nearestFirst, ([, { name }]) =>
+    open.includes(name) ? Number.MAX_VALUE : importanceOfPartition(frame, name),
+  );
+  const fitsAll = all.length === board.partitionCount && sum(all.map(stepOf)) <= area.width;
+  let room = area.width - (fitsAll ? 0 : moreWidth);
+  const kept = ranked.filter(([, partition]) => {
     room -= stepOf(partition);
     return room >= 0;
   });

@@ -1,10 +1,11 @@
-// Counts a cluster's partitions and their trouble, in words.
+// Counts a cluster's partitions and their trouble, in words. The counts of trouble are those of the engine's list of
+// problems, which the caption uses too.
 
-import type { Board, PartitionView } from '../../engine/view';
+import type { Board, PartitionView, ProblemKind } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
-import { sum } from '../geometry';
+import type { BoxLook } from '../../tokens/looks';
 import { type Note, notesOf, PRIORITY } from '../stage/notes';
 
 /** The worst first. */
@@ -30,23 +31,32 @@ export function troubleLabel(words: Words, partition: PartitionView): string {
 /** The board of a large cluster has only some partitions, and the counts for each topic. */
 export const isPaginated = ({ topics }: Board): boolean => topics.length > 0;
 
-/** Such as "3 under-replicated". */
-export function troubleNotes(words: Words, board: Board): Note[] {
-  const labels = overviewLabels(words);
-  return TROUBLES.flatMap((trouble) => {
-    const count = isPaginated(board)
-      ? sum(board.topics.map((topic) => topic[trouble]))
-      : board.partitions.filter((partition) => healthOf(partition) === trouble).length;
-    const look = trouble === 'underReplicated' ? 'fault' : 'loss';
-    return notesOf([count > 0 && labels.troubled({ count })[trouble]], { look, priority: PRIORITY.outcome });
+/** The problems that are counted, each with its label. Worse ones look louder. */
+const COUNTED: Partial<Record<ProblemKind, { label: (typeof TROUBLES)[number] | 'waiting'; look: BoxLook }>> = {
+  offline: { label: 'noLeader', look: 'lost' },
+  rejected: { label: 'waiting', look: 'loss' },
+  stalled: { label: 'waiting', look: 'fault' },
+  'under-min-isr': { label: 'underMinIsr', look: 'loss' },
+  'under-replicated': { label: 'underReplicated', look: 'fault' },
+};
+
+/** Such as "3 under-replicated", the worst first. */
+export function troubleNotes(words: Words, { problems = [] }: Board): Note[] {
+  return problems.flatMap((problem) => {
+    const counted = COUNTED[problem.kind];
+    // Each producer that waits has a problem of its own, and their partitions are counted together.
+    const alike = problems.filter(({ kind }) => COUNTED[kind]?.label === counted?.label);
+    const named = new Set(alike.flatMap(({ partitions }) => partitions));
+    const count = Math.max(named.size, ...alike.map(({ partitionCount }) => partitionCount));
+    if (counted === undefined || alike[0] !== problem || count === 0) return [];
+    const text = overviewLabels(words).troubled({ count })[counted.label];
+    return notesOf([text], { look: counted.look, priority: PRIORITY.outcome });
   });
 }
 
 /** Such as "6 partitions", "3 under-replicated" and "1 of 6 brokers down". */
 export function summaryNotes(words: Words, board: Board): Note[] {
   const labels = overviewLabels(words);
-  // A paginated board does not know of the other pages' stalls.
-  const stalled = isPaginated(board) ? 0 : board.partitions.filter((it) => isStalled(it) && !it.isInternal).length;
   const down = board.brokers.filter(({ state }) => state === 'down').length;
   const brokersDown = down > 0 && labels.brokersDown({ count: down, of: board.brokers.length });
   const internal = isPaginated(board) ? 0 : board.partitions.filter(({ isInternal }) => isInternal).length;
@@ -54,7 +64,6 @@ export function summaryNotes(words: Words, board: Board): Note[] {
   return [
     ...notesOf([internal > 0 ? labels.andInternal({ partitions: count, count: internal }) : count], { look: 'plain' }),
     ...troubleNotes(words, board),
-    ...notesOf([stalled > 0 && labels.stalledCount({ count: stalled })], { look: 'fault', priority: PRIORITY.outcome }),
-    ...notesOf([brokersDown], { look: 'fault' }),
+    ...notesOf([brokersDown], { look: 'fault', priority: PRIORITY.important }),
   ];
 }

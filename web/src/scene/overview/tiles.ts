@@ -1,12 +1,15 @@
 // A tile stands for one replica. A leader's is filled and has a star. The trouble of a partition shows on its leader's
-// tile, or on all of its tiles if it has no leader. Constants are in em.
+// tile, or on all of its tiles if it has no leader. The worse it is, the louder: an amber dot, a red outline, solid
+// red. Constants are in em.
 
 import type { PartitionView, ReplicaView } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import type { BoxLook } from '../../tokens/looks';
-import { bottom, inflate, middle, type Rect, rectAround } from '../geometry';
+import type { Frame } from '../frame';
+import { bottom, inflate, type Rect, right } from '../geometry';
+import { byImportance, importanceOfPartition } from '../importance';
 import { FOCUSABLE, type Interaction, MIN_TARGET, type Shape } from '../shape';
 import type { Type } from '../typesetting';
 import { healthOf, isStalled, troubleLabel } from './summary';
@@ -16,12 +19,11 @@ export interface Tile {
   replica: ReplicaView;
 }
 
-/** All tiles of a picture have one format. A large one has its symbol on a line of its own, and a badge above. */
+/** All tiles of a picture have one format. A large one has its symbol on a line of its own, and a bare one none. */
 export interface TileFormat {
   width: number;
   height: number;
-  /** The space above a tile for its badge; 0 unless it is large. */
-  badgeHeight: number;
+  kind: 'large' | 'small' | 'bare';
   gap: number;
   label(partition: PartitionView): string;
 }
@@ -35,8 +37,10 @@ export const SYMBOLS = {
   diverges: '≠',
   stalled: '‖',
 };
-const LARGE = { sizes: [3.6, 3], aspect: 1.1, badge: 1.35, badgePadding: 0.4, gap: 0.45 };
-const SMALL = { heights: [2.6, 2.2, 0], tightHeight: 2.2, gap: 0.3, padding: 0.5 };
+const LARGE = { sizes: [3.6, 3], aspect: 1.1, gap: 0.45 };
+const SMALL = { heights: [2.6, 2.2, 1.5], tightHeight: 2.2, gap: 0.3, padding: 0.5 };
+/** The dot on a tile's corner. */
+const MARK = { size: 0.6, overhang: 0.25 };
 
 export const opening = (partition: string): Interaction => ({ intent: { kind: 'show-logs', partition } });
 
@@ -69,25 +73,27 @@ export function tileFormats(partitions: readonly PartitionView[], mostReplicas: 
     const large = LARGE.sizes.map((size) => ({
       width: Math.max(size * em, widest('', em) + 2 * padding),
       height: LARGE.aspect * size * em,
-      badgeHeight: LARGE.badge * em,
+      kind: 'large' as const,
       gap: LARGE.gap * em,
     }));
     const smaller = SMALL.heights.map((height) => ({
       width: Math.max(
-        widest(SYMBOLS.leader + SYMBOLS.trouble, small) + padding + (height > SMALL.tightHeight ? padding : 0),
+        widest(SYMBOLS.leader, small) + padding + (height > SMALL.tightHeight ? padding : 0),
         measure(`+${mostReplicas}`, small),
       ),
       height: Math.max(MIN_TARGET, height * em),
-      badgeHeight: 0,
+      kind: 'small' as const,
       gap: SMALL.gap * em,
     }));
-    return [...large, ...smaller].map((size) => ({ ...size, ...naming }));
+    const width = Math.max(MIN_TARGET, widest('', small) + padding, measure(`+${mostReplicas}`, small));
+    const bare = { kind: 'bare' as const, width, height: smaller.at(-1)?.height ?? MIN_TARGET, gap: SMALL.gap * em };
+    return [...large, ...smaller, ...(naming === namings.at(-1) ? [bare] : [])].map((size) => ({ ...size, ...naming }));
   });
 }
 
 /** The places for tiles in a box, line by line. The lines that `count` tiles need lie at the box's bottom. */
-export function slotsIn(box: Rect, { width, height, badgeHeight, gap }: TileFormat, count: number): Rect[] {
-  const lineHeight = height + badgeHeight + gap;
+export function slotsIn(box: Rect, { width, height, gap }: TileFormat, count: number): Rect[] {
+  const lineHeight = height + gap;
   const perLine = Math.max(0, Math.floor((box.width + gap) / (width + gap)));
   const lines = Math.min(Math.floor((box.height + gap + 0.5) / lineHeight), Math.ceil(count / perLine));
   return Array.from({ length: Math.min(count, perLine * lines || 0) }, (_, index) => ({
@@ -100,10 +106,14 @@ export function slotsIn(box: Rect, { width, height, badgeHeight, gap }: TileForm
 
 const isOutOfSync = ({ membership }: ReplicaView) => membership !== 'in';
 
-/** Decides which tiles stay when not all fit: those in trouble, then leaders. */
-export function importanceOf({ partition, replica }: Tile): number {
-  const hasTrouble = isOutOfSync(replica) || healthOf(partition) !== 'healthy' || isStalled(partition);
-  return 2 * Number(hasTrouble) + Number(replica.named);
+/**
+ * The most important first. Of equally important partitions, that in focus leads, and then replicas out of sync, and
+ * leaders.
+ */
+export function tilesByImportance(frame: Frame, tiles: readonly Tile[], focus: string | undefined): Tile[] {
+  const tieBreak = ({ partition, replica }: Tile) =>
+    4 * Number(partition.name === focus) + 2 * Number(isOutOfSync(replica)) + Number(replica.named);
+  return byImportance(byImportance(tiles, tieBreak), ({ partition }) => importanceOfPartition(frame, partition.name));
 }
 
 function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: string } {
@@ -111,19 +121,17 @@ function appearanceOf({ partition, replica }: Tile): { look: BoxLook; symbol: st
   const { standing, named, inElr, divergesAt } = replica;
   const eligible = inElr ? SYMBOLS.eligible : '';
   if (standing === 'believes-to-lead') return { look: 'anomalous', symbol: SYMBOLS.believes };
-  if (health === 'noLeader') return { look: 'refused', symbol: eligible || SYMBOLS.noLeader };
+  if (health === 'noLeader') return { look: 'lost', symbol: eligible || SYMBOLS.noLeader };
   // All replicas show a stall, because the leader's may be down, and the partition has no other trouble yet.
   if (isStalled(partition) && health === 'healthy' && standing !== 'offline')
-    return { look: named ? 'shortLeader' : 'stalled', symbol: (named ? SYMBOLS.leader : '') + SYMBOLS.stalled };
+    return { look: named ? 'anomalous' : 'stalled', symbol: SYMBOLS.stalled };
   // A broker that is down keeps its star until the controller names another leader.
   if (standing === 'offline') return { look: 'dormant', symbol: named ? SYMBOLS.leader : eligible };
-  if (standing === 'leads') return { look: LEADER_LOOKS[health], symbol: SYMBOLS.leader };
+  if (standing === 'leads') return { look: health === 'underMinIsr' ? 'refused' : 'committed', symbol: SYMBOLS.leader };
   if (divergesAt !== null) return { look: 'diverging', symbol: SYMBOLS.diverges };
   if (isOutOfSync(replica)) return { look: 'diverging', symbol: eligible };
   return { look: 'follower', symbol: named ? SYMBOLS.believes : '' };
 }
-
-const LEADER_LOOKS = { healthy: 'committed', underReplicated: 'shortLeader', underMinIsr: 'refusingLeader' } as const;
 
 export function describeTile(words: Words, { partition, replica }: Tile): string {
   const labels = boardLabels(words);
@@ -137,20 +145,18 @@ export function describeTile(words: Words, { partition, replica }: Tile): string
 
 export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Type): Shape[] {
   const { partition, replica } = tile;
-  const { em, small, measure } = type;
+  const { em, small } = type;
   const { look, symbol } = appearanceOf(tile);
   const label = format.label(partition);
-  const isLarge = format.badgeHeight > 0;
-  const leadsInTrouble = replica.standing === 'leads' && healthOf(partition) !== 'healthy';
+  const isLarge = format.kind === 'large';
   // An empty second line keeps the labels of large tiles level.
-  const text = isLarge ? `${label}\n${symbol || ' '}` : label + symbol + (leadsInTrouble ? SYMBOLS.trouble : '');
+  const text = isLarge ? `${label}\n${symbol || ' '}` : label + (format.kind === 'bare' ? '' : symbol);
   const description = describeTile(words, tile);
   const shape: Shape = {
     part: 'tile',
     key: partition.name,
     rect,
-    // A large tile has its badge for that.
-    look: isLarge && look === 'shortLeader' && !isStalled(partition) ? 'committed' : look,
+    look,
     corners: isLarge ? 'cell' : 'chip',
     text,
     fontSize: isLarge ? em : small,
@@ -167,18 +173,17 @@ export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFor
       tooltip: description,
     },
   };
-  if (!isLarge || !leadsInTrouble) return [shape];
-  const wordings = overviewLabels(words).inSyncBadge({ count: partition.isr.length, of: partition.assigned.length });
-  const widthOf = (wording: string) => measure(wording, small, true) + LARGE.badgePadding * em;
-  const badge = wordings.find((wording) => widthOf(wording) <= rect.width + format.gap - 2) ?? SYMBOLS.trouble;
-  const at = { x: middle(rect).x, y: rect.y - format.badgeHeight / 2 - 2 };
-  const badgeRect = rectAround(at, widthOf(badge), format.badgeHeight - 2);
-  const badgeLook = partition.underMinIsr ? 'loss' : 'fault';
-  const attributes = { 'aria-hidden': 'true' };
-  return [
-    shape,
-    { part: 'badge', rect: badgeRect, look: badgeLook, text: badge, fontSize: small, align: 'middle', attributes },
-  ];
+  // Without its symbol, a tile's trouble would show by colour alone.
+  const isMarked =
+    replica.standing === 'leads' ? healthOf(partition) !== 'healthy' : format.kind === 'bare' && look === 'lost';
+  const size = MARK.size * em;
+  const mark = {
+    x: right(rect) - size + MARK.overhang * em,
+    y: rect.y - MARK.overhang * em,
+    width: size,
+    height: size,
+  };
+  return isMarked ? [shape, { part: 'badge', rect: mark, look: 'troubleMark', corners: 'round' }] : [shape];
 }
 
 /** Marks the tiles of the partition in focus. */

@@ -22,8 +22,6 @@ import { isCaptionAbout, isLayerDrawn } from './subjects';
 const RADIUS = { corner: 0.6, fault: 0.62 };
 /** As a share of a corridor's width: a message that rises straight stops this far from the leader's log. */
 const STOP_SHORT = 0.42;
-/** The dots of waiting fetches: their distance in em, and their radius as a share of that. */
-const DOTS = { step: 0.7, radius: 0.3 };
 
 export interface Arrow extends Fetch {
   follower: Panel;
@@ -155,7 +153,7 @@ export function fetchPaths(arrow: Arrow): Path[] {
   return [target, ...arrowPaths(line, look, em, fault, at)];
 }
 
-/** The followers' slots, and each leader's with a dot for every fetch that waits there. */
+/** The followers' slots, and each leader's, whose tooltip lists the fetches that wait there. */
 export function slotShapes(words: Words, arrows: readonly Arrow[], panels: readonly Panel[]): Shape[] {
   const slotStyle = (panel: Panel) => {
     const slot = slotOf(panel);
@@ -187,16 +185,9 @@ export function slotShapes(words: Words, arrows: readonly Arrow[], panels: reado
     const slots = arrows.some(({ follower }) => follower === leader) ? [] : [slot];
     const parked = parkedAt(leader, 'fetch');
     if (parked[0] === undefined) return slots;
-    const rect = slotOf(leader);
-    const { width, height } = rect;
-    const step = Math.min(DOTS.step * leader.layout.em, (width - 6) / parked.length);
-    const dots = parked.map((_, index) =>
-      circle({ x: width / 2 + (index - (parked.length - 1) / 2) * step, y: height / 2 }, DOTS.radius * step),
-    );
     const tooltip = parked.map((request) => request.tooltip).join('\n');
     const attributes = { ...FOCUSABLE, 'aria-label': tooltip };
-    const paths: Path[] = [{ d: dots.join(''), look: 'faint' }];
-    return [...slots, { part: 'parked', rect, paths, attributes, interaction: { ...parked[0], tooltip } }];
+    return [...slots, { part: 'parked', rect: slotOf(leader), attributes, interaction: { ...parked[0], tooltip } }];
   });
   return [...ofFollowers, ...ofLeaders];
 }

@@ -2,15 +2,16 @@
 
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
+import { allot } from '../importance';
 import { fitsIn, shorten } from '../typesetting';
 import { BUTTON_GAP, buttonHeight, CARD_GAP, formLines, widthShare } from './layout';
-import { memberHeights, placeMembers } from './members';
+import { membersHeights, placeMembers, withoutMembers } from './members';
 import { flow, type Note, PRIORITY } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
 import { largeTally, tallyNotes } from './tally';
 
 export type PlacedCard = PlacedStage['cards'][number];
-type CardWithRect = Card & { rect: Rect };
+type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
 
 /** In em. `form` is the height of the send button with the three choices of acks below it. */
 export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, isr: 2.2, form: 12.2, more: 1.9 };
@@ -23,10 +24,9 @@ const MAX_NOTES_HEIGHT = 60;
 const COUNT_LINES = 1.3;
 /** A controller of a quorum stands beside a broker's row if that is high enough. */
 const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
+const FEW_ROWS = 3;
 /** In multiples of the small font size. */
 const CHIP_SIZE = { beside: 1.85, below: 1.4 };
-/** A group's card is given the height for this many members before any card gets more than it must have. */
-const MIN_MEMBERS = 3;
 
 export const paddingOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? CARD_SIZE.padding : CARD_SIZE.paddingBelow) * em;
@@ -42,6 +42,11 @@ const notesHeight = (notes: readonly Note[], width: number, layout: StageLayout)
   flow(notes, { x: 0, y: 0, width, height: MAX_NOTES_HEIGHT * layout.em }, layout, flowOptionsOf(layout)).height;
 const buttonsHeight = ({ buttons }: Card, em: number) => (buttons?.length ? buttonHeight(em) + BUTTON_GAP * em : 0);
 
+/** A slim card is set like one below the brokers. */
+export const slimLayout = (layout: StageLayout): StageLayout => ({ ...layout, format: 'medium' });
+const slimHeight = (layout: StageLayout) =>
+  titleHeightOf(slimLayout(layout)) + 2 * VERTICAL_PADDING * paddingOf(slimLayout(layout));
+
 /** The heights of a card beside the brokers: with only what it must have, and with everything. */
 function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan, layout: StageLayout) {
   const { em, small } = layout;
@@ -53,21 +58,27 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
     (1 + VERTICAL_PADDING) * paddingOf(layout) + titleHeightOf(layout) + buttonsHeight(card, em) + isr + form;
   const all = notesHeight(card.notes, inner.width, layout);
   const pinned = card.notes.filter(({ priority = PRIORITY.usual }) => priority >= PRIORITY.pinned);
-  const members = (card.members ?? []).map((member) => memberHeights(words, member, inner.width, layout));
-  const minMembers =
-    sum(members.slice(0, MIN_MEMBERS).map(({ min }) => min)) + (members.length > MIN_MEMBERS ? line : 0);
+  const members = membersHeights(words, card.members ?? [], inner.width, layout);
   const tally = card.tally ? (largeTally(words, card.tally, inner, layout)?.rect.height ?? 2 * line) : 0;
   const smallTally = card.tally ? notesHeight(tallyNotes(words, card.tally), inner.width, layout) : 0;
   // The tally and the pinned notes stay, and a line counts the rest.
   const kept = notesHeight(pinned, inner.width, layout) + smallTally;
-  const min = fixed + minMembers + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
-  return { card, min, wanted: Math.max(min, fixed + all + tally + sum(members.map(({ wanted }) => wanted))) };
+  const min = fixed + members.min + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
+  return { min, wanted: Math.max(min, fixed + all + tally + members.wanted) };
 }
 
-/** If a column is too low for all its cards, it keeps those of the highest rank. */
-function rankOf({ sendsTo, isLit, notes, tally, kind }: Card): number {
-  const reasons = [sendsTo !== undefined, isLit, notes.some(({ isError }) => isError), tally, kind !== 'controller'];
-  return reasons.reduce<number>((rank, reason) => 2 * rank + Number(Boolean(reason)), 0);
+/** The two forms of a card beside the brokers, each with its heights. One with a form or an error is never slim. */
+function formsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout) {
+  const full = { card, ...heightsBeside(card, column, plan, layout) };
+  if (card.sendsTo !== undefined || card.notes.some(({ isError }) => isError)) return [full, full];
+  const { isrOf: _, ...slim } = withoutMembers(plan.frame.words, card);
+  const dense = slimLayout(layout);
+  const min = slimHeight(layout);
+  const notes = [...slim.notes, ...(card.tally ? tallyNotes(plan.frame.words, card.tally) : [])];
+  const heightOf = (some: Note[]) => min + notesHeight(some, innerRect(column, dense).width, dense);
+  // A member that matters is the reason why its group is shown.
+  const ofMembers = slim.notes.filter(({ part, isAttached }) => part === 'member' || isAttached);
+  return [{ card: { ...slim, isSlim: true }, min: heightOf(ofMembers), wanted: heightOf(notes) }, full];
 }
 
 function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layout: StageLayout): CardWithRect[] {
@@ -81,38 +92,57 @@ function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layo
   });
 }
 
-/** Stacks as many cards as fit into a column. The last one reaches down as far as the rows. */
-function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: StageLayout): CardWithRect[] {
-  if (cards[0]?.isVoter) return stackVoters(cards, whole, plan, layout);
+/** Stacks the cards by their importance into a column. The last one reaches down as far as the rows. */
+function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: StageLayout) {
+  if (cards[0]?.isVoter) return { placed: stackVoters(cards, whole, plan, layout), omitted: [] };
   const gap = layout.rowGap;
-  // Measuring a card is costly, and no more of them can fit than would without any notes.
-  const most = Math.ceil(whole.height / (titleHeightOf(layout) + paddingOf(layout)));
-  const candidates = cards.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, most);
-  const all = cards.flatMap((card) => (candidates.includes(card) ? heightsBeside(card, whole, plan, layout) : []));
-  const minHeightOf = (sizes: typeof all) => sum(sizes.map(({ min }) => min + gap)) - gap;
-  const fitsAll = all.length === 1 || minHeightOf(all) <= whole.height + 1;
-  const column = { ...whole, height: whole.height - (fitsAll ? 0 : CARD_SIZE.more * layout.em) };
-  const kept: typeof all = [];
-  for (const size of all.toSorted((a, b) => rankOf(b.card) - rankOf(a.card)))
-    if (kept.length === 0 || minHeightOf([...kept, size]) <= column.height + 1) kept.push(size);
-  const sizes = all.filter((size) => kept.includes(size));
+  // Their count takes as much room as a slim card, so it never stands for a single one that could be slim.
+  const countHeight = cards.length > 1 ? slimHeight(layout) + gap : 0;
+  const isController = ({ kind }: Card) => Number(kind === 'controller');
+  const items = cards
+    .toSorted((a, b) => isController(a) - isController(b))
+    .map((card) => ({
+      card,
+      importance: card.importance ?? 0,
+      forms: undefined as ReturnType<typeof formsOf> | undefined,
+    }));
+  // Measuring a card is costly, so only those that come into question are.
+  const forms = (item: (typeof items)[number]) => (item.forms ??= formsOf(item.card, whole, plan, layout));
+  const limited = (height: number) => Math.min(height, whole.height - countHeight);
+  const steps = allot(
+    items,
+    (item) => forms(item).map(({ min }) => limited(min) + gap),
+    whole.height + gap + 1,
+    countHeight,
+  );
+  const sizes = cards.flatMap((card) => {
+    const item = items.find((each) => each.card === card);
+    const form = item?.forms?.[steps.get(item) ?? -1];
+    return form ? { ...form, min: limited(form.min) } : [];
+  });
+  const omitted = items.flatMap((item) => (steps.has(item) ? [] : item.card));
+  const column = { ...whole, height: whole.height - (omitted.length > 0 ? countHeight : 0) };
+  const minHeight = sum(sizes.map(({ min }) => min + gap)) - gap;
   const wishes = sum(sizes.map(({ min, wanted }) => wanted - min));
   const lastRowEnd = Math.min(bottom(layout.body), bottom(column));
-  // A lone card ends with the rows, unless it cannot.
-  const available = sizes.length === 1 ? lastRowEnd - column.y : column.height;
-  const granted = clamp((available - minHeightOf(sizes)) / (wishes || 1), 0, 1);
-  const heights = sizes.map(({ min, wanted }) => Math.min(column.height, min + granted * (wanted - min)));
+  // A lone card ends with the rows, unless it cannot, or its form would leave it too little of so few.
+  const needsColumn = cards[0]?.sendsTo !== undefined && layout.rows.length < FEW_ROWS;
+  const available = sizes.length === 1 && !needsColumn ? lastRowEnd - column.y : column.height;
+  const granted = clamp((available - minHeight) / (wishes || 1), 0, 1);
+  const heights = sizes.map(({ min, wanted }) => min + granted * (wanted - min));
   let y = column.y;
-  return sizes.map(({ card }, index) => {
+  const placed = sizes.map(({ card }, index): CardWithRect => {
     const height = heights[index] ?? 0;
     const below = sum(heights.slice(index + 1).map((other) => other + gap));
     // A card ends level with a row if it can, so that the picture keeps to its lines.
     const ends = layout.rows.map(bottom).filter((end) => end >= y + height - 1 && end + below <= lastRowEnd + 1);
-    const end = (index === heights.length - 1 && card.kind !== 'controller' ? ends.at(-1) : ends[0]) ?? y + height;
+    const isLast = index === heights.length - 1;
+    const end = (isLast && card.kind !== 'controller' ? ends.at(-1) : ends[0]) ?? y + height;
     const rect = { ...column, y, height: end - y };
     y = end + gap;
     return { ...card, rect };
   });
+  return { placed, omitted };
 }
 
 /** A line of cards below the brokers. */
@@ -134,7 +164,7 @@ function withMembers(card: CardWithRect, { frame: { words } }: StagePlan, layout
   const top = inner.y + titleHeightOf(layout);
   const end = bottom(inner) - buttonsHeight(card, layout.em);
   if (all.length === 0) return { ...card, members: [], omittedMembers: [], membersTop: null };
-  const ofMembers = sum(all.map((member) => memberHeights(words, member, inner.width, layout).min));
+  const ofMembers = membersHeights(words, all, inner.width, layout).all;
   const line = LINE_HEIGHT * layout.small;
   const wanted = notesHeight(card.notes, inner.width, layout);
   const y = top + Math.min(wanted, line * Math.max(1, Math.floor((end - top - ofMembers + 0.5) / line)));
@@ -166,8 +196,10 @@ function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Ca
 export function placeCards(plan: StagePlan, layout: StageLayout, speechOf: PlacedStage['speechOf']) {
   const areas = layout.cardAreas.map(({ cards, rect }) => {
     const speaking = cards.map((card) => withTitleThatFits(withSpeech(card, speechOf), rect, layout));
-    const placed = layout.format === 'wide' ? stack(speaking, rect, plan, layout) : spread(speaking, rect, layout.em);
-    const omitted = speaking.filter(({ notes }) => !placed.some((card) => card.notes === notes));
+    const { placed, omitted } =
+      layout.format === 'wide'
+        ? stack(speaking, rect, plan, layout)
+        : { placed: spread(speaking, rect, layout.em), omitted: [] };
     const y = Math.max(...placed.map((card) => bottom(card.rect))) + 2;
     return { placed, omitted: { cards: omitted, rect: { ...rect, y, height: CARD_SIZE.more * layout.em - 2 } } };
   });

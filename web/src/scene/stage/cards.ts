@@ -16,6 +16,7 @@ import {
   formRect,
   innerRect,
   type PlacedCard,
+  slimLayout,
   titleHeightOf,
 } from './card_places';
 import { isrShape } from './heading';
@@ -48,6 +49,7 @@ function buttonShapes({ buttons = [] }: Card, area: Rect, { em, small }: StageLa
 function leadingNotes(notes: readonly Note[], line: Rect, layout: StageLayout) {
   const end = notes.findIndex(({ chips }) => chips);
   for (let count = end < 0 ? notes.length : end; count > 0; count -= 1) {
+    if (notes[count]?.isAttached) continue;
     const leading = notes.slice(0, count).map((note) => ({ ...note, startsLine: false }));
     const { shapes, omitted } = flow(leading, line, layout, { isCentred: true });
     if (omitted.every(({ wordings }) => wordings.length === 0)) return { shapes, count };
@@ -112,15 +114,19 @@ function bodyShapes(words: Words, card: PlacedCard, notes: Note[], area: Rect, l
   return { ...above, shapes: [...above.shapes, largeTally(words, tally, { ...area, y }, layout) as Shape] };
 }
 
-export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageLayout): Shape {
+export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
   const { words } = frame;
+  const layout = card.isSlim ? slimLayout(stageLayout) : stageLayout;
   const { em, small, format } = layout;
   const { kind, nodes, rect, isrOf, members, omittedMembers, membersTop } = card;
   const isWide = format === 'wide';
   const inner = innerRect(rect, layout);
   const title = titleShapes(card, frame, layout);
   // Below the brokers height is scarce, so the first notes follow the title.
-  const lead = leadingNotes(isWide ? [] : card.notes, title.free, layout);
+  const isOneLine = inner.height < title.free.height + LINE_HEIGHT * small - 1;
+  const lead = isOneLine
+    ? { ...flow(card.notes, title.free, layout, { isCentred: true, countsIn: words }), count: card.notes.length }
+    : leadingNotes(isWide ? [] : card.notes, title.free, layout);
 
   // The notes get what the form, the buttons, the members and the ISR leave.
   let top = bottom(title.free);
@@ -130,6 +136,7 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, layout: StageL
   else if (form) end = form.y - GAP.aboveForm * em;
   if (card.buttons?.length) end -= buttonHeight(em);
   const buttons = buttonShapes(card, { ...inner, y: end, height: buttonHeight(em) }, layout);
+  if (card.buttons?.length && isWide) end -= BUTTON_GAP * em;
   if (isrOf && isWide) end -= CARD_SIZE.isr * em;
   const area = { ...inner, y: top, height: (membersTop ?? end) - top };
   const body = bodyShapes(words, card, card.notes.slice(lead.count), area, layout);

@@ -8,14 +8,15 @@ import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
 import { sum } from '../geometry';
+import { IMPORTANCE, importanceOfRecord } from '../importance';
 import { profileOf } from '../profile';
 import { isSendButtonProducer } from '../replica';
 import { FOCUSABLE, type Popover } from '../shape';
 import { describedClient, describedPartition, isNoteShown, shownNotes, stageOf, worded } from './described';
 import { type Note, notesOf, PRIORITY } from './notes';
-import type { Card } from './plan';
+import type { Card, StagePartition } from './plan';
 import { inBoardOrder, offersSteadySending, sendPartition, sendsByKey, userPartitions } from './selection';
-import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn, recordsInCaption } from './subjects';
+import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
 
 const isTroubled = ({ result: { look = 'quiet' } }: ListedRecord) => look !== 'quiet';
 
@@ -39,12 +40,18 @@ function labelOf(frame: Frame, { result, suffixes = [], look, acks = frame.acks 
   return isHarmed && acks !== frame.acks ? stageLabels(frame.words).withAcks({ result: text, acks }) : text;
 }
 
+/** A figure's card is too narrow for an error's name, so it leaves that to the log that has rejected the record. */
+const errorOnCard = (frame: Frame, error: string | undefined) =>
+  profileOf(frame).hasRoomyCards || !frame.board.partitions.some(({ refused }) => refused?.error === error)
+    ? error
+    : undefined;
+
 /** Above the state of a process and of its transaction. */
 const ERROR_PRIORITY = PRIORITY.pinned + 1;
 
 /**
- * One note for each run of records with the same result. Errors, other failures, and the records that the caption names
- * matter most. `unlisted` counts the records that came before all these.
+ * One note for each run of records with the same result. An error is kept first, and then the runs by their
+ * importance. `unlisted` counts the records that came before all these.
  */
 function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: number): Note[] {
   const records = listed.map((record) => ({ ...record, label: labelOf(frame, record) }));
@@ -54,12 +61,17 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
     if (last?.label === record.label && last.error === record.error) runs.at(-1)?.push(record);
     else runs.push([record]);
   }
-  const named = recordsInCaption(frame);
   // The count of unlisted records stands before chips that have no result, or the usual one.
   const isUsual = runs[0]?.[0]?.result.look === undefined;
   const notes = runs.map((run, index): Note => {
-    const chips = run.map(({ name, look, epoch }) => ({ name, look, epoch, isNamed: named.includes(name) }));
-    const { label, error, result } = run[0] as (typeof records)[number];
+    const chips = run.map(({ name, look, epoch }) => ({
+      name,
+      look,
+      epoch,
+      importance: importanceOfRecord(frame, name, look),
+    }));
+    const { label, result } = run[0] as (typeof records)[number];
+    const error = errorOnCard(frame, run[0]?.error);
     const { look = 'quiet' } = result;
     const recency = (index + 1) / (runs.length + 1);
     const note = { part: 'result', chips, look, earlier: index === 0 && isUsual ? unlisted : 0 };
@@ -67,8 +79,8 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
     // Of the runs with one error, the newest keeps its name in sight.
     if (error !== undefined && runs.findLast(([first]) => first?.error === error) === run)
       return { ...note, wordings, priority: ERROR_PRIORITY + recency, isError: true };
-    const isNamed = chips.some((chip) => chip.isNamed);
-    const priority = PRIORITY.important + Number(look !== 'quiet') + 2 * Number(isNamed) + recency;
+    const importance = Math.max(Number(look !== 'quiet') * IMPORTANCE.trouble, ...chips.map((chip) => chip.importance));
+    const priority = PRIORITY.important + importance + recency;
     return { ...note, wordings, priority };
   });
   if (isUsual || unlisted === 0) return notes;
@@ -146,8 +158,20 @@ function sendPopover(frame: Frame, partition: PartitionView, partitions: readonl
   return { label: labels.moreWaysToSend, ...rate, actions };
 }
 
-/** The card with the send button. In free play it stands for that story's producers, one for each value of acks. */
-function senderCard(
+/** The link that asks about a producer's newest record. */
+function whyNotes(frame: Frame, newest: ListedRecord | undefined): Note[] {
+  const question = newest?.result.question;
+  if (!question || !frame.canAct) return [];
+  const interaction = { intent: { kind: 'ask', question } } as const;
+  const wordings = [stageLabels(frame.words).why];
+  return [{ part: 'why', wordings, look: 'accent', isHeading: true, attributes: FOCUSABLE, interaction }];
+}
+
+const sendTarget = (frame: Frame, partitions: readonly PartitionView[]) =>
+  partitions.find(({ name }) => name === sendPartition(frame)) ?? partitions[0];
+
+/** The card of free play's producers, one for each value of acks, or of the producer that Send would start. */
+function mergedCard(
   frame: Frame,
   producers: ProducerView[],
   partitions: readonly PartitionView[],
@@ -155,7 +179,6 @@ function senderCard(
 ): Card {
   const { words } = frame;
   const labels = stageLabels(words);
-  const partition = partitions.find(({ name }) => name === sendPartition(frame)) ?? partitions[0];
   const told = producers
     .flatMap(({ node, acks }) => listedRecords(frame, node, partitions).map((record) => ({ ...record, node, acks })))
     .filter(({ isOfSetUp }) => !isOfSetUp)
@@ -163,42 +186,56 @@ function senderCard(
   const last = told.at(-1);
   const isSteady = isSendingSteadily(frame.board);
   const unlisted = producers.map(({ node }) => unlistedCount(frame, node, listedRecords(frame, node, partitions)));
-  // Records that are sent steadily pass too quickly to be read, and the tally counts them.
-  const notes = isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, sum(unlisted));
-  const question = last?.result.question;
-  if (question && frame.canAct) {
-    const interaction = { intent: { kind: 'ask', question } } as const;
-    notes.unshift({
-      part: 'why',
-      wordings: [labels.why],
-      look: 'accent',
-      isHeading: true,
-      attributes: FOCUSABLE,
-      interaction,
-    });
-  }
-  if (last && !isSteady) notes.unshift({ wordings: [labels.wasTold], isHeading: true });
-  const acks = last?.acks;
-  if (acks && !hasButtons)
-    notes.unshift({ wordings: [boardLabels(words).acks({ acks })], look: 'strong', priority: PRIORITY.important });
-  const hasChoice = hasButtons && userPartitions(frame).length > 1;
-  const isByKey = isSteady || sendsByKey(frame);
-  const title = isByKey ? labels.producerByKey : labels.producerTo({ partition: partition?.name ?? '' });
+  const acks = !hasButtons && last?.acks;
+  const notes = [
+    ...notesOf([acks && boardLabels(words).acks({ acks })], { look: 'strong', priority: PRIORITY.important }),
+    ...notesOf([last && !isSteady && labels.wasTold], { isHeading: true }),
+    ...whyNotes(frame, last),
+    // Records that are sent steadily pass too quickly to be read, and the tally counts them.
+    ...(isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, sum(unlisted))),
+  ];
   // A record that no log has yet may be on its way to a former leader.
   const underWayTo = last?.look === 'unsent' && !isSteady ? destination(frame, last.node, partitions) : null;
-  const card: Card = {
+  const broker = producers.length > 0 ? (underWayTo ?? sendTarget(frame, partitions)?.leader ?? null) : null;
+  return {
     kind: 'producer',
     nodes: producers.map(({ node }) => node),
-    title: hasChoice && partition ? title : labels.producer,
+    title: labels.producer,
     entity: null,
     notes,
-    broker: producers.length > 0 ? (underWayTo ?? partition?.leader ?? null) : null,
+    broker,
   };
-  if (!hasButtons || partition === undefined) return card;
+}
+
+/** The producer of a story that Send is likeliest to use: a running one without transactions, with the chosen acks. */
+function likeliestSender({ board: { producers }, acks }: Frame): ProducerView | undefined {
+  const running = producers.filter(({ state }) => state === undefined);
+  const ordinary = running.filter(({ transaction }) => transaction === undefined);
+  return ordinary.find((producer) => producer.acks === acks) ?? ordinary[0] ?? running[0];
+}
+
+/** Gives a producer's card the send button, and says where that sends to if there is a choice. */
+function withSendButton(frame: Frame, card: Card, partitions: readonly PartitionView[]): Card {
+  const labels = stageLabels(frame.words);
+  const partition = sendTarget(frame, partitions);
+  if (partition === undefined) return card;
+  const why = card.entity === null ? [] : whyNotes(frame, listedRecords(frame, card.nodes[0] ?? '', partitions).at(-1));
+  const popover = sendPopover(frame, partition, partitions);
+  const sender = {
+    ...card,
+    notes: card.notes.toSpliced(
+      card.notes.findIndex(({ chips }) => chips),
+      0,
+      ...why,
+    ),
+    sendsTo: partition.name,
+    popover,
+  };
+  if (userPartitions(frame).length <= 1) return sender;
+  const isByKey = isSendingSteadily(frame.board) || sendsByKey(frame);
   const wordings = isByKey ? labels.byKey : labels.toPartition({ partition: partition.name });
-  const detail = { wordings, priority: PRIORITY.pinned };
-  if (hasChoice) card.shortTitle = { title: labels.producer, detail };
-  return { ...card, sendsTo: partition.name, popover: sendPopover(frame, partition, partitions) };
+  const shortTitle = { title: card.title, detail: { wordings, priority: PRIORITY.pinned } };
+  return { ...sender, title: `${card.title} ${wordings.at(-1)}`, shortTitle };
 }
 
 /** A raw client sends single Produce requests that a story spells out. */
@@ -206,7 +243,8 @@ function rawCard(frame: Frame, { node }: RawClientView, partitions: readonly Par
   const notes = recordNotes(frame, listedRecords(frame, node, partitions), 0);
   const broker = destination(frame, node, partitions);
   const entity = { kind: 'producer', node } as const;
-  return notes.length === 0 ? [] : [{ kind: 'producer', nodes: [node], title: node, entity, broker, notes }];
+  const title = profileOf(frame).assumesTerms ? node : stageLabels(frame.words).producer;
+  return notes.length === 0 ? [] : [{ kind: 'producer', nodes: [node], title, entity, broker, notes }];
 }
 
 function consumerCard(frame: Frame, consumer: ConsumerView, partitions: readonly PartitionView[]): Card {
@@ -215,7 +253,10 @@ function consumerCard(frame: Frame, consumer: ConsumerView, partitions: readonly
   const position = consumer.partitions.find(({ partition }) => partitions.some(({ name }) => name === partition));
   const listed = readNotes(frame, node, partitions);
   const count = unlistedCount(frame, node, []);
-  const read = listed.length > 0 ? listed : notesOf([count > 0 && stageLabels(words).readElsewhere({ count })]);
+  const wasDeleted = consumer.partitions.every(({ partition }) => frame.board.deletedPartitions?.includes(partition));
+  const earlier =
+    stageLabels(words)[wasDeleted && frame.board.deletedPartitions ? 'readBeforeDeletion' : 'readElsewhere'];
+  const read = listed.length > 0 ? listed : notesOf([count > 0 && earlier({ count })]);
   const heading = read.length > 0 ? stageLabels(words).hasRead : stageLabels(words).hasReadNothing;
   const notes = shownNotes(frame, describedClient(frame, node)?.notes, { partitions });
   return {
@@ -230,7 +271,7 @@ function consumerCard(frame: Frame, consumer: ConsumerView, partitions: readonly
 }
 
 /** What a single controller has decided. Those of a quorum are drawn by an extension. */
-function controllerCards(frame: Frame, partitions: readonly PartitionView[]): Card[] {
+function controllerCards(frame: Frame, partitions: readonly StagePartition[]): Card[] {
   const { words } = frame;
   const labels = boardLabels(words);
   const { quorum, controllers, consumers } = frame.board;
@@ -249,9 +290,12 @@ function controllerCards(frame: Frame, partitions: readonly PartitionView[]): Ca
     nodes: [node],
     title: stageLabels(words).controller,
     entity: { kind: 'controller', node },
-    notes: [...notesOf([labels.state[state]], { look: 'fault', priority: PRIORITY.outcome + 3 }), ...leaders],
+    notes: [...notesOf([labels.state[state]], { look: 'anomalous', priority: PRIORITY.outcome + 3 }), ...leaders],
     isDown: state !== 'running',
-    isrOf: isAlone && profileOf(frame).hasDetail && isLayerDrawn(frame, 'isr') ? partitions[0] : undefined,
+    isrOf:
+      isAlone && !partitions[0]?.isDeleted && profileOf(frame).hasDetail && isLayerDrawn(frame, 'isr')
+        ? partitions[0]
+        : undefined,
   }));
 }
 
@@ -272,20 +316,36 @@ function withTally(frame: Frame, cards: Card[]): Card[] {
   return cards.map((card) => (card === first ? { ...card, tally: { ...tally, isShared, isPinned } } : card));
 }
 
-export function clientCards(frame: Frame, partitions: readonly PartitionView[], hasButtons: boolean): Card[] {
-  const { producers, rawClients = [], consumers } = frame.board;
+/** The card with the send button comes first. */
+function producerCards(frame: Frame, partitions: readonly PartitionView[], hasButtons: boolean): Card[] {
+  const { producers, rawClients = [] } = frame.board;
   const merged = frame.isFreePlay ? producers.filter(({ node }) => isSendButtonProducer(node)) : [];
-  const hasSender = merged.length > 0 || (hasButtons && partitions.some(({ isInternal }) => !isInternal));
-  const sender = hasSender ? [senderCard(frame, merged, partitions, hasButtons)] : [];
-  const others = [
-    ...producers.flatMap((producer) => (merged.includes(producer) ? [] : producerCard(frame, producer, partitions))),
-    ...rawClients.flatMap((client) => rawCard(frame, client, partitions)),
+  const canSend = hasButtons && (merged.length > 0 || partitions.some(({ isInternal }) => !isInternal));
+  const sender = canSend && merged.length === 0 ? likeliestSender(frame) : undefined;
+  const first = sender ? [producerCard(frame, sender, partitions)] : [];
+  if (!sender && (canSend || merged.length > 0)) first.push(mergedCard(frame, merged, partitions, hasButtons));
+  const raw = rawClients.flatMap((client) => rawCard(frame, client, partitions));
+  // Beside the raw client that a figure is about, a producer of the set-up would be a second, empty card.
+  const isIdle = ({ nodes: [node = ''] }: Card) =>
+    !profileOf(frame).isComplete &&
+    raw.length > 0 &&
+    listedRecords(frame, node, partitions).every(({ isOfSetUp }) => isOfSetUp);
+  const others = producers.filter((producer) => producer !== sender && !merged.includes(producer));
+  return [
+    ...first.map((card) => (canSend ? withSendButton(frame, card, partitions) : card)),
+    ...others.map((producer) => producerCard(frame, producer, partitions)).filter((card) => !isIdle(card)),
+    ...raw,
   ];
+}
+
+export function clientCards(frame: Frame, columns: readonly StagePartition[], hasButtons: boolean): Card[] {
+  const partitions = columns.filter(({ isDeleted }) => !isDeleted);
+  const { consumers } = frame.board;
   const drawn = (layer: LayerName, cards: Card[]) => (isLayerDrawn(frame, layer) ? cards : []);
   const cards = [
-    ...drawn('producer', withTally(frame, [...sender, ...others])),
+    ...drawn('producer', withTally(frame, producerCards(frame, partitions, hasButtons))),
     ...metricsCards(frame),
-    ...drawn('controller', controllerCards(frame, partitions)),
+    ...drawn('controller', controllerCards(frame, columns)),
     ...drawn(
       'consumer',
       consumers.map((consumer) => consumerCard(frame, consumer, partitions)),

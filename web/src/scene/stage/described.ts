@@ -8,6 +8,8 @@ import { remainingShare, secondsLeft } from '../timer';
 import { type Note, PRIORITY } from './notes';
 import { isShown } from './subjects';
 
+const COUNTDOWN_LEAD = 0.5;
+
 /** The first board has no logs, and so no description of them: which logs to ask for follows from that board. */
 const NO_STAGE: engine.Stage = {
   busyPartitions: [],
@@ -103,6 +105,8 @@ function wordedNote(frame: Frame, note: engine.Note, files: LabelFiles | undefin
   const labels = seconds === 0 && countdown.over !== undefined ? [countdown.over] : wordings;
   return {
     ...plain,
+    // Nothing else in the picture shows a countdown, so it is kept before its equals.
+    priority: plain.priority + COUNTDOWN_LEAD,
     wordings: labels.flatMap((label) => wordingsOf(label, { words: frame.words, files }, { seconds })),
     bar: [{ share: remainingShare(countdown, countdown.until - 1e6 * seconds), look: 'faultBar' }],
   };

@@ -5,6 +5,7 @@ import { labelFor } from '../../text/label_file';
 import { boardLabels } from '../../text/labels/board';
 import { layersLabels } from '../../text/labels/layers';
 import type { Words } from '../../text/words';
+import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
@@ -43,6 +44,12 @@ export function rackDivider(
   const states = [labels.rackState[rack.state], rack.isolated && labels.isolated].filter(Boolean);
   const description = [title, ...states].join(', ');
   return [{ rack: rack.name, title, state: states.join(', '), controls: rack.controls, description }];
+}
+
+/** A rack that is down or cut off is louder than any of the partitions that miss it. */
+export function rackLook({ board }: Frame, name: string | null | undefined): BoxLook {
+  const rack = board.racks?.find((each) => each.name === name);
+  return rack?.state === 'down' || rack?.isolated ? 'deadRack' : 'rack';
 }
 
 function splitDivider(frame: Frame, { sides, heal }: SplitView): Divider {
@@ -125,7 +132,7 @@ function dividerShape(divider: Divider, rect: Rect, stage: PlacedStage): Shape {
   });
   const notes = [
     ...notesOf([title], { look: divider.isSplit ? 'fault' : 'strong', priority: PRIORITY.outcome }),
-    ...notesOf([state], { look: 'fault' }),
+    ...notesOf([state], { look: divider.isSplit ? 'fault' : 'anomalous' }),
   ];
   const left = first.x + LINE.indent * em;
   const box = { ...line, x: left, width: (spaces[0]?.end ?? right(rect)) - left };
@@ -151,7 +158,7 @@ export const dividers: Extension = {
         const rect = { ...row, y: row.y - (ofRow.length - position) * height, height };
         const lastRow = layout.rows[plan.brokers.findLastIndex(({ rack }) => rack === divider.rack)];
         const area = lastRow && inflate({ ...rect, height: bottom(lastRow) - rect.y }, 2);
-        if (area) behind.push({ part: 'rack', rect: area, look: 'rack', corners: 'card' });
+        if (area) behind.push({ part: 'rack', rect: area, look: rackLook(plan.frame, divider.rack), corners: 'card' });
         const paths = [{ d: `M0 0H${right(rect) - rect.x}`, look: 'faultyWire' } as const];
         if (divider.isSplit) behind.push({ part: 'split', rect: { ...rect, y: rect.y - 1, height: 1 }, paths });
         return dividerShape(divider, rect, stage);

@@ -1,6 +1,7 @@
 // Chooses which offsets of a long log get a column. The others are folded: a fold is one narrow column for a range of
 // offsets. Landmarks are the offsets at which something is happening, such as the high watermark.
 
+import type { CompactionView } from '../../engine/view';
 import { type Rect, sum } from '../geometry';
 import type { Shape } from '../shape';
 import type { Type } from '../typesetting';
@@ -17,18 +18,21 @@ export interface LogToFold {
   end: number;
   /** Both lists have the most important first. */
   landmarks: readonly number[];
-  /** Offsets whose records must be seen. */
+  /** The offsets of the records that matter. */
   wanted: readonly number[];
+  /** From `from` on, compaction has left only these records, the newest first. The others get no cells. */
+  compaction?: CompactionView | undefined;
 }
 
 /** In px. */
 export interface Widths {
   available: number;
   cell: number;
-  fold(count: number): number;
+  fold(count: number, from: number): number;
 }
 
-const widthOfSpan = ({ from, to, isFold }: Span, { cell, fold }: Widths): number => (isFold ? fold(to - from) : cell);
+const widthOfSpan = ({ from, to, isFold }: Span, { cell, fold }: Widths): number =>
+  isFold ? fold(to - from, from) : cell;
 
 /** Where a lag is folded, the newest records get at most this share of the columns. */
 const TAIL_SHARE = 0.4;
@@ -42,6 +46,12 @@ export function foldShape(count: number, rect: Rect, { small }: Type, title?: st
   return { part: 'fold', rect, look: 'fold', corners: 'chip', text, fontSize: small, align: 'middle', attributes };
 }
 
+/** Whether compaction has removed all records from one offset up to another. */
+export const isRemoved = (compaction: CompactionView | undefined, from: number, to: number): boolean =>
+  compaction !== undefined &&
+  from >= compaction.from &&
+  !compaction.survivors.some((offset) => offset >= from && offset < to);
+
 /** A `cut` divides a fold in two, so that a line can be drawn there. */
 function spansOf({ start, end }: LogToFold, cells: readonly number[], cuts: readonly number[]): Span[] {
   const edges = [...new Set([start, ...cells.flatMap((cell) => [cell, cell + 1]), ...cuts, end])].sort((a, b) => a - b);
@@ -51,7 +61,7 @@ function spansOf({ start, end }: LogToFold, cells: readonly number[], cuts: read
 }
 
 function chooseSpans(log: LogToFold, widths: Widths): Span[] {
-  const { start, end, wanted } = log;
+  const { start, end, wanted, compaction } = log;
   const capacity = Math.floor(widths.available / widths.cell + 0.01);
   if (end - start <= capacity)
     return Array.from({ length: end - start }, (_, index) => ({
@@ -71,15 +81,23 @@ function chooseSpans(log: LogToFold, widths: Widths): Span[] {
     list.pop();
     return false;
   };
-  const extendTail = (length: number) => {
-    for (let offset = end - 2; offset >= Math.max(start, end - length) && tryAdding(cells, offset); offset -= 1);
-  };
-
   for (const offset of landmarks.slice(0, 1)) tryAdding(cuts, offset);
-  for (const offset of [...wanted, end - 1, ...landmarks.slice(0, 1)]) tryAdding(cells, offset);
+  let hasAllWanted = true;
+  // While a record that matters is folded, another gets a cell only in place of a fold that would hold it alone.
+  const isAlone = (offset: number) =>
+    [offset - 1, offset + 1].every((it) => it < start || it >= end || cells.includes(it));
+  const tryCell = (offset: number) =>
+    (hasAllWanted || isAlone(offset)) && !isRemoved(compaction, offset, offset + 1) && tryAdding(cells, offset);
+  const newest = compaction?.survivors ?? Array.from({ length: capacity }, (_, index) => end - 1 - index);
+  const extendTail = (length: number) => newest.slice(0, length).every(tryCell);
+
+  for (const offset of wanted) hasAllWanted &&= tryAdding(cells, offset);
+  // The line of the high watermark gives way to the record that matters most.
+  if (cells.length === 0 && wanted[0] !== undefined) return spansOf(log, wanted.slice(0, 1), []);
+  for (const offset of [newest[0] ?? end - 1, ...landmarks.slice(0, 1)]) tryCell(offset);
   if (cells.length === 0) return spansOf(log, [end - 1], []);
-  for (const offset of landmarks) if (!tryAdding(cells, offset - 1)) tryAdding(cuts, offset);
-  for (const offset of landmarks) tryAdding(cells, offset);
+  for (const offset of landmarks) if (!tryCell(offset - 1)) tryAdding(cuts, offset);
+  for (const offset of landmarks) tryCell(offset);
   const beforeTail = cells.length;
   extendTail(capacity);
   const spans = spansOf(log, cells, cuts);

@@ -8,6 +8,7 @@ import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, inflate, type Rect, right } from '../geometry';
+import { IMPORTANCE, importanceOfProcess, isInTrouble, mostImportant } from '../importance';
 import { profileOf } from '../profile';
 import { brokerStateLabel, consumerPositionsOn } from '../replica';
 import { button, FOCUSABLE, type Shape } from '../shape';
@@ -67,7 +68,14 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
     .map(({ node, position: offset }): Mark => {
       const wordings = stageLabels(words).position({ node: processName(words, node), offset });
       const isLit = isHighlighted(frame, node);
-      const mark: Mark = { kind: 'position', offset, wordings, isLit, question: { kind: 'consumer', node } };
+      const mark: Mark = {
+        kind: 'position',
+        offset,
+        wordings,
+        isLit,
+        importance: importanceOfProcess(frame, node),
+        question: { kind: 'consumer', node },
+      };
       return withLags === undefined ? mark : withConsumerLag(frame, withLags, node, mark);
     });
   return withLags === undefined ? marks : [...marks, ...replicationLagMarks(frame, withLags)];
@@ -100,32 +108,33 @@ export function footShapes(grids: readonly Grid[], plan: StagePlan, layout: Stag
 function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Record<'first' | 'end', number>) {
   const { words } = plan.frame;
   const all = [...describedMarks(plan, grid.partition), ...positionMarks(plan, grid.partition)];
-  const rank = ({ kind, isLit }: Mark) => Number(kind === 'stable') + Number(isLit ?? false);
-  const kept = all.toSorted((a, b) => rank(b) - rank(a)).slice(0, lines.end - lines.first);
+  // The last stable offset has a mark only while a transaction holds it back.
+  const importanceOf = ({ kind, importance = 0 }: Mark) => (kind === 'stable' ? IMPORTANCE.named : importance);
+  const kept = mostImportant(all, lines.end - lines.first, importanceOf);
   const omitted = all.filter((mark) => !kept.includes(mark));
-  return all
-    .filter((mark) => kept.includes(mark))
-    .flatMap((mark, index) => {
-      const line = footLine(grid, layout, lines.first + index);
-      if (omitted.length === 0 || index < kept.length - 1) return markShapes(words, mark, line);
-      const text = `+${omitted.length}`;
-      const width = layout.measure(text, layout.small) + 1;
-      const rect = { ...line.rect, x: right(line.rect) - width, width };
-      const attributes = {
-        title: omitted.map(({ wordings }) => wordings[0]).join('\n'),
-        'data-omitted': omitted.length,
-      };
-      const counter: Shape = { part: 'omitted', rect, look: 'quiet', text, fontSize: layout.small, attributes };
-      const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
-      return [...markShapes(words, mark, { ...line, rect: rest }), counter];
-    });
+  return kept.flatMap((mark, index) => {
+    const line = footLine(grid, layout, lines.first + index);
+    if (omitted.length === 0 || index < kept.length - 1) return markShapes(words, mark, line);
+    const text = `+${omitted.length}`;
+    const width = layout.measure(text, layout.small) + 1;
+    const rect = { ...line.rect, x: right(line.rect) - width, width };
+    const attributes = {
+      title: omitted.map(({ wordings }) => wordings[0]).join('\n'),
+      'data-omitted': omitted.length,
+    };
+    const counter: Shape = { part: 'omitted', rect, look: 'quiet', text, fontSize: layout.small, attributes };
+    const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
+    return [...markShapes(words, mark, { ...line, rect: rest }), counter];
+  });
 }
 
 /** Counts the brokers for which the stage is too low. A press lists them. */
 function omittedBrokersShapes({ frame, omittedBrokers }: StagePlan, { rect, layout }: FootLine): Shape[] {
   if (omittedBrokers.length === 0) return [];
   const { words } = frame;
-  const text = stageLabels(words).moreBrokers({ count: omittedBrokers.length });
+  const brokers = stageLabels(words).moreBrokers({ count: omittedBrokers.length });
+  const count = omittedBrokers.filter(({ node }) => isInTrouble(frame, node)).length;
+  const text = count > 0 ? stageLabels(words).inTrouble({ brokers, count }) : brokers;
   const actions = omittedBrokers.map((broker) => {
     const entity = { kind: 'broker', id: broker.id } as const;
     const label = [boardLabels(words).broker(broker), brokerStateLabel(words, broker)].filter(Boolean).join(': ');
@@ -133,12 +142,14 @@ function omittedBrokersShapes({ frame, omittedBrokers }: StagePlan, { rect, layo
   });
   const attributes = { 'aria-haspopup': 'dialog', 'data-omitted': omittedBrokers.length };
   const rest = {
-    look: 'accent',
+    look: count > 0 ? 'fault' : 'accent',
     align: 'start',
     attributes,
     interaction: { popover: { label: text, actions } },
   } as const;
-  return [button('omitted', { ...rect, width: layout.measure(text, layout.small) + 1 }, text, layout.small, rest)];
+  return [
+    button('omitted', { ...rect, width: layout.measure(text, layout.small, count > 0) + 1 }, text, layout.small, rest),
+  ];
 }
 
 /** The first of the places whose text lies within the line. */

@@ -1,4 +1,4 @@
-// Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: notes with a bar below them.
+// Bandwidth, log recovery and the rates of a follower that catches up are gauges: notes that stand in a bar.
 
 import { boardLabels } from '../../text/labels/board';
 import { layersLabels } from '../../text/labels/layers';
@@ -9,17 +9,17 @@ import type { Note } from './notes';
 import type { Extension } from './plan';
 
 /** A row keeps this many lines free for each gauge, with its bar, but no more than the maximum in all. */
-const LINES = { perGauge: 1.4, max: 4.2 };
+const LINES = { perGauge: 1.45, max: 4.35 };
 /** How far a follower is behind, and the two rates. */
 const GAUGES_OF_BACKLOG = 3;
 
 const files = { layers: layersLabels };
 
 /** A click asks the gauge's question. Without one it opens the broker's menu. */
-function interactive(gauge: Note, id: number, { words, canAct }: Frame): Note {
-  const { wordings, look, question } = gauge;
+export function interactive(gauge: Note, id: number, { words, canAct }: Frame): Note {
+  const { wordings, look, question, bar = [] } = gauge;
   const tooltip = `${boardLabels(words).broker({ id })}: ${wordings[0]}`;
-  const tone = look === 'fault' ? 'warning' : 'accent';
+  const tone = look === 'fault' || look === 'loss' || bar[0]?.look === 'faultBar' ? 'warning' : 'accent';
   const asking = question && canAct && ({ intent: { kind: 'ask', question } } as const);
   return {
     ...gauge,

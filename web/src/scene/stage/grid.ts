@@ -3,19 +3,20 @@
 // which messages pass rows.
 
 import type { RecordRun, ReplicaNotes } from '../../engine/explain';
-import type { PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import type { CompactionView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
 import { stageLabels } from '../../text/labels/stage';
-import { LINE_HEIGHT } from '../../tokens/looks';
+import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect } from '../geometry';
+import { byImportance, IMPORTANCE, importanceOfRecord } from '../importance';
 import { printable } from '../typesetting';
 import { describedReplica, worded } from './described';
-import { foldedSpans, foldLabel } from './folds';
+import { foldedSpans, foldLabel, isRemoved } from './folds';
 import { COLUMN_WIDTH } from './layout';
 import type { Grid, StageLayout, StagePlan } from './plan';
 import { extentOf } from './selection';
-import { isCaptionAbout, isLayerRequested } from './subjects';
+import { isAnyCaptionAbout, isCaptionAbout, isLayerDrawn, isLayerRequested } from './subjects';
 
 /** In em. A cell is at most `max` high, and shrinks to `shrunk` of that before old records leave the picture. */
 const CELL = {
@@ -45,7 +46,7 @@ const LOG_END = 0.2;
 /** In em: the space between a column's edge and its first cell. */
 export const COLUMN_PADDING = 0.45;
 /** In em: the least width of a fold, and what it adds to that of its number. */
-const FOLD = { minWidth: 1.6, padding: 0.3 };
+const FOLD = { minWidth: 1.6, padding: 0.3, wordPadding: 0.8 };
 /** A record that the caption names is looked for among this many of the newest. */
 const MAX_RECORDS_BACK = 64;
 /** The borders and padding of a cell, on both sides together. */
@@ -65,14 +66,20 @@ export function truncatedRecords({ recentEvents, board }: Frame, partition: Part
 }
 
 /** The state of a record in a replica's log. */
-export const runOf = ({ records }: ReplicaNotes, { offset }: RecordView): RecordRun | undefined =>
+const runAt = ({ records }: ReplicaNotes, offset: number): RecordRun | undefined =>
   records.findLast(({ from }) => from <= offset);
+
+export function recordLook(frame: Frame, described: ReplicaNotes, offset: number): BoxLook {
+  const { look = 'uncommitted', doom } = runAt(described, offset) ?? {};
+  if (doom !== undefined && !frame.hidesForecasts) return doom;
+  return look === 'uncommitted' && !isLayerDrawn(frame, 'high-watermark') ? 'committed' : look;
+}
 
 /** The line below a record's name: its sequence number if the caption is about those, or what kind of record it is. */
 export function recordLabel({ frame, labelFiles }: StagePlan, described: ReplicaNotes, record: RecordView): string[] {
   if (record.sequence !== undefined && isCaptionAbout(frame, 'sequences'))
     return [stageLabels(frame.words).sequence({ number: record.sequence })];
-  const label = runOf(described, record)?.label;
+  const label = runAt(described, record.offset)?.label;
   return label === undefined ? [] : worded(frame, label, labelFiles);
 }
 
@@ -96,11 +103,14 @@ function bandOf(frame: Frame): Grid['band'] {
   return frame.internals || isLayerRequested(frame, 'epochs') ? 'epochs' : null;
 }
 
+/** A row's height without its disks. */
+const logHeight = ({ rows, diskHeight = 0 }: StageLayout) => (rows[0]?.height ?? 0) - diskHeight;
+
 /** The height for a cell and its band, and whether a row has the space for the band. */
 function heightsOf({ frame, noteLines }: StagePlan, layout: StageLayout) {
-  const { em, small, isInline, format, rowPadding, rows } = layout;
+  const { em, small, isInline, format, rowPadding } = layout;
   const line = LINE_HEIGHT * small;
-  const rowHeight = rows[0]?.height ?? 0;
+  const rowHeight = logHeight(layout);
   const free = rowHeight - 2 * rowPadding - (isInline ? 0 : line + STACKED.above * em + 2 + noteLines * line);
   const band = free >= CELL.min * em + line ? bandOf(frame) : null;
   const bandHeight = band === null ? 0 : line + 2;
@@ -160,9 +170,40 @@ function stepForText(textWidth: number, small: number, gap: number, roomy: numbe
   return Math.min(cellWidth + gap, cellWidth / (1 - MAX_GAP_SHARE));
 }
 
+/**
+ * The offsets of the records that matter, the most important first. Of a run of harmed records those are the first and
+ * the last, because the fold between them has their look.
+ */
+function importantOffsets(frame: Frame, { name, replicas }: PartitionView, focused: readonly number[]): number[] {
+  const all = replicas.flatMap(({ broker, records }) => {
+    const described = describedReplica(frame, name, broker);
+    const weighed = records.map((record) => {
+      const look = recordLook(frame, described, record.offset);
+      const importance = importanceOfRecord(frame, record.name, look, `${name}@${record.offset}`);
+      return { offset: record.offset, importance };
+    });
+    const isWithinRun = (index: number) =>
+      [index - 1, index, index + 1].every((each) => weighed[each]?.importance === IMPORTANCE.trouble);
+    return weighed.filter(({ importance }, index) => importance > IMPORTANCE.rest && !isWithinRun(index));
+  });
+  const newestFirst = all.sort((a, b) => b.offset - a.offset);
+  return [
+    ...new Set([...focused, ...byImportance(newestFirst, ({ importance }) => importance).map(({ offset }) => offset)]),
+  ];
+}
+
+/** What compaction has left of the logs together. A record keeps its cell for as long as any replica has it. */
+function compactionOf({ replicas }: PartitionView): CompactionView | undefined {
+  const longest = Math.max(...replicas.map(({ logEndOffset }) => logEndOffset));
+  const compacted = replicas.flatMap(({ compaction }) => compaction ?? []);
+  if (!replicas.some(({ compaction, logEndOffset }) => compaction && logEndOffset === longest)) return undefined;
+  const survivors = [...new Set(compacted.flatMap(({ survivors }) => survivors))].sort((a, b) => b - a);
+  return { from: Math.max(...compacted.map(({ from }) => from)), survivors };
+}
+
 export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, layout: StageLayout): Grid {
   const { frame } = plan;
-  const { em, small, measure, corridor, isInline, rowPadding, rows } = layout;
+  const { em, small, measure, corridor, isInline, rowPadding } = layout;
   const { partition, x, width } = column;
   const { replicas, name } = partition;
   const { band, bandHeight, side } = heightsOf(plan, layout);
@@ -170,11 +211,29 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const endOffset = Math.max(0, ...replicas.map(endOf));
   const startOffset = Math.min(endOffset, ...replicas.map(({ logStartOffset }) => logStartOffset));
 
-  const fold = (count: number) => Math.max(FOLD.minWidth * em, measure(foldLabel(count), small) + FOLD.padding * em);
+  const compaction = compactionOf(partition);
+  const fold = (count: number, from = -1) => {
+    const word =
+      layout.format !== 'narrow' && isRemoved(compaction, from, from + count) ? stageLabels(frame.words).removed : '';
+    const forWord = word === '' ? 0 : measure(word, small) + FOLD.wordPadding * em;
+    return Math.max(FOLD.minWidth * em, measure(foldLabel(count), small) + FOLD.padding * em, forWord);
+  };
   // Widths follow from the whole run, so that a send or a seek only fills the columns.
   const length = Math.max(endOffset - startOffset, extentOf(frame, name)?.length ?? 0);
   const foldWidth = fold(length);
-  const hasTrunk = width >= COLUMN_WIDTH.withCorridor * em + (length > 1 ? foldWidth : 0);
+  const focused = frame.focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
+  const recent = focused.filter((offset) => offset < endOffset && offset >= endOffset - MAX_RECORDS_BACK);
+  const wanted = importantOffsets(frame, partition, recent);
+  // The record that matters most may need a fold on each side.
+  const [first = startOffset] = wanted;
+  const foldsWidth = (first > startOffset && first < endOffset - 1 ? 2 : 1) * foldWidth;
+  // A narrow column has room for arrows or for long names, and has the names unless the story is about fetches.
+  const halves = isAnyCaptionAbout(frame, 'fetches')
+    ? []
+    : halvesOf(printable(extentOf(frame, name)?.longestName ?? ''));
+  const nameWidth = Math.min(CELL.nameWidth * small, Math.max(0, ...halves.map((half) => measure(half, small, true))));
+  const besideCell = (length > 1 ? foldsWidth : 0) + Math.max(0, nameWidth + CELL_PADDING_PX - CELL.minStep * em);
+  const hasTrunk = !partition.isDeleted && width >= COLUMN_WIDTH.withCorridor * em + besideCell;
   const hasOutcome = partition.refused !== undefined || plan.noteLines > 0;
   const notesWidth = Math.min(
     (hasOutcome ? NOTES_WIDTH.forOutcome : NOTES_WIDTH.usual) * em,
@@ -189,21 +248,21 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const shortStep = stepForText(short, small, gap, logWidth / count);
   const longStep = stepForText(long, small, gap, logWidth / count);
   const textStep = longStep * Math.min(count, MIN_CELLS_WITH_LONG_LABELS) <= logWidth ? longStep : shortStep;
-  const maxStep = (logWidth - (count > 1 + slots ? foldWidth : 0)) / (1 + slots);
+  const maxStep = (logWidth - (count > 1 + slots ? foldsWidth : 0)) / (1 + slots);
   const minStep = Math.min(Math.max(CELL.minStep * em, textStep), maxStep);
   const usualStep = Math.max(minStep, Math.min(side + gap, logWidth / (2 + slots), maxStep));
   const shrunkStep = Math.max(minStep, CELL.shrunk * usualStep);
 
-  // Cells shrink further only to show a story's short log whole, or the records that the caption names.
-  const focused = frame.focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
+  // Cells shrink further only to show more of a story's log, or the records that the caption names.
   const wholeStep = logWidth / Math.max(1, count);
   const stepFrom = (offset: number) =>
     (logWidth - (offset > startOffset ? foldWidth : 0)) / Math.max(1, endOffset - offset + slots);
-  const musts = [...(frame.isFreePlay ? [] : [wholeStep]), ...focused.map(stepFrom)].filter((it) => it >= minStep);
+  const musts = [...(frame.isFreePlay ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
+    (it) => it >= minStep,
+  );
   const step = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
 
-  const wanted = focused.filter((offset) => offset < endOffset && offset >= endOffset - MAX_RECORDS_BACK);
-  const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted };
+  const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted, compaction };
   let logEnd = x + COLUMN_PADDING * em;
   // The empty slot need not be as wide as a long name, if that would fold records away.
   const isCrowded = step > side + gap && count * step > logWidth + 0.5;
@@ -216,11 +275,11 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const xOf = (offset: number) =>
     spans.find(({ to }) => offset < to)?.x ?? logEnd + (offset > endOffset ? slotStep : 0);
   const tailStart = spans.findLast(({ isFold }) => isFold)?.to ?? startOffset;
-  const recordsNeeded = endOffset - Math.min(tailStart, ...wanted) + 1;
+  const recordsNeeded = endOffset - Math.min(tailStart, ...recent) + 1;
 
   const cellGap = Math.min(gap, MAX_GAP_SHARE * step);
   const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, TWO_LINE_CELL * small)));
-  const rowHeight = rows[0]?.height ?? 0;
+  const rowHeight = logHeight(layout);
   // Stacked, the role's line is above the cells. They move towards the middle if two lines still fit below them.
   const line = LINE_HEIGHT * small;
   const spareHeight =

@@ -7,7 +7,7 @@ import { roundedMicros } from '../../text/quantity';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { inflate, type Rect, right } from '../geometry';
+import { clamp, inflate, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
 import { allShapes, button, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
@@ -15,6 +15,7 @@ import { describedPartition, shownNotes, worded } from './described';
 import { COLUMN_PADDING } from './grid';
 import { growthActions, growthButtons } from './growth';
 import { HEADING_LINE, hasPartitionNames } from './layout';
+import { flow, notesOf } from './notes';
 import type { StageLayout, StagePlan } from './plan';
 import { allPartitions } from './selection';
 import { isCaptionAbout, isLayerDrawn, isShown } from './subjects';
@@ -26,7 +27,9 @@ const TOKEN = { size: 1.4, gap: 0.2, padding: 0.5, badgePadding: 0.5 };
 /** In em. */
 const MORE_WIDTH = 2.8;
 /** A name that is wider than `maxLarge` is set in small type. */
-const NAME = { maxWidth: 16, maxLarge: 12, gap: 0.7 };
+const NAME = { minWidth: 6, maxWidth: 16, maxLarge: 12, gap: 0.7 };
+/** Three tokens and a badge. */
+const FAULT_WIDTH = 12;
 const INDENT = 0.2;
 const TAKE_OVER_WIDTH = 7;
 const BUTTON_PADDING = { min: 0.6, usual: 1.6 };
@@ -84,7 +87,16 @@ export function isrShape(
   // A fault is a badge if the line has the room.
   const badgeWidth = remarkWidth + TOKEN.badgePadding * small;
   if (remark && isFault && x + badgeWidth <= right(line))
-    add({ part: 'note', look: 'anomalous', corners: 'chip', text: remark, align: 'middle' }, badgeWidth);
+    add(
+      {
+        part: 'note',
+        look: partition.leader === null ? 'lost' : 'anomalous',
+        corners: 'chip',
+        text: remark,
+        align: 'middle',
+      },
+      badgeWidth,
+    );
   else if (remark) add({ part: 'note', look: isFault ? 'fault' : 'quiet', text: remark }, remarkWidth - gap);
   const rect = { ...line, width: Math.min(line.width, x - line.x - gap) };
   if (isCaptionAbout(frame, 'isr'))
@@ -132,10 +144,13 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const left = x + COLUMN_PADDING * em;
     const end = x + width - (hasMore && index === columns.length - 1 ? MORE_WIDTH * em : 3);
     const nameX = isInline ? heading.x + INDENT * em : left;
+    // On the name's line, "no leader" or "too few" matters more than the name in full.
+    const isFault = !isInline && !hasOwnIsrLine && !hasIsrOnCard && describedPartition(frame, name)?.isr.isFault;
+    const nameEnd = isFault ? clamp(nameX + NAME.minWidth * em, end - FAULT_WIDTH * em, end) : end;
     const nameWidth =
       isInline && hasIsrOnCard
         ? end - TAKE_OVER_WIDTH * em - nameX
-        : Math.min((isInline ? x : end) - nameX, NAME.maxWidth * em);
+        : Math.min((isInline ? x : nameEnd) - nameX, NAME.maxWidth * em);
     const fontSize = measure(name, em, true) < Math.min(nameWidth, NAME.maxLarge * em) ? em : small;
     // A long name may take the line of an ISR that is healthy and not the subject.
     const maxLines = hasOwnIsrLine && !partition.underReplicated && !isCaptionAbout(frame, 'isr') ? 2 : 1;
@@ -157,9 +172,19 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const interaction = { entity: { kind: 'partition', name } } as const;
     const isNamed = hasPartitionNames(plan);
     const children: Shape[] = isNamed
-      ? [{ part: 'partition', rect: nameRect, look: 'strong', text, fontSize, attributes, interaction }]
+      ? [
+          {
+            part: 'partition',
+            rect: nameRect,
+            look: partition.isDeleted ? 'deletedName' : 'strong',
+            text,
+            fontSize,
+            attributes,
+            interaction,
+          },
+        ]
       : [];
-    if (!hasIsrOnCard && lines.length === 1 && isLayerDrawn(frame, 'isr')) {
+    if (lines.length === 1 && (partition.isDeleted || (!hasIsrOnCard && isLayerDrawn(frame, 'isr')))) {
       const isrX = isInline || hasOwnIsrLine || !isNamed ? left : right(nameRect) + NAME.gap * em;
       const isrEnd = isInline && profileOf(frame).keepsEmptyLines ? end - TAKE_OVER_WIDTH * em : end;
       const line = {
@@ -168,7 +193,9 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
         width: (hasOwnIsrLine ? x + width : isrEnd) - isrX,
         height,
       };
-      children.push(isrShape(partition, line, frame, layout, isrTitles));
+      const deleted = notesOf([stageLabels(frame.words).deleted], { look: 'anomalous' });
+      if (partition.isDeleted) children.push(...flow(deleted, line, layout, { isCentred: true }).shapes);
+      else children.push(isrShape(partition, line, frame, layout, isrTitles));
     }
     return {
       part: 'heading',
@@ -224,7 +251,7 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   };
   const buttonArea = { ...corner, height: Math.min(heading.height - 2, 44) };
 
-  const partition = columns.find(({ partition }) => !partition.isInternal)?.partition;
+  const partition = columns.find(({ partition }) => !partition.isInternal && !partition.isDeleted)?.partition;
   const settings = partition && hasButtons && topicSettings(frame, partition);
   if (settings) {
     const { wordings, attributes, interaction } = settings;

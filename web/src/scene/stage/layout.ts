@@ -4,6 +4,7 @@
 import type { PartitionView } from '../../engine/view';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, type Rect, sum } from '../geometry';
+import { byImportance } from '../importance';
 import { FIGURE, profileOf } from '../profile';
 import type { Measure } from '../typesetting';
 import type { Card, Format, StageLayout, StagePlan } from './plan';
@@ -31,8 +32,10 @@ export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, BUTT
 
 /** Text is larger than the user's font size only on a stage that exceeds this size. */
 const USUAL_STAGE = { width: 79, height: 30 };
+/** With more than this to show, text beyond `fontPx` grows only by a share of what the stage does. */
+const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
 const MIN_WIDTH = { medium: 36, narrow: 20 };
-const CORRIDOR = 2.1;
+const CORRIDOR = { usual: 2.1, narrow: 1.8 };
 /** The corridor above the cards of a figure, or of a low stage. */
 const LOW_CORRIDOR = 1.7;
 /** Of a record in flight. */
@@ -87,6 +90,8 @@ export const COLUMN_WIDTH = {
   inline: 23,
 };
 const ROW_HEIGHT = { minInline: 3.5, besideNotes: 2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
+/** What the boxes of disks add to their lines of text. */
+const DISK_MARGINS = 1;
 const ROW_GAP = { usual: 0.75, tight: 0.35 };
 const ROW_PADDING = { wide: 0.45, other: 0.3 };
 /** Above and below the rows where no message travels there, and below the foot. */
@@ -168,9 +173,10 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const bodyWidth = width - x - spaceFor(rightWidth) - Math.max(margin, memberCorridor);
   const buttonsWidth = plan.hasButtons ? HEADER_WIDTH.buttons : 0;
   const inlineHeader = inlineHeaderWidth * em;
-  const isInline = plan.partitions.length <= 1 && bodyWidth >= inlineHeader + COLUMN_WIDTH.inline * em;
+  const isInline =
+    plan.partitions.length <= 1 && plan.diskLines === 0 && bodyWidth >= inlineHeader + COLUMN_WIDTH.inline * em;
   const line = LINE_HEIGHT * smallFontSize(em);
-  const corridor = CORRIDOR * em;
+  const corridor = (format === 'narrow' && plan.partitions.length > 2 ? CORRIDOR.narrow : CORRIDOR.usual) * em;
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
   const rowGap = (isWide && !isLow ? ROW_GAP.usual : ROW_GAP.tight) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
@@ -179,7 +185,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
   );
   const lineWidth = width - memberCorridor;
-  const lines = isWide ? [] : cardLines(plan, format, lineWidth / em);
+  const lines = isWide ? [] : cardLines(plan, format, lineWidth / em, isLow);
   const lineHeights = lines.map((cards) =>
     hasRoomyCards ? heightBelow(cards, lineWidth, em, isLow) : CARD_HEIGHT.compact * em,
   );
@@ -219,6 +225,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     rowGap,
     minSideHeight: isWide ? minSideHeight(plan, voters.length) * em : 0,
     notesHeight: plan.noteLines * line,
+    diskHeight: plan.diskLines === 0 ? 0 : plan.diskLines * line + DISK_MARGINS * em,
   };
 }
 
@@ -236,7 +243,7 @@ function minSideHeight({ cards }: StagePlan, voterCount: number): number {
 
 const hasOwnButtons = ({ buttons = [] }: Card) => buttons.length > 0;
 const errorCount = ({ notes }: Card) => notes.filter(({ isError }) => isError).length;
-const hasLongLines = ({ kind }: Card) => kind === 'group' || kind === 'metrics';
+const hasLongLines = ({ kind, members }: Card) => members !== undefined || kind === 'metrics';
 const needsWidth = (card: Card) => hasLongLines(card) || hasOwnButtons(card) || errorCount(card) > 0;
 
 /** A card's share of its line below the brokers. The card with the send button gets most. */
@@ -254,11 +261,14 @@ function formWidth(cards: readonly Card[], widthEm: number): number {
 /** Below the brokers, the choices of acks stand beside the send button if its card is wide enough. */
 export const formLines = (cardWidthEm: number): number => (cardWidthEm < INLINE_FORM_WIDTH ? 2 : 1);
 
-/** The cards below the brokers, line by line. A single controller is there only in a run that is about it. */
-function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number): Card[][] {
+/**
+ * The cards below the brokers, line by line. The controller is there only if it matters, or the run is about it. On a
+ * stage that `isLow` the last lines may be out of sight, so the most important come first.
+ */
+function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number, isLow: boolean): Card[][] {
   const isAboutController = !frame.isFreePlay && isAnyCaptionAbout(frame, 'controller');
-  const isShown = ({ kind, isVoter, isDown }: Card) =>
-    kind !== 'controller' || (!isVoter && (isDown || isAboutController || frame.idleMessages));
+  const isShown = ({ kind, isVoter, importance }: Card) =>
+    kind !== 'controller' || (!isVoter && (importance || isAboutController || frame.idleMessages));
   const shown = cards.filter(isShown);
   // The arrows of members come from the right, so only one group can share a line, at its end.
   const groups = shown.filter(({ kind }) => kind === 'group');
@@ -272,14 +282,17 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number)
   const lineCount = Math.ceil(sharing.length / Math.floor(widthEm / CARD_WIDTH.minBelow));
   const perLine = Math.ceil(sharing.length / lineCount);
   const shared = Array.from({ length: lineCount }, (_, line) => sharing.slice(line * perLine, (line + 1) * perLine));
-  return [...shown.filter(takesLine).map((card) => [card]), ...shared];
+  const lines = [...shown.filter(takesLine).map((card) => [card]), ...shared];
+  const importanceOf = (line: Card[]) => Math.max(...line.map(({ importance = 0 }) => importance));
+  return isLow ? byImportance(lines, importanceOf) : lines;
 }
 
 /** In em. A pinned tally takes no line from the errors, or from the newest result. */
 function heightWithTally(card: Card, line: readonly Card[], widthEm: number): number {
   if (!card.tally?.isPinned) return 0;
   const newest = card.notes.some(({ chips }) => chips) ? LINE_HEIGHT : 0;
-  const results = Math.max(newest, errorCount(card) * CARD_HEIGHT.error);
+  // The buttons of a transaction go with a line for its state.
+  const results = Math.max(newest, errorCount(card) * CARD_HEIGHT.error) + Number(hasOwnButtons(card)) * LINE_HEIGHT;
   return CARD_HEIGHT.short + (tallyLines(card.tally, formWidth(line, widthEm) - 1) - 1) * LINE_HEIGHT + results;
 }
 
@@ -296,7 +309,8 @@ function heightBelow(cards: readonly Card[], width: number, em: number, isLow: b
   };
   const height =
     Math.max(...cards.map(heightOf), ...cards.map((card) => heightWithTally(card, cards, width / em))) * em;
-  const buttonLines = hasForm ? formLines(formWidth(cards, width / em)) : Number(cards.some(hasOwnButtons));
+  const ownButtons = cards.some((card) => hasOwnButtons(card) && (!hasForm || card.sendsTo !== undefined));
+  const buttonLines = (hasForm ? formLines(formWidth(cards, width / em)) : 0) + Number(ownButtons);
   return height + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);
 }
 
@@ -326,13 +340,17 @@ function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, e
 const heightWithButtonsBelow = (em: number, isInline: boolean) =>
   buttonHeight(em) + (isInline ? ABOVE_BUTTONS.inline : ABOVE_BUTTONS.stacked) * em;
 
-function minRowHeight({ isInline, besideWidth, notesHeight }: Division, em: number, plan: StagePlan): number {
+function minRowHeight(
+  { isInline, besideWidth, notesHeight, diskHeight }: Division,
+  em: number,
+  plan: StagePlan,
+): number {
   const minStacked = profileOf(plan.frame).minStackedRowHeight;
   const forLog = isInline
     ? Math.max(ROW_HEIGHT.minInline * em, notesHeight + ROW_HEIGHT.besideNotes * em)
     : minStacked * em;
   const forButtons = besideWidth > 0 ? buttonHeight(em) + 2 * BUTTON_GAP * em : heightWithButtonsBelow(em, false);
-  return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0);
+  return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0) + diskHeight;
 }
 
 function heightWith(rowHeight: number, division: Division, { brokers }: StagePlan): number {
@@ -348,7 +366,7 @@ function preferredRowHeight(division: Division, em: number, plan: StagePlan): nu
   const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : ROW_HEIGHT.figure;
   const ofFew = isInline ? inlineHeight : ROW_HEIGHT.stacked;
   const usual = (plan.brokers.length > 4 ? Math.min(ofFew, ROW_HEIGHT.ofMany) : ofFew) * em;
-  return Math.max(usual + (isInline ? 0 : notesHeight / 2), minRowHeight(division, em, plan));
+  return Math.max(usual + (isInline ? 0 : notesHeight / 2) + division.diskHeight, minRowHeight(division, em, plan));
 }
 
 function minHeight(width: number, em: number, plan: StagePlan, { spareEmPerRow = 0, isLow = false } = {}): number {
@@ -382,16 +400,30 @@ export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontS
   return { minimum, preferred: Math.max(minimum, heightWith(preferredRowHeight(division, em, plan), division, plan)) };
 }
 
+/** Whether a large stage has better use for its room than large type. Free play's log never counts: it has a tape. */
+function hasMuchToShow({ frame, partitions, brokers, cards }: StagePlan): boolean {
+  const hasLongLog = !frame.isFreePlay && frame.timeline.extents?.some(({ length }) => length > MUCH.records);
+  const cardCount = sum(cards.map(({ members = [] }) => 1 + members.length));
+  return (
+    frame.picture === 'cluster' ||
+    !!hasLongLog ||
+    partitions.length * brokers.length > MUCH.replicas ||
+    cardCount > MUCH.cards
+  );
+}
+
 /** In px: the user's font size, or a larger one on a large stage. */
-export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'measure'>): number {
-  const largest = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
+export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'measure'>, plan: StagePlan): number {
+  const magnified = Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height);
+  const excess = hasMuchToShow(plan) ? Math.max(0, magnified - MUCH.fontPx) : 0;
+  const largest = Math.max(fontSize, magnified - (1 - MUCH.growth) * excess);
   return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(largest, width / MIN_WIDTH.narrow)));
 }
 
 /** The largest font size in px at which all logs fit. */
 function fontSizeFor(size: StageSize, plan: StagePlan): number {
   if (!profileOf(plan.frame).fillsHeight) return size.fontSize;
-  let em = largestFontSize(size);
+  let em = largestFontSize(size, plan);
   while (em > MIN_FONT_SIZE && minHeight(size.width, em, plan, { spareEmPerRow: 1 }) > size.height) em -= 1;
   return em;
 }
@@ -415,7 +447,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
     growing === 0
       ? 0
       : clamp((freeHeight - Math.max(comfortable, minRows)) / growing / CARD_GROWTH.divisor, 0, CARD_GROWTH.max * em);
-  const maxRowHeight = ROW_HEIGHT.max * em + division.notesHeight;
+  const maxRowHeight = ROW_HEIGHT.max * em + division.notesHeight + division.diskHeight;
   const rowHeight = Math.min((freeHeight - growing * growth) / rowCount - rowGap, maxRowHeight);
 
   const rows = plan.brokers.map((_, row) => {
@@ -425,7 +457,8 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const bodyHeight = rowCount * (rowHeight + rowGap) - rowGap + division.dividersHeight;
   const body = { x, y: top, width: bodyWidth, height: bodyHeight };
   const foot = { ...body, y: bottom(body) + division.street, height: footHeight - division.street };
-  const hasButtonsBeside = division.besideWidth > 0 && rowHeight < heightWithButtonsBelow(em, isInline);
+  const hasButtonsBeside =
+    division.besideWidth > 0 && rowHeight - division.diskHeight < heightWithButtonsBelow(em, isInline);
   const besideWidth = division.besideWidth - (isInline ? BUTTONS_BESIDE.inlineOverlap : BUTTONS_BESIDE.overlap) * em;
   const headerWidth = division.headerWidth + (hasButtonsBeside ? besideWidth : 0);
 
@@ -460,6 +493,7 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
     headerWidth,
     rows,
     rowGap,
+    diskHeight: division.diskHeight,
     rowPadding: (format === 'wide' ? ROW_PADDING.wide : ROW_PADDING.other) * em,
     columns: columnsOf(plan, x + headerWidth, bodyWidth - headerWidth, em),
     cardAreas: [...beside, ...below, ...above],

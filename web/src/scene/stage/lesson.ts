@@ -16,7 +16,10 @@ export function withMoves(plan: StagePlan, moves: readonly Move[]): StagePlan {
     controls: (process.controls ?? []).filter(({ line }) => available.some((move) => move.line === line)),
   });
   const withSendButton = (card: Card): Card => {
-    const [send] = card.kind === 'producer' ? movesNaming(available, ...card.nodes).filter(({ isSend }) => isSend) : [];
+    const [send] =
+      card.kind === 'producer' && card.sendsTo === undefined
+        ? movesNaming(available, ...card.nodes).filter(({ isSend }) => isSend)
+        : [];
     return send
       ? {
           ...card,

@@ -10,10 +10,9 @@ import { bottom, inflate, type Rect } from '../geometry';
 import { FOCUSABLE, type Shape } from '../shape';
 import { type Fits, fitsIn, printable, shorten, type Type } from '../typesetting';
 import { isNoteShown } from './described';
-import { foldShape } from './folds';
-import { CELL_PADDING_PX, cellRect, halvesOf, isInSight, recordLabel, runOf, truncatedRecords } from './grid';
+import { foldShape, isRemoved } from './folds';
+import { CELL_PADDING_PX, cellRect, halvesOf, isInSight, recordLabel, recordLook, truncatedRecords } from './grid';
 import type { Panel } from './plan';
-import { isLayerDrawn } from './subjects';
 
 /** The font size in a cell as a share of its height. */
 const FONT_SHARE = 0.44;
@@ -22,12 +21,6 @@ const MAX_NAME_SHARE = 0.85;
 /** In em. A narrower cell has tighter corners. */
 const MIN_WIDTH_FOR_ROUND_CORNERS = 2.6;
 const TRUNCATED_TILT_DEGREES = 8;
-
-function recordLook({ plan: { frame }, described }: Panel, record: RecordView): BoxLook {
-  const { look = 'uncommitted', doom } = runOf(described, record) ?? {};
-  if (doom !== undefined && !frame.hidesForecasts) return doom;
-  return look === 'uncommitted' && !isLayerDrawn(frame, 'high-watermark') ? 'committed' : look;
-}
 
 /** Of a name in two lines, as much of its start and of its end as fits. */
 function endsOf([first = '', second = '']: readonly string[], fits: Fits): string[] {
@@ -82,7 +75,7 @@ export function recordShapes(panel: Panel): Shape[] {
       'data-selected': isSelected(plan.frame, entity),
     };
     const interaction = { entity, tooltip: facts.join('\n') };
-    const style = { look: recordLook(panel, record), corners: cornersOf(rect, layout), epoch };
+    const style = { look: recordLook(plan.frame, panel.described, offset), corners: cornersOf(rect, layout), epoch };
     return {
       part: 'record',
       key: grid.spans.findIndex(({ from }) => from === offset),
@@ -99,16 +92,37 @@ export function recordShapes(panel: Panel): Shape[] {
 export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' =>
   width < MIN_WIDTH_FOR_ROUND_CORNERS * em ? 'chip' : 'cell';
 
+const FOLD_LOOKS: [BoxLook, BoxLook][] = [
+  ['lost', 'lostFold'],
+  ['diverging', 'divergingFold'],
+];
+
+/** A fold has the look of the worst that it holds. */
+function foldLook({ plan: { frame }, described }: Panel, from: number, to: number): BoxLook {
+  const starts = [from, ...described.records.flatMap((run) => (run.from > from && run.from < to ? run.from : []))];
+  const looks = starts.map((offset) => recordLook(frame, described, offset));
+  return FOLD_LOOKS.find(([look]) => looks.includes(look))?.[1] ?? 'fold';
+}
+
 /** For each fold, how many of this log's offsets are in it, or else how many it has just truncated there. */
-function foldShapes({ plan, layout, partition, replica, grid, row }: Panel): Shape[] {
+function foldShapes(panel: Panel): Shape[] {
+  const { plan, layout, partition, replica, grid, row } = panel;
+  const labels = stageLabels(plan.frame.words);
   const truncated = truncatedRecords(plan.frame, partition, replica);
   return grid.spans.flatMap(({ from, to, isFold, x, width }): Shape[] => {
-    const stored = Math.min(to, replica.logEndOffset) - Math.max(from, replica.logStartOffset);
+    const first = Math.max(from, replica.logStartOffset);
+    const stored = Math.min(to, replica.logEndOffset) - first;
     const count = stored > 0 ? stored : truncated.filter(({ offset }) => offset >= from && offset < to).length;
     if (!isFold || count <= 0) return [];
     const rect = { ...cellRect(grid, row, from), x: x + 1, width: width - 2 };
-    const shape = foldShape(count, rect, layout, stageLabels(plan.frame.words).folded({ count }));
-    return [stored > 0 ? shape : { ...shape, part: 'truncated-fold', rotation: TRUNCATED_TILT_DEGREES }];
+    const shape = foldShape(count, rect, layout, labels.folded({ count }));
+    if (stored <= 0) return [{ ...shape, part: 'truncated-fold', rotation: TRUNCATED_TILT_DEGREES }];
+    if (!isRemoved(replica.compaction, first, first + stored))
+      return [{ ...shape, look: foldLook(panel, first, first + stored) }];
+    const hasWord =
+      rect.height >= 2 * LINE_HEIGHT * layout.small && fitsIn(rect.width - CELL_PADDING_PX, layout)(labels.removed);
+    const removed = foldShape(count, rect, layout, labels.removedRecords({ count }));
+    return [{ ...removed, look: 'cleaned', text: hasWord ? `${count}\n${labels.removed}` : `−${count}` }];
   });
 }
 

@@ -1,13 +1,15 @@
 // A group's members are cards within the group's card. Each has arrows from the brokers it reads.
 
+import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { inflate, middle, type Rect, right, sum } from '../geometry';
+import { allot, byImportance, IMPORTANCE } from '../importance';
 import { CORNER_RADIUS, routeVia } from '../route';
 import type { Path, Shape } from '../shape';
 import { arrowPaths } from './arrows';
-import { flow, moreNote, type Note } from './notes';
-import type { Member, PlacedStage, StageLayout } from './plan';
+import { flow, moreNote, type Note, notesOf, PRIORITY } from './notes';
+import type { Card, Member, PlacedStage, StageLayout } from './plan';
 
 export type PlacedMember = Member & { rect: Rect };
 
@@ -21,43 +23,69 @@ const BELOW = { overhang: 0.2, radius: 0.25 };
 const ON_ROW = { top: 0.2, height: 0.6 };
 const FLOW = { chipSize: 1.4, isDense: true };
 
-/** With its name and state only, and with the records that it has read. Each includes the gap above it. */
-export function memberHeights(words: Words, { notes, read }: Member, width: number, layout: StageLayout) {
+/** A group's card has room for this many members, and for all that matter, before any card gets more than it must. */
+const MIN_MEMBERS = 3;
+
+/** With its brief notes, with its state, and with the records that it has read. Each includes the gap above it. */
+function heightsOf(words: Words, { brief, notes, read }: Member, width: number, layout: StageLayout) {
   const { em } = layout;
   const box = { x: 0, y: 0, width: width - 2 * PADDING.x * em, height: MAX_HEIGHT * em };
   const heightOf = (all: Note[]) => flow(all, box, layout, FLOW).height + (2 * PADDING.y + GAP) * em;
   const counter = read.length > 0 ? [moreNote(words, 99)] : [];
   const wanted = heightOf([...notes, ...read]);
-  return { min: Math.min(wanted, heightOf([...notes, ...counter])), wanted };
+  const usual = Math.min(wanted, heightOf([...notes, ...counter]));
+  return [Math.min(usual, heightOf(brief)), usual, wanted] as const;
 }
 
-/** As many as fit into `area`. Those that the caption names or that are unwell are the last to be left out. */
+/** The count of those that are left out is as high as a brief member, so it does not stand for a single one. */
+const countHeight = ({ small, em }: StageLayout) => LINE_HEIGHT * small + (2 * PADDING.y + GAP) * em;
+
+/** The height for the members that a card must have, for all with their states, and for everything. */
+export function membersHeights(words: Words, members: readonly Member[], width: number, layout: StageLayout) {
+  const ranked = byImportance(members, ({ importance }) => importance);
+  const heights = ranked.map((member) => heightsOf(words, member, width, layout));
+  const important = ranked.filter(({ importance }) => importance > IMPORTANCE.rest).length;
+  const kept = heights.slice(0, Math.max(important, MIN_MEMBERS));
+  const count = kept.length < heights.length ? countHeight(layout) : 0;
+  return {
+    min: sum(kept.map(([brief, usual], index) => (index < important ? usual : brief))) + count,
+    all: sum(heights.map(([, usual]) => usual)),
+    wanted: sum(heights.map(([, , wanted]) => wanted)),
+  };
+}
+
+/** As many as fit into `area`, by their importance. */
 export function placeMembers(
   words: Words,
   members: readonly Member[],
   area: Rect,
   layout: StageLayout,
 ): PlacedMember[] {
-  const all = members.map((member) => ({ member, ...memberHeights(words, member, area.width, layout) }));
-  const rank = ({ member }: (typeof all)[number]) => 2 * Number(member.isLit) + Number(member.isUnwell);
-  const fitsAll = sum(all.map(({ min }) => min)) <= area.height + 0.5;
-  let free = area.height + 0.5 - (fitsAll ? 0 : LINE_HEIGHT * layout.small);
-  const heights = new Map<Member, number>();
-  const byRank = all.toSorted((a, b) => rank(b) - rank(a));
-  for (const size of ['min', 'wanted'] as const)
-    for (const { member, ...sizes } of byRank) {
-      const growth = sizes[size] - (heights.get(member) ?? 0);
-      if (growth > free || (size === 'wanted' && !heights.has(member))) continue;
-      heights.set(member, sizes[size]);
-      free -= growth;
-    }
+  const all = members.map((member) => ({ ...member, heights: heightsOf(words, member, area.width, layout) }));
+  const steps = allot(all, ({ heights }) => heights, area.height + 0.5, countHeight(layout));
   let { y } = area;
-  return members.flatMap((member) => {
-    const height = heights.get(member);
+  return all.flatMap((item) => {
+    const { heights, ...member } = item;
+    const height = heights[steps.get(item) ?? -1];
     if (height === undefined) return [];
     y += height;
-    return { ...member, rect: { ...area, y: y - height + GAP * layout.em, height: height - GAP * layout.em } };
+    const rect = { ...area, y: y - height + GAP * layout.em, height: height - GAP * layout.em };
+    return { ...member, ...(height < heights[1] && { notes: member.brief, read: [] }), rect };
   });
+}
+
+/** Of a line of cards, beside the usual 1. */
+const SHARE_WITH_MEMBER = 1.4;
+
+/** A card without room for buttons and members' cards. A group names its most important members, and counts all. */
+export function withoutMembers(words: Words, { members, buttons: _, ...card }: Card): Card {
+  if (members === undefined) return card;
+  const top = Math.max(IMPORTANCE.trouble, ...members.map(({ importance }) => importance));
+  const named = members.flatMap(({ importance, brief }) => (importance === top ? brief : []));
+  const count = notesOf([stageLabels(words).memberCount({ count: members.length })], { priority: PRIORITY.important });
+  const harmed = members.flatMap(({ read }) => read.filter(({ look }) => look === 'loss' || look === 'fault'));
+  const widthShare = named.length > 0 ? SHARE_WITH_MEMBER : undefined;
+  return { ...card, widthShare, notes: [...named, ...card.notes, ...count, ...harmed] };
 }
 
 export function memberShape(words: Words, member: PlacedMember, layout: StageLayout): Shape {

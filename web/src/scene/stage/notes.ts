@@ -6,7 +6,8 @@ import type { Question } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, LINE_HEIGHT, type Look } from '../../tokens/looks';
-import { bottom, type Rect, right, sum } from '../geometry';
+import { bottom, inflate, type Rect, right, sum } from '../geometry';
+import { IMPORTANCE } from '../importance';
 import type { Shape } from '../shape';
 import { fitsIn, printable, shorten, type Type, wrap } from '../typesetting';
 
@@ -14,15 +15,14 @@ export interface Chip {
   name: string;
   look: BoxLook;
   epoch?: number | null;
-  /** The caption speaks of it. */
-  isNamed?: boolean;
+  importance?: number;
 }
 
 export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'interaction'> {
   /** From the longest to the shortest. */
   wordings: readonly string[];
   look?: BoxLook;
-  /** Oldest first. The oldest that are not named are left out first. */
+  /** Oldest first. The least important are left out first, and of those the oldest. */
   chips?: readonly Chip[];
   /** How many records came before its chips. They are counted with the chips that are left out. */
   earlier?: number;
@@ -39,7 +39,7 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isLarge?: boolean;
   /** What a press on it may ask. */
   question?: Question;
-  /** The filled parts of a bar below it, each with its share from 0 to 1. */
+  /** The filled parts of its bar, each with its share from 0 to 1. A gauge stands in its bar, any other note above. */
   bar?: readonly { share: number; look: BoxLook }[];
 }
 
@@ -105,6 +105,7 @@ const BAR = { height: 0.3, gap: 0.15, maxWidth: 14 };
 const GAP = { note: 0.5, dot: 0.15, text: 0.45, largeText: 0.8 };
 /** A chip's font size as a share of its height. */
 const CHIP_FONT_SHARE = 0.5;
+const GAUGE = { padding: 0.4, margin: 0.15, maxWidth: 24 };
 const BADGE_PADDING = 0.9;
 const LARGE_TEXT = 1.15;
 const MAX_CHIP_LINES = 2;
@@ -112,6 +113,8 @@ const REFUSAL_TILT_DEGREES = -10;
 
 /** A note whose look has a fill is a state, and is set in a box. */
 const isBadge = ({ look = 'quiet' }: Note) => 'fill' in boxLooks[look];
+
+const isGauge = ({ part, bar }: Note) => part === 'gauge' && bar !== undefined;
 
 export const moreNote = (words: Words, count: number, title?: string): Note => ({
   part: 'omitted',
@@ -132,9 +135,15 @@ const countOf = (notes: readonly Note[]) =>
     ),
   );
 
+/** A count is no gain in the place of a pinned note, or of one that is as short as itself. */
+function outweighs({ wordings, chips = [], isHeading, priority = PRIORITY.usual }: Note, counter: Note): boolean {
+  const isAsShort = chips.length === 0 && (wordings[0]?.length ?? 0) <= (counter.wordings[0]?.length ?? 0);
+  return !isHeading && (isAsShort || priority >= PRIORITY.pinned);
+}
+
 /**
  * Sets notes with `set`, followed by the count of those that it leaves out. The count takes space too, and so may
- * displace further notes.
+ * displace further notes, but none that outweighs it.
  */
 export function withCount(
   notes: readonly Note[],
@@ -142,13 +151,28 @@ export function withCount(
   counterOf: (omitted: readonly Note[]) => Note | null,
 ): Flow {
   let result = set(notes);
+  // With the count in its place, other notes may fit than without it.
+  const first = result.omitted.length > 0 && counterOf(result.omitted);
+  const beside = first ? set([...notes, first]).omitted.filter((note) => note !== first) : [];
+  const returns = result.omitted.some((note) => !beside.includes(note));
+  if (
+    first &&
+    returns &&
+    counterOf(beside) &&
+    !beside.some((note) => !result.omitted.includes(note) && outweighs(note, first))
+  ) {
+    const again = set(notes.filter((note) => !beside.includes(note)));
+    result = { ...again, omitted: [...beside, ...again.omitted] };
+  }
   for (let counted = 0; result.omitted.length > counted; ) {
     const before = result.omitted;
     const counter = counterOf(before);
     if (counter === null) break;
     counted = before.length;
     const next = set([...notes.filter((note) => !before.includes(note)), counter]);
-    result = { ...next, omitted: [...before, ...next.omitted.filter((note) => note !== counter)] };
+    const displaced = next.omitted.filter((note) => note !== counter);
+    if (displaced.some((note) => outweighs(note, counter))) break;
+    result = { ...next, omitted: [...before, ...displaced] };
   }
   return result;
 }
@@ -162,11 +186,22 @@ export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
 
 export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
   const { countsIn } = options;
-  const result = withCount(
+  let result = withCount(
     notes,
     (all) => setWhatFits(all, box, type, options),
     (omitted) => (countsIn ? counterOf(countsIn, omitted) : null),
   );
+  if (countsIn && result.omitted.some(({ startsLine }) => startsLine)) {
+    // What only lacks a line of its own may fit where the count stands.
+    const { omitted } = result;
+    const joined = setWhatFits(
+      notes.map((note) => (omitted.includes(note) ? { ...note, startsLine: false } : note)),
+      box,
+      type,
+      options,
+    );
+    if (joined.omitted.length === 0) result = joined;
+  }
   if (options.isCentred) for (const { rect } of result.shapes) rect.y += (box.height - result.height) / 2;
   return result;
 }
@@ -219,7 +254,7 @@ function variantsOf(note: Note): Variant[] {
   if (note.isLarge) return [variant(best, true), ...plain];
   const { chips = [], isError } = note;
   if (chips.length <= 1) return plain;
-  const canBeBrief = best !== '' && !isError && !chips.some(({ isNamed }) => isNamed);
+  const canBeBrief = best !== '' && !isError && !chips.some(({ importance = 0 }) => importance >= IMPORTANCE.named);
   return [variant(best, false, MAX_CHIP_LINES), ...plain, ...(canBeBrief ? [variant(best, false, 0)] : [])];
 }
 
@@ -228,7 +263,7 @@ const isSimple = ({ note, isLarge }: Variant) => !isLarge && note.bar === undefi
 
 /** Null if a word is wider than the box. */
 function blockOf(variant: Variant, box: Rect, chipSize: number, type: Type): Block | null {
-  const shapes = setNote(variant, { ...box, y: 0 }, chipSize, type);
+  const shapes = (isGauge(variant.note) ? setGauge : setNote)(variant, { ...box, y: 0 }, chipSize, type);
   if (shapes === null) return null;
   const last = shapes.at(-1);
   return {
@@ -286,7 +321,8 @@ function typeset(variants: readonly (Variant | undefined)[], box: Rect, type: Ty
     const gap = hasChips(note) && chipSize > CHIP.size ? (isDense ? 0.1 : CHIP.gap) * small : 0;
     if (block.shapes.length > 0) end = Math.max(end, y + block.height);
     nextLine = Math.max(nextLine, y + block.height + gap);
-    if (note.bar !== undefined) {
+    if (isGauge(note)) nextLine += GAUGE.margin * small;
+    else if (note.bar !== undefined) {
       const track = { x: box.x, y: 0, width: Math.min(box.width, BAR.maxWidth * small), height: BAR.height * small };
       placed.push({ block: { shapes: barShapes(note.bar, track) }, y: nextLine });
       end = nextLine + track.height;
@@ -340,6 +376,31 @@ function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSiz
   if (isLower && chips.length === 1 && !note.isError) return [...chips, beside];
   return below && [...chips, below];
 }
+
+/** The text inside its bar. All gauges of a box are equally wide, so that two can share a scale. */
+function setGauge(variant: Variant, box: Rect, chipSize: number, type: Type): Shape[] | null {
+  const margin = GAUGE.margin * type.small;
+  const outer = { ...box, y: box.y + margin, width: Math.min(box.width, GAUGE.maxWidth * type.small) };
+  const texts = setNote(variant, inflate(outer, -GAUGE.padding * type.small, -margin), chipSize, type);
+  if (texts === null) return null;
+  const rect = { ...outer, height: Math.max(...texts.map(({ rect }) => bottom(rect))) + margin - outer.y };
+  return [{ part: 'bar', rect, look: 'gauge' }, ...fillShapes(variant.note.bar ?? [], inflate(rect, -1)), ...texts];
+}
+
+/** A narrower part would look like a line through the text. */
+const MIN_FILL_PX = 7;
+const FILL_LOOKS: Partial<Record<BoxLook, BoxLook>> = {
+  accentBar: 'accentFill',
+  inkBar: 'inkFill',
+  faultBar: 'faultFill',
+};
+
+/** The parts of a bar in colours on which text can be read. */
+export const fillShapes = (parts: NonNullable<Note['bar']>, track: Rect): Shape[] =>
+  barShapes(
+    parts.map(({ share, look }) => ({ share, look: FILL_LOOKS[look] ?? look })),
+    track,
+  ).filter(({ rect }, index) => index > 0 && rect.width >= MIN_FILL_PX);
 
 function barShapes(parts: NonNullable<Note['bar']>, track: Rect): Shape[] {
   let x = track.x;
@@ -405,9 +466,7 @@ function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: numbe
   if (whole.fits) return whole.shapes;
   const widthBesideCounter = line.width - counter(earlier + chips.length).rect.width - gap;
   const shortened = chipsUpTo(Math.min(CHIP.maxWidth * fontSize, widthBesideCounter));
-  const omissionOrder = [...chips.keys()].sort(
-    (a, b) => Number(chips[a]?.isNamed ?? 0) - Number(chips[b]?.isNamed ?? 0),
-  );
+  const omissionOrder = [...chips.keys()].sort((a, b) => (chips[a]?.importance ?? 0) - (chips[b]?.importance ?? 0));
   for (let omitted = 0; ; omitted += 1) {
     const { shapes, fits } = place(shortened, omissionOrder.slice(0, omitted));
     if (fits || omitted >= chips.length - 1) return shapes;

@@ -17,12 +17,12 @@ const GAP = { start: 0.2, end: 0.3, role: 0.35 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
-  const { em, corridor, isInline, rowPadding, headerWidth } = layout;
+  const { em, corridor, isInline, rowPadding, headerWidth, diskHeight = 0 } = layout;
   const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
   const isBeside = isInline && trunkX !== null;
   const left = isBeside ? trunkX + corridor / 2 + GAP.start * em : x + COLUMN_PADDING * em + 2;
   const end = isBeside || trunkX === null ? x + width - (isBeside ? GAP.end * em : 3) : trunkX - corridor / 2;
-  return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding };
+  return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding - diskHeight };
 }
 
 /** Whether a note that does not fit its usual place is tried in another. */
@@ -84,7 +84,7 @@ export function panelTexts(panel: Panel, role: Note[], notes: Note[]): Shape[] {
   const { shapes, omitted } = withCount([...role, ...notes], set, counter);
   const attributes = counter(omitted)?.attributes;
   if (attributes === undefined || shapes.some(({ part }) => part === 'omitted')) return shapes;
-  const corner = { x: right(box) - DOTS.width, y: bottom(row) - DOTS.height, ...DOTS };
+  const corner = { x: right(box) - DOTS.width, y: bottom(row) - (layout.diskHeight ?? 0) - DOTS.height, ...DOTS };
   // The last line of notes may reach into that corner.
   const notesInTheWay = shapes.filter(({ rect }) => overlaps(rect, corner));
   const rect = { ...corner, y: Math.max(corner.y, ...notesInTheWay.map(({ rect }) => bottom(rect))) };

@@ -14,6 +14,9 @@ import type { Span } from './folds';
 import type { Note } from './notes';
 import type { Tally } from './tally';
 
+/** The partition of a deleted topic keeps its column, and has no replicas. */
+export type StagePartition = PartitionView & { isDeleted?: boolean };
+
 /** A client, a group, a controller or the metrics. It stands beside the brokers on a wide stage, and else below. */
 export interface Card {
   kind: 'producer' | 'consumer' | 'controller' | 'group' | 'metrics';
@@ -26,6 +29,8 @@ export interface Card {
   broker?: number | null;
   isLit?: boolean;
   isDown?: boolean;
+  /** See importance.ts. The plan sets it once all cards are there. */
+  importance?: number;
   tally?: Tally;
   /** For a card that is too narrow for its title: a shorter one, and what that leaves out. */
   shortTitle?: { title: string; detail: Note };
@@ -47,6 +52,9 @@ export interface Card {
 /** A member of a group. */
 export interface Member {
   node: string;
+  importance: number;
+  /** Its name, and what is wrong with it. */
+  brief: Note[];
   /** Its name and state, which are never separated. */
   notes: Note[];
   /** The records that it has read, and what its messages say. */
@@ -65,6 +73,8 @@ export interface Mark {
   end?: number;
   /** The caption speaks of it. */
   isLit?: boolean;
+  /** That of its consumer. */
+  importance?: number;
   wordings: readonly string[];
   question: Question;
 }
@@ -79,7 +89,7 @@ export interface Subject {
 export interface StagePlan {
   frame: Frame;
   /** The most important first. The layout may have no space for the last. */
-  partitions: PartitionView[];
+  partitions: StagePartition[];
   brokers: BrokerView[];
   /** Those for which the stage is too low. */
   omittedBrokers: BrokerView[];
@@ -89,6 +99,8 @@ export interface StagePlan {
   /** The lines to keep free for marks below the logs, and for further notes in each row. */
   markLines: number;
   noteLines: number;
+  /** The lines at the bottom of each row for its disks. */
+  diskLines: number;
   /** For each row, the number of headings above it. */
   dividers: number[];
   extensions: readonly Extension[];
@@ -123,15 +135,17 @@ export interface StageLayout extends Type {
   rowGap: number;
   /** The space that text keeps from a row's top and bottom. */
   rowPadding: number;
+  /** The part of each row's height, at its bottom, that its disks take. */
+  diskHeight?: number;
   /** From left to right. */
-  columns: { partition: PartitionView; x: number; width: number; isMain: boolean }[];
+  columns: { partition: StagePartition; x: number; width: number; isMain: boolean }[];
   /** Where cards go: two columns, or else lines below the foot and, for a quorum, above the heading. */
   cardAreas: { cards: Card[]; rect: Rect }[];
 }
 
 /** The columns for one partition's offsets. */
 export interface Grid {
-  partition: PartitionView;
+  partition: StagePartition;
   /** The column of the stage that the partition has. */
   x: number;
   width: number;
@@ -181,6 +195,8 @@ export interface PlacedStage {
     omittedMembers: Member[];
     /** Where the card's own notes end, if it has members. */
     membersTop: number | null;
+    /** Beside the brokers it had too little room, and is set as densely as a card below them. */
+    isSlim?: boolean;
   })[];
   /** For each column of cards that is too low for all of them: the others, and the place for their count. */
   omittedCards: readonly { cards: Card[]; rect: Rect }[];

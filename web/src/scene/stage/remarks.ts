@@ -32,7 +32,9 @@ export function outcomeNotes(panel: Panel): Note[] {
 /** A newcomer takes the chip of a lost record in the leader's row for a record that the leader has. */
 function withoutLostChips(note: Note): Note {
   if (note.part !== 'loss') return note;
-  const names = note.chips?.map(({ name }) => name).join(', ');
+  const names = [...(note.earlier ? [`+${note.earlier}`] : []), ...(note.chips ?? []).map(({ name }) => name)].join(
+    ', ',
+  );
   return { ...note, chips: [], wordings: note.wordings.map((wording) => `${names} ${wording}`) };
 }
 
@@ -70,8 +72,9 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   if (!isLayerDrawn(frame, 'fetches') || !(layout.isInline || isSubject)) return notes;
   const style = isSubject ? ({ look: 'strong', priority: PRIORITY.important } as const) : { priority: PRIORITY.aside };
   const count = frame.isFreePlay ? 0 : parkedAt(panel, 'fetch').length;
-  if (count > 0) notes.push({ ...style, wordings: [labels.fetchesWait({ count })], startsLine: true });
-  if (arrow) notes.push({ ...style, wordings: labels.fetch({ offset: arrow.offset }), startsLine: true });
+  if (count > 0) notes.push({ ...style, wordings: labels.fetchesWait({ count }), startsLine: true });
+  if (arrow && (isSubject || panel.described.backlog.length === 0))
+    notes.push({ ...style, wordings: labels.fetch({ offset: arrow.offset }), startsLine: true });
   return notes;
 }
 

@@ -33,6 +33,15 @@ const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.8
 /** `gap` is between the texts and the buttons, and grows by up to `air` where there is height to spare. */
 const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3, air: 0.35 };
 const NAME_SIZE = 1.12;
+const DELETED_INSET_PX = 3;
+
+/** The part of a row that is in one column, above the disks. */
+const columnRect = ({ x, width }: Grid, row: Rect, { diskHeight = 0 }: StageLayout): Rect => ({
+  x,
+  y: row.y,
+  width: width - 2,
+  height: row.height - diskHeight,
+});
 
 /** The cards behind the rows. Those of brokers that are down go above the water, and the others below it. */
 export function rowCards({ plan, layout, panels }: StageWithArrows, areDown: boolean): Shape[] {
@@ -53,11 +62,14 @@ export function outlineLook({ standing, named }: ReplicaView, isShort: boolean):
 /** The outline of a leader or of an eligible leader replica, and the tint of one that runs but is not in the ISR. */
 function standingShapes({ plan: { frame }, layout, broker, partition, replica, row, grid }: Panel): Shape[] {
   const isr = isLayerDrawn(frame, 'isr') ? describedPartition(frame, partition.name)?.isr : undefined;
-  const rect = layout.columns.length === 1 ? row : { ...row, x: grid.x, width: grid.width - 2 };
+  const rect = layout.columns.length === 1 ? row : columnRect(grid, row, layout);
   const token = isr?.tokens.find((each) => each.broker === broker.id);
   const isOut = broker.state !== 'down' && token !== undefined && token.look !== 'inSync';
   const shapes: Shape[] = isOut ? [{ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' }] : [];
   const mayLead = token?.look === 'eligible' && isShown(frame, 'knows-elr');
+  // Its broker runs, so the row does not show that it is offline.
+  if (replica.storage?.failedDir && broker.state !== 'down')
+    shapes.push({ part: 'offline', rect, look: 'downCard', corners: 'card' });
   const look = outlineLook(replica, isr?.isFault ?? false) ?? (mayLead ? 'mayLead' : null);
   return look === null ? shapes : [...shapes, { part: 'outline', rect, look, corners: 'card' }];
 }
@@ -117,7 +129,12 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const { frame, hasButtons } = plan;
   const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
   const padding = (format === 'narrow' ? HEADER.narrowPadding : HEADER.padding) * em;
-  const inner = inflate({ ...row, width: headerWidth + padding - HEADER.end * em }, -padding, -rowPadding);
+  const area = {
+    ...row,
+    width: headerWidth + padding - HEADER.end * em,
+    height: row.height - (layout.diskHeight ?? 0),
+  };
+  const inner = inflate(area, -padding, -rowPadding);
   const buttonsWidth = Math.min(inner.width, (BUTTONS.verb + BUTTONS.more) * em);
   const below = hasButtons && !hasButtonsBeside ? buttonHeight(em) + HEADER.gap * em : 0;
   const textWidth = inner.width - (hasButtons && hasButtonsBeside ? buttonsWidth + HEADER.gap * em : 0);
@@ -152,7 +169,7 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   };
   const glow: Shape = { part: 'glow', rect: inflate(name.rect, 4, 0), look: 'glow', corners: 'chip' };
   const buttonsAt = hasButtonsBeside
-    ? { x: right(inner) - buttonsWidth, y: row.y + (row.height - buttonHeight(em)) / 2 }
+    ? { x: right(inner) - buttonsWidth, y: row.y + (area.height - buttonHeight(em)) / 2 }
     : { x: inner.x, y: y + nameHeight + height + HEADER.gap * em + air };
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
   const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
@@ -187,8 +204,9 @@ function panelShape(panel: Panel, role: Note[], notes: Note[]): Shape {
 /** A broker that is down may still have the logs of a deleted topic. */
 function emptyLabel(words: Words, { state, ended }: BrokerView, grid: Grid | undefined): string {
   const labels = stageLabels(words);
-  if (grid !== undefined) return boardLabels(words).noReplica;
-  return state === 'down' && ended !== 'disk-lost' ? labels.filesStay : labels.noTopic;
+  if (grid !== undefined && !grid.partition.isDeleted) return boardLabels(words).noReplica;
+  if (state === 'down' && ended !== 'disk-lost') return labels.filesStay;
+  return grid === undefined ? labels.noTopic : labels.deleted;
 }
 
 export function rowShapes(stage: StageWithArrows): Shape[] {
@@ -222,13 +240,27 @@ export function rowShapes(stage: StageWithArrows): Shape[] {
         return panelShape(panel, role, [...outcomeNotes(panel), ...status]);
       }
       const notes = [...notesOf([emptyLabel(words, broker, grid)]), ...fromHeader, ...ofBroker, ...added, ...speech];
-      const { shapes } = flow(notes, textBox(grid, row, layout), layout, { isCentred: true });
+      const box = inflate(textBox(grid, row, layout), grid?.partition.isDeleted ? -DELETED_INSET_PX : 0, 0);
+      const { shapes } = flow(notes, box, layout, { isCentred: true });
       const rect = {
         ...row,
         x: grid?.x ?? right(head.shape.rect),
         width: grid?.width ?? row.width - layout.headerWidth,
       };
-      return { part: 'empty', rect, children: shapes, attributes: { role: 'gridcell' } };
+      if (!grid?.partition.isDeleted)
+        return { part: 'empty', rect, children: shapes, attributes: { role: 'gridcell' } };
+      const outline: Shape = {
+        part: 'deleted',
+        rect: inflate(columnRect(grid, row, layout), -DELETED_INSET_PX),
+        look: 'downCard',
+        corners: 'cell',
+      };
+      return {
+        part: 'empty',
+        rect,
+        children: [outline, ...shapes],
+        attributes: { role: 'gridcell', 'data-partition': grid.partition.name },
+      };
     });
     const attributes = { role: 'row', 'data-broker': broker.id, 'data-state': broker.state };
     return { part: 'row', key: broker.id, rect: row, children: [head.shape, ...cells], attributes };

@@ -6,6 +6,7 @@ import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { type Rect, right } from '../geometry';
+import { IMPORTANCE, importanceOfProcess } from '../importance';
 import type { Shape } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
 import { formOf, placeCards } from './card_places';
@@ -19,7 +20,7 @@ import { drawsLags } from './lags';
 import { withMoves, withoutLosses } from './lesson';
 import { memberPaths } from './members';
 import { movingShapes, type Sprite, spritesOf, trailPaths } from './messages';
-import type { Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
+import type { Card, Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
 import { rowCards, rowShapes, type StageWithArrows } from './rows';
 import { brokersInUse, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { speechOf } from './speech';
@@ -44,30 +45,52 @@ export function shapesInMotion(
   return [...(moving?.(frame) ?? []), ...movingShapes(sprites, frame)];
 }
 
-/** A stage that is too low for all brokers keeps those that hold its partitions, or those that hold the first. */
-type Extent = 'all' | 'holders' | 'first-partition';
+/**
+ * What a stage keeps, the most first. One that is too low for all brokers keeps those that hold its partitions and
+ * those of the `least` importance, and at last only its first partition.
+ */
+const EXTENTS = [
+  { least: IMPORTANCE.rest, isSingle: false },
+  { least: IMPORTANCE.trouble, isSingle: false },
+  { least: IMPORTANCE.named, isSingle: false },
+  { least: IMPORTANCE.trouble, isSingle: true },
+  { least: IMPORTANCE.named, isSingle: true },
+] as const;
+type Extent = (typeof EXTENTS)[number];
 
 /** The plan, followed by those for a lower stage. Each has fewer brokers than the one before. */
 export function plansToChooseFrom(frame: Frame, extensions: readonly Extension[] = []): StagePlan[] {
   const whole = stagePlan(frame, extensions);
   const plans = [whole];
-  for (const extent of ['holders', 'first-partition'] as const) {
-    const partitions = extent === 'holders' ? whole.partitions : whole.partitions.slice(0, 1);
-    const count = brokersInUse(frame, whole.brokers, partitions).length;
+  for (const extent of EXTENTS) {
+    const partitions = extent.isSingle ? whole.partitions.slice(0, 1) : whole.partitions;
+    const count = brokersInUse(frame, whole.brokers, partitions, extent.least).length;
     if (count < (plans.at(-1)?.brokers.length ?? 0)) plans.push(stagePlan(frame, extensions, extent));
   }
   return plans;
 }
 
+/** A card is as important as the most important of its processes. That with the send button is always kept. */
+function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isLit, sendsTo }: Card): number {
+  const hasError = notes.some(({ isError }) => isError);
+  return Math.max(
+    sendsTo === undefined ? IMPORTANCE.rest : IMPORTANCE.picked,
+    // The metrics are those that a caption names.
+    isLit || kind === 'metrics' ? IMPORTANCE.named : IMPORTANCE.rest,
+    ...nodes.map((node) => importanceOfProcess(frame, node, hasError)),
+    ...members.map(({ importance }) => importance),
+  );
+}
+
 /** In a cluster with more brokers than rows, the stage shows a single partition. */
-export function stagePlan(given: Frame, extensions: readonly Extension[] = [], extent: Extent = 'all'): StagePlan {
+export function stagePlan(given: Frame, extensions: readonly Extension[] = [], extent: Extent = EXTENTS[0]): StagePlan {
   const frame = given.hidesForecasts ? { ...given, board: withoutLosses(given.board) } : given;
   const { board, timeline, canAct, isFreePlay, hasTakenOver } = frame;
   const names = partitionsOnStage(frame);
-  const isSingle = board.brokers.length > MAX_STAGE_BROKERS || extent === 'first-partition';
+  const isSingle = board.brokers.length > MAX_STAGE_BROKERS || extent.isSingle;
   const partitions = partitionViews(frame, isSingle ? names.slice(0, 1) : names);
   const offered = brokersOnStage(frame, partitions);
-  const brokers = extent === 'all' ? offered : brokersInUse(frame, offered, partitions);
+  const brokers = brokersInUse(frame, offered, partitions, extent.least);
   const isReadersTurn =
     isFreePlay || hasTakenOver || timeline.captions.length === 0 || timeline.acts.some(({ byHand }) => byHand);
   const hasButtons = canAct && isReadersTurn;
@@ -80,12 +103,14 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = [], e
     cards: clientCards(frame, partitions, hasButtons),
     markLines: markedConsumers(frame).length + Number(drawsLags(frame)),
     noteLines: 0,
+    diskLines: 0,
     dividers: brokers.map(() => 0),
     extensions,
     labelFiles: Object.assign({}, ...extensions.map(({ labelFiles }) => labelFiles)),
   };
   const plan = frame.moves === undefined ? plain : withMoves(plain, frame.moves);
-  return extensions.reduce((plan, extension) => extension.plan?.(plan) ?? plan, plan);
+  const extended = extensions.reduce((plan, extension) => extension.plan?.(plan) ?? plan, plan);
+  return { ...extended, cards: extended.cards.map((card) => ({ ...card, importance: importanceOfCard(frame, card) })) };
 }
 
 function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, corridor }: StageLayout) {

@@ -2,11 +2,13 @@
 // own topics, such as `__consumer_offsets`. The caption is the text that explains the picture.
 
 import type { Board, BrokerView, LogExtent, PartitionView } from '../../engine/view';
-import { isInternal, partitionId } from '../../model/subjects/partition_name';
+import { isInternal, partitionId, topicsOf } from '../../model/subjects/partition_name';
 import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
+import { byImportance, IMPORTANCE, importanceOfPartition, importanceOfProcess } from '../importance';
 import { stageOf } from './described';
+import type { StagePartition } from './plan';
 import { isHighlighted, isLayerDrawn } from './subjects';
 
 /** The brokers, sorted by rack and id. Brokers without a rack come last. */
@@ -20,16 +22,24 @@ function byRack(a: BrokerView, b: BrokerView): number {
 
 /**
  * The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies
- * them.
+ * them. Topics are in the order in which the run first has them, so that one that is created again keeps its place.
  */
-export function allPartitions({ board, timeline }: Frame): readonly string[] {
+export function allPartitions({ board, timeline, picture }: Frame): readonly string[] {
   const isLargeCluster = board.topics.length > 0;
-  const all = isLargeCluster ? timeline.partitions : board.partitions.map(({ name }) => name);
-  return all.toSorted((a, b) => Number(isInternal(timeline, a)) - Number(isInternal(timeline, b)));
+  const deleted = picture === undefined ? (board.deletedPartitions ?? []) : [];
+  const all = isLargeCluster ? timeline.partitions : [...board.partitions.map(({ name }) => name), ...deleted];
+  const topics = new Map(topicsOf(timeline).map((topic, index) => [topic, index]));
+  const placeOf = (name: string) =>
+    Number(isInternal(timeline, name)) * topics.size + (topics.get(partitionId(timeline, name)?.topic ?? '') ?? 0);
+  return [...new Set(all)].sort((a, b) => placeOf(a) - placeOf(b));
 }
 
+const isDeleted = ({ board }: Frame, name: string): boolean =>
+  board.deletedPartitions?.includes(name) === true && !board.partitions.some((partition) => partition.name === name);
+
+/** Those to which the reader can send. */
 export const userPartitions = (frame: Frame): string[] =>
-  allPartitions(frame).filter((name) => !isInternal(frame.timeline, name));
+  allPartitions(frame).filter((name) => !isInternal(frame.timeline, name) && !isDeleted(frame, name));
 
 /**
  * The partition that the send button sends to: the one that the user has picked, or else the first. Free play spreads
@@ -54,34 +64,35 @@ export function sendsByKey(frame: Frame): boolean {
 export const offersSteadySending = ({ lesson }: Frame): boolean => lesson !== 'challenge' && lesson !== 'design';
 
 /** Whether the user has picked a partition, or the caption is about it. */
-export function isWanted({ openPartition, focus, caption, timeline }: Frame, name: string): boolean {
-  const isOfNamedTopic = caption?.subjects.topics.includes(partitionId(timeline, name)?.topic ?? '') ?? false;
-  return name === openPartition || focus.includes(name) || isOfNamedTopic;
-}
+export const isWanted = (frame: Frame, name: string): boolean => importanceOfPartition(frame, name) >= IMPORTANCE.named;
 
 /**
- * The partitions for the stage, the most important first: the one that the user picked, those that the caption is
- * about, those that have records, and then their neighbours. An internal one is shown only if it is wanted.
+ * The partitions for the stage, the most important first. Of equals, that of the send button comes first, then those
+ * that have records, and then their neighbours. An internal one is shown only if it is wanted.
  */
 export function partitionsOnStage(frame: Frame): string[] {
-  const { openPartition, focus, isFreePlay, board } = frame;
+  const { focus, isFreePlay, board, timeline } = frame;
   if (frame.picture === 'tape') return board.tapes?.partitions.map(({ partition }) => partition) ?? [];
   const all = allPartitions(frame);
-  const ofUser = userPartitions(frame);
+  const ofUser = all.filter((name) => !isInternal(timeline, name));
   const ordinary = ofUser.length === 0 ? all : ofUser;
-  const picked = isFreePlay ? [openPartition, sendPartition(frame)] : [openPartition];
-  const named = [...picked, ...focus].flatMap((name) => (name && all.includes(name) ? name : []));
-  // A topic that the caption merely names gets a column only beside a single other partition.
-  const ofNamedTopics = ordinary.length > 1 ? [] : all.filter((name) => isWanted(frame, name));
-  const wanted = [...named, ...ofNamedTopics];
-  // The rest of a large cluster is in the overview.
-  if (frame.picture !== undefined) return [wanted[0] ?? ordinary[0]].flatMap((name) => name ?? []);
-  const internal = wanted.find((name) => !ordinary.includes(name));
-  const first = Math.max(0, ordinary.indexOf(wanted.find((name) => ordinary.includes(name)) ?? ''));
+  // An internal topic that the caption merely names gets a column only beside a single other partition.
+  const isAskedFor = (name: string) =>
+    ordinary.length > 1 ? name === frame.openPartition || focus.includes(name) : isWanted(frame, name);
+  const internal = ofUser.length === 0 ? [] : all.filter((name) => isInternal(timeline, name) && isAskedFor(name));
+  const preferred = [frame.openPartition, isFreePlay && sendPartition(frame), ...focus].filter(
+    (name): name is string => !!name && all.includes(name),
+  );
+  const first = Math.max(0, ordinary.indexOf(preferred.find((name) => ordinary.includes(name)) ?? ''));
   const pageStart = clamp(first - (first % MAX_STAGE_PARTITIONS), 0, ordinary.length - MAX_STAGE_PARTITIONS);
-  const neighbours = ordinary.slice(pageStart, pageStart + MAX_STAGE_PARTITIONS);
-  const candidates = [...new Set([...wanted, ...stageOf(frame).busyPartitions, ...neighbours])];
-  return candidates.filter((name) => name === internal || ordinary.includes(name)).slice(0, MAX_STAGE_PARTITIONS);
+  const busy = frame.picture === undefined ? stageOf(frame).busyPartitions : [];
+  const others = [...busy.filter((name) => ordinary.includes(name)), ...ordinary.slice(pageStart), ...ordinary];
+  const candidates = [...new Set([...preferred, ...internal, ...others])];
+  const ranked = byImportance(candidates, (name) => importanceOfPartition(frame, name));
+  const surplus = ranked.filter((name) => internal.includes(name)).slice(1);
+  // The rest of a large cluster is in the overview.
+  const count = frame.picture === undefined ? MAX_STAGE_PARTITIONS : 1;
+  return ranked.filter((name) => !surplus.includes(name)).slice(0, count);
 }
 
 /** The partitions whose records the board must have. Tapes need none. */
@@ -93,13 +104,24 @@ export const extentOf = ({ timeline }: Frame, name: string): LogExtent | undefin
   timeline.extents?.find(({ partition }) => partition === name);
 
 /** From left to right. */
-export function inBoardOrder(frame: Frame, partitions: readonly PartitionView[]): PartitionView[] {
+export function inBoardOrder(frame: Frame, partitions: readonly StagePartition[]): StagePartition[] {
   const all = allPartitions(frame);
   return partitions.toSorted((a, b) => all.indexOf(a.name) - all.indexOf(b.name));
 }
 
-export const partitionViews = ({ board }: Frame, names: readonly string[]): PartitionView[] =>
-  names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
+/** A partition that has nothing but its name. */
+const DELETED = {
+  ...{ row: null, leader: null, leaderEpoch: 0, partitionEpoch: 0, underMinIsr: false, underReplicated: false },
+  ...{ assigned: [], isr: [], elr: [], lastKnownElr: [], replicas: [] },
+  ...{ minInsyncReplicas: 0, effectiveMinInsyncReplicas: 0, isDeleted: true },
+};
+
+export const partitionViews = (frame: Frame, names: readonly string[]): StagePartition[] =>
+  names.flatMap((name) => {
+    const id = isDeleted(frame, name) ? partitionId(frame.timeline, name) : undefined;
+    if (id) return { ...DELETED, name, topic: id.topic, partition: id.number };
+    return frame.board.partitions.find((partition) => partition.name === name) ?? [];
+  });
 
 /**
  * A large cluster shows only the brokers of one partition, and those that the caption mentions. Without the layer of
@@ -115,10 +137,9 @@ export function brokersOnStage(frame: Frame, partitions: readonly PartitionView[
   return all.filter(({ id, node }) => ids.includes(id) || (!isPicked && isHighlighted(frame, node)));
 }
 
-/** Those that hold one of the partitions, or that the caption names. Without a partition, all. */
-export function brokersInUse(frame: Frame, brokers: BrokerView[], partitions: readonly PartitionView[]): BrokerView[] {
-  const holds = ({ id }: BrokerView) => partitions.some(({ assigned }) => assigned.includes(id));
-  return partitions.length === 0
-    ? brokers
-    : brokers.filter((broker) => holds(broker) || isHighlighted(frame, broker.node));
+/** Those that hold one of the partitions, or that have at least this importance. Without a replica to show, all. */
+export function brokersInUse(frame: Frame, brokers: BrokerView[], partitions: readonly PartitionView[], least: number) {
+  const holders = partitions.flatMap(({ assigned }) => assigned);
+  const isKept = ({ id, node }: BrokerView) => holders.includes(id) || importanceOfProcess(frame, node) >= least;
+  return holders.length === 0 ? brokers : brokers.filter(isKept);
 }

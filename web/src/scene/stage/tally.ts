@@ -20,6 +20,8 @@ export interface Tally extends RunTally {
 const SIZE = { height: 3.7, digits: 1.9 };
 /** In em: the most that each takes of a line, in any language. `more` counts the card's other notes. */
 const NOTE_WIDTH = { heading: 11, count: 8, more: 3 };
+/** Above the state of a transaction, and below an error. */
+const PINNED_PRIORITY = PRIORITY.pinned + 0.5;
 const DIGITS_GAP = 0.7;
 export const TALLY_LOOKS = {
   safe: 'strongAccent',
@@ -58,7 +60,7 @@ export function tallyNotes(words: Words, tally: Tally): Note[] {
   const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
   const hasOutcome = (['lost', ...OTHERS] as const).some((name) => countOf(tally, name) > 0);
   const usualPriority = hasOutcome ? PRIORITY.outcome : PRIORITY.important;
-  const priority = tally.isPinned ? PRIORITY.pinned : usualPriority;
+  const priority = tally.isPinned ? PINNED_PRIORITY : usualPriority;
   return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
 }
 

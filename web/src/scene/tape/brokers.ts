@@ -14,7 +14,7 @@ import { bottom, inflate, middle, type Rect, rectAround, right } from '../geomet
 import { describeTile, opening, SYMBOLS } from '../overview/tiles';
 import { FOCUSABLE, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
-import { rackDivider } from '../stage/dividers';
+import { rackDivider, rackLook } from '../stage/dividers';
 import { buttonHeight } from '../stage/layout';
 import { flow } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
@@ -209,6 +209,6 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
       attributes: { role: 'img', ...(hasMenu && FOCUSABLE), 'aria-label': label, 'data-rack': divider.rack },
       ...(hasMenu && { interaction: { menu: { kind: 'rack', name: divider.rack } } }),
     };
-    return [{ part: 'rack', key: divider.rack, rect, look: 'rack', corners: 'card' }, name];
+    return [{ part: 'rack', key: divider.rack, rect, look: rackLook(frame, divider.rack), corners: 'card' }, name];
   });
 }

@@ -116,12 +116,6 @@ export function tapeCards(plan: StagePlan): Card[] {
   });
 }
 
-/** Below the brokers a group has one line, in which its members are notes. */
-export const withoutMembers = ({ members = [], buttons: _, ...card }: Card): Card => ({
-  ...card,
-  notes: [...card.notes, ...members.flatMap(({ notes, read }) => [...notes, ...read])],
-});
-
 function legendEntry(
   { words }: Frame,
   { states }: Tally,

@@ -6,6 +6,7 @@ import { overviewLabels } from '../../text/labels/overview';
 import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, type Rect, right } from '../geometry';
+import { mostImportant } from '../importance';
 import { profileOf } from '../profile';
 import { CARD_SIZE } from '../stage/card_places';
 import {
@@ -146,7 +147,10 @@ function heightWith(rowHeight: number, division: Division, hasTitle = division.n
 
 function minHeight(width: number, em: number, plan: StagePlan): number {
   const division = divide(width, em, plan);
-  return heightWith(division.minRow, division);
+  // A card that matters keeps the line below the brokers, even if the page must then scroll. Running tapes stay put.
+  const keepsLine = !plan.frame.board.tapes?.isBusy && division.others.some(({ importance }) => importance);
+  const line = keepsLine ? Math.ceil(otherCardsHeight(division, em)) : 0;
+  return line > 0 ? heightWith(division.minRow, division, true) + line : heightWith(division.minRow, division);
 }
 
 const otherCardsHeight = ({ isWide, others }: Division, em: number) =>
@@ -155,7 +159,7 @@ const otherCardsHeight = ({ isWide, others }: Division, em: number) =>
 export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan) {
   const { frame, brokers } = plan;
   const { fillsHeight, tapeRowHeight } = profileOf(frame);
-  const em = fillsHeight ? largestFontSize({ width, height: Number.POSITIVE_INFINITY, fontSize }) : fontSize;
+  const em = fillsHeight ? largestFontSize({ width, height: Number.POSITIVE_INFINITY, fontSize }, plan) : fontSize;
   const division = divide(width, em, plan);
   const rowHeight = Math.max(division.minRow, (brokers.length > FEW_BROKERS ? ROW.ofMany : tapeRowHeight) * em);
   const preferred = heightWith(rowHeight, division, true) + Math.ceil(otherCardsHeight(division, em));
@@ -164,7 +168,7 @@ export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'font
 
 function fontSizeFor(size: StageSize, plan: StagePlan): number {
   if (!profileOf(plan.frame).fillsHeight) return size.fontSize;
-  let em = largestFontSize(size);
+  let em = largestFontSize(size, plan);
   while (em > MIN_FONT_SIZE && minHeight(size.width, em, plan) > size.height) em -= 1;
   return em;
 }
@@ -206,7 +210,7 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   const type = { em, small: smallFontSize(em), measure };
   const division = divide(width, em, plan);
   const { format, isWide, sizes, sender, others, hasRacks, gaps, fixedHeight, minRow } = division;
-  const height = Math.max(size.height, heightWith(minRow, division));
+  const height = Math.max(size.height, minHeight(width, em, plan));
 
   // Spare height goes to the producer's title, then to the other cards' line, then to the rows, and back to the cards.
   const spare = Math.max(0, height - fixedHeight - gaps.length * minRow - division.titleHeight);
@@ -286,7 +290,11 @@ function cardsBelow(
 ): CardPlaces {
   const count = line.height === 0 ? 0 : Math.floor(line.width / (CARD.minWidth * em));
   const isController = ({ kind }: Card) => Number(kind === 'controller');
-  const kept = others.toSorted((a, b) => isController(a) - isController(b)).slice(0, count);
+  const kept = mostImportant(
+    others.toSorted((a, b) => isController(a) - isController(b)),
+    count,
+    ({ importance = 0 }) => importance,
+  );
   const growth = kept.length === 0 ? 0 : clamp(slack - titleHeight, 0, (CARD.maxLine - CARD.line) * em);
   const rect = { ...line, height: sender ? senderBelow + Math.min(slack - growth, titleHeight + CARD.line * em) : 0 };
   const below = { ...line, y: bottom(rect) + CARD_GAP * em, height: CARD.line * em + growth };

@@ -14,11 +14,12 @@ import type { Composer } from '../stage/composer';
 import { growthButtons } from '../stage/growth';
 import { takeOverButton, topicSettings } from '../stage/heading';
 import type { StageSize } from '../stage/layout';
+import { withoutMembers } from '../stage/members';
 import type { Card, PlacedStage, StagePlan } from '../stage/plan';
 import { type StageScene, stagePlan } from '../stage/scene';
 import { fitsIn, shorten } from '../typesetting';
 import { brokerRows, rackShapes, toldRow } from './brokers';
-import { senderShape, tapeCards, withoutMembers } from './cards';
+import { senderShape, tapeCards } from './cards';
 import { columnShape, type PlacedTape } from './column';
 import { type TapeLayout, tapeHeights, tapeLayout } from './layout';
 import { arrowTargets, columnNames, footShapes, headingShape, lineShapes, waterShapes } from './standing';
@@ -107,7 +108,9 @@ function placeAllCards(plan: StagePlan, layout: TapeLayout) {
     place ? [{ ...place.card, rect: place.rect, members: [], omittedMembers: [], membersTop: null }] : [];
   const cardAreas = layout.cardAreas
     .filter(({ cards }) => cards.length > 0)
-    .map((area) => (format === 'wide' ? area : { ...area, cards: area.cards.map(withoutMembers) }));
+    .map((area) =>
+      format === 'wide' ? area : { ...area, cards: area.cards.map((card) => withoutMembers(plan.frame.words, card)) },
+    );
   // The cards beside the brokers end level with the producer's, and not with the rows.
   const body = { ...layout.body, height: layout.height - layout.body.y };
   const { cards, omittedCards } = placeCards(plan, { ...layout, cardAreas, body, rows: [body] }, silence);

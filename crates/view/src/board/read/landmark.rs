@@ -1,23 +1,32 @@
 //! Landmarks: the offsets of a partition at which something is happening. The page folds a long log around them, so it
-//! needs the records beside them as well as the newest.
+//! needs the records beside them as well as the newest. Of a compacted log it also needs the survivors.
 
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::sort::sort;
+use replication::log::log::Log;
 use simulation::ground_truth::GroundTruth;
 
 use super::BoardReader;
+use crate::board::storage::CompactionView;
 use crate::board::{PartitionView, RoleStatus};
 use crate::process::hosted_partition;
 
 /// A log includes this many records on each side of a landmark. `clipToViewport` of the page has the same number.
 const REACH: i64 = 2;
+/// The search for the survivors of compaction ends after so many of them, or of batches.
+const MAX_SURVIVORS: usize = 16;
+const SEARCHED_BATCHES: usize = 2048;
 
 impl BoardReader<'_> {
     pub(super) fn add_landmarks(&self, partition: &mut PartitionView, truth: &GroundTruth) {
         let Some(id) = self.cluster.partition_named(&partition.topic, partition.partition) else { return };
         let landmarks = landmarks(partition, id, truth);
         let mut wanted = Vec::from_iter(landmarks.iter().flat_map(|landmark| landmark - REACH..landmark + REACH));
+        for replica in &mut partition.replicas {
+            replica.compaction = self.cluster.log(BrokerId(replica.broker), id).and_then(compaction);
+            wanted.extend(replica.compaction.iter().flat_map(|it| &it.survivors));
+        }
         sort(&mut wanted);
         wanted.dedup();
         for replica in &mut partition.replicas {
@@ -36,6 +45,25 @@ impl BoardReader<'_> {
         }
         partition.landmarks = Some(landmarks);
     }
+}
+
+/// Searches backwards from the log's end. `None` if it meets no removed record.
+fn compaction(log: &Log) -> Option<CompactionView> {
+    let (start, end) = (log.log_start_offset().0, log.log_end_offset().0);
+    let (mut from, mut survivors) = (end, Vec::new());
+    for _ in 0..SEARCHED_BATCHES {
+        let is_done = from <= start || survivors.len() == MAX_SURVIVORS;
+        let Some(batch) = log.batch_at(Offset(from - 1)).filter(|_| !is_done) else { break };
+        let (first, is_empty) = (batch.base_offset.0.max(start), batch.kept_count() == 0);
+        if is_empty {
+            from = first;
+        }
+        while from > first && survivors.len() < MAX_SURVIVORS {
+            from -= 1;
+            survivors.extend(batch.cleaning_at(Offset(from)).is_none().then_some(from));
+        }
+    }
+    (end - from > survivors.len() as i64).then_some(CompactionView { from, survivors })
 }
 
 /// The most important first.

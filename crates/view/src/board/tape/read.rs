@@ -48,7 +48,9 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
     }
 
     let is_busy = session.acts().any(|act| act.from.position < board.position && steady::starts_stream(act));
-    if !fits_tapes(board) || world.truth.txn.is_some() || !(is_busy || may_outgrow_columns(session)) {
+    // A tape has no room for its broker's disks, so only steady sending is worth doing without them.
+    let has_disks = board.brokers.iter().any(|it| it.disk.is_some() || it.dirs.iter().flatten().count() > 1);
+    if !fits_tapes(board) || world.truth.txn.is_some() || !(is_busy || !has_disks && may_outgrow_columns(session)) {
         return;
     }
     let tape = |view: &PartitionView| {

@@ -8,6 +8,7 @@ import { layersLabels } from '../../../text/labels/layers';
 import { stageLabels } from '../../../text/labels/stage';
 import { processName } from '../../../text/process_name';
 import { isSelected } from '../../frame';
+import { importanceOfProcess } from '../../importance';
 import { FOCUSABLE, type Shape } from '../../shape';
 import { readNotes } from '../clients';
 import { describedClient, describedPartition, shownNotes, stageOf } from '../described';
@@ -16,8 +17,6 @@ import type { Note } from '../notes';
 import type { Card, Extension, Member, StagePlan } from '../plan';
 import { isHighlighted, isLayerDrawn } from '../subjects';
 
-/** Only the newest groups are shown. Internals lists all. */
-const MAX_GROUPS = 2;
 /** Above every record that a member has read. */
 const MEMBER_PRIORITY = 7;
 
@@ -38,7 +37,10 @@ function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: M
   const assigned = frame.board.consumers.find((consumer) => consumer.node === node)?.partitions ?? [];
   const onStage = isUnwell ? [] : assigned.filter(({ partition }) => partitions.some(({ name }) => name === partition));
   const sources = [...new Set(onStage.flatMap(({ readsFrom }) => readsFrom ?? []))];
-  return { node, notes: [name, ...state], read: readNotes(frame, node, partitions), sources, isLit, isUnwell };
+  const brief = [name, ...state.slice(0, Number(isUnwell))];
+  const importance = importanceOfProcess(frame, node, isUnwell);
+  const read = readNotes(frame, node, partitions);
+  return { node, importance, brief, notes: [name, ...state], read, sources, isLit, isUnwell };
 }
 
 function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): Card {
@@ -82,9 +84,7 @@ export const groupsAndTransactions: Extension = {
     const { frame } = plan;
     const { producers } = frame.board;
     const { groups } = stageOf(frame);
-    const groupCards = isLayerDrawn(frame, 'consumer')
-      ? groups.slice(-MAX_GROUPS).map((group) => groupCard(plan, group))
-      : [];
+    const groupCards = isLayerDrawn(frame, 'consumer') ? groups.map((group) => groupCard(plan, group)) : [];
     const isMember = ({ kind, nodes }: Card) =>
       kind === 'consumer' && groupCards.some((group) => group.nodes.includes(nodes[0] ?? ''));
     const cards = plan.cards.flatMap((card) => {

@@ -51,26 +51,67 @@ function isQuorumStory(frame: Frame): boolean {
   return profileOf(frame).hasDetail && 2 * count > captions.length;
 }
 
-function sharedCard(words: Words, { controllers }: Board): Card {
-  const notes = controllers.map(({ node, active }): Note => {
-    const attributes = { ...FOCUSABLE, 'data-controller': node };
-    const wordings = [active ? `${words.nodeName(node)} ★` : words.nodeName(node)];
+const TOKENS = {
+  active: { symbol: '★', look: 'inSync' },
+  standby: { symbol: '', look: 'waitingCount' },
+  down: { symbol: '✕', look: 'anomalous' },
+} as const;
+
+/** One card for all controllers: a token for each, and what is wrong with them. */
+function sharedCard(words: Words, { controllers }: Board, quorum: QuorumView): Card {
+  const labels = layersLabels(words);
+  const tokens = controllers.map(({ node, active, state }, index): Note => {
+    const isDown = state !== 'running';
+    const running = active && quorum.state === 'active' ? TOKENS.active : TOKENS.standby;
+    const { symbol, look } = isDown ? TOKENS.down : running;
+    const text = `${node.replace(/^\D+/, '')} ${symbol}`.trimEnd();
+    const name = [words.nodeName(node), isDown && boardLabels(words).state[state]].filter(Boolean).join(', ');
     return {
       part: 'who',
-      wordings,
-      look: active ? 'strong' : 'quiet',
-      attributes,
+      wordings: [text],
+      look,
+      startsLine: index === 0,
+      priority: PRIORITY.outcome,
+      isAttached: index > 0,
+      attributes: {
+        ...FOCUSABLE,
+        'aria-label': `${text}: ${name}`,
+        title: name,
+        'data-controller': node,
+        'data-state': state,
+      },
       interaction: { entity: { kind: 'controller', node } },
     };
   });
+  const count = controllers.filter(({ state }) => state === 'down').length;
+  const notes = [
+    ...(quorum.state === 'active' ? [] : [{ ...quorumState(words, quorum), priority: PRIORITY.pinned }]),
+    ...tokens,
+    ...notesOf([count > 0 && labels.controllersDown({ count, of: controllers.length })], {
+      look: 'fault',
+      priority: PRIORITY.important,
+      startsLine: true,
+    }),
+  ];
+  const nodes = controllers.map(({ node }) => node);
   return {
     kind: 'controller',
-    nodes: controllers.map(({ node }) => node),
-    title: layersLabels(words).controllers,
+    nodes,
+    title: labels.controllers,
     entity: null,
     notes,
+    isDown: quorum.state === 'no-majority',
   };
 }
+
+const QUORUM_LOOKS = { active: 'quiet', electing: 'anomalous', 'no-majority': 'lost' } as const;
+
+const quorumState = (words: Words, quorum: QuorumView): Note => ({
+  part: 'quorum-state',
+  wordings: [layersLabels(words).quorumState(quorum)],
+  look: QUORUM_LOOKS[quorum.state],
+  priority: PRIORITY.important,
+});
 
 const files = { layers: layersLabels };
 
@@ -218,7 +259,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const texts = flow(notes, head, layout, { isCentred: !isWide }).shapes;
   const nameRect = { ...(texts[0]?.rect ?? head), width: measure(words.nodeName(node), small, true) };
   const children: Shape[] = [{ part: 'card', rect, look: state === 'down' ? 'downCard' : 'card', corners: 'card' }];
-  if (state !== 'down' && described?.roleLook === 'fault')
+  if (state !== 'down' && (state === 'paused' || described?.roleLook === 'fault'))
     children.push({ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' });
   if (isWorking) children.push({ part: 'outline', rect, look: 'leader', corners: 'card' });
   if (isHighlighted(frame, node))
@@ -254,12 +295,7 @@ function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: Q
   const isActive = quorum.state === 'active';
   const notes: Note[] = [
     { wordings: [labels.log], look: 'strong' },
-    {
-      part: 'quorum-state',
-      wordings: [labels.quorumState(quorum)],
-      look: isActive ? 'quiet' : 'fault',
-      priority: PRIORITY.important,
-    },
+    quorumState(words, quorum),
     {
       part: 'why',
       wordings: !isActive && frame.canAct ? [stageLabels(words).why] : [],
@@ -294,14 +330,20 @@ export const quorumExtension: Extension = {
     const afterProducers = plan.cards.findLastIndex(({ kind }) => kind === 'producer') + 1;
     return {
       ...plan,
-      cards: plan.cards.toSpliced(afterProducers, 0, ...(isAboutQuorum(frame) ? voters : [sharedCard(words, board)])),
+      cards: plan.cards.toSpliced(
+        afterProducers,
+        0,
+        ...(isAboutQuorum(frame) ? voters : [sharedCard(words, board, board.quorum)]),
+      ),
     };
   },
 
   /** A combined node's broker names its controller. */
   notes({ broker, isMain }, { frame }) {
     const member = frame.board.quorum?.members.find((candidate) => candidate.broker === broker.id);
-    return notesOf([isMain && member && layersLabels(frame.words).sameNode({ node: member.node })], { look: 'plain' });
+    return isMain && member
+      ? [{ wordings: layersLabels(frame.words).sameNode({ node: member.node }), look: 'plain' }]
+      : [];
   },
 
   route: (requester, responder, stage) =>
