@@ -25,7 +25,7 @@ test('a link to a design opens the challenge with its options, ready to be attac
   await page.getByRole('button', { name: 'Attack my design' }).click();
   await page.locator('.design-verdict[data-news=held]').waitFor();
   // It is the course's level, and not only its story.
-  await page.getByRole('button', { name: 'Next level' }).waitFor();
+  await page.getByRole('button', { name: 'Next level', exact: true }).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });
