@@ -49,6 +49,7 @@ problem-stalled = { problem-writes } are { $obstacle ->
     [metadata] waiting for metadata
     [no-leader] waiting, because there is no leader
     [leader-not-ready] waiting for a working leader
+    [restarted] waiting for a leader that has restarted, and can't register until its old session ends
     [leader] waiting for the leader
     [former-leader] waiting for the producer to switch to the new leader
     [too-few] waiting for more in-sync replicas
@@ -207,6 +208,10 @@ fix-works = To fix it, { $fix }.
 fix-or-wait = Otherwise it will resolve on its own in about { DURATION($wait) }.
 fix-wait = It will resolve on its own in about { DURATION($wait) }.
 fix-loses-records = You could { $fix }, but that loses records, and no safer fix was found.
+fix-unclean-election = To get a leader, { $fix ->
+    [none] { "" }
+   *[other] { $fix }, and then{ " " }
+}trigger an unclean election, which loses whatever the new leader lacks.
 fix-unknown = No fix was found: neither waiting nor undoing a fault ends it within { DURATION($horizon) }.
 fix-prevent-loss = To prevent such a loss, use { JOIN($settings, separator: " with ") }.
 fix-prevention-fails = No setting was found that prevents it: even with { JOIN($settings, separator: " and ") }, the same

@@ -54,12 +54,13 @@ problem-writes = { $count ->
 }
 # en: fc400773
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
-# en: 7946b0ff
+# en: 2757832d
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
     [metadata] esperan metadatos
     [no-leader] esperan, porque no hay líder
     [leader-not-ready] esperan a un líder que funcione
+    [restarted] esperan a un líder que se ha reiniciado y no puede registrarse hasta que termine su sesión anterior
     [leader] esperan al líder
     [former-leader] esperan a que el productor cambie al nuevo líder
     [too-few] esperan a que haya más réplicas sincronizadas
@@ -261,6 +262,11 @@ fix-or-wait = Si no, se resolverá solo en aproximadamente { DURATION($wait) }.
 fix-wait = Se resolverá solo en aproximadamente { DURATION($wait) }.
 # en: 036bfc43
 fix-loses-records = Podrías { $fix }, pero así se pierden registros, y no se encontró una solución más segura.
+# en: 0e440a2f
+fix-unclean-election = Para tener un líder, hay que { $fix ->
+    [none] { "" }
+   *[other] { $fix }, y después{ " " }
+}forzar una elección no limpia, que pierde lo que le falte al nuevo líder.
 # en: 0c53d2da
 fix-unknown = No se encontró solución: ni esperar ni deshacer un fallo lo resuelve en { DURATION($horizon) }.
 # en: 54812125

@@ -51,12 +51,13 @@ problem-writes = { $count ->
 }
 # en: fc400773
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
-# en: 7946b0ff
+# en: 2757832d
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
     [metadata] 在等待元数据
     [no-leader] 在等待，因为没有 Leader
     [leader-not-ready] 在等待能正常工作的 Leader
+    [restarted] 在等待一个已重启的 Leader，它要等旧会话结束后才能注册
     [leader] 在等待 Leader
     [former-leader] 在等待生产者切换到新 Leader
     [too-few] 在等待更多的同步副本
@@ -234,6 +235,11 @@ fix-or-wait = 否则，它会在大约 { DURATION($wait) } 后自行恢复。
 fix-wait = 它会在大约 { DURATION($wait) } 后自行恢复。
 # en: 036bfc43
 fix-loses-records = 可以{ $fix }，但这会丢失记录，而且没有找到更安全的办法。
+# en: 0e440a2f
+fix-unclean-election = 要选出 Leader，请{ $fix ->
+    [none] { "" }
+   *[other] { $fix }，然后
+}触发 Unclean 选举；新 Leader 缺少的记录会丢失。
 # en: 0c53d2da
 fix-unknown = 没有找到解决办法：无论等待还是撤销某个故障，都不能在 { DURATION($horizon) } 内解决。
 # en: 54812125

@@ -4,11 +4,13 @@
 mod fault;
 mod loss;
 
+use replication::base::id::TopicPartition;
 use simulation::world::World;
 use view::name;
 use view::problem::fault::Fault;
 use view::problem::wait::Obstacle;
 use view::problem::{Detail, Problem, ProblemKind};
+use view::why::read::waits_for_old_session;
 
 use self::fault::clauses;
 pub use self::fault::{fix, with_whole_racks};
@@ -73,6 +75,9 @@ fn sentence(world: &World, problem: &Problem, because: Option<Message>) -> Messa
                 Obstacle::ProducerPaused => "producer",
                 Obstacle::Metadata => "metadata",
                 Obstacle::NoLeader => "no-leader",
+                Obstacle::LeaderNotReady if problem.causes.is_empty() && has_restarted_leader(world, problem) => {
+                    "restarted"
+                }
                 Obstacle::LeaderNotReady => "leader-not-ready",
                 Obstacle::Leader => "leader",
                 Obstacle::FormerLeader => "former-leader",
@@ -102,6 +107,11 @@ fn sentence(world: &World, problem: &Problem, because: Option<Message>) -> Messa
             message!("problem-faults", faults = clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ true))
         }),
     }
+}
+
+fn has_restarted_leader(world: &World, problem: &Problem) -> bool {
+    let leader = |id: &TopicPartition| world.cluster.registration(*id)?.leader;
+    problem.partitions.iter().filter_map(leader).any(|leader| waits_for_old_session(world, leader))
 }
 
 fn halt(world: &World, problem: &Problem) -> Option<Message> {

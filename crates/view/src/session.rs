@@ -370,7 +370,7 @@ impl SessionView {
 
     /// The problems that answer a question at the current position, the most relevant first.
     pub fn problems_behind(&mut self, question: &Question) -> Vec<Problem> {
-        problems_behind(question, &self.problems(), self.session.history())
+        problems_behind(question, &self.problems(), &self.session)
     }
 
     /// The ledger at the current position, with rows for the `newest` records and for those that are lost or

@@ -2,6 +2,7 @@
 
 use std::mem::discriminant;
 
+use replication::base::config::Acks;
 use replication::base::time::Micros;
 use scenario::session::Session;
 use simulation::cluster::End;
@@ -20,13 +21,17 @@ const MARGIN: Micros = Micros(5_000_000);
 /// If the records are lost in another way with a setting, what the ledger suggests against that is added to it. So the
 /// step from acks=0 to acks=1 may lead on to acks=all.
 pub fn prevention(session: &Session, loss: &Loss) -> Prevention {
-    // The ledger blames the last copy that went, and so may overlook that a power loss took the others.
+    // The ledger blames the last copy that went, and so may overlook why no other replica had the records.
     let has_lost_power = session.history().world().truth.ends.iter().any(|ended| ended.end == End::PowerLost);
-    let flush = |tried: &[Advice]| {
-        (has_lost_power && !tried.contains(&Advice::FlushEveryMessage)).then(|| vec![Advice::FlushEveryMessage])
+    let fallbacks = [
+        (Advice::Acks(Acks::All), loss.newest.acks != Some(Acks::All) && loss.newest.committed.is_none()),
+        (Advice::FlushEveryMessage, has_lost_power),
+    ];
+    let fallback = |tried: &[Advice]| {
+        fallbacks.iter().find(|(advice, applies)| *applies && !tried.contains(advice)).map(|(advice, _)| vec![*advice])
     };
     let mut candidates = loss.explanation.kept_with.clone();
-    candidates.extend(flush(&[]).filter(|_| loss.explanation.kept_with.is_empty()));
+    candidates.extend(fallback(&[]).filter(|_| loss.explanation.kept_with.is_empty()));
     let mut verdict = Prevention::Untried(candidates.first().cloned().unwrap_or_default());
     for index in 0..MAX_TRIALS {
         let Some(settings) = candidates.get(index).cloned() else { break };
@@ -36,7 +41,7 @@ pub fn prevention(session: &Session, loss: &Loss) -> Prevention {
             // The ledger asks for one of them again, so it has not taken effect: there are too few brokers, for example.
             Some(Rerun::Loses(advice)) if advice.iter().flatten().any(|it| settings.contains(it)) => {}
             Some(Rerun::Loses(advice)) => {
-                candidates.extend(advice.into_iter().next().or_else(|| flush(&settings)).map(|added| {
+                candidates.extend(advice.into_iter().next().or_else(|| fallback(&settings)).map(|added| {
                     let is_replaced = |old: &&Advice| added.iter().any(|new| discriminant(new) == discriminant(*old));
                     settings.iter().filter(|it| !is_replaced(it)).chain(&added).copied().collect()
                 }));

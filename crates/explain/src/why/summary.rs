@@ -51,7 +51,12 @@ pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]
         let cause = match problem.losses().last() {
             _ if statement.arg("because") != Some(&crate::Arg::None) => None,
             Some(lost) => Some(loss::cause(&cause(lost.explanation.cause.clone()))),
-            None => chain.last().filter(|last| index == 0 && last.branches.is_empty()).map(|last| last.message.clone()),
+            None if index > 0 || statement.text_arg("obstacle") == Some("restarted") => None,
+            // A back-off is how a client waits, and never why.
+            None => chain
+                .last()
+                .filter(|last| last.branches.is_empty() && last.message.id != "why-backs-off")
+                .map(|last| last.message.clone()),
         };
         if let Some(cause) = cause {
             statement = crate::message::sentences(&[statement, cause]);
@@ -105,6 +110,9 @@ pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
             Fix { sentences, suggestion: suggestion(faults, lines.clone()) }
         }
         Remedy::OnlyWithLoss(faults) => only(message!("fix-loses-records", fix = problem::fix(world, faults))),
+        Remedy::UncleanElection(faults) => {
+            only(message!("fix-unclean-election", fix = (!faults.is_empty()).then(|| problem::fix(world, faults))))
+        }
         // Its sentence names the setting to change.
         Remedy::Unknown if problem.kind == ProblemKind::NoInternalTopic => return None,
         Remedy::Unknown => only(message!("fix-unknown", horizon = HORIZON.0)),

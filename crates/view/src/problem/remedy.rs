@@ -36,6 +36,8 @@ pub enum Remedy {
     },
     /// Undoing these faults ends it, but loses records.
     OnlyWithLoss(Vec<Fault>),
+    /// Partitions stay without a leader when these faults, which may be none, are undone. An unclean election then ends it.
+    UncleanElection(Vec<Fault>),
     /// Neither waiting nor undoing faults ends it within the horizon.
     Unknown,
 }
@@ -72,7 +74,7 @@ pub fn find(session: &Session, faults: &Faults, problem: &Problem) -> Remedy {
     // First its own causes, then all faults, and then each cause alone, in case that another one does harm.
     let mut everything = problem.causes.clone();
     everything.extend(faults.all.iter().filter(|fault| !problem.causes.contains(fault)).cloned());
-    let mut candidates = vec![problem.causes.clone(), everything];
+    let mut candidates = vec![problem.causes.clone(), everything.clone()];
     candidates.dedup();
     let (mut index, mut with_loss) = (0, None);
     while let Some(candidate) = candidates.get(index).cloned() {
@@ -89,7 +91,10 @@ pub fn find(session: &Session, faults: &Faults, problem: &Problem) -> Remedy {
         }
         with_loss.get_or_insert(candidate);
     }
-    by_itself.map(Remedy::Wait).or(with_loss.map(Remedy::OnlyWithLoss)).unwrap_or(Remedy::Unknown)
+    let found = by_itself.map(Remedy::Wait).or(with_loss.map(Remedy::OnlyWithLoss));
+    found
+        .or_else(|| trials.electing(&everything).map(|_| Remedy::UncleanElection(everything)))
+        .unwrap_or(Remedy::Unknown)
 }
 
 impl Trials<'_> {
@@ -104,8 +109,17 @@ impl Trials<'_> {
     /// `None` if there is nothing to undo, or the lines are not possible now.
     fn undoing(&self, faults: &[Fault], limit: Micros) -> Option<Outcome> {
         faults.first()?;
-        let started = self.session.start_act(self.session.history().position(), &self.lines(faults));
-        Some(self.run(started.and_then(SessionLoader::finish).ok()?.history().world().clone(), limit))
+        Some(self.run(after(self.session, &self.lines(faults))?.history().world().clone(), limit))
+    }
+
+    /// When the problem is over after an unclean election. `None` unless undoing the faults leaves partitions offline.
+    fn electing(&self, faults: &[Fault]) -> Option<Micros> {
+        let partitions = &self.problem.partitions;
+        partitions.iter().find(|id| self.session.history().world().cluster.acting_leader(**id).is_none())?;
+        let repaired = after(self.session, format!("{}\nrun {}us", self.lines(faults), HORIZON.0).trim_start())?;
+        let cluster = &repaired.history().world().cluster;
+        partitions.iter().find(|id| cluster.registration(**id).is_some_and(|record| record.leader.is_none()))?;
+        self.run(after(&repaired, "elect unclean")?.history().world().clone(), HORIZON).after
     }
 
     fn does_harm(&self, outcome: &Outcome) -> bool {
@@ -137,12 +151,9 @@ impl Trials<'_> {
                 steps += 1;
             }
             let is_over = self.is_over(&world);
-            // A wait also ends when its producer gives up, which is no remedy.
-            if is_over
-                && over_at.is_none()
-                && self.problem.kind.is_wait()
-                && world.truth.causes.failed_sends.len() > failures
-            {
+            // A wait also ends when its producer gives up, which is no remedy unless later records get through.
+            let has_given_up = self.problem.kind.is_wait() && world.truth.causes.failed_sends.len() > failures;
+            if is_over && over_at.is_none() && has_given_up && !self.has_committed_more(&world) {
                 break;
             }
             over_at = is_over.then(|| over_at.unwrap_or(time));
@@ -151,6 +162,13 @@ impl Trials<'_> {
             after: over_at.map(|at| at.since(start)),
             lost: lost_records(self.session, &world, &mut self.index.clone()),
         }
+    }
+
+    /// Whether the high watermark of each of the problem's partitions has advanced in a trial.
+    fn has_committed_more(&self, world: &World) -> bool {
+        let high_watermark = |world: &World, id| Some(world.cluster.acting_leader(id)?.1.high_watermark);
+        let (before, partitions) = (self.session.history().world(), &self.problem.partitions);
+        !partitions.is_empty() && partitions.iter().all(|id| high_watermark(world, *id) > high_watermark(before, *id))
     }
 
     /// A problem is not over if it has only turned into a worse one.
@@ -183,6 +201,11 @@ impl Trials<'_> {
             && problem.partitions.iter().all(has_leader)
             && !open_problems(world, &Faults::in_force(world, &self.faults.baseline)).iter().any(continues)
     }
+}
+
+/// A copy of the run after these lines. `None` if they are not possible.
+fn after(session: &Session, lines: &str) -> Option<Session> {
+    session.start_act(session.history().position(), lines).and_then(SessionLoader::finish).ok()
 }
 
 fn lost_records(session: &Session, world: &World, index: &mut TallyIndex) -> u32 {

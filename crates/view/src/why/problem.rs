@@ -5,7 +5,7 @@ use replication::base::sort::sort_by_key;
 use replication::base::time::Micros;
 use replication::client::producer::RecordState;
 use replication::node::Node;
-use simulation::history::History;
+use scenario::session::Session;
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 
@@ -15,10 +15,11 @@ use crate::name;
 use crate::problem::fault::FaultKind;
 use crate::problem::wait::Obstacle;
 use crate::problem::{Detail, Problem, ProblemKind, Problems, health, loss, wait};
+use crate::steady::earlier_acts;
 
 /// The most relevant comes first. Empty if the question is about something healthy.
-pub fn problems_behind(question: &Question, problems: &Problems, history: &History) -> Vec<Problem> {
-    let mut all = find(question, problems, history).unwrap_or_default();
+pub fn problems_behind(question: &Question, problems: &Problems, session: &Session) -> Vec<Problem> {
+    let mut all = find(question, problems, session).unwrap_or_default();
     merge(&mut all, ProblemKind::is_wait);
     merge(&mut all, |kind| kind == ProblemKind::Fault);
     all
@@ -35,9 +36,10 @@ fn merge(all: &mut Vec<Problem>, is_of_class: fn(ProblemKind) -> bool) {
     all.insert(first, merged);
 }
 
-fn find(question: &Question, problems: &Problems, history: &History) -> Option<Vec<Problem>> {
+fn find(question: &Question, problems: &Problems, session: &Session) -> Option<Vec<Problem>> {
     use ProblemKind::*;
-    let (world, faults) = (history.world(), &*problems.faults);
+    let (history, faults) = (session.history(), &*problems.faults);
+    let world = history.world();
     let cluster = &world.cluster;
     let process = |name: &str| cluster.slots.keys().copied().find(|id| name::node(cluster, *id) == name);
     let listed =
@@ -84,13 +86,18 @@ fn find(question: &Question, problems: &Problems, history: &History) -> Option<V
                 sort_by_key(&mut all, |it| (!it.kind.is_wait(), it.kind.is_loss()));
             }
             if *about == Concern::Records {
+                // The headline keeps a loss until the next act.
+                let last_act = earlier_acts(session).next().map_or(0, |act| act.from.time);
+                let is_since_act = problems.losses.last().is_some_and(|loss| loss.last_at.0 >= last_act);
                 sort_by_key(&mut all, |it| match it.kind {
                     Lost => (0, it.kind, it.since),
                     // Of the waits, that of the oldest record.
                     Rejected | Stalled => (1, Stalled, it.since),
                     kind if kind.is_outage() => (2, kind, it.since),
-                    PastLoss => (3, PastLoss, it.since),
-                    kind => (4, kind, it.since),
+                    PastLoss if is_since_act => (3, PastLoss, it.since),
+                    kind @ (UnderMinIsr | DeadFollower | Blocked) => (4, kind, it.since),
+                    PastLoss => (5, PastLoss, it.since),
+                    kind => (6, kind, it.since),
                 });
             }
             all

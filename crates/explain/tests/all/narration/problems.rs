@@ -248,6 +248,28 @@ fn why_tells_each_way_in_which_records_were_lost() {
 }
 
 #[test]
+fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
+    let mut user = User::of(CLUSTERS[1]);
+    // No replica is left that is known to be complete.
+    user.keeps_sending(Some("all"), 1).acts("crash b2", 8).acts("lose-disk b1", 7).acts("lose-disk b3", 2);
+    let why = user.acts("start b1 b2 b3", 15).asks(&Question::Leadership { partition: "orders-0".into() });
+    assert!(
+        why.starts_with("orders-0 has no leader.") && why.contains("trigger an unclean election, which loses"),
+        "{why}"
+    );
+}
+
+#[test]
+fn a_restarted_leader_is_blamed_and_not_the_back_off() {
+    let mut user = User::of(CLUSTERS[1]);
+    let why = user.keeps_sending(Some("1"), 1).acts("crash b1\nstart b1", 4).presses_why();
+    assert!(
+        why.contains("a leader that has restarted, and can't register until its old session ends. It will"),
+        "{why}"
+    );
+}
+
+#[test]
 fn two_faults_of_one_broker_share_their_subject() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("crash b3", 14).acts("isolate b3", 4);
