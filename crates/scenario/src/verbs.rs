@@ -68,8 +68,11 @@ impl Verbs {
         }
         let at = story.lines[last].at;
         if choices.iter().map(Vec::len).product::<usize>() > limits::VERB_RUNS {
-            let expected = format!("there may be at most {}", limits::VERB_RUNS);
-            return Err(StoryError::new(Code::OutOfBounds, at, "too many combinations of options", expected));
+            let expected = format!(
+                "these options have more than {} combinations; remove a choice or some of its values",
+                limits::VERB_RUNS
+            );
+            return Err(StoryError::new(Code::OutOfBounds, at, "the size of this story", expected));
         }
         let is_written = |it: &ChoiceOption| lines.iter().all(|line| with_settings(line, &it.settings).is_none());
         let mut written = Vec::new();

@@ -20,6 +20,10 @@ use crate::sweep::variant::play;
 use crate::unclean_election::time_to_unclean_election;
 use crate::work_budget::WorkBudget;
 
+/// What an author can do about a story that is beyond the limits.
+const FEWER_RUNS: &str = "lower limit=, or give verbs one group=";
+const SHORTER_RUNS: &str = "shorten the waits, or send fewer records";
+
 /// The story with one combination of options, after one sequence of presses.
 #[derive(Debug)]
 pub struct Run {
@@ -76,16 +80,16 @@ impl Walk {
             match played {
                 Ok(run) => return self.accept(run).map(Some),
                 Err(error) if matches!(error.code, Code::TooMuchWork | Code::RunTooLong) => {
-                    return Err(self.too_large("steps in one run", limits::SWEEP_RUN_WORK));
+                    return Err(self.too_large("steps in one run", limits::SWEEP_RUN_WORK, SHORTER_RUNS));
                 }
                 Err(_) => {}
             }
         }
     }
 
-    fn too_large(&self, what: &str, limit: u64) -> StoryError {
-        let expected = format!("a story with verbs has at most {limit}");
-        StoryError::new(Code::OutOfBounds, self.story.at, format!("too many {what}"), expected)
+    fn too_large(&self, what: &str, limit: u64, advice: &str) -> StoryError {
+        let expected = format!("these verbs and options need more than {limit} {what}; {advice}");
+        StoryError::new(Code::OutOfBounds, self.story.at, "the size of this story", expected)
     }
 
     fn start(&self, combination: Combination) -> Result<Run, StoryError> {
@@ -188,10 +192,14 @@ impl Walk {
         self.runs += 1;
         self.work += limits::SWEEP_RUN_WORK - run.session.runner.budget.left().unwrap_or(0);
         if self.runs > max_runs {
-            return Err(self.too_large("runs", max_runs as u64));
+            return Err(self.too_large("runs", max_runs as u64, FEWER_RUNS));
         }
         if self.work > limits::SWEEP_WORK {
-            return Err(self.too_large("steps", limits::SWEEP_WORK));
+            return Err(self.too_large(
+                "steps in all",
+                limits::SWEEP_WORK,
+                &format!("{FEWER_RUNS}, or {SHORTER_RUNS}"),
+            ));
         }
         let run = Rc::new(run);
         let runner = &run.session.runner;

@@ -57,7 +57,7 @@ fn check_names_what_a_figure_lacks() {
     assert!(refusal("option Retries none retries=0").contains("no line of the story sets it"));
     assert!(refusal("option Copies two assignment=1,2").contains("has to be written with"));
     let many = "verb A \"run 1ms\" limit=8\nverb B \"run 1ms\" limit=8\nwhen \"p lost=0\" Fine.";
-    assert!(refusal(many).contains("at most 200"));
+    assert!(refusal(many).ends_with("need more than 200 runs; lower limit=, or give verbs one group="));
 }
 
 #[test]
