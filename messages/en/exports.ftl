@@ -44,3 +44,30 @@ export-vote = { $pre_vote ->
     [false] refused
    *[none] requested
 }
+
+## The captions that Share proposes for a figure. Its reader has done nothing, so they do not say "you".
+
+figure-leader = Broker { $broker } leads { $partition }.
+figure-isr = { COUNT($brokers) ->
+    [1] Only broker { $brokers } is in sync.
+   *[other] Brokers { AND($brokers) } are in sync.
+}
+figure-cluster = { $partitions ->
+    [one] { $partitions } partition
+   *[other] { $partitions } partitions
+} on { $brokers ->
+    [one] { $brokers } broker.
+   *[other] { $brokers } brokers.
+}
+figure-later = A while later.
+figure-crashed-leader = The leader has crashed, and there is no new one yet.
+figure-crashed-several = { CAPITAL_NODE($nodes) } crashed, and there is no new leader yet.
+figure-crash = { CAPITAL_NODE($nodes) } crashed.
+figure-stop = { CAPITAL_NODE($nodes) } began a controlled shutdown.
+figure-started = { CAPITAL_NODE($nodes) } started.
+figure-pause = { CAPITAL_NODE($nodes) } paused.
+figure-resume = { CAPITAL_NODE($nodes) } resumed.
+figure-isolate = The network has cut off { NODE($nodes) }.
+figure-cut = The network is cut { $link }.
+figure-heal = The network works again { $link }.
+figure-add-broker = { CAPITAL_NODE($node) } joins the cluster.

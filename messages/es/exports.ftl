@@ -52,3 +52,42 @@ export-vote = { $pre_vote ->
     [false] negado
    *[none] pedido
 }
+# en: 8f775bb6
+figure-leader = El broker { $broker } lidera { $partition }.
+# en: ec84705f
+figure-isr = { COUNT($brokers) ->
+    [1] Solo el broker { $brokers } está sincronizado.
+   *[other] Los brokers { AND($brokers) } están sincronizados.
+}
+# en: f878fa0f
+figure-cluster = { $partitions ->
+    [one] { $partitions } partición
+   *[other] { $partitions } particiones
+} en { $brokers ->
+    [one] { $brokers } broker.
+   *[other] { $brokers } brokers.
+}
+# en: 0122789f
+figure-later = Un rato después.
+# en: 1fdfa576
+figure-crashed-leader = El líder se ha caído y aún no hay otro.
+# en: 268b1c10
+figure-crashed-several = Caída: { NODE($nodes) }. Aún no hay otro líder.
+# en: 36d82649
+figure-crash = Caída: { NODE($nodes) }.
+# en: 6e8db3d9
+figure-stop = Apagado controlado: { NODE($nodes) }.
+# en: 78532552
+figure-started = Arranque: { NODE($nodes) }.
+# en: 56551d03
+figure-pause = En pausa: { NODE($nodes) }.
+# en: 85d1b96f
+figure-resume = Fin de la pausa: { NODE($nodes) }.
+# en: 84c0b3f1
+figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
+# en: ca8367e1
+figure-cut = La red está cortada { $link }.
+# en: 3da9cc97
+figure-heal = La red vuelve a funcionar { $link }.
+# en: db05f6e2
+figure-add-broker = { CAPITAL_NODE($node) } se une al clúster.

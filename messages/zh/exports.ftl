@@ -52,3 +52,36 @@ export-vote = { $pre_vote ->
     [false] 拒绝
    *[none] 请求
 }
+# en: 8f775bb6
+figure-leader = Broker { $broker } 是 { $partition } 的 Leader。
+# en: ec84705f
+figure-isr = { COUNT($brokers) ->
+    [1] 只有 Broker { $brokers } 保持同步。
+   *[other] Broker { AND($brokers) } 保持同步。
+}
+# en: f878fa0f
+figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
+# en: 0122789f
+figure-later = 过了一会儿。
+# en: 1fdfa576
+figure-crashed-leader = Leader 崩溃了，新 Leader 尚未产生。
+# en: 268b1c10
+figure-crashed-several = { CAPITAL_NODE($nodes) } 崩溃了，新 Leader 尚未产生。
+# en: 36d82649
+figure-crash = { CAPITAL_NODE($nodes) } 崩溃了。
+# en: 6e8db3d9
+figure-stop = { CAPITAL_NODE($nodes) } 开始受控关闭。
+# en: 78532552
+figure-started = { CAPITAL_NODE($nodes) } 启动了。
+# en: 56551d03
+figure-pause = { CAPITAL_NODE($nodes) } 暂停了。
+# en: 85d1b96f
+figure-resume = { CAPITAL_NODE($nodes) } 恢复了。
+# en: 84c0b3f1
+figure-isolate = { CAPITAL_NODE($nodes) } 被网络隔离了。
+# en: ca8367e1
+figure-cut = { $link }的网络被切断了。
+# en: 3da9cc97
+figure-heal = { $link }的网络恢复了。
+# en: db05f6e2
+figure-add-broker = { CAPITAL_NODE($node) } 加入了集群。

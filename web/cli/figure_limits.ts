@@ -1,8 +1,8 @@
 // The limits that a figure has beyond those of every story. They are applied by the element's own functions.
 
 import type { Engine } from '../src/engine/engine';
+import { figurePositions } from '../src/engine/figure_positions';
 import { refuseManyPartitions } from '../src/engine/reel_positions';
-import { figurePositions } from '../src/features/figures/track';
 
 /** Throws the element's error if it would refuse this figure. The story must have passed the engine's check. */
 export function checkFigureLimits(engine: Engine, text: string): void {

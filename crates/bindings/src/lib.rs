@@ -12,6 +12,7 @@ mod compare;
 mod console;
 mod editing;
 mod explanation;
+mod figure;
 #[cfg(test)]
 mod in_browser;
 mod lesson;

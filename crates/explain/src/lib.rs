@@ -16,6 +16,7 @@ pub mod compare;
 pub mod console;
 pub mod event;
 pub mod export;
+pub mod figure;
 pub mod inspector;
 pub mod ledger;
 pub mod lesson;

@@ -54,6 +54,8 @@ fn declarations() -> String {
         crate::narration::Action,
         crate::event::LogLine,
         crate::export::DiagramLine,
+        crate::figure::FigureMark,
+        crate::figure::FigureStory,
         crate::compare::WhatIf,
         crate::compare::WhatIfSetting,
         crate::compare::WhatIfReport,

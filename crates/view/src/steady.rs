@@ -101,7 +101,7 @@ pub(crate) fn acks_of(cluster: &Cluster, client: ClientId) -> Option<Acks> {
 }
 
 /// Whether a moment is a station on the way of a record, or of its retries, rather than a change of the cluster.
-pub(crate) fn is_record_traffic(kind: MomentKind) -> bool {
+pub fn is_record_traffic(kind: MomentKind) -> bool {
     use MomentKind::*;
     matches!(kind, ProduceSent | Appended | Acknowledged | Fetched | FetchAnswered | Pulled)
         || matches!(kind, HighWatermarkMoved | HighWatermarkLearnt | ConsumerRead | OffsetCommitted)

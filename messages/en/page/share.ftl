@@ -5,13 +5,16 @@
 title = Share
 tabs =
     .link = Link
+    .figure = Figure
     .picture = Picture
     .embed = Embed
     .more = More
 introductions =
     .link = Opens this story at this moment, with everything you did in it. The link contains the story and your
         actions; nothing is stored on a server.
-    .embed = Plays from this moment in your own page. Until it has loaded, readers see its picture.
+    .figure = A figure for your docs, with a slider and your captions. Edit them, copy the code, and paste it into a page.
+    .embed = The playground itself in your own page, at this moment, for readers to play on. Until it has loaded, they see
+        its picture.
     .story = The whole run as story text, including your actions. You can edit it, save it, and run it on the command
         line.
     .picture = For a README, a wiki, a chat or a slide: the stage and its caption as a file that needs no script.
@@ -19,6 +22,7 @@ introductions =
     .diagram = The messages between two times as a Mermaid diagram, which GitHub and many documentation tools render.
 contentLabels =
     .link = The link
+    .figure = The code to paste
     .embed = The markup to paste
     .story = The story
     .picture = The picture as SVG
@@ -26,6 +30,7 @@ contentLabels =
     .diagram = The diagram
 copyButtons =
     .link = Copy link
+    .figure = Copy figure
     .embed = Copy embed
     .story = Copy story
     .picture = Copy SVG
@@ -54,6 +59,39 @@ otherFormats =
     .story = Story
     .text = Text
     .diagram = Sequence
+
+## The Figure tab of the Share dialog. A mark is a place in the run that has a caption.
+
+makingFigure = Making the figure …
+figureEnds =
+    .first = Starts at
+    .last = Ends at
+captions = Captions
+captionFields =
+    .headline = Headline of caption { $number }
+    .text = Text of caption { $number }
+captionHints =
+    .headline = Headline
+    .text = Text (optional)
+includeCaption = Include caption { $number }, at { $time }
+restoreCaption = Restore the proposal
+figureFormats =
+    .markdown = Markdown
+    .html = HTML
+figureObstacles =
+    .tooManyPartitions = A figure shows at most { $partitions } partitions, and this cluster has more. Embed has no such
+        limit.
+    .tooManyEvents = Too much happens in this range: a figure holds at most { $events } events, and as many steps near
+        them. Start later or end earlier.
+    .notReproduced = This range could not be written as a story. Choose another one, or use Embed.
+playFirst = Nothing has happened yet. Close this dialog, send a record or crash a broker, and come back.
+withoutComparison = A figure shows one run. To share the comparison, use Embed.
+slowFigure = Your readers’ browsers need a while to compute this run. With a recording it starts at once: run npx
+    highwater-playground record on your pages.
+firstFigure = First figure on this site?
+
+# Follows the commands of `install`.
+loadScript = It prints the lines that load the element in your pages. Add them once.
 
 ## The Embed tab of the Share dialog.
 

@@ -1,16 +1,20 @@
 # en: 6d100e06
 title = Compartir
-# en: 147550ce
+# en: f6841564
 tabs =
     .link = Enlace
+    .figure = Figura
     .picture = Imagen
     .embed = Insertar
     .more = Más
-# en: 5587fb32
+# en: c09bdb8b
 introductions =
     .link = Abre esta historia en este momento, con todo lo que hiciste. El enlace contiene la historia y tus acciones;
         no se guarda nada en un servidor.
-    .embed = Se reproduce desde este momento en tu propia página. Hasta que carga, los lectores ven su imagen.
+    .figure = Una figura para tu documentación, con un control deslizante y tus explicaciones. Edítalas, copia el código y
+        pégalo en una página.
+    .embed = El propio Highwater en tu página, en este momento, para que los lectores sigan jugando. Hasta que carga, ven
+        su imagen.
     .story = Toda la ejecución como texto de historia, con tus acciones. Puedes editarlo, guardarlo y ejecutarlo en la
         línea de comandos.
     .picture = Para un README, una wiki, un chat o una diapositiva: el escenario y su explicación en un archivo que no
@@ -18,17 +22,19 @@ introductions =
     .text = Los eventos entre dos instantes.
     .diagram = Los mensajes entre dos instantes como diagrama de Mermaid, que GitHub y muchas herramientas de
         documentación dibujan.
-# en: 978c2cf4
+# en: 0154a99d
 contentLabels =
     .link = El enlace
+    .figure = El código para pegar
     .embed = El código para pegar
     .story = La historia
     .picture = La imagen como SVG
     .text = El texto
     .diagram = El diagrama
-# en: ef8f8183
+# en: 5055d70f
 copyButtons =
     .link = Copiar enlace
+    .figure = Copiar figura
     .embed = Copiar código
     .story = Copiar historia
     .picture = Copiar SVG
@@ -165,3 +171,45 @@ gifTooLong = El GIF duraría { $seconds } s, y el límite es { $most } s. Elige 
 # en: 93c9fbd0
 tooManyPixels = La imagen tendría { $width } × { $height } píxeles, y el límite es { $millions } millones. Un SVG no
     tiene ese límite.
+# en: b5a90532
+makingFigure = Creando la figura …
+# en: 59ecb38b
+figureEnds =
+    .first = Empieza en
+    .last = Termina en
+# en: d7f56906
+captions = Explicaciones
+# en: 23113a5f
+captionFields =
+    .headline = Titular de la explicación { $number }
+    .text = Texto de la explicación { $number }
+# en: a40fa7c4
+captionHints =
+    .headline = Titular
+    .text = Texto (opcional)
+# en: d5dd75e5
+includeCaption = Incluir la explicación { $number }, en { $time }
+# en: cd2d6338
+restoreCaption = Restaurar la propuesta
+# en: a8a2272f
+figureFormats =
+    .markdown = Markdown
+    .html = HTML
+# en: cf7b105d
+figureObstacles =
+    .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Insertar no
+        tiene ese límite.
+    .tooManyEvents = En este intervalo pasan demasiadas cosas: una figura admite como máximo { $events } eventos, y otros
+        tantos pasos cerca de ellos. Empieza más tarde o termina antes.
+    .notReproduced = No se pudo escribir este intervalo como historia. Elige otro, o usa Insertar.
+# en: c12955d5
+playFirst = Aún no ha pasado nada. Cierra este diálogo, envía un registro o tumba un broker, y vuelve.
+# en: 128e94e4
+withoutComparison = Una figura muestra una sola ejecución. Para compartir la comparación, usa Insertar.
+# en: 9ac26fff
+slowFigure = El navegador de tus lectores tardará un poco en calcular esta ejecución. Con una grabación empieza al
+    instante: ejecuta npx highwater-playground record sobre tus páginas.
+# en: 694bb893
+firstFigure = ¿Es la primera figura de este sitio?
+# en: 85ca383a
+loadScript = Imprime las líneas que cargan el elemento en tus páginas. Añádelas una sola vez.

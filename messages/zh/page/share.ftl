@@ -1,30 +1,34 @@
 # en: 6d100e06
 title = 分享
-# en: 147550ce
+# en: f6841564
 tabs =
     .link = 链接
+    .figure = 插图
     .picture = 图片
     .embed = 嵌入
     .more = 更多
-# en: 5587fb32
+# en: c09bdb8b
 introductions =
     .link = 在这一时刻打开这个故事，包括你做过的所有操作。故事和操作都包含在链接里，服务器上不保存任何内容。
-    .embed = 在你自己的页面中从这一时刻开始播放。加载完成前，读者看到的是它的图片。
+    .figure = 用于文档的插图，带有滑块和你的解说。编辑解说，复制代码，再粘贴到页面中。
+    .embed = 把 Highwater 本身放进你的页面，读者可以从这一时刻接着操作。加载完成前，读者看到的是它的图片。
     .story = 整次运行的故事文本，包含你的操作。可以编辑、保存，也可以在命令行中运行。
     .picture = 用于 README、wiki、聊天或幻灯片：把舞台和解说存为不需要脚本的文件。
     .text = 两个时刻之间的事件日志。
     .diagram = 两个时刻之间的消息，以 Mermaid 图表示，GitHub 和许多文档工具都能渲染。
-# en: 978c2cf4
+# en: 0154a99d
 contentLabels =
     .link = 链接
+    .figure = 要粘贴的代码
     .embed = 要粘贴的代码
     .story = 故事
     .picture = SVG 图片
     .text = 文本
     .diagram = 时序图
-# en: ef8f8183
+# en: 5055d70f
 copyButtons =
     .link = 复制链接
+    .figure = 复制插图
     .embed = 复制代码
     .story = 复制故事
     .picture = 复制 SVG
@@ -152,3 +156,42 @@ tooManyCaptions = SVG 或 PNG 最多显示 { $most } 条解说，而这个区间
 gifTooLong = GIF 将播放 { $seconds } s，而上限是 { $most } s。请选择更短的区间或更快的速度。
 # en: 93c9fbd0
 tooManyPixels = 图片将有 { $width } × { $height } 像素，而上限是 { $millions } 百万像素。SVG 没有这个限制。
+# en: b5a90532
+makingFigure = 正在生成插图…
+# en: 59ecb38b
+figureEnds =
+    .first = 开始于
+    .last = 结束于
+# en: d7f56906
+captions = 解说
+# en: 23113a5f
+captionFields =
+    .headline = 第 { $number } 条解说的标题
+    .text = 第 { $number } 条解说的正文
+# en: a40fa7c4
+captionHints =
+    .headline = 标题
+    .text = 正文（可选）
+# en: d5dd75e5
+includeCaption = 包含第 { $number } 条解说（{ $time }）
+# en: cd2d6338
+restoreCaption = 恢复建议的文字
+# en: a8a2272f
+figureFormats =
+    .markdown = Markdown
+    .html = HTML
+# en: cf7b105d
+figureObstacles =
+    .tooManyPartitions = 插图最多显示 { $partitions } 个分区，这个集群的分区更多。“嵌入”没有这个限制。
+    .tooManyEvents = 这个范围内发生的事太多：插图最多容纳 { $events } 个事件，事件附近的步数也以此为限。请晚些开始或早些结束。
+    .notReproduced = 无法把这个范围写成故事。请选择其他范围，或使用“嵌入”。
+# en: c12955d5
+playFirst = 还没有发生任何事。请关闭此对话框，发送一条记录或让一个 Broker 崩溃，然后再回来。
+# en: 128e94e4
+withoutComparison = 插图只显示一次运行。要分享对比，请使用“嵌入”。
+# en: 9ac26fff
+slowFigure = 读者的浏览器需要一些时间来计算这次运行。有了录制文件就能立即开始：请对你的页面运行 npx highwater-playground record。
+# en: 694bb893
+firstFigure = 这是此网站的第一张插图？
+# en: 85ca383a
+loadScript = 它会输出在页面中加载该元素所需的几行配置，只需添加一次。

@@ -77,6 +77,30 @@ export type DiagramLine = { statement: string, text: Sentence,
  */
 wraps: boolean, };
 
+export type FigureMark = { position: number, time: number, 
+/**
+ * For its `say` line.
+ */
+id: string, 
+/**
+ * Stays the same when the run goes on or branches later, even if the mark moves.
+ */
+key: string, 
+/**
+ * Empty for a caption of the story, which the time line has under `id`.
+ */
+headline: Array<Sentence>, text: Array<Sentence>, };
+
+export type FigureStory = { 
+/**
+ * One `say` line belongs between each two of these.
+ */
+parts: Array<string>, 
+/**
+ * The steps that a reader's browser has to compute.
+ */
+steps: number, };
+
 export type WhatIf = { settings: Array<WhatIfSetting>, 
 /**
  * The acts that can be moved to another moment.

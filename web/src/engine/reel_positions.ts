@@ -8,8 +8,6 @@ import type { TimelinePart } from './view';
 const MARGINS = { before: 5_000, after: 40_000 };
 /** How many positions of a wait are kept, and their minimum distance in µs. */
 const WAIT_SAMPLES = { count: 12, distance: 250_000 };
-/** Enough to catch each heartbeat of a session on a slowed connection. */
-export const DENSE_WAIT_SAMPLES = { count: 100, distance: 100_000 };
 
 /** The most that a figure or the recording of an author's story may have. */
 export const RECORDING_LIMITS = { positions: 5_000, partitions: 40 };
@@ -43,7 +41,7 @@ export function positionsToRecord(
 }
 
 function refuseAbove(limit: number, count: number, what: string): void {
-  if (count > limit) throw new Error(`a figure or a recording has at most ${limit} ${what}; this story has more`);
+  if (count > limit) throw new RangeError(`a figure or a recording has at most ${limit} ${what}; this story has more`);
 }
 
 export const refuseManyPartitions = (partitions: readonly string[]): void =>

@@ -26,7 +26,7 @@ export type Timeline = Readonly<Omit<TimelinePart, 'moments'> & { moments: reado
 /** What the stage needs to know of the whole run. */
 export type StageTimeline = Pick<
   Timeline,
-  'partitions' | 'partitionIds' | 'internalPartitions' | 'extents' | 'clients' | 'captions' | 'acts'
+  'partitions' | 'partitionIds' | 'internalPartitions' | 'extents' | 'clients' | 'captions' | 'acts' | 'isFreePlay'
 >;
 
 /**

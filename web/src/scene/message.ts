@@ -8,6 +8,7 @@ import { boardLabels } from '../text/labels/board';
 import { processName } from '../text/process_name';
 import type { Words } from '../text/words';
 import type { Frame } from './frame';
+import { isFromFreePlay } from './profile';
 import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
 import { remainingShare } from './timer';
@@ -85,8 +86,10 @@ export const describeMessage = (words: Words, view: MessageView, part: MessagePa
  * The connections (links) that are cut, slow or held (paused). The small delay that free play adds to every connection
  * is not a fault.
  */
-export const faultyLinks = ({ board, isFreePlay }: Frame): LinkView[] =>
-  board.links.filter(({ state, delay = 0 }) => !isFreePlay || state !== 'slow' || delay > USUAL_DELAY_MICROS);
+export const faultyLinks = (frame: Frame): LinkView[] =>
+  frame.board.links.filter(
+    ({ state, delay = 0 }) => !isFromFreePlay(frame) || state !== 'slow' || delay > USUAL_DELAY_MICROS,
+  );
 
 /**
  * The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of

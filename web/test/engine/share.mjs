@@ -1,5 +1,6 @@
 // Loads the store and the link modules from source into Node.
 
+import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createServer } from 'vite';
 
@@ -13,6 +14,9 @@ import { createServer } from 'vite';
  *   typeof import('../../src/features/your_cluster/inputs') & typeof import('../../src/features/course/challenge') &
  *   typeof import('../../src/features/figures/track') & typeof import('../../src/model/run/run') &
  *   typeof import('../../src/model/run/written_acts') &
+ *   typeof import('../../src/features/share/figure/draft') & typeof import('../../src/features/share/figure/edits') &
+ *   typeof import('../../src/features/share/figure/code') &
+ *   typeof import('../../cli/examples') & typeof import('../../cli/figure_limits') &
  *   { words: import('../../src/text/words').Words, close: () => Promise<void> }
  * >}
  */
@@ -23,7 +27,7 @@ export async function loadShare() {
     server: { middlewareMode: true, hmr: false, watch: null, ws: false },
     optimizeDeps: { noDiscovery: true, include: [] },
   });
-  const load = (file) => server.ssrLoadModule(`/web/src/${file}`);
+  const load = (file) => server.ssrLoadModule(posix.join('/web/src', file));
   const modules = await Promise.all(
     [
       'link/link.ts',
@@ -39,6 +43,11 @@ export async function loadShare() {
       'features/figures/track.ts',
       'model/run/run.ts',
       'model/run/written_acts.ts',
+      'features/share/figure/draft.ts',
+      'features/share/figure/edits.ts',
+      'features/share/figure/code.ts',
+      '../cli/examples.ts',
+      '../cli/figure_limits.ts',
     ].map(load),
   );
   // As in the page, where they are fetched along with the engine.

@@ -27,7 +27,7 @@ async function share(page, name) {
     await control(page, 'Share').click();
     await dialog(page).waitFor();
   }
-  const hasOwnTab = ['Link', 'Picture', 'Embed'].includes(name);
+  const hasOwnTab = ['Link', 'Figure', 'Picture', 'Embed'].includes(name);
   await tab(page, hasOwnTab ? name : 'More').click();
   if (!hasOwnTab) await control(dialog(page), name).click();
 }
@@ -218,7 +218,7 @@ test('by keyboard: tabs by arrows, Escape closes and gives the focus back', asyn
     await tab(page, 'Link').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
-    assert.equal(await tab(page, 'Embed').getAttribute('aria-selected'), 'true');
+    assert.equal(await tab(page, 'Picture').getAttribute('aria-selected'), 'true');
     const before = await of(page, 'position');
     await page.keyboard.press('.');
     assert.equal(await of(page, 'position'), before, 'keys of the page wait while the dialog is open');
@@ -236,7 +236,7 @@ for (const [name, options] of [
 ]) {
   test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
     await withBorrowedPage(site, options, site.firstStory, async (page) => {
-      for (const name of ['Link', 'Embed', 'Story', 'Picture', 'Text', 'Sequence']) {
+      for (const name of ['Link', 'Figure', 'Embed', 'Story', 'Picture', 'Text', 'Sequence']) {
         await share(page, name);
         assert.equal(await seriousViolations(page), '', name);
         const sideways = await dialog(page).evaluate((dialog) =>

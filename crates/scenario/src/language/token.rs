@@ -1,7 +1,8 @@
 //! Splits a line of a story into words, each with its column.
 //!
 //! Words are separated by blanks. `key=value` is one word. Double quotes hold blanks together, anywhere in a word; within
-//! them `\"` is a quote, `\\` a backslash and `\t` a tab. A `#` at the beginning of a word starts a comment.
+//! them `\"` is a quote, `\\` a backslash, `\t` a tab and `\n` a line break. A `#` at the beginning of a word starts a
+//! comment.
 //!
 //! Curly and single quotes count as quotes only around a whole word or value, so that `it's` stays as it is.
 
@@ -42,7 +43,7 @@ impl Token {
 
 /// A text as a quoted word of a story.
 pub fn in_quotes(text: &str) -> String {
-    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t"))
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t").replace('\n', "\\n"))
 }
 
 /// Characters that editors and web pages leave in a text unseen: byte order mark, zero-width blanks, soft hyphen, Ctrl-Z.
@@ -98,9 +99,10 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
             ('\\', Some(_)) => token.text.push(match rest.next() {
                 Some((_, '\\')) => '\\',
                 Some((_, 't')) => '\t',
+                Some((_, 'n')) => '\n',
                 Some((_, quote)) if DOUBLE_QUOTES.contains(&quote) => '"',
                 _ => {
-                    let expected = "within quotes a backslash comes before a quote, another backslash or a t for a tab";
+                    let expected = "within quotes a backslash comes before a quote, another backslash, a t or an n";
                     return Err(StoryError::new(Code::BadValue, at, "\\", expected));
                 }
             }),
@@ -166,7 +168,7 @@ mod tests {
         check(r#"say a "b  c" text="d=e""#, &[("", "say", 1), ("", "a", 5), ("", "b  c", 7), ("text", "d=e", 14)]);
         check(r#"x "a \"b\" \\""#, &[("", "x", 1), ("", r#"a "b" \"#, 3)]);
         check(r#""a=b""#, &[("", "a=b", 1)]);
-        check(r#""a\tb""#, &[("", "a\tb", 1)]);
+        check(r#""a\tb\nc""#, &[("", "a\tb\nc", 1)]);
         check("v=a=b w=", &[("v", "a=b", 1), ("w", "", 7)]);
         check("é=ü x", &[("é", "ü", 1), ("", "x", 5)]);
     }
@@ -176,6 +178,6 @@ mod tests {
         let at = |text: &str| tokens(3, text).map_err(|e| (e.code, e.line, e.column));
         assert_eq!(at("say \"a"), Err((Code::UnclosedQuote, 3, 5)));
         assert_eq!(at("say a\u{7}"), Err((Code::ControlCharacter, 3, 6)));
-        assert_eq!(at("say \"a\\n\""), Err((Code::BadValue, 3, 7)));
+        assert_eq!(at("say \"a\\x\""), Err((Code::BadValue, 3, 7)));
     }
 }

@@ -2,11 +2,10 @@
 // Between two stops, a message's flight gets about as much of the slider as a wait of many seconds, because in Kafka
 // the one takes less than a millisecond and no linear scale could show both.
 
-import type { Frames } from '../../engine/frames';
-import { DENSE_WAIT_SAMPLES, positionsWithinLimits } from '../../engine/reel_positions';
+import { figurePositions, showsHeartbeats } from '../../engine/figure_positions';
 import { lastWhere } from '../../engine/sorted';
 import { captionStop, type Timeline } from '../../engine/timeline';
-import type { Board, Caption, LayerName, MessageView, Place, TimelinePart } from '../../engine/view';
+import type { Caption, LayerName, MessageView, Place } from '../../engine/view';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { captionAt } from '../../model/playback/grouping';
 import { openingPlace } from '../../model/run/opening_place';
@@ -53,15 +52,6 @@ export const figureViewport = (partitions: readonly string[]): Viewport => ({
   paginationThreshold: partitions.length,
   routineMessages: true,
 });
-
-/** A figure whose `draw` line names the controller shows the heartbeats, and no other routine traffic. */
-const showsHeartbeats = ({ layers }: Board): boolean => layers?.includes('controller') ?? false;
-
-/** The positions that a figure shows. Throws if the run is too long. */
-export function figurePositions(frames: Pick<Frames, 'positionAt' | 'board'>, timeline: TimelinePart): number[] {
-  const isDense = showsHeartbeats(frames.board(timeline.begin.position, emptyViewport));
-  return positionsWithinLimits(frames, timeline, isDense ? DENSE_WAIT_SAMPLES : undefined);
-}
 
 function withHeartbeats(frame: Frame): Frame {
   const { board } = frame;

@@ -6,6 +6,7 @@ import { packageUrl } from '../../engine/package_url';
 import { pageAddress } from '../../link/address';
 import { makeLink } from '../../link/make';
 import { lastUserAct } from '../../model/run/branch';
+import { noStorage, tabStorage } from '../../model/saved/tab_storage';
 import type { Store } from '../../model/store/store';
 import { button, choiceButtons, copyText, optionsFromLabels } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
@@ -14,6 +15,10 @@ import { isOnSite, sitePage } from '../../text/site_pages';
 import type { Words } from '../../text/words';
 import style from './dialog.css?inline';
 import { embedTab, rememberedChoices } from './embed_tab';
+import type { FigureFormat } from './figure/code';
+import { FigureEdits } from './figure/edits';
+import figureStyle from './figure/figure.css?inline';
+import { FigureTab } from './figure/tab';
 import type { ShownComparison } from './picture/comparison_camera';
 import { PictureFiles } from './picture_files';
 import { type PictureChoices, pictureTab } from './picture_tab';
@@ -22,7 +27,7 @@ import { checkbox, rangeFields, type TabContent } from './tab_parts';
 import { formatEventLog, formatMermaid } from './text_exports';
 
 type Tab = keyof ReturnType<typeof shareLabels>['tabs'];
-/** The first three have a tab each, and the others share the tab *More*. */
+/** The first four have a tab each, and the others share the tab *More*. */
 type Format = keyof ReturnType<typeof shareLabels>['copyButtons'];
 
 const tabOf = (words: Words, format: Format): Tab => (format in shareLabels(words).tabs ? (format as Tab) : 'more');
@@ -30,8 +35,10 @@ const tabOf = (words: Words, format: Format): Tab => (format in shareLabels(word
 export class ShareDialog {
   readonly #dialog: TabbedDialog<Tab>;
   readonly #files: PictureFiles;
+  readonly #figureEdits: FigureEdits;
   private choices = {
     format: 'link' as Format,
+    figureFormat: 'markdown' as FigureFormat,
     embed: rememberedChoices(),
     picture: { isInterval: false, theme: 'light', speed: 1, from: 0, to: 0 } as PictureChoices,
     /** The times (µs) that the text and the diagram cover. */
@@ -40,8 +47,9 @@ export class ShareDialog {
     /** The user has agreed to share the pasted names, or the run has none. */
     areNamesApproved: false,
   };
-  /** Null while the dialog is closed. */
+  /** Both are null while the dialog is closed. */
   #shared: SharedRun | null = null;
+  #figure: FigureTab | null = null;
   /**
    * The open tab's content, which is made anew when a choice changes. Null while the dialog asks about pasted names.
    */
@@ -56,8 +64,9 @@ export class ShareDialog {
     private readonly comparisonOnScreen: () => ShownComparison | null,
   ) {
     this.#files = new PictureFiles(store.words, (status) => this.#draw(status));
+    this.#figureEdits = new FigureEdits(store.isFullPage ? tabStorage : noStorage);
     this.#dialog = new TabbedDialog(store.words, root, {
-      ...{ name: 'share', labels: shareLabels(store.words), style },
+      ...{ name: 'share', labels: shareLabels(store.words), style: style + figureStyle },
       onTabChange: (tab) => this.#choose({ format: tab === 'more' ? 'story' : tab }),
       onClose: () => store.send({ kind: 'share', open: false }),
       panel: () => (this.#content ? this.#tabPanel(this.choices.format, this.#content) : this.#pastedNamesPanel()),
@@ -67,9 +76,10 @@ export class ShareDialog {
   open(): void {
     const { shownRun: runOnScreen } = this.store.state;
     if (runOnScreen === null) return;
-    this.#shared?.free();
+    this.#release();
     const shared = new SharedRun(this.store, runOnScreen, this.comparisonOnScreen());
     this.#shared = shared;
+    this.#figure = new FigureTab(shared, this.#figureEdits, () => this.#choose());
     void makeLink(this.store).then((link) => {
       shared.link = link;
       if (this.#shared === shared) this.#choose();
@@ -85,8 +95,7 @@ export class ShareDialog {
 
   /** Hides the dialog, stops any export in progress, and frees the copy of the run. It can be opened again. */
   close(): void {
-    this.#shared?.free();
-    this.#shared = null;
+    this.#release();
     this.#files.finish();
     this.#choose();
   }
@@ -95,6 +104,12 @@ export class ShareDialog {
   end(): void {
     this.close();
     this.#dialog.end();
+  }
+
+  #release(): void {
+    this.#shared?.free();
+    this.#figure?.stop();
+    this.#shared = this.#figure = null;
   }
 
   /** Applies a change of the choices, if any, and shows the content for them. */
@@ -111,9 +126,11 @@ export class ShareDialog {
 
   #makeContent(shared: SharedRun): TabContent {
     const { words } = shared.store;
-    const { format, embed, picture } = this.choices;
+    const { format, figureFormat, embed, picture } = this.choices;
     const choosePicture = (change: Partial<PictureChoices>) => this.#choose({ picture: { ...picture, ...change } });
     if (format === 'link') return linkTab(words, pageAddress(words, this.element), shared.link, this.#storyPage());
+    if (format === 'figure' && this.#figure)
+      return this.#figure.content(figureFormat, (figureFormat) => this.#choose({ figureFormat }));
     if (format === 'embed') return embedTab(shared, embed, (embed) => this.#choose({ embed }));
     if (format === 'story') return { text: this.store.storyText ?? '' };
     if (format === 'picture') return pictureTab(shared, picture, choosePicture, this.#files);
@@ -147,7 +164,7 @@ export class ShareDialog {
     return { text, error: text === '' && labels.emptyInterval, above: form };
   }
 
-  #tabPanel(format: Format, { text, error, above, below, buttons }: TabContent): TemplateResult {
+  #tabPanel(format: Format, { text, error, above, below, layout, buttons }: TabContent): TemplateResult {
     const { words } = this.store;
     const labels = shareLabels(words);
     const selectAll = ({ target }: Event) => (target as HTMLTextAreaElement).select();
@@ -155,11 +172,12 @@ export class ShareDialog {
       <span class="unseen">${labels.contentLabels[format]}</span>
       <textarea readonly spellcheck="false" rows=${format === 'link' ? 3 : 6} .value=${text}
         @focus=${selectAll}></textarea></label>`;
+    const content = error ? html`<p>${error}</p>` : textArea;
     const choose = (format: Format) => this.#choose({ format });
     const otherFormats = choiceButtons(labels.tabs.more, optionsFromLabels(labels.otherFormats), [format], choose);
     return html`<div class="share-scroll">${tabOf(words, format) === 'more' ? otherFormats : nothing}
         <p class="share-about">${labels.introductions[format]}</p>
-        ${above}${error ? html`<p>${error}</p>` : textArea}${below}
+        ${layout?.(content) ?? [above, content, below]}
       </div>
       <div class="share-ways">
         <button type="button" class="primary" ?disabled=${Boolean(error) || text === ''}
@@ -178,7 +196,7 @@ export class ShareDialog {
     const labels = shareLabels(this.store.words);
     const link = this.choices.format === 'link' ? this.#shared?.link : null;
     const isCopied = await copyText(text);
-    const textArea = isCopied ? null : this.root.querySelector<HTMLTextAreaElement>('.share textarea');
+    const textArea = isCopied ? null : this.root.querySelector<HTMLTextAreaElement>('.share-content textarea');
     textArea?.focus();
     textArea?.select();
     if (link) this.onLinkCopied(link);

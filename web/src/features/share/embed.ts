@@ -66,9 +66,10 @@ export function embedCode(words: Words, format: EmbedFormat, embed: Embed): stri
 }
 
 /** An attribute with its leading space, or nothing if it has no value. */
-const attribute = (name: string, value?: string | false | null) => (value ? ` ${name}="${escapeText(value)}"` : '');
+export const attribute = (name: string, value?: string | false | null) =>
+  value ? ` ${name}="${escapeText(value)}"` : '';
 
-function codeFence(story: string): string {
+export function codeFence(story: string): string {
   let fence = '```';
   while (story.includes(fence)) fence += '`';
   return `${fence}highwater\n${story.trim()}\n${fence}`;

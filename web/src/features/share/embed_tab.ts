@@ -2,9 +2,7 @@
 // the same site again and again.
 
 import { html, nothing } from 'lit/html.js';
-import { name as packageName, repository, version } from '../../../../package.json';
 import { isLocalAddress, isServedFromPackage, packageUrl } from '../../engine/package_url';
-import { addressesOf, installCommand } from '../../link/project_addresses.mjs';
 import { tryStorage } from '../../model/saved/tab_storage';
 import { inputValue } from '../../panel/controls';
 import { shareLabels } from '../../text/labels/share';
@@ -12,7 +10,7 @@ import type { Words } from '../../text/words';
 import { type EmbedFormat, embedCode, embedFormats } from './embed';
 import type { SharedRun } from './shared_run';
 import { normaliseFolder, siteFolder } from './site_folder';
-import { checkbox, radio, type TabContent } from './tab_parts';
+import { checkbox, installHint, radio, type TabContent } from './tab_parts';
 
 const STORAGE_KEY = 'highwater-embed';
 
@@ -81,7 +79,5 @@ function folderHint(words: Words, folder: string, format: EmbedFormat) {
   if (isLocalAddress(folder)) return labels.onlyLocal;
   const hasHost = folder.includes('//');
   if (hasHost && format !== 'iframe') return labels.otherOrigin;
-  const manifest = { name: packageName, version, repository };
-  return html`${addressesOf(manifest)?.packedFile ? labels.install : labels.installLocal}
-    <code>${`${installCommand(manifest)} && npx ${packageName} copy`}</code>`;
+  return installHint(words);
 }

@@ -37,7 +37,7 @@ export class SharedRun {
 
   constructor(
     readonly store: Store,
-    private readonly onScreen: ShownRun,
+    readonly onScreen: ShownRun,
     private readonly comparison: ShownComparison | null,
   ) {
     const { timeline, board, position, time } = onScreen;
@@ -78,6 +78,10 @@ export class SharedRun {
     });
     // There is no outcome if the engine has panicked.
     return outcome ?? { error: shareLabels(words).failed };
+  }
+
+  get isComparison(): boolean {
+    return this.comparison !== null;
   }
 
   free(): void {

@@ -1,6 +1,8 @@
 // What the tabs of the Share dialog have in common: the content that each supplies, and their form fields.
 
 import { html, type TemplateResult } from 'lit/html.js';
+import { name as packageName, repository, version } from '../../../../package.json';
+import { addressesOf, installCommand } from '../../link/project_addresses.mjs';
 import { button } from '../../panel/controls';
 import { shareLabels } from '../../text/labels/share';
 import type { Words } from '../../text/words';
@@ -14,6 +16,8 @@ export interface TabContent {
   /** Templates above and below the text. */
   above?: unknown;
   below?: unknown;
+  /** Places the text, or the error, among the rest of the tab. It replaces `above` and `below`. */
+  layout?(text: unknown): unknown;
   /** Renders what follows the Copy button, each time that the status changes. */
   buttons?(): unknown;
 }
@@ -31,6 +35,14 @@ export function checkbox(label: string, isChecked: boolean, toggle: () => void):
 export function radio(group: string, label: string, isChecked: boolean, choose: () => void): TemplateResult {
   return html`<label class="share-check"><input type="radio" name=${group} .checked=${isChecked} @change=${choose} />
     ${label}</label>`;
+}
+
+/** How to get the playground's files into a site. */
+export function installHint(words: Words): TemplateResult {
+  const labels = shareLabels(words);
+  const manifest = { name: packageName, version, repository };
+  return html`${addressesOf(manifest)?.packedFile ? labels.install : labels.installLocal}
+    <code>${`${installCommand(manifest)} && npx ${packageName} copy`}</code>`;
 }
 
 /** The fields for both ends of a range, and buttons for the two usual ranges. */

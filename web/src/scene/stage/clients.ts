@@ -9,7 +9,7 @@ import { processName } from '../../text/process_name';
 import type { Frame } from '../frame';
 import { sum } from '../geometry';
 import { IMPORTANCE, importanceOfRecord } from '../importance';
-import { profileOf } from '../profile';
+import { isFromFreePlay, profileOf } from '../profile';
 import { isSendButtonProducer } from '../replica';
 import { FOCUSABLE, type Popover } from '../shape';
 import { describedClient, describedPartition, isNoteShown, shownNotes, stageOf, worded } from './described';
@@ -35,8 +35,8 @@ function labelOf(frame: Frame, { result, suffixes = [], look, acks = frame.acks 
   const text = shown
     .flatMap(({ wordings: [label] }) => (label === undefined ? [] : worded(frame, label).slice(0, 1)))
     .join(' ');
-  // Harm stands right below the choice of acks, and must not seem to be that choice's.
-  const isHarmed = look === 'lost' || look === 'anomalous';
+  // Harm stands right below the choice of acks, and must not seem to be that choice's. A figure has no choice.
+  const isHarmed = !frame.isFigure && (look === 'lost' || look === 'anomalous');
   return isHarmed && acks !== frame.acks ? stageLabels(frame.words).withAcks({ result: text, acks }) : text;
 }
 
@@ -189,7 +189,7 @@ function mergedCard(
   const acks = !hasButtons && last?.acks;
   const notes = [
     ...notesOf([acks && boardLabels(words).acks({ acks })], { look: 'strong', priority: PRIORITY.important }),
-    ...notesOf([last && !isSteady && labels.wasTold], { isHeading: true }),
+    ...notesOf([last && !isSteady && profileOf(frame).hasRoomyCards && labels.wasTold], { isHeading: true }),
     ...whyNotes(frame, last),
     // Records that are sent steadily pass too quickly to be read, and the tally counts them.
     ...(isSteady ? recordNotes(frame, told.filter(isTroubled), 0) : recordNotes(frame, told, sum(unlisted))),
@@ -204,6 +204,7 @@ function mergedCard(
     entity: null,
     notes,
     broker,
+    widthShare: profileOf(frame).producerShare,
   };
 }
 
@@ -319,7 +320,7 @@ function withTally(frame: Frame, cards: Card[]): Card[] {
 /** The card with the send button comes first. */
 function producerCards(frame: Frame, partitions: readonly PartitionView[], hasButtons: boolean): Card[] {
   const { producers, rawClients = [] } = frame.board;
-  const merged = frame.isFreePlay ? producers.filter(({ node }) => isSendButtonProducer(node)) : [];
+  const merged = isFromFreePlay(frame) ? producers.filter(({ node }) => isSendButtonProducer(node)) : [];
   const canSend = hasButtons && (merged.length > 0 || partitions.some(({ isInternal }) => !isInternal));
   const sender = canSend && merged.length === 0 ? likeliestSender(frame) : undefined;
   const first = sender ? [producerCard(frame, sender, partitions)] : [];

@@ -1,0 +1,34 @@
+//! The exports behind *Share › Figure*.
+
+use explain::figure;
+use view::timeline::Place;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::{Session, to_js, to_u64};
+
+#[wasm_bindgen]
+impl Session {
+    /// The places up to the position `end` that deserve a caption in a figure. `now` is the position on screen.
+    #[wasm_bindgen(js_name = figureMarks, unchecked_return_type = "explain.FigureMark[]")]
+    #[must_use]
+    pub fn figure_marks(&self, now: f64, end: f64) -> JsValue {
+        to_js(&figure::marks(&mut self.view.clone(), to_u64(now), to_u64(end)))
+    }
+
+    /// The story of a figure with some of those marks, flattened: position, time, position, time, … `null` if no story
+    /// reaches them.
+    #[wasm_bindgen(js_name = figureStory, unchecked_return_type = "explain.FigureStory | null")]
+    #[must_use]
+    pub fn figure_story(&self, marks: &[f64]) -> JsValue {
+        let places = marks.chunks_exact(2).map(|mark| Place { position: to_u64(mark[0]), time: mark[1] as i64 });
+        to_js(&figure::story(&mut self.view.clone(), &Vec::from_iter(places)))
+    }
+}
+
+/// The story line of a caption.
+#[wasm_bindgen(js_name = sayLine)]
+#[must_use]
+pub fn say_line(id: &str, headline: &str, text: &str) -> String {
+    figure::say_line(id, headline, text)
+}

@@ -1,0 +1,117 @@
+//! What a proposed caption claims, as conditions of the story language.
+//!
+//! The ids of its sentences say which facts it is about, and the values are read from the run. In a figure, a caption
+//! stays for as long as its conditions hold.
+
+use replication::base::id::{NodeId, TopicPartition};
+use scenario::facts::{StoryContext, read_fact, state};
+use scenario::language::condition::{Condition, FactValue, Subject};
+use scenario::language::value::{NodeName, PartitionName};
+use simulation::cluster::Cluster;
+use simulation::history::History;
+use view::name;
+
+use super::voice::{ids, user_partitions};
+use crate::narration::Narration;
+
+/// Each fact, with the parts of an id that call for it.
+const FACTS: [(&str, &[&str]); 9] = [
+    ("state", &["crash", "down", "figure-stop", "started", "back", "pause", "resume", "power-loss"]),
+    ("leader", &["elected", "lead", "offline"]),
+    (
+        "isr",
+        &["isr", "sync", "too-few", "lagged", "unnoticed", "under-replicated", "narration-refused", "dead-follower"],
+    ),
+    ("hw", &["safe", "stands-still"]),
+    ("leo", &["holders", "-tail"]),
+    ("acknowledged", &["at-risk", "done-without-copy"]),
+    ("lost", &["-lost"]),
+    ("failed", &["gave-up", "send-failed", "sends-failed"]),
+    ("duplicated", &["duplicate", "written-once"]),
+];
+/// A caption about many partitions or brokers is checked on so many of them.
+const MAX_SUBJECTS: usize = 3;
+/// `expect` joins no more conditions than this.
+const MAX_TERMS: usize = scenario::language::limits::TERMS;
+
+/// The conditions at the history's position, in one list for each kind of subject. Without a narration, they are those
+/// of a figure's opening caption.
+pub fn claims(history: &History, narration: Option<&Narration>) -> Vec<Vec<String>> {
+    let said = narration.map_or_else(Vec::new, |it| [ids(&it.headline), ids(&it.text)].concat());
+    let is_claimed = |(_, parts): &&(&str, &[&str])| said.iter().any(|id| parts.iter().any(|part| id.contains(part)));
+    let facts = Vec::from_iter(FACTS.iter().filter(is_claimed).map(|(fact, _)| *fact));
+    let claimed = conditions(history, narration, &facts);
+    // A caption about something that has no fact, such as a cut link, stays while the partition is as it was.
+    if claimed.is_empty() { conditions(history, narration, &["leader", "isr"]) } else { claimed }
+}
+
+fn conditions(history: &History, narration: Option<&Narration>, facts: &[&str]) -> Vec<Vec<String>> {
+    let cluster = &history.world().cluster;
+    let condition = |subject_text: String, subject: Subject, wanted: &[&str]| {
+        let mut text = subject_text.clone();
+        let condition = Condition { subject, subject_text, facts: Vec::new() };
+        for fact in wanted.iter().filter(|fact| facts.contains(fact)) {
+            match read_fact(fact, &condition, history, &StoryContext::default()) {
+                FactValue::Nothing => {}
+                value => text += &format!(" {fact}={value}"),
+            }
+        }
+        (text != condition.subject_text).then_some(text)
+    };
+
+    let mut servers = Vec::new();
+    for id in cluster.slots.keys() {
+        let server = match id {
+            NodeId::Broker(id) => NodeName::Broker(id.0),
+            NodeId::Controller(id) => NodeName::Controller(id.0),
+            _ => continue,
+        };
+        let name = server.to_string();
+        let is_named = id.broker().is_some() && narration.is_some_and(|it| it.subjects.processes.contains(&name));
+        if (is_named || state(cluster, *id) != "running") && servers.len() < MAX_SUBJECTS {
+            servers.extend(condition(name, Subject::Server(server), &["state"]));
+        }
+    }
+
+    let (mut partitions, mut replicas) = (Vec::new(), Vec::new());
+    for id in partitions_meant(cluster, narration.and_then(|it| it.partition.as_deref())) {
+        let partition = PartitionName { topic: name::topic_of(cluster.metadata(), id), partition: id.partition };
+        let name = name::partition(cluster.metadata(), id);
+        for (broker, _) in cluster.logs(id) {
+            let replica = Subject::Replica { broker: broker.0, partition: partition.clone() };
+            replicas.extend(condition(format!("{broker}.{name}"), replica, &["leo"]));
+        }
+        partitions.extend(condition(name, Subject::Partition(partition), &["leader", "isr", "hw"]));
+    }
+
+    // The producer of the last record counts, and any other that has come to harm.
+    let mut producers = Vec::new();
+    for id in history.world().truth.senders.keys() {
+        let name = name::node(cluster, NodeId::Client(*id));
+        let is_current = narration.and_then(|it| it.record.as_ref()).is_some_and(|record| record.producer == name);
+        let wanted = &["acknowledged", "lost", "failed", "duplicated"][usize::from(!is_current)..];
+        let found = condition(name.clone(), Subject::Producer(name), wanted);
+        producers.extend(found.filter(|text| is_current || text.split(' ').skip(1).any(|fact| !fact.ends_with("=0"))));
+    }
+
+    let mut all = vec![servers, partitions, replicas, producers];
+    all.iter_mut().for_each(|conditions| conditions.truncate(MAX_TERMS));
+    all.retain(|conditions| !conditions.is_empty());
+    all
+}
+
+/// The partition that a caption names, or else some that are not as they should be, or else the first.
+fn partitions_meant(cluster: &Cluster, named: Option<&str>) -> Vec<TopicPartition> {
+    if let Some(id) = named.and_then(|name| name::find_partition(cluster.metadata()?, name)) {
+        return vec![id];
+    }
+    let is_unusual = |id: &TopicPartition| {
+        let (Some(it), Some((leader, _))) = (cluster.registration(*id), cluster.acting_leader(*id)) else {
+            return true;
+        };
+        it.replicas.first() != Some(&leader) || it.isr.len() != it.replicas.len()
+    };
+    let all = user_partitions(cluster);
+    let unusual = Vec::from_iter(all.iter().copied().filter(is_unusual).take(MAX_SUBJECTS));
+    if unusual.is_empty() { Vec::from_iter(all.first().copied()) } else { unusual }
+}

@@ -1,0 +1,49 @@
+//! What a figure has to have in common with its run at each caption.
+
+use replication::base::id::NodeId;
+use scenario::facts::state;
+use simulation::world::World;
+use view::board::Tally;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
+
+/// The bounds of every log, the leaders and ISRs, the states of the servers, and how many sends have had which result.
+/// It has no time and no client's id, so it also compares runs that differ by a millisecond or an unused producer.
+#[derive(Clone, PartialEq, Eq, Default)]
+pub struct Standing {
+    numbers: Vec<i64>,
+    servers: Vec<&'static str>,
+}
+
+impl Standing {
+    pub fn of(World { cluster, truth, .. }: &World) -> Standing {
+        let mut numbers = Vec::new();
+        for partition in cluster.partitions() {
+            for (broker, log) in cluster.logs(partition) {
+                numbers.extend([broker.0.into(), log.log_start_offset().0, log.log_end_offset().0]);
+            }
+            if let Some(registration) = cluster.registration(partition) {
+                numbers.push(registration.leader.map_or(-1, |leader| leader.0.into()));
+                numbers.push(registration.isr.iter().fold(0, |set, broker| set | 1 << (broker.0 % 63)));
+            }
+            if let Some((leader, replica)) = cluster.acting_leader(partition) {
+                numbers.extend([leader.0.into(), replica.high_watermark.0]);
+            }
+        }
+        let mut sends = [0; 3];
+        for sender in truth.senders.values() {
+            sends[0] += sender.records.len() as i64;
+            sends[1] += i64::from(sender.completed);
+            sends[2] += i64::from(sender.acknowledged);
+        }
+        numbers.extend(sends);
+        let servers = cluster.slots.keys().filter(|id| !matches!(id, NodeId::Client(_)));
+        Standing { numbers, servers: servers.map(|id| state(cluster, *id)).collect() }
+    }
+}
+
+/// Seeks to a position, and returns its standing and its tally.
+pub fn with_tally(view: &mut SessionView, position: u64) -> (Standing, Option<Tally>) {
+    let tally = view.board(position, &Viewport { records: 1, max_fields: 0, ..Viewport::default() }).tally;
+    (Standing::of(view.session().history().world()), tally)
+}

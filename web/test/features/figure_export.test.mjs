@@ -1,0 +1,254 @@
+// @ts-check
+// Share → Figure without a browser: a figure passes `check`, and shows the run that it was made from.
+// HIGHWATER_SEEDS=200 takes more runs of free play.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { engine, Page, share } from '../engine/page_in_node.mjs';
+import { seeded } from '../engine/random.mjs';
+import { SESSION_KINDS } from '../engine/random_sessions.mjs';
+
+after(() => share.close());
+
+/** @typedef {InstanceType<typeof share.FigureDraft>} Draft */
+
+const SECOND = 1_000_000;
+
+/** A stand-in for the tab's storage, which keeps JSON. */
+function newStorage() {
+  let json = 'null';
+  return {
+    read: () => JSON.parse(json),
+    /** @param {string} _key @param {unknown} value */
+    write(_key, value) {
+      json = JSON.stringify(value);
+      return true;
+    },
+  };
+}
+
+/** @param {Page} page */
+const draftOf = (page, storage = newStorage()) =>
+  new share.FigureDraft(page.store, page.shownRun, new share.FigureEdits(storage));
+
+/** @param {Draft} draft */
+const headlines = (draft) => draft.marksInRange.map((mark) => draft.captionOf(mark).headline);
+
+/** The story that `check` finds in the pasted code. @param {Draft} draft @param {'markdown' | 'html'} format */
+function pasted(draft, format, path = 'page.md') {
+  const text = `# A page\n\n${share.figureCode(format, draft.story)}\nWith \`code\` below.\n`;
+  const examples = share.findExamples(/** @type {never} */ ({ path, text }));
+  assert.deepEqual(
+    examples.map(({ attributes }) => attributes.controls),
+    ['figure'],
+  );
+  return examples[0]?.story?.text ?? assert.fail('the code has no story');
+}
+
+/** @param {Pick<ReturnType<typeof engine.open>, 'board' | 'timeline'>} session @param {number} position */
+function logsAndTally(session, position) {
+  const { partitions, tally } = session.board(position, share.figureViewport(session.timeline(0).partitions));
+  const logs = partitions.flatMap(({ name, replicas }) =>
+    replicas.map(({ broker, logEndOffset, records }) => {
+      const held = records.map(({ offset, name, epoch }) => `${offset}:${name}@${epoch}`);
+      return `b${broker}.${name} to ${logEndOffset}: ${held.join(' ')}`;
+    }),
+  );
+  return { logs, tally };
+}
+
+/**
+ * Applies what `check` applies to a figure, and compares the figure's end with a position of the run.
+ * @param {Page} page @param {Draft} draft
+ */
+function checkFigure(page, draft, position = draft.marksInRange.at(-1)?.position ?? 0) {
+  assert.equal(draft.obstacle, null, `no figure for\n${page.store.storyText}`);
+  const story = pasted(draft, 'markdown');
+  assert.doesNotThrow(() => engine.checkStory(story), story);
+  share.checkFigureLimits(engine, story);
+  const session = engine.open(story);
+  const { end, captions } = session.timeline(0);
+  const shown = logsAndTally(session, end.position);
+  session.free();
+  assert.deepEqual(
+    shown,
+    page.store.read((run) => logsAndTally(run.session, position)),
+    story,
+  );
+  assert.equal(captions.at(-1)?.position, end.position);
+  return { story, captions };
+}
+
+async function playLoss() {
+  const page = new Page();
+  await page.send({ kind: 'free-play' });
+  await page.wait(71_460);
+  await page.send({ kind: 'send-record', partition: 'orders-0', acks: '1' });
+  await page.wait(166_665);
+  await page.send({ kind: 'act', line: 'crash b1' });
+  await page.wait(12 * SECOND);
+  return page;
+}
+
+test('a loss with acks=1 becomes a short story with one producer, and captions for send, crash and loss', async () => {
+  const page = await playLoss();
+  const draft = draftOf(page);
+  const { story } = checkFigure(page, draft, page.shownRun.position);
+  assert.match(
+    headlines(draft).join('\n'),
+    /^Broker 1 leads.*\n.*record D.*\n.*crashed.*\n.*Broker 2 leads.*D is lost\.$/,
+  );
+  assert.deepEqual(story.match(/^producer .*/gm), ['producer producer acks=1']);
+  assert.match(story, /^expect orders-0 leader=2\nexpect producer lost=1$/m);
+  assert.doesNotMatch(story, /steps=|\dus\b|\byou\b/i);
+  assert.ok(story.split('\n').length <= 36, story);
+});
+
+test('any text survives as a caption, in Markdown and in HTML', async () => {
+  const draft = draftOf(await playLoss());
+  const texts = [
+    'a "quote", a \\ and a \\n # no comment',
+    '`code` and ```\n```\n---\n\n~~~ fences',
+    '</script></pre></highwater-playground> <!-- &amp; <b>',
+    '“curly” ‘quotes’ – it’s {{ x }} $& key=value 日本語 🙂',
+  ];
+  draft.marksInRange.forEach((mark, i) => {
+    draft.editCaption(mark, { headline: texts[i], text: `${texts[i]}\r\n\tnext` });
+  });
+  for (const story of [pasted(draft, 'markdown'), pasted(draft, 'html'), pasted(draft, 'html', 'page.html')]) {
+    const session = engine.open(story);
+    const found = session.timeline(0).captions.map(({ headline, text }) => [headline, text]);
+    session.free();
+    assert.deepEqual(
+      found,
+      texts.map((text) => [text, `${text}\n\tnext`]),
+    );
+  }
+  for (const mark of draft.marks) draft.editCaption(mark, { headline: '', text: '' });
+  engine.checkStory(draft.story);
+});
+
+test('edits outlast another range, a reload and more play, and do not reach another branch', async () => {
+  const page = await playLoss();
+  const storage = newStorage();
+  const draft = draftOf(page, storage);
+  const [, sent, crashed, lost] = draft.marks;
+  assert.ok(sent && crashed && lost);
+  draft.editCaption(sent, { headline: 'Sent.' });
+  draft.editCaption(lost, { headline: 'Gone.' });
+  draft.include(crashed, false);
+  draft.moveEnd('first', 3);
+  assert.doesNotMatch(checkFigure(page, draft).story, /Sent\./);
+  draft.moveEnd('first', 1);
+  const saidIn = (/** @type {Draft} */ one) => checkFigure(page, one).captions.map(({ headline }) => headline);
+  assert.deepEqual(saidIn(draft), ['Sent.', 'Gone.']);
+  assert.deepEqual(saidIn(draftOf(page, storage)), ['Sent.', 'Gone.']);
+
+  await page.send({ kind: 'act', line: 'start b1' });
+  await page.wait(5 * SECOND);
+  assert.deepEqual(saidIn(draftOf(page, storage)).slice(1, 3), ['Sent.', 'Gone.']);
+
+  await page.send({ kind: 'go', position: sent.position + 1 });
+  await page.send({ kind: 'act', line: 'crash b3' });
+  await page.wait(12 * SECOND);
+  const onBranch = saidIn(draftOf(page, storage));
+  assert.ok(onBranch.includes('Sent.') && !onBranch.includes('Gone.'), onBranch.join('\n'));
+});
+
+test('the proposed range fits the limits, and a range that does not fit says so', async () => {
+  const page = new Page();
+  await page.send({ kind: 'own-story', text: 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin', title: '' });
+  await page.send({ kind: 'act', line: 'produce t k{n} count=600 rate=100' });
+  await page.wait(7 * SECOND);
+  await page.send({ kind: 'act', line: 'crash b1' });
+  await page.wait(11 * SECOND);
+  const draft = draftOf(page);
+  checkFigure(page, draft, page.shownRun.position);
+  assert.ok(draft.marksInRange.length > 1);
+  draft.moveEnd('first', 0);
+  assert.deepEqual([draft.obstacle, draft.story], ['tooManyEvents', '']);
+});
+
+test('a story keeps its captions, and what was done to it is narrated', async () => {
+  const page = new Page();
+  page.store.open({ name: 'acks_1_record_is_lost_when_its_leader_dies' });
+  const written = page.shownRun.timeline.captions.map(({ headline }) => headline);
+  assert.deepEqual(
+    checkFigure(page, draftOf(page)).captions.map(({ headline }) => headline),
+    written,
+  );
+  await page.send({ kind: 'next' });
+  await page.wait(1_234);
+  await page.send({ kind: 'act', line: 'crash b3' });
+  await page.wait(11 * SECOND);
+  const { captions } = checkFigure(page, draftOf(page), page.shownRun.position);
+  assert.equal(captions[0]?.headline, written[0]);
+  assert.match(captions.at(-1)?.headline ?? '', /roker 3/);
+});
+
+test('a pasted cluster becomes a figure', async () => {
+  const page = new Page();
+  SESSION_KINDS.pasted_cluster?.open(page);
+  await page.untilComputed();
+  await page.send({ kind: 'act', line: 'crash b11' });
+  await page.wait(11 * SECOND);
+  checkFigure(page, draftOf(page), page.shownRun.position);
+});
+
+/** Free play with a few presses of what the stage offers. @param {number} seed */
+async function playAtRandom(seed) {
+  const random = seeded(seed);
+  /** @type {<T>(choices: readonly T[]) => T} */
+  const oneOf = (choices) => choices[random(choices.length)] ?? assert.fail('there is nothing to choose from');
+  const page = new Page();
+  await page.send({ kind: 'free-play', cluster: oneOf([0, 0, 0, 0, 1, 1, 2]) });
+  const anyAcks = () => oneOf(/** @type {const} */ (['all', '1', '0']));
+  const usualAcks = anyAcks();
+  const broker = () => `b${oneOf(page.shownRun.board.brokers).id}`;
+  const send = () =>
+    page.send({
+      kind: 'send-record',
+      partition: 'orders-0',
+      acks: random(5) ? usualAcks : anyAcks(),
+      losesAnswer: !random(6),
+    });
+  const act = (/** @type {string} */ line) => page.store.act(line);
+  const presses = [
+    ...[send, send, send, send],
+    () => act(`crash ${broker()}`),
+    () => act(`crash b${page.shownRun.board.partitions[0]?.leader}`),
+    () => act(`start b${page.shownRun.board.brokers.find(({ state }) => state === 'down')?.id}`),
+    () => act(`${oneOf(['stop', 'pause', 'resume', 'isolate', 'power-loss'])} ${broker()}`),
+    () => act(`${oneOf(['cut', 'heal', 'hold'])} ${broker()}-${broker()}`),
+    () =>
+      act(oneOf(['config topic orders min.insync.replicas=1', 'elect preferred orders-0', 'elect unclean orders-0'])),
+    () => page.send({ kind: 'keep-sending', isOn: page.shownRun.board.sending === undefined }),
+    () => page.send({ kind: 'draft', change: { acks: anyAcks() } }),
+    () => page.send({ kind: oneOf(/** @type {const} */ (['add-topic', 'add-broker', 'undo'])) }),
+  ];
+  await page.wait(random(2 * SECOND));
+  for (let count = 2 + random(6); count > 0; count--) {
+    await oneOf(presses)();
+    await page.untilComputed();
+    await page.wait(random(oneOf([300_000, 3 * SECOND, 14 * SECOND])));
+  }
+  return { page, random };
+}
+
+test('the figure of any run of free play passes check, and ends with its logs and tally', async (context) => {
+  const seeds = Number(process.env.HIGHWATER_SEEDS ?? 6);
+  const counts = { seeds, withOneProducerLine: 0, lines: 0 };
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { page, random } = await playAtRandom(seed);
+    const draft = draftOf(page);
+    const { story, captions } = checkFigure(page, draft, page.shownRun.position);
+    assert.equal(story.match(/^say .*\n(focus .*\n)?expect /gm)?.length, captions.length, story);
+    counts.withOneProducerLine += Number(story.match(/^producer producer/gm)?.length === 1);
+    counts.lines += story.split('\n').length;
+    // All that comes before a later start moves into the set-up.
+    draft.moveEnd('first', random(draft.range.last + 1));
+    if (draft.obstacle !== 'tooManyEvents') checkFigure(page, draft, page.shownRun.position);
+    page.store.close();
+  }
+  context.diagnostic(JSON.stringify(counts));
+});
