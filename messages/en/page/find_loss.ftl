@@ -134,6 +134,7 @@ holders = { $count ->
     [1] Only broker { $brokers } has it.
    *[other] Brokers { AND($brokers) } have it.
 }
+doomed = The replicas that still have it will truncate it.
 open = Open this run
 storyTitle = A lost record
 keptTitle = The same attack, with other settings

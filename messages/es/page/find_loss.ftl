@@ -171,6 +171,8 @@ holders = { $count ->
 }
 # en: 27c3a1c5
 open = Abrir esta ejecución
+# en: 1a3728cf
+doomed = Las réplicas que aún lo tienen lo truncarán.
 # en: 6ac2f00a
 storyTitle = Un registro perdido
 # en: ddd3fbb8

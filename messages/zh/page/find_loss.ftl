@@ -151,6 +151,8 @@ holders = { $count ->
 }
 # en: 27c3a1c5
 open = 打开这次运行
+# en: 1a3728cf
+doomed = 仍持有它的副本会把它截断。
 # en: 6ac2f00a
 storyTitle = 一条丢失的记录
 # en: ddd3fbb8

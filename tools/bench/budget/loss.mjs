@@ -16,7 +16,7 @@ const PRESSES = [
   ['acks', 'all', 'the recommended settings again', 'These are the recommended'],
   ['min.insync.replicas', '3', 'min ISR 3', 'two crashes and one power loss'],
   ['Replication factor', '2', 'two replicas', 'one crash and one power loss'],
-  ['Replication factor', '4', 'four replicas', 'No loss was found'],
+  ['Replication factor', '4', 'four replicas', 'These are the recommended'],
 ];
 
 /** Another build need not have the page. @param {import('../../budget.mjs').Build} build */

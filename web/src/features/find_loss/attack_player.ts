@@ -147,6 +147,8 @@ export class AttackPlayer {
     const isKept = run === fix?.run;
     const changes = fix?.changes.map(({ name, value }) => `${name}=${value}`) ?? [];
     const { record = 'unsent', holders = [] } = run.steps[Math.floor(this.#value) - 1] ?? {};
+    const count = holders.length;
+    const whereabouts = record === 'lost' && count > 0 ? labels.doomed : labels.holders({ count, brokers: holders });
     const title = isKept ? labels.keptTitle : labels.storyTitle;
     return html`<section class="attack-run" data-ending=${isKept ? 'kept' : 'lost'}>
       <h4><span>${isKept ? breakingAtDots(labels.withChange({ changes })) : labels.asGiven}</span>
@@ -154,7 +156,7 @@ export class AttackPlayer {
       <div class="attack-stage"></div>
       <div class="attack-foot">
         <p aria-live=${this.#playing ? 'off' : 'polite'}><b data-record=${record}>${labels.record[record]}</b>
-          ${record === 'unsent' ? nothing : labels.holders({ count: holders.length, brokers: holders })}</p>
+          ${record === 'unsent' ? nothing : whereabouts}</p>
         ${button(labels.open, () => store.send({ kind: 'own-story', text: run.story, title }), 'plain')}
       </div>
     </section>`;
