@@ -127,10 +127,14 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await page.close();
 });
 
-test('on a phone the header has name, search and docs, and Play opens from any page', async () => {
+test('on a phone the header has name, search and docs, and Your cluster opens from any page', async () => {
   const { page } = await openPage(site, phone);
   await page.goto(`${top}manual/`);
-  await page.locator('.site-header').getByRole('link', { name: 'Play' }).click();
+  await page.locator('.site-header').getByRole('link', { name: 'Check' }).click();
+  await page.locator('.header [aria-current]').getByText('Check').waitFor();
+  await control(page, 'Your cluster').click();
+  await page.locator('.cluster-page textarea').waitFor();
+  await link(page, 'Play').click();
   await shown(page);
   assert.equal((await page.locator('.header').boundingBox())?.height, 88);
   for (const part of [page.locator('.header h1'), page.getByRole('searchbox'), link(page, 'Docs')]) {
