@@ -147,6 +147,9 @@ export class AttackPlayer {
     const isKept = run === fix?.run;
     const changes = fix?.changes.map(({ name, value }) => `${name}=${value}`) ?? [];
     const { record = 'unsent', holders = [] } = run.steps[Math.floor(this.#value) - 1] ?? {};
+    const ahead = run.steps[Math.ceil(this.#value) - 1];
+    // Within a step that changes the record's state, neither the old nor the new words are known to be true.
+    const isChanging = ahead !== undefined && (ahead.record !== record || `${ahead.holders}` !== `${holders}`);
     const count = holders.length;
     const whereabouts = record === 'lost' && count > 0 ? labels.doomed : labels.holders({ count, brokers: holders });
     const title = isKept ? labels.keptTitle : labels.storyTitle;
@@ -155,7 +158,8 @@ export class AttackPlayer {
         <b>${isKept ? labels.endsKept : labels.endsLost}</b></h4>
       <div class="attack-stage"></div>
       <div class="attack-foot">
-        <p aria-live=${this.#playing ? 'off' : 'polite'}><b data-record=${record}>${labels.record[record]}</b>
+        <p aria-live=${this.#playing ? 'off' : 'polite'} ?data-changing=${isChanging}>
+          <b data-record=${record}>${labels.record[record]}</b>
           ${record === 'unsent' ? nothing : whereabouts}</p>
         ${button(labels.open, () => store.send({ kind: 'own-story', text: run.story, title }), 'plain')}
       </div>
