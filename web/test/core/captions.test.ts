@@ -87,7 +87,8 @@ describe('a story', () => {
   it('calls nothing acknowledged with acks=0, on the stage or in its internals', async () => {
     const page = await embed(`${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle`);
     const card = partsOf(page.shapes(), 'client').filter((shape) => labelOf(shape) === 'sensor');
-    expect(textOf(card), page.stageText()).toMatch(/acks=0\s+k\s+sent$/);
+    expect(textOf(card), page.stageText()).toMatch(/acks=0\s.*\bk\s+sent\b/);
+    expect(textOf(card)).not.toMatch(/✓|written|acknowledged/);
     await page.send({ kind: 'internals', isOn: true });
     expect(page.internals()).toContain('sensor acks=0 · sent 1');
     expect(page.record(1, 3)).toBeDefined();
