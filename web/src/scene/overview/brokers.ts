@@ -46,8 +46,9 @@ const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
 /** In lines of the name: a higher header has a second line. */
 const ONE_LINE_HEADER = 1.5;
 
-/** The parts of a card. All cards of a picture have the same. */
-function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, small }: Type) {
+/** The parts of a card. Only one with trouble to tell of keeps a line for that. */
+function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small }: Type) {
+  const { hasButtons, frame } = plan;
   const isRoomy = rect.width >= MIN_ROOMY.width * em && rect.height >= MIN_ROOMY.height * em;
   const padding = (isRoomy ? PADDING.roomy : PADDING.tight) * em;
   const inner = inflate(rect, -padding - (isRoomy ? 0 : 2), -padding);
@@ -70,7 +71,7 @@ function divideCard(rect: Rect, { hasButtons, frame }: StagePlan, { em, small }:
     };
     return { header, button, tiles, fontSize, line: header.height };
   }
-  const hasSecondLine = inner.height >= 2 * line + 2 * MIN_TARGET;
+  const hasSecondLine = inner.height >= 2 * line + 2 * MIN_TARGET && troubleNotes(plan, broker).length > 0;
   const height = button?.height ?? line + (hasSecondLine ? LINE_HEIGHT * small : 0);
   const header = { ...inner, width: inner.width - (button ? button.width + GAP * em : 0), height };
   const top = bottom(header) + (isRoomy ? GAP * em : 0);
@@ -93,7 +94,7 @@ interface Shelf extends Pick<BrokerContent, 'tiles' | 'replicaCount'> {
 /** A shelf for each disk, side by side or else one above the other. A card without room for that has a single one. */
 export function shelvesOf({ broker, rect, tiles, replicaCount }: BrokerContent, plan: StagePlan, type: Type): Shelf[] {
   const { em, small } = type;
-  const { tiles: area } = divideCard(rect, plan, type);
+  const { tiles: area } = divideCard({ broker, rect }, plan, type);
   const disks = disksOf(plan.frame, broker);
   const gap = GAP * em;
   const line = LINE_HEIGHT * small;
@@ -174,7 +175,7 @@ export function brokerShapes(
   const { words } = frame;
   const { broker, rect } = content;
   const { em, measure } = type;
-  const { header, button, tiles: box, fontSize, line } = divideCard(rect, plan, type);
+  const { header, button, tiles: box, fontSize, line } = divideCard({ broker, rect }, plan, type);
   const notes = troubleNotes(plan, broker);
   const isDown = broker.state === 'down';
 

@@ -85,7 +85,7 @@ export function tileFormats(partitions: readonly PartitionView[], mostReplicas: 
       kind: 'small' as const,
       gap: SMALL.gap * em,
     }));
-    const width = Math.max(MIN_TARGET, widest('', small) + padding, measure(`+${mostReplicas}`, small));
+    const width = Math.max(MIN_TARGET, widest('', small) + padding, measure(`+${mostReplicas - 1}`, small));
     const bare = { kind: 'bare' as const, width, height: smaller.at(-1)?.height ?? MIN_TARGET, gap: SMALL.gap * em };
     return [...large, ...smaller, ...(naming === namings.at(-1) ? [bare] : [])].map((size) => ({ ...size, ...naming }));
   });
@@ -201,7 +201,8 @@ export function moreShape(words: Words, count: number, first: string | undefined
   const attributes = { title, 'data-omitted': count };
   const shape: Shape = {
     part: 'more-tiles',
-    rect,
+    // Without any tile beside it, it may have a digit more than its slot was made for.
+    rect: { ...rect, width: Math.max(rect.width, type.measure(text, type.small)) },
     text,
     fontSize: type.small,
     look: 'quiet',

@@ -5,6 +5,7 @@ import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, clamp, middle, type Rect, right } from '../geometry';
+import { faultyLinks, linkState } from '../message';
 import { CORNER_RADIUS, routeVia } from '../route';
 import { button, FOCUSABLE, MIN_TARGET, type Path, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
@@ -26,6 +27,7 @@ import { anchorOf } from './messages';
 import { flow, inFull, moreNote, type Note } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
 import type { StageWithArrows } from './rows';
+import { isShown } from './subjects';
 import { largeTally, tallyNotes } from './tally';
 
 /** In em: the height that a producer's newest results keep above the tally. */
@@ -205,6 +207,10 @@ export function clientPaths(stage: StageWithArrows): Path[] {
       kind === 'producer'
         ? routeVia(atCard, x, atRow, CORNER_RADIUS * em)
         : routeVia(atRow, x, atCard, CORNER_RADIUS * em);
-    return arrowPaths(line, plan.brokers[index]?.state === 'down' ? 'faultyWire' : 'wire', em);
+    const { state, node = '' } = plan.brokers[index] ?? {};
+    const link = linkState({ links: faultyLinks(plan.frame) }, nodes[0] ?? '', node);
+    const fault = state === 'down' || (link === 'slow' && !isShown(plan.frame, 'knows-delays')) ? null : link;
+    // The margin beside the rows has no room for the fault's symbol.
+    return arrowPaths(line, state === 'down' || fault ? 'faultyWire' : 'wire', em, format === 'wide' ? fault : null);
   });
 }

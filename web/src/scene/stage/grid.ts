@@ -197,7 +197,10 @@ function compactionOf({ replicas }: PartitionView): CompactionView | undefined {
   const longest = Math.max(...replicas.map(({ logEndOffset }) => logEndOffset));
   const compacted = replicas.flatMap(({ compaction }) => compaction ?? []);
   if (!replicas.some(({ compaction, logEndOffset }) => compaction && logEndOffset === longest)) return undefined;
-  const survivors = [...new Set(compacted.flatMap(({ survivors }) => survivors))].sort((a, b) => b - a);
+  const kept = replicas.flatMap(
+    ({ compaction, records }) => compaction?.survivors ?? records.map(({ offset }) => offset),
+  );
+  const survivors = [...new Set(kept)].sort((a, b) => b - a);
   return { from: Math.max(...compacted.map(({ from }) => from)), survivors };
 }
 
