@@ -53,6 +53,10 @@ pub struct Board {
     /// All partitions of a small cluster. In a larger one, only the visible rows and the open partitions.
     pub partitions: Vec<PartitionView>,
     pub partition_count: u32,
+    /// How many partitions have a `stalled_since`, on all pages, without those of internal topics. Absent if none has.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub stalled_count: Option<u32>,
     /// Topic summaries. Empty unless the partitions are paginated.
     pub topics: Vec<TopicView>,
     pub producers: Vec<ProducerView>,
@@ -259,8 +263,8 @@ pub struct PartitionView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub committed: Option<i64>,
-    /// Since when records have been waiting without any being committed. Present after 2 s of that, if the viewport
-    /// asks for records.
+    /// Since when its writes have been waiting, or its leader has committed none of its records. Present after 2 s of
+    /// that, or once the leader rejects writes, if the viewport asks for records.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub stalled_since: Option<i64>,

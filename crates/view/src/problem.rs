@@ -15,6 +15,7 @@ pub mod wait;
 use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::{Micros, SimTime};
@@ -180,6 +181,17 @@ impl Problems {
             let records = self.losses.iter().filter(|loss| loss.partition == id).map(|loss| loss.records);
             view.lost_count = Some(records.sum()).filter(|count| *count > 0);
         }
+    }
+
+    /// The partitions whose writes are waiting, and since when.
+    pub(crate) fn waiting_partitions(&self) -> Map<TopicPartition, SimTime> {
+        let mut all = Map::new();
+        for problem in self.list.iter().filter(|problem| problem.kind.is_wait()) {
+            for id in &problem.partitions {
+                all.entry(*id).or_insert_with(|| problem.since);
+            }
+        }
+        all
     }
 
     /// Whether the controller has yet to notice that a broker is down.

@@ -34,7 +34,7 @@ use crate::board::read::{add_capacity, add_deleted_partitions, add_racks, add_sp
 use crate::board::record_status::annotate;
 use crate::board::send::named_sends;
 use crate::board::tally::TallyIndex;
-use crate::board::tape::add_tapes;
+use crate::board::tape::{add_stalls, add_tapes};
 use crate::board::viewport::Viewport;
 use crate::event::consequence::{self, Consequence};
 use crate::event::message_trace::{Filter, MessageTrace, trace_messages};
@@ -198,7 +198,10 @@ impl SessionView {
         if viewport.records > 0 {
             let off_log = self.tally_index.add_to(&mut board, self.session.history());
             add_tapes(&mut board, &self.session, &off_log, self.clock);
-            annotate(&mut board, self.session.history(), self.clock);
+            if problems.open().next().is_some() {
+                add_stalls(&mut board, self.session.history(), problems.waiting_partitions(), self.clock);
+            }
+            annotate(&mut board, self.session.history(), self.clock, &viewport.brief_producers);
             problems.count_losses(&mut board, &world.cluster);
             board.sends = named_sends(&board.producers);
         }

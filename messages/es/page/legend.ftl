@@ -30,7 +30,7 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente.
     .faultyArrow = Este camino está cortado o ralentizado, o lleva a un broker caído.
-# en: 4940c274
+# en: e01f6478
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.
@@ -38,7 +38,7 @@ tapes =
     .lost = Perdido: un nuevo líder tomó el relevo sin estos registros. El recuento queda junto al nombre de la partición.
     .line = El high watermark. Los registros lo pasan cuando los tienen todas las réplicas sincronizadas. Solo cruza esas réplicas y la fila superior.
     .told = La fila superior es lo que ve el productor: todos los registros que ha enviado, incluidos los que aún no tienen respuesta.
-    .stalled = Atascada: hay registros que llevan 2 s esperando y el high watermark no se ha movido. La línea, su número y el nombre de la partición cambian de color. Una columna estrecha muestra el signo de pausa en lugar de la palabra.
+    .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y un signo de pausa sigue al número.
     .overflow = Cuántos registros más no caben. El recuadro es ámbar si la mayoría está en riesgo. Una columna estrecha omite el signo más.
     .behind = Cuántos registros va esta réplica por detrás de su líder. Su log termina fuera de la vista.
     .toCut = Cuántos registros de la réplica no tiene el líder. La réplica los trunca en su próximo fetch.

@@ -111,7 +111,7 @@ function clipRecords(
 
 /**
  * Trims a reel's full board to what the engine would return for this viewport (the part of the board that the page asks
- * for).
+ * for). It keeps what a viewport omits only to save time.
  */
 export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Viewport): DescribedBoard {
   // The fields that describe single records are present only if records are requested; those about a partition, only
@@ -122,7 +122,11 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
   const omitUnless = <T>(isKept: boolean, fields: (keyof T)[], object: T): T =>
     isKept ? object : { ...object, ...Object.fromEntries(fields.map((field) => [field, undefined])) };
   return {
-    ...omitUnless(hasRecords, ['rawClients', 'sends', 'tally', 'tapes', 'tallyWithoutForecasts'], board),
+    ...omitUnless(
+      hasRecords,
+      ['rawClients', 'sends', 'stalledCount', 'tally', 'tapes', 'tallyWithoutForecasts'],
+      board,
+    ),
     producers: board.producers.map((producer) => omitUnless(hasRecords, ['told', 'tally'], producer)),
     consumers: board.consumers.map((consumer) => {
       const read = (consumer.read ?? []).filter(({ partition }) => showsLog(partition));

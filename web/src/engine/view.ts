@@ -10,6 +10,10 @@ position: number, time: number, controllers: Array<ControllerView>, brokers: Arr
  */
 partitions: Array<PartitionView>, partitionCount: number, 
 /**
+ * How many partitions have a `stalled_since`, on all pages, without those of internal topics. Absent if none has.
+ */
+stalledCount?: number, 
+/**
  * Topic summaries. Empty unless the partitions are paginated.
  */
 topics: Array<TopicView>, producers: Array<ProducerView>, consumers: Array<ConsumerView>, messages: Array<MessageView>, parked: Array<ParkedView>, links: Array<LinkView>, 
@@ -529,8 +533,8 @@ lostCount?: number,
  */
 committed?: number, 
 /**
- * Since when records have been waiting without any being committed. Present after 2 s of that, if the viewport
- * asks for records.
+ * Since when its writes have been waiting, or its leader has committed none of its records. Present after 2 s of
+ * that, or once the leader rejects writes, if the viewport asks for records.
  */
 stalledSince?: number, 
 /**
@@ -899,7 +903,11 @@ lost: number,
 /**
  * The broker that it fetches from, which may be a former leader.
  */
-source: number | null, };
+source: number | null, 
+/**
+ * A story keeps it from fetching.
+ */
+isHeldBack?: boolean, };
 
 export type ProducerTally = { safe: number, atRisk: number, lost: number, };
 
@@ -2036,7 +2044,19 @@ maxFields: number,
 /**
  * The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
  */
-selectedMessage: string | null, };
+selectedMessage: string | null, 
+/**
+ * These producers list only their newest record, the newest that they have sent, and those in trouble.
+ */
+briefProducers?: Array<string>, 
+/**
+ * Leave out what only a tooltip shows. Values are then empty, records have no headers, and messages no fields.
+ */
+omitsContents?: boolean, 
+/**
+ * Leave out the connections that are slowed no more than all those of free play are.
+ */
+omitsUsualDelays?: boolean, };
 
 export type Question = { "kind": "record", partition: string, offset: number, } | { "kind": "readable", consumer: string, partition: string, offset: number, } | { "kind": "acknowledgement", producer: string, n: number, } | { "kind": "loss", producer: string, n: number, } | { "kind": "high-watermark", partition: string, broker?: number, } | { "kind": "leadership", partition: string, } | { "kind": "membership", partition: string, broker: number, } | { "kind": "parked", key: string, } | { "kind": "message", key: string, } | { "kind": "producer", node: string, } | { "kind": "consumer", node: string, } | { "kind": "last-stable-offset", partition: string, } | { "kind": "transaction", producer: string, } | { "kind": "session", broker: number, } | { "kind": "metadata", broker: number, } | { "kind": "refusal", position: number, } | { "kind": "last-refusal", node: string, } | { "kind": "quorum" } | { "kind": "controller", node: string, } | { "kind": "lag", group: string, partition: string, } | { "kind": "rebalance", group: string, } | { "kind": "commit", consumer: string, } | { "kind": "delivery", consumer: string, } | { "kind": "group-delivery", group: string, } | { "kind": "backlog", partition: string, broker: number, } | { "kind": "reassignment", partition: string, } | { "kind": "disk", broker: number, } | { "kind": "retention", partition: string, } | { "kind": "duplicate", producer: string, n: number, } | { "kind": "order", producer: string, n: number, } | { "kind": "latency", producer: string, n?: number, } | { "kind": "writes", partition: string, } | { "kind": "placement", partition: string, broker?: number, } | { "kind": "throttle", partition: string, broker: number, } | { "kind": "problem", about: Concern, node?: string, };
 

@@ -69,8 +69,9 @@ pub struct Stage {
 
 /// Seeks to a position, and returns the part of its board that the viewport asks for, described.
 pub fn described_board(view: &mut SessionView, position: u64, viewport: &Viewport) -> DescribedBoard {
-    let board = view.board(position, viewport);
+    let mut board = view.board(position, viewport);
     let stage = (viewport.records > 0).then(|| describe(view, &board, viewport));
+    viewport.trim(&mut board);
     DescribedBoard { board, stage }
 }
 

@@ -70,6 +70,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         brokers: cluster.brokers().map(|(id, slot)| reader.broker(id, slot)).collect(),
         partitions: reader.partitions(),
         partition_count: reader.visible.partition_count,
+        stalled_count: None,
         topics,
         producers: reader.producers(truth),
         consumers: reader.consumers(),

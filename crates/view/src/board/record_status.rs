@@ -33,8 +33,8 @@ const SEARCHED_READS: usize = 64;
 const SEARCHED_OVERTAKING_BATCHES: usize = 16;
 
 /// Fills in the names, results and marks of records. Logs and reads get them only in open partitions, which are those
-/// whose records the page shows.
-pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
+/// whose records the page shows. See `Viewport::brief_producers` for the last argument.
+pub fn annotate(board: &mut Board, history: &History, clock: Clock, brief_producers: &[String]) {
     let world = history.world();
     let cluster = &world.cluster;
     let reader = StatusReader { world, ledger: Ledger::new(world, history.track()), names: Names::new(history), clock };
@@ -42,13 +42,13 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
     for (client, sender) in &world.truth.senders {
         let marked = reader.marked_batches(sender);
         if let Some(view) = board.producers.iter_mut().find(|it| cluster.client_named(&it.node) == Some(*client)) {
-            view.told = Some(reader.sent_records(*client, sender, &marked));
+            view.told = Some(reader.sent_records(*client, sender, &marked, brief_producers.contains(&view.node)));
         } else if cluster
             .slot(NodeId::Client(*client))
             .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
         {
             let node = name::node(cluster, NodeId::Client(*client));
-            let told = reader.sent_records(*client, sender, &marked);
+            let told = reader.sent_records(*client, sender, &marked, false);
             board.raw_clients.get_or_insert_default().push(RawClientView { node, told, outdated: false });
         }
         for (batch, mark) in marked {
@@ -219,12 +219,22 @@ impl<'a> StatusReader<'a> {
         }
     }
 
+    /// Whether a record's send has failed or is being retried, or its producer has ended without a result.
+    fn is_in_trouble(&self, id: RecordId, batch: Option<&BatchTruth>) -> bool {
+        match batch.and_then(|batch| batch.result) {
+            Some(result) => !matches!(result.outcome, Outcome::Acknowledged { .. }),
+            None if self.world.cluster.node(NodeId::Client(id.producer)).is_none() => true,
+            None => batch.is_some_and(|batch| self.is_retried(batch)),
+        }
+    }
+
     /// A producer's newest records and its older marked ones, oldest first.
     fn sent_records(
         &self,
         producer: ClientId,
         sender: &Sender,
         marked: &[(Cow<'_, BatchTruth>, RecordMark)],
+        is_brief: bool,
     ) -> Vec<SentRecordView> {
         let count = sender.records.len() as u32;
         let first = count.saturating_sub(LISTED_RECORDS as u32);
@@ -239,10 +249,16 @@ impl<'a> StatusReader<'a> {
             let older = Vec::from_iter(last.map(|id| id.n).filter(|n| *n < first));
             numbers.extend(older.into_iter().rev().take(most - numbers.len()));
         }
+        let newest_sent =
+            (first..count).rfind(|n| sender.records.get(*n as usize).is_some_and(|it| it.batch.is_some()));
         let view = |n| {
             let id = RecordId { producer, n };
             let (record, batch) = self.world.truth.record(id)?;
             let batch = batch.as_deref();
+            let is_marked = || batch.is_some_and(|batch| marked.iter().any(|(other, _)| other.first == batch.first));
+            if is_brief && n + 1 < count && Some(n) != newest_sent && !is_marked() && !self.is_in_trouble(id, batch) {
+                return None;
+            }
             let outcome = batch.and_then(|batch| batch.result).map(|told| told.outcome);
             Some(SentRecordView {
                 name: self.names.of(id),

@@ -6,10 +6,12 @@
 mod log;
 mod pending;
 mod read;
+mod stall;
 
 use serde::Serialize;
 
 pub(crate) use self::read::add_tapes;
+pub(crate) use self::stall::add_stalls;
 
 /// The tapes of a cluster that is small enough to show them all.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -88,6 +90,7 @@ pub enum RecordState {
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TapeReplica {
     pub broker: i32,
@@ -99,4 +102,8 @@ pub struct TapeReplica {
     pub lost: u32,
     /// The broker that it fetches from, which may be a former leader.
     pub source: Option<i32>,
+    /// A story keeps it from fetching.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_held_back: bool,
 }

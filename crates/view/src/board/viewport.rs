@@ -14,10 +14,11 @@ use replication::base::set::Set;
 use replication::base::version::KafkaVersion;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::quorum::image::MetadataImage;
+use scenario::free_play::MAX_USUAL_DELAY;
 use serde::Deserialize;
 
-use crate::board::TopicView;
 use crate::board::health::Health;
+use crate::board::{Board, LinkState, TopicView};
 use crate::name;
 use crate::number::saturating;
 
@@ -65,9 +66,38 @@ pub struct Viewport {
     /// The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
     #[serde(default, alias = "message")]
     pub selected_message: Option<String>,
+    /// These producers list only their newest record, the newest that they have sent, and those in trouble.
+    #[serde(default)]
+    #[cfg_attr(test, ts(optional, as = "Option<Vec<String>>"))]
+    pub brief_producers: Vec<String>,
+    /// Leave out what only a tooltip shows. Values are then empty, records have no headers, and messages no fields.
+    #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub omits_contents: bool,
+    /// Leave out the connections that are slowed no more than all those of free play are.
+    #[serde(default)]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub omits_usual_delays: bool,
 }
 
 impl Viewport {
+    /// Removes what the viewport omits. This comes last, because the stage's description reads some of it.
+    pub fn trim(&self, board: &mut Board) {
+        if self.omits_usual_delays {
+            board.links.retain(|link| link.state != LinkState::Slow || link.delay > Some(MAX_USUAL_DELAY as i64));
+        }
+        if !self.omits_contents {
+            return;
+        }
+        for record in board.partitions.iter_mut().flat_map(|it| &mut it.replicas).flat_map(|it| &mut it.records) {
+            record.value.iter_mut().for_each(String::clear);
+            record.headers.clear();
+        }
+        for message in board.messages.iter_mut().filter(|it| self.selected_message.as_ref() != Some(&it.key)) {
+            message.fields.clear();
+        }
+    }
+
     fn visible_rows(&self) -> Range<usize> {
         self.page_start..self.page_start.saturating_add(self.page_size)
     }
@@ -88,6 +118,9 @@ impl Default for Viewport {
             routine_messages: true,
             max_fields: 8,
             selected_message: None,
+            brief_producers: Vec::new(),
+            omits_contents: false,
+            omits_usual_delays: false,
         }
     }
 }

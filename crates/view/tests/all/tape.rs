@@ -3,7 +3,7 @@
 use scenario::free_play::delay_line;
 use view::board::tape::{RecordState, Tape};
 use view::board::viewport::Viewport;
-use view::board::{Board, RecordStates};
+use view::board::{Board, RecordStates, SendResult, SentRecordView};
 use view::session::SessionView;
 
 /// Three partitions on a slow network, with a stream of 15 records a second.
@@ -18,7 +18,11 @@ fn busy(acks: &str, lines: &str) -> SessionView {
 
 /// One for each 100 ms of sending.
 fn boards(view: &mut SessionView) -> Vec<Board> {
-    let times = (100_000..view.timeline(0).end.time).step_by(100_000);
+    boards_every(100_000, view)
+}
+
+fn boards_every(micros: usize, view: &mut SessionView) -> Vec<Board> {
+    let times = (100_000..view.timeline(0).end.time).step_by(micros);
     let positions = Vec::from_iter(times.map(|time| view.position_at(time).position));
     positions.into_iter().map(|position| view.board(position, &Viewport::default())).collect()
 }
@@ -103,6 +107,77 @@ fn a_crashed_follower_stalls_a_partition_until_the_controller_fences_it() {
     assert_eq!(stalled("crash b3\nrun 4s"), 3);
     // broker.session.timeout.ms is 9 s.
     assert_eq!(stalled("crash b3\nrun 14s"), 0);
+}
+
+#[test]
+fn the_stalled_partitions_agree_with_the_list_of_problems() {
+    let faults = ["crash b1", "crash b1 b2", "cut b1-b3", "pause b2", "slow b3 by=700ms", "cut shop-b1", "pause shop"];
+    for (acks, fault) in ["1", "all"].into_iter().flat_map(|acks| faults.map(|fault| (acks, fault))) {
+        let mut has_stalled = false;
+        for board in boards_every(600_000, &mut busy(acks, &format!("{fault}\nrun 11s"))) {
+            let at = format!("acks={acks} at {}: {fault}", board.time);
+            let stalled = board.partitions.iter().filter(|it| it.stalled_since.is_some());
+            let stalled = Vec::from_iter(stalled.map(|it| &it.name));
+            let mut waiting = board.problems.iter().filter(|it| it.kind.is_wait()).flat_map(|it| &it.partitions);
+            assert!(waiting.all(|name| stalled.contains(&name)), "{at}");
+            assert!(stalled.is_empty() || board.problems.iter().any(|it| !it.kind.is_loss()), "{at}");
+            assert_eq!(board.stalled_count.unwrap_or(0) as usize, stalled.len(), "{at}");
+            has_stalled |= !stalled.is_empty();
+        }
+        assert!(has_stalled || fault.contains("slow") || fault == "pause shop", "acks={acks}: {fault}");
+    }
+}
+
+#[test]
+fn a_paginated_board_counts_the_stalled_partitions_of_all_pages() {
+    let sends = String::from_iter((0..50).map(|n| format!("produce t key=k partition={n} from=shop\n")));
+    let cluster = "cluster brokers=3\ntopic t partitions=60 replication-factor=3\nproducer shop acks=1\nrun 6s";
+    let board = last_board(&mut SessionView::open(&format!("{cluster}\ncrash b3\n{sends}run 4s")).unwrap());
+    // Broker 3 is in every ISR until its session ends, so nothing is committed.
+    assert_eq!((board.partitions.len(), board.stalled_count), (0, Some(50)));
+}
+
+#[test]
+fn a_brief_producer_lists_its_newest_record_and_all_that_are_in_trouble() {
+    let brief = Viewport { brief_producers: vec!["shop".into()], ..Viewport::default() };
+    let is_troubled = |it: &&SentRecordView| {
+        it.mark.is_some() || !matches!(it.result, SendResult::Waiting | SendResult::Written | SendResult::Sent)
+    };
+    let mut troubled = 0;
+    for acks in ["1", "all"] {
+        let mut view = busy(acks, "crash b1\nrun 1s\ncrash b2\nrun 11s");
+        for full in boards_every(300_000, &mut view) {
+            let all = full.producers[0].told.clone().unwrap();
+            let few = view.board(full.position, &brief).producers.remove(0).told.unwrap();
+            let in_trouble = Vec::from_iter(all.iter().filter(is_troubled));
+            assert_eq!(Vec::from_iter(few.iter().filter(is_troubled)), in_trouble);
+            assert_eq!(few.last(), all.last());
+            assert!(few.len() <= in_trouble.len() + 2);
+            troubled += in_trouble.len();
+        }
+    }
+    assert!(troubled > 0);
+}
+
+#[test]
+fn a_viewport_can_omit_values_and_usual_delays() {
+    let mut view = busy("1", "cut b1-b2\nslow b1-b3 by=1s\nrun 100ms");
+    let viewport = Viewport { open_partitions: vec!["orders-0".into()], ..Viewport::default() };
+    let end = view.timeline(0).end.position;
+    let mut board = view.board(end, &viewport);
+    board.partitions[0].replicas[0].records[0].value = Some("order".into());
+    board.partitions[0].replicas[0].records[1].value = None;
+    let whole = board.clone();
+    viewport.trim(&mut board);
+    assert_eq!(board, whole);
+
+    Viewport { omits_contents: true, omits_usual_delays: true, ..viewport }.trim(&mut board);
+    let records = &board.partitions[0].replicas[0].records;
+    // A tombstone stays one.
+    assert_eq!((records[0].value.as_deref(), records[1].value.as_deref()), (Some(""), None));
+    assert!(!board.messages.is_empty() && board.messages.iter().all(|message| message.fields.is_empty()));
+    // Both directions of the two faults.
+    assert_eq!(board.links.len(), 4);
 }
 
 #[test]

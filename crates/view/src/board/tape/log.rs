@@ -2,15 +2,15 @@
 
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::base::time::{Micros, SimTime};
+use replication::base::time::SimTime;
 use replication::log::log::Log;
 use replication::log::record_batch::RecordBatch;
 use simulation::ground_truth::{BatchTruth, PartitionTruth};
 use simulation::ledger::Ledger;
 use std::borrow::Cow;
 
-/// A partition is stalled once a record has waited this long, and nothing was committed meanwhile.
-const STALL: Micros = Micros(2_000_000);
+use crate::long_wait::LONG_WAIT;
+
 /// The search for earlier rises ends after this many batches.
 const SEARCHED_BATCHES: usize = 256;
 
@@ -75,13 +75,12 @@ impl<'a> LeaderLog<'a> {
         commits
     }
 
-    /// See `PartitionView::stalled_since`. `queued_since` is when the oldest record that the log lacks was sent.
-    pub fn stalled_since(&self, queued_since: Option<SimTime>) -> Option<SimTime> {
+    /// Since when the log has had records without committing any, if that is as long as a long wait.
+    pub fn uncommitted_since(&self) -> Option<SimTime> {
         let world = self.ledger.world;
-        let first_uncommitted =
-            self.log.batches_from(self.line).find_map(|it| world.truth.record(it.records.first()?.id));
-        let oldest = first_uncommitted.map(|(record, _)| record.sent_at).into_iter().chain(queued_since).min()?;
-        let is_long = |from: SimTime, to: SimTime| from + STALL <= to;
+        let mut uncommitted = self.log.batches_from(self.line);
+        let oldest = uncommitted.find_map(|it| world.truth.record(it.records.first()?.id))?.0.sent_at;
+        let is_long = |from: SimTime, to: SimTime| from + LONG_WAIT <= to;
         if !is_long(oldest, world.cluster.now) {
             return None;
         }

@@ -3,7 +3,6 @@
 
 use replication::base::id::TopicPartition;
 use replication::base::map::Map;
-use replication::base::time::SimTime;
 use replication::client::producer::batch::ProducerBatch;
 use replication::node::Node;
 use simulation::ground_truth::appends;
@@ -14,8 +13,6 @@ use super::log::LeaderLog;
 #[derive(Clone, Copy, Default)]
 pub(super) struct Pending {
     pub records: i64,
-    /// When the oldest was passed to `send()`.
-    pub since: Option<SimTime>,
     pub refusal: Option<&'static str>,
 }
 
@@ -24,14 +21,13 @@ pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) 
     let mut all = Map::<TopicPartition, Pending>::new();
     for batch in held_batches(world) {
         let (Some(leader), Some(first)) = (logs.get(&batch.partition), batch.records().first()) else { continue };
-        let Some((record, truth)) = world.truth.record(first.id) else { continue };
+        let Some((_, truth)) = world.truth.record(first.id) else { continue };
         let is_at = |offset| leader.log.batch_at(offset).is_some_and(|stored| stored.records[0].id == first.id);
         if truth.as_deref().is_some_and(|it| it.result.is_some() || appends(it).any(|it| is_at(it.base_offset))) {
             continue;
         }
         let pending = all.entry(batch.partition).or_default();
         pending.records += batch.records().len() as i64;
-        pending.since = Some(pending.since.map_or(record.sent_at, |since| since.min(record.sent_at)));
         pending.refusal = pending.refusal.or(truth.and_then(|it| it.refusal).map(|refusal| refusal.error.name()));
     }
     all

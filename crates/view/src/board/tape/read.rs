@@ -1,4 +1,4 @@
-//! Decides whether a board has tapes, and reads them. It also finds the stalled partitions of any cluster.
+//! Decides whether a board has tapes, and reads them.
 
 use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -29,30 +29,25 @@ const LETTERED_COLUMNS: usize = 3;
 const REACH: (i64, i64) = (48, 128);
 const RISES: usize = 12;
 
-/// Adds `Board::tapes` and `PartitionView::stalled_since` to the board of the session's current position.
+/// Adds `Board::tapes` to the board of the session's current position.
 pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<TopicPartition, OffTheLog>, clock: Clock) {
     let history = session.history();
     let world = history.world();
-    let ledger = Ledger::new(world, history.track());
-    let id_of = |view: &PartitionView| world.cluster.partition_named(&view.topic, view.partition);
-    let mut logs = Map::new();
-    for id in board.partitions.iter().filter_map(id_of) {
-        if let Some(log) = LeaderLog::of(&ledger, id) {
-            logs.insert(id, log);
-        }
-    }
-    let pending = pending(world, &logs);
-    for view in &mut board.partitions {
-        let since = id_of(view).and_then(|id| logs.get(&id)?.stalled_since(pending.get(&id).and_then(|it| it.since)));
-        view.stalled_since = since.map(|since| clock.time(since));
-    }
-
     let is_busy = session.acts().any(|act| act.from.position < board.position && steady::starts_stream(act));
     // A tape has no room for its broker's disks, so only steady sending is worth doing without them.
     let has_disks = board.brokers.iter().any(|it| it.disk.is_some() || it.dirs.iter().flatten().count() > 1);
     if !fits_tapes(board) || world.truth.txn.is_some() || !(is_busy || !has_disks && may_outgrow_columns(session)) {
         return;
     }
+    let ledger = Ledger::new(world, history.track());
+    let id_of = |view: &PartitionView| world.cluster.partition_named(&view.topic, view.partition);
+    let mut logs = Map::new();
+    for id in user_partitions(board).filter_map(id_of) {
+        if let Some(log) = LeaderLog::of(&ledger, id) {
+            logs.insert(id, log);
+        }
+    }
+    let pending = pending(world, &logs);
     let tape = |view: &PartitionView| {
         let id = id_of(view)?;
         let Some(leader) = logs.get(&id) else { return Some(blank_tape(view)) };
@@ -94,7 +89,7 @@ fn may_outgrow_columns(session: &Session) -> bool {
 
 /// That of a partition whose logs no broker has yet, or has any more.
 fn blank_tape(view: &PartitionView) -> Tape {
-    let replica = |&broker| TapeReplica { broker, end: 0, diverged: 0, lost: 0, source: None };
+    let replica = |&broker| TapeReplica { broker, end: 0, diverged: 0, lost: 0, source: None, is_held_back: false };
     Tape { partition: view.name.clone(), replicas: view.assigned.iter().map(replica).collect(), ..Tape::default() }
 }
 
@@ -135,13 +130,14 @@ impl TapeReader<'_> {
 
     fn replica(&self, broker: BrokerId) -> TapeReplica {
         let cluster = &self.ledger.world.cluster;
-        let hosted =
-            cluster.slot(NodeId::Broker(broker)).and_then(as_broker).and_then(|it| it.partitions.get(&self.id));
+        let slot = cluster.slot(NodeId::Broker(broker));
+        let hosted = slot.and_then(as_broker).and_then(|it| it.partitions.get(&self.id));
+        let is_held_back = slot.is_some_and(|slot| slot.disk.held_back.contains(&self.id));
         let source = hosted.and_then(|hosted| match &hosted.role {
             Role::Follower(follower) => follower.leader.map(|leader| leader.0),
             Role::Leader(_) => None,
         });
-        let mut replica = TapeReplica { broker: broker.0, end: 0, diverged: 0, lost: 0, source };
+        let mut replica = TapeReplica { broker: broker.0, end: 0, diverged: 0, lost: 0, source, is_held_back };
         let Some(log) = cluster.log(broker, self.id) else { return replica };
         let end = diverges_at(log, self.leader.log).unwrap_or(log.log_end_offset());
         (replica.end, replica.diverged) = (end.0, log.log_end_offset().0 - end.0);
