@@ -2,11 +2,13 @@
 // is the caption. A story without captions is narrated in the same way.
 
 import type { Narration, Sentence, Suggestion } from '../../engine/explain';
+import { firstIndexWhere } from '../../engine/sorted';
 import type { Timeline } from '../../engine/timeline';
 import type { ActView } from '../../engine/view';
 import type { Words } from '../../text/words';
 import { isSendingSteadily } from '../playback/free_play';
 import { countUpTo, userActSinceCaption } from '../playback/grouping';
+import type { Pace } from '../playback/pacing';
 import type { ShownRun } from '../store/state';
 import type { AnyRun } from './reel_run';
 
@@ -18,17 +20,30 @@ export function narratedAct(timeline: Timeline, position: number): ActView | nul
 
 /** The narration of steady sending is read again after this much model time, if nothing else has happened. */
 const STEADY_NARRATION_MICROS = 500_000;
+/** Nobody can read a caption that changes more often, in playback time. */
+const PASSING_NARRATION_MS = 500;
 
-type Shown = Pick<ShownRun, 'timeline' | 'board' | 'position' | 'time'>;
+type Shown = Pick<ShownRun, 'timeline' | 'groups' | 'board' | 'position' | 'time' | 'wallMs'>;
 
-/**
- * Whether playback may keep the narration of the frame before. That of steady sending is about the cluster, which
- * changes at the time line's moments, and reading it for each record would take half of a frame.
- */
-export function narrationHolds(before: Shown, now: Shown): boolean {
-  const keyOf = ({ timeline, position, time }: Shown) =>
-    `${countUpTo(timeline.moments, position)} ${Math.floor(time / STEADY_NARRATION_MICROS)}`;
-  return isSendingSteadily(now.board) && before.timeline === now.timeline && keyOf(before) === keyOf(now);
+/** What moves the run: playback at one of the two paces, or a drag on the time line. */
+export type Movement = Pace['kind'] | 'drag';
+
+/** A narration is read again when this changes. Null if it is read at every position. */
+function narrationKey({ timeline, groups, board, position, time, wallMs }: Shown, movement: Movement): string | null {
+  // That of steady sending is about the cluster, which changes at the time line's moments.
+  if (isSendingSteadily(board))
+    return `${countUpTo(timeline.moments, position)} ${Math.floor(time / STEADY_NARRATION_MICROS)}`;
+  // Event pace waits for each caption to be read.
+  if (movement === 'event') return null;
+  // A drag may rest anywhere, so it follows each group of moments.
+  const groupCount = movement === 'drag' ? firstIndexWhere(groups, ({ place }) => place.position > position) : 0;
+  return `${narratedAct(timeline, position)?.position} ${groupCount} ${Math.floor(wallMs / PASSING_NARRATION_MS)}`;
+}
+
+/** Whether a frame may keep the narration of the one before. It is read anew when the movement ends. */
+export function narrationHolds(before: Shown, now: Shown, movement: Movement): boolean {
+  const key = narrationKey(now, movement);
+  return key !== null && before.timeline === now.timeline && key === narrationKey(before, movement);
 }
 
 export function captionOf(words: Words, { headline, text, subjects }: Narration): NonNullable<ShownRun['caption']> {

@@ -149,7 +149,10 @@ export class Presenter {
       [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
 
     const readNarration = () => narratedAct(timeline, position) && frames.narration(position);
-    const isStillTold = isPassing && previous && narrationHolds(previous, { timeline, board, position, time });
+    const wallMs = wallMsAt(schedule, { position, time });
+    const movement = this.state.playing === null ? 'drag' : this.state.pace.kind;
+    const isStillTold =
+      isPassing && previous && narrationHolds(previous, { ...plan, board, position, time, wallMs }, movement);
     const isCurrent = reusable !== null && !this.#hasEarlierNarration;
     const told = isCurrent || isStillTold ? previous : null;
     this.#hasEarlierNarration = told !== null && !isCurrent;
@@ -166,7 +169,7 @@ export class Presenter {
       board,
       position,
       time: Math.max(run.clampTime(position, time), board.time),
-      wallMs: wallMsAt(schedule, { position, time }),
+      wallMs,
       furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
       narration,
       caption: narratedCaption ?? captionAt(timeline, position),
