@@ -25,7 +25,8 @@ export function recordFacts(
     mark,
     nature && labels.transactionRoles[nature],
     key === null ? labels.noKey : labels.key({ key }),
-    value === null ? labels.noValue : labels.value({ value }),
+    // The board has values only while a tooltip may show them.
+    value === null ? labels.noValue : value && labels.value({ value }),
     producer && labels.fromProducer({ producer }),
     committed !== null && labels.committed({ isCommitted: committed }),
   ].filter(Boolean);

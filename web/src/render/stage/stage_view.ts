@@ -2,15 +2,15 @@
 // when the size or anything but the time changes; otherwise only the messages move.
 
 import { render } from 'lit/html.js';
-import { atWidth, type Frame, isSamePicture, viewportOf } from '../../scene/frame';
+import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
 import { type Composer, fittingScene, logsComposer } from '../../scene/stage/composer';
 import type { StageSize } from '../../scene/stage/layout';
 import type { Extension, StagePlan } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion } from '../../scene/stage/scene';
-import { letteredPartitions } from '../../scene/stage/selection';
 import { firstNamedBroker } from '../../scene/stage/subjects';
 import type { Words } from '../../text/words';
 import { handleInput, type PictureIntents } from '../input';
+import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
 import { brokerFollower } from './follow';
 import { measureIn } from './measure';
@@ -18,12 +18,7 @@ import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
 import { STAGE_SCRIPTS } from './scripts';
 import { sendForm } from './send_form';
-
-/**
- * The number of records requested per log is a multiple of this, so that a small resize needs no new board. This many
- * are also enough for an exported picture, which is wider than a phone's stage.
- */
-const RECORDS_STEP = 8;
+import { recordsPerLog, stageViewport } from './viewport';
 
 /** In px. A narrower stage offers a challenge's moves only in its menus, so that their own buttons stay in sight. */
 const MIN_WIDTH_FOR_MOVES = 560;
@@ -77,6 +72,8 @@ export class StageView {
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
   #viewportJson = '';
   #recordsPerLog = 1;
+  /** Since it entered the stage, the pointer or the focus has been on a record or a message. */
+  #needsContents = false;
   /** The scripts by name; null while one is loading. */
   readonly #scripts = new Map<string, Script | null>();
 
@@ -86,6 +83,11 @@ export class StageView {
     this.#root.append(this.#popover.element);
     host.append(this.#root);
     adoptStyle(this.#root, looksStyle());
+    // These come first, so that a tooltip is complete when it opens.
+    for (const type of ['pointerover', 'focusin']) this.#root.addEventListener(type, this.#onPointedAt);
+    this.#root.addEventListener('pointerleave', () => {
+      this.#needsContents &&= this.#root.matches(':focus-within');
+    });
     this.#redraw = handleInput(this.#root, intents, (popover, at) => {
       this.#popover.show(popover, at);
     });
@@ -203,11 +205,16 @@ export class StageView {
     this.#measure();
   }
 
+  readonly #onPointedAt = (event: Event): void => {
+    const kind = event.composedPath().find(isInteractive)?.interaction.entity?.kind;
+    if (this.#needsContents || this.#scene === null || (kind !== 'record' && kind !== 'message')) return;
+    this.#needsContents = true;
+    this.#requestViewport(this.#scene.plan.frame, this.#scene.grids);
+  };
+
   #requestViewport(frame: Frame, grids: StageScene['grids']): void {
-    const cellCounts = grids.map(({ recordsNeeded }) => recordsNeeded);
-    // The count never shrinks: each change would cost a second board.
-    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cellCounts) / RECORDS_STEP) * RECORDS_STEP;
-    const viewport = viewportOf(frame, letteredPartitions(frame), this.#recordsPerLog);
+    this.#recordsPerLog = recordsPerLog(frame, grids, this.#recordsPerLog);
+    const viewport = stageViewport(frame, this.#recordsPerLog, this.#needsContents);
     if (JSON.stringify(viewport) === this.#viewportJson) return;
     this.#viewportJson = JSON.stringify(viewport);
     this.#intents.setViewport(viewport);

@@ -114,8 +114,11 @@ function destination(frame: Frame, node: string, partitions: readonly PartitionV
 /** Of more producers than this, few have room for their cards. They list their newest record, and those in trouble. */
 const MANY_PRODUCERS = 8;
 
+export const isBriefProducer = (frame: Frame, node: string): boolean =>
+  frame.board.producers.length > MANY_PRODUCERS && !isHighlighted(frame, node);
+
 function producerCard(frame: Frame, { node, state }: ProducerView, partitions: readonly PartitionView[]): Card {
-  const isBrief = frame.board.producers.length > MANY_PRODUCERS && !isHighlighted(frame, node);
+  const isBrief = isBriefProducer(frame, node);
   const listed = listedRecords(frame, node, partitions).filter(
     (record, index, { length }) => !isBrief || index === length - 1 || isTroubled(record),
   );
