@@ -35,6 +35,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
   const fullPageOnly = (isOpen: boolean, draw: DrawPanel) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
   const showsCluster = !isMinimal && state.clusterPage !== null && !isClusterLoading && state.progressPercent === null;
+  const hasSwitch = shownRun?.isFreePlay === true && !isMinimal;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
   return html`<section class="playground ${isMinimal ? 'bare' : ''} ${showsCluster ? 'shows-cluster' : ''}"
       ?data-checks=${state.lossSearch !== null}
@@ -42,7 +43,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
     @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send, hasSite)}
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
-      <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-acts=${state.actToUndo !== null}>
+      <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}>
         ${notices(state, isMinimal, send)}
         ${hasRun(state) ? caption(state, isMinimal, send) : nothing}
         ${
@@ -51,7 +52,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
             : nothing
         }
         <div class="overview" ?hidden=${!hasBar(pictureOf(state))}></div>
-        ${shownRun?.isFreePlay && !isMinimal ? clusterSwitch(words, shownRun.freePlayCluster, send) : nothing}
+        ${hasSwitch ? clusterSwitch(words, shownRun.freePlayCluster, send) : nothing}
         <div class="board" ?data-internals=${state.internals} ?hidden=${!hasRun(state)}></div>
       </div>
       ${state.sideOpen && hasRun(state) ? fullPageOnly(true, ({ dock }) => dock(state, send)) : nothing}
