@@ -5,6 +5,8 @@ import { MEMORY_FLAGS, watchMemory } from './page_memory.mjs';
 import { quantile } from './report.mjs';
 import { engineReady, traced, withSite } from './site.mjs';
 
+/** Records a second. 0.3.0 has only this rate, and builds are compared at the same one. */
+const RATE = 15;
 const SENDING_SECONDS = 600;
 /** Long enough for the run to be extended a few times. */
 const PLAY_MS = 10_000;
@@ -22,6 +24,12 @@ export const figures = (build) =>
     if ((await button(way[0] ?? '').count()) === 0) return [];
     for (const name of way) await button(name).click();
     await tab.getByRole('switch', { name: 'Keep sending' }).click();
+    if (way.length === 1) {
+      await button('More ways to send').click();
+      await button(`${RATE}`).click();
+      await tab.keyboard.press('Escape');
+    }
+    await tab.getByRole('heading', { name: `sends ${RATE} records a second` }).waitFor();
     await button('Inspect').click();
     await tab.locator('.time-bar select').selectOption('steady 100');
     while (Number.parseFloat((await tab.locator('.clock').textContent()) ?? '') < SENDING_SECONDS)
