@@ -73,7 +73,7 @@ for (const [device, options, use] of [
       await press('Keep sending', 'switch');
       await see('The producer sends 30 records a second to 6 partitions.');
       await press('More ways to send');
-      await use(page.getByRole('button', { name: '15', exact: true }));
+      await press('15');
       await see('The producer sends 15 records a second to 6 partitions.');
       await page.keyboard.press('Escape');
       if (options.hasTouch) await press(/settings\s▾$/);

@@ -67,19 +67,23 @@ export class StagePopover {
     this.#draw(popover, at);
     element.showPopover();
     const { width, height } = element.getBoundingClientRect();
-    const top = at.bottom + GAP_PX + height > innerHeight ? at.top - GAP_PX - height : at.bottom + GAP_PX;
+    // Below its button if that is within the stage, so that the time bar stays free.
+    const end = Math.min(innerHeight, element.parentElement?.getBoundingClientRect().bottom ?? innerHeight);
+    const above = at.top - GAP_PX - height;
+    const below = Math.min(at.bottom + GAP_PX, innerHeight - GAP_PX - height);
+    const top = at.bottom + GAP_PX + height > end && above >= GAP_PX ? above : below;
     const scale = scaleOf(element);
     element.style.left = `${clamp(at.left, GAP_PX, innerWidth - width - GAP_PX) / scale}px`;
     element.style.top = `${Math.max(GAP_PX, top) / scale}px`;
-    element.querySelector('button')?.focus();
+    (element.querySelector<HTMLElement>('[aria-pressed=true]') ?? element.querySelector('button'))?.focus();
   }
 
   /** Shows what the new picture offers under the same label. If it offers nothing, the popover closes. */
   update(shapes: readonly Shape[]): void {
     if (this.#open === null) return;
     const { label, at } = this.#open;
-    const popover = allShapes(shapes).find(({ interaction }) => interaction?.popover?.label === label)?.interaction
-      ?.popover;
+    const targets = allShapes(shapes).flatMap((shape) => [shape, ...(shape.paths ?? [])]);
+    const popover = targets.find(({ interaction }) => interaction?.popover?.label === label)?.interaction?.popover;
     if (popover) this.#draw(popover, at);
     else this.element.togglePopover(false);
   }
@@ -98,8 +102,8 @@ export class StagePopover {
     this.element.ariaLabel = label;
     render(
       html`<b class="st-popover-title">${label}</b>
-        ${steppers.map((setting) => stepper(this.#words, setting, this.send))}${actions.map(action)}
-        ${rate === undefined ? nothing : rateChoice(this.#words, rate, this.send)}`,
+        ${rate === undefined ? nothing : rateChoice(this.#words, rate, this.send)}
+        ${steppers.map((setting) => stepper(this.#words, setting, this.send))}${actions.map(action)}`,
       this.element,
     );
   }
