@@ -48,6 +48,7 @@ watermark = high watermark
     .short = watermark
     .shorter = HW
 whyStalled = Why is it stalled?
+whyLost = Why the loss?
 lost = ✕ { $count } lost
 toCut = { $count } to cut
 

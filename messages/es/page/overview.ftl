@@ -58,6 +58,8 @@ watermark = high watermark
     .shorter = HW
 # en: 5c8ee125
 whyStalled = ¿Por qué se frenó?
+# en: 2147e80f
+whyLost = ¿Por qué la pérdida?
 # en: 4459ee96
 lost = ✕ { $count } perd.
 # en: 064f12d5

@@ -55,6 +55,8 @@ watermark = 高水位
     .shorter = HW
 # en: 5c8ee125
 whyStalled = 为什么停滞？
+# en: 2147e80f
+whyLost = 为什么丢失？
 # en: 4459ee96
 lost = ✕ { $count } 丢失
 # en: 064f12d5

@@ -45,7 +45,7 @@ it('at a steady pace the caption is read twice a second and after each act, and 
   reads.mockClear();
   while (onScreen().time < 2_200_000) runFrame(16);
   expect(reads.mock.calls.length).toBeLessThanOrEqual(8);
-  expect(onScreen().caption?.headline).toMatch(/broker 3/i);
+  expect(onScreen().caption?.headline).toMatch(/crashed|is down/);
   store.send({ kind: 'pause' });
   expectExactCaption();
   store.close();

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, desktop, phone } from '../browser/controls.mjs';
-import { openEmbed, openSite } from '../browser/site.mjs';
-import { collisions } from '../browser/visibility.mjs';
+import { playFor } from '../browser/clock.mjs';
+import { control, desktop, menu, phone } from '../browser/controls.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
+import { collisions, isInViewport, recordOn } from '../browser/visibility.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -47,6 +48,61 @@ for (const [device, options] of Object.entries({ desktop, phone }))
     await page.locator('.st-tape').first().waitFor();
     assert.deepEqual(problems, []);
   });
+
+test('on the site, a phone has the switch in one place, and three racks with their tally and menus', async (t) => {
+  const { page, problems } = await openPage(site, phone);
+  t.after(() => page.close());
+  await page.goto(site.siteAddress);
+  await waitForEngine(page);
+  const clusters = page.getByRole('group', { name: 'Cluster to start from' });
+  const place = await clusters.boundingBox();
+  await control(page, 'Send a record').tap();
+  await playFor(page, 2000);
+  assert.deepEqual(await clusters.boundingBox(), place);
+  await control(page, '3 racks').tap();
+  await page.getByRole('switch', { name: 'Keep sending' }).tap();
+  await playFor(page, 1000);
+  assert.deepEqual(await clusters.boundingBox(), place);
+  assert.ok(await isInViewport(page.getByRole('button', { name: /^Crash: broker/ })));
+  const tally = await page.locator('.st-tally').boundingBox();
+  const form = await page.locator('.st-sender').boundingBox();
+  assert.ok(tally && form && tally.y + tally.height <= form.y + 1, 'the send button does not cover the tally');
+  await control(page, /^rack b/).tap();
+  await menu(page)
+    .getByRole('button', { name: /^Crash/ })
+    .waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('a split is healed from the corner, and a connection is cut at its arrow while records pass', async (t) => {
+  const split = racks.replace('crash b1', 'split b1,b2,b3 b4,b5,b6');
+  const { page, problems } = await openEmbed(site, element(split), desktop);
+  t.after(() => page.close());
+  await control(page, /^split ▾/).click();
+  await control(page, 'Heal').click();
+  await page.locator('.st-split').waitFor({ state: 'detached' });
+
+  await page.locator('.st-lines .path-target').first().dispatchEvent('click');
+  await playFor(page, 1000);
+  await control(page, /^Cut/).click();
+  assert.match(await of(page, 'text'), /^cut b\d-b\d/m);
+  assert.deepEqual(problems, []);
+});
+
+test("a record's value is read when it is pointed at, or gets the focus", async (t) => {
+  const story = 'cluster brokers=1\ntopic t replication-factor=1\nproduce t key=k value=socks\nsettle\nbegin\nrun 1s';
+  const { page } = await openEmbed(site, element(story), desktop);
+  t.after(() => page.close());
+  const record = recordOn(page, 1, 0);
+  const label = async () => `${await record.getAttribute('aria-label')}`;
+  assert.doesNotMatch(await label(), /socks/);
+  await record.hover();
+  assert.match(`${await page.locator('.hw-tip:visible').textContent()}`, /socks/);
+  await page.reload();
+  await page.mouse.move(0, 0);
+  await record.focus();
+  assert.match(await label(), /socks/);
+});
 
 test("marks take a host page's colours, and the system's in forced colours", async (t) => {
   const { page } = await openEmbed(site, element(racks), desktop);

@@ -50,6 +50,7 @@ export function randomBusyCluster(seed: number): BusyCluster {
     [`pause ${broker}`, `resume ${broker}`],
     [`isolate ${broker}`, `heal ${broker}`],
     ['crash b1 b2', 'start b1 b2'],
+    [`slow ${broker} by=${oneOf([400, 700, 1500])}ms`, `heal ${broker}`],
   ];
   return { name: `random cluster ${seed}`, story, isReplicated: replicas > 1, fault: oneOf(faults) };
 }

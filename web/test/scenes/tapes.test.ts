@@ -5,7 +5,8 @@
 import { expect, it } from 'vitest';
 import type { Store } from '../../src/model/store/store';
 import { pictureOf } from '../../src/model/subjects/picture';
-import { frameOf, viewportOf } from '../../src/scene/frame';
+import { stageViewport } from '../../src/render/stage/viewport';
+import { atWidth, frameOf } from '../../src/scene/frame';
 import { bottom } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { runFrame } from '../fixtures/animation_frames';
@@ -30,13 +31,22 @@ const PAUSE_EVERY = 10;
 const STILL_PARTS = ['guide', 'tape', 'row', 'tally'];
 const LABEL_PARTS = ['overflow', 'behind', 'lost-tail', 'diverged-tail', 'lost', 'stalled', 'result', 'state', 'why'];
 
-const partsOf = (shapes: readonly Shape[], ...parts: string[]) =>
-  allShapes(shapes).filter(({ part }) => parts.includes(part));
+const flattened = new WeakMap<readonly Shape[], Shape[]>();
+function partsOf(shapes: readonly Shape[], ...parts: string[]): Shape[] {
+  const all = flattened.get(shapes) ?? allShapes(shapes);
+  flattened.set(shapes, all);
+  return all.filter(({ part }) => parts.includes(part));
+}
+
 const total = (values: number[]) => values.reduce((sum, value) => sum + value, 0);
 
+const frameNow = (store: Store) => ({ ...frameOf(store.state, shownRunOf(store)), picture: pictureOf(store.state) });
+
+/** A phone has tiles for more than six partitions, and is then left out. */
 function picturesNow(store: Store, rooms: readonly Screen[], animates: boolean): Picture[] {
-  const frame = { ...frameOf(store.state, shownRunOf(store)), picture: pictureOf(store.state), animates };
-  return picturesOn(rooms, frame);
+  const frame = { ...frameNow(store), animates };
+  const withTapes = rooms.filter(({ stage }) => atWidth(frame, stage.width).picture === 'tape');
+  return picturesOn(withTapes, frame);
 }
 
 /** The left edge of each mark of a look. One at risk is drawn in two pieces. */
@@ -101,11 +111,20 @@ function wrongSums({ frame: { board }, shapes }: Picture, isReplicated: boolean)
   return faults;
 }
 
+/** A partition whose writes the list of problems has as waiting is marked, and the board counts the marked. */
+function wrongStalls({ frame: { board }, shapes }: Picture): string[] {
+  const marked = partsOf(shapes, 'stalled').flatMap(({ key, paths }) => (paths ? `${key}` : []));
+  const waits = board.problems?.filter(({ kind }) => kind === 'stalled' || kind === 'rejected') ?? [];
+  const unmarked = waits.flatMap(({ partitions }) => partitions).filter((name) => !marked.includes(name));
+  const miscounted = marked.length === (board.stalledCount ?? 0) ? [] : ['the count of stalled partitions is wrong'];
+  return [...unmarked.map((name) => `writes to ${name} wait, but it is not marked`), ...miscounted];
+}
+
 /** In a healthy cluster each follower has its arrow, of a line and a head, and each broker its button. */
 function missingControls({ frame: { board }, shapes, screen }: Picture, mustBeInSight: boolean): string[] {
   const followers = board.partitions.flatMap(({ isInternal, replicas }) => (isInternal ? [] : replicas.slice(1)));
   const arrows = partsOf(shapes, 'arrows').flatMap(({ paths = [] }) =>
-    paths.filter(({ look }) => look.endsWith('FetchWire')),
+    paths.flatMap(({ look, d }) => (look.endsWith('FetchWire') ? (d.match(/M/g) ?? []) : [])),
   );
   const buttons = partsOf(shapes, 'verb').filter(({ attributes }) => attributes?.['data-verb'] === 'crash');
   const inSight = buttons.filter(
@@ -120,8 +139,9 @@ function missingControls({ frame: { board }, shapes, screen }: Picture, mustBeIn
 function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonly Screen[]): string[] {
   const store = newStore();
   store.open({ text: story });
-  store.setViewport(viewportOf({ selected: null }, [], 8));
+  const requestViewport = () => store.setViewport(stageViewport(frameNow(store), 4, false));
   store.send({ kind: 'keep-sending', isOn: true });
+  requestViewport();
   const faults = new Map<string, string>();
   const geometries = new Map<string, string>();
   const lastSeen = new Map<string, number>();
@@ -137,10 +157,7 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
         for (const each of found.filter((it) => !faults.has(it)))
           faults.set(each, `${nameOf(picture)}, ${Math.round(picture.frame.time / 1000)} ms: ${each}`);
       };
-      // A phone has tiles for more than six partitions.
-      const withTapes = (animates: boolean) =>
-        picturesNow(store, rooms, animates).filter(({ frame }) => frame.picture === 'tape');
-      for (const picture of withTapes(true)) {
+      for (const picture of picturesNow(store, rooms, true)) {
         const { shapes, screen } = picture;
         const geometry = JSON.stringify(partsOf(shapes, ...STILL_PARTS).map(({ rect }) => rect));
         if (geometry !== (geometries.get(screen.name) ?? geometry)) report(picture, ['the line or a row has moved']);
@@ -154,8 +171,8 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
         report(picture, check(picture));
       }
       if (frameCount % PAUSE_EVERY === 0)
-        for (const picture of withTapes(false))
-          report(picture, [...illegibleParts(picture), ...wrongSums(picture, isReplicated)]);
+        for (const picture of picturesNow(store, rooms, false))
+          report(picture, [...illegibleParts(picture), ...wrongSums(picture, isReplicated), ...wrongStalls(picture)]);
     }
   };
 
@@ -170,6 +187,7 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
     ...(partsOf(picture.shapes, 'stalled').length > 0 ? ['a healthy partition is stalled'] : []),
   ]);
   store.send({ kind: 'draft', change: { acks: '1' } });
+  requestViewport();
   play(2500);
   expect(store.act(fault[0])).toBeNull();
   play(11_500);

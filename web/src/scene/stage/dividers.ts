@@ -52,7 +52,7 @@ export function rackLook({ board }: Frame, name: string | null | undefined): Box
   return rack?.state === 'down' || rack?.isolated ? 'deadRack' : 'rack';
 }
 
-function splitDivider(frame: Frame, { sides, heal }: SplitView): Divider {
+export function splitDivider(frame: Frame, { sides, heal }: SplitView): Divider {
   const { words } = frame;
   const labels = layersLabels(words);
   const [one = '', other = ''] = sides.map((side) => side.map(words.nodeName).join(', '));
@@ -65,7 +65,7 @@ function splitDivider(frame: Frame, { sides, heal }: SplitView): Divider {
  * The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first
  * row.
  */
-function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
+export function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
   // A side is 0 or 1, so `1 - side` is the opposite one. -1 means that the broker is on neither side.
   const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
   const sideAbove = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);

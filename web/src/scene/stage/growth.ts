@@ -8,6 +8,7 @@ import { button, type Shape } from '../shape';
 import type { StageLayout, StagePlan } from './plan';
 
 const MAX_HEIGHT_PX = 44;
+const MARGIN_PX = 2;
 /** In em. */
 const GAP = 0.5;
 
@@ -20,14 +21,20 @@ export function growthActions({ words, board: { freePlay } }: Frame) {
 }
 
 export function growthButtons({ frame, hasButtons, cards }: StagePlan, layout: StageLayout): Shape[] {
-  const { em, small, heading, cardAreas, format } = layout;
+  const { em, small, measure, heading, cardAreas, format } = layout;
   const column = cardAreas.find(({ rect }) => rect.x > right(heading))?.rect;
   // The controllers of a quorum have a heading of their own there.
   if (!hasButtons || format !== 'wide' || column === undefined || cards.some(({ isVoter }) => isVoter)) return [];
   const gap = GAP * em;
-  const size = { width: (column.width - gap) / 2, height: Math.min(heading.height - 2, MAX_HEIGHT_PX) };
-  return growthActions(frame).map(({ label, intent }, index) => {
-    const rect = { x: column.x + index * (size.width + gap), y: heading.y, ...size };
+  const height = Math.min(heading.height - 2 * MARGIN_PX, MAX_HEIGHT_PX);
+  // The two share the column's width so that their labels have the same room around them.
+  const { addTopic, addBroker } = stageLabels(frame.words);
+  const widthOf = (label: string) => measure(label, small, true);
+  const padding = (column.width - gap - widthOf(addTopic) - widthOf(addBroker)) / 2;
+  return growthActions(frame).map(({ label, intent }) => {
+    const width = widthOf(label) + padding;
+    const x = intent.kind === 'add-topic' ? column.x : right(column) - width;
+    const rect = { x, y: heading.y + MARGIN_PX, width, height };
     return button('add', rect, label, small, { key: intent.kind, interaction: { intent } });
   });
 }

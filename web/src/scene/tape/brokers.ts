@@ -12,9 +12,9 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
 import { describeTile, opening, SYMBOLS } from '../overview/tiles';
-import { FOCUSABLE, type Shape } from '../shape';
+import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
-import { rackDivider, rackLook } from '../stage/dividers';
+import { rackDivider, rackLook, rowsBelowSplit } from '../stage/dividers';
 import { buttonHeight } from '../stage/layout';
 import { flow } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
@@ -183,7 +183,7 @@ export function toldRow({ frame }: StagePlan, tapes: readonly PlacedTape[], layo
 
 /** A tint behind the brokers of each rack, with its name at the side. A press on that opens the rack's menu. */
 export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): Shape[] {
-  const { rows, rackWidth, small, format } = layout;
+  const { rows, rackWidth, small } = layout;
   const racks = racksOnStage(frame);
   return brokers.flatMap((broker, index): Shape[] => {
     const [divider] = rackDivider(frame.words, racks, broker, brokers[index - 1]);
@@ -195,7 +195,7 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
       2,
     );
     const fits = fitsIn(rect.height - 4, layout, true);
-    const hasMenu = frame.canAct && frame.moves === undefined && format !== 'narrow';
+    const hasMenu = frame.canAct && frame.moves === undefined;
     const text = [...(hasMenu ? [`${divider.title} ▾`] : []), divider.title].find(fits) ?? shorten(divider.rack, fits);
     const label = divider.description.includes(text) ? divider.description : `${text}: ${divider.description}`;
     const name: Shape = {
@@ -206,9 +206,27 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
       text,
       fontSize: small,
       align: 'middle',
+      attributes: { 'aria-hidden': 'true' },
+    };
+    // The name is too narrow for a finger, so its target reaches into the margin beside the stage.
+    const width = Math.max(rackWidth, MIN_TARGET);
+    const target: Shape = {
+      part: 'rack-name',
+      key: divider.rack,
+      rect: { ...inflate(rect, 0, -2), x: rect.x + rackWidth - width, width },
       attributes: { role: 'img', ...(hasMenu && FOCUSABLE), 'aria-label': label, 'data-rack': divider.rack },
       ...(hasMenu && { interaction: { menu: { kind: 'rack', name: divider.rack } } }),
     };
-    return [{ part: 'rack', key: divider.rack, rect, look: rackLook(frame, divider.rack), corners: 'card' }, name];
+    return [{ part: 'rack', key: divider.rack, rect, look: rackLook(frame, divider.rack), corners: 'card' }, name, target];
+  });
+}
+
+/** A dashed line between two brokers that a split keeps apart. */
+export function splitShapes({ frame, brokers }: StagePlan, { rows, told }: TapeLayout): Shape[] {
+  const below = new Set(frame.board.splits?.flatMap((split) => rowsBelowSplit(split, brokers)));
+  return [...below].map((index): Shape => {
+    const y = (bottom(rows[index - 1] ?? told) + (rows[index] ?? told).y) / 2;
+    const paths = [{ d: `M0 0H${told.width}`, look: 'faultyWire' } as const];
+    return { part: 'split', rect: { ...told, y, height: 1 }, paths };
   });
 }

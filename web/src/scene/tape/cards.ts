@@ -1,7 +1,7 @@
 // The cards beside the tapes. They list no records, which pass too quickly to be read. The first producer's card has
 // the tally, whose entries are also the legend of the marks. Constants are in em.
 
-import type { BrokerView, Tally } from '../../engine/view';
+import type { BrokerView, Question, Tally } from '../../engine/view';
 import { acksInUse } from '../../model/subjects/draft';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
@@ -10,6 +10,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Rect, right, sum } from '../geometry';
 import { troubleNotes } from '../overview/summary';
+import { isSendButtonProducer } from '../replica';
 import { FOCUSABLE, type Shape } from '../shape';
 import { formRect, innerRect, type PlacedCard } from '../stage/card_places';
 import { titleShapes } from '../stage/cards';
@@ -43,29 +44,28 @@ function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[]
   });
 }
 
+/** The link to *Why*: for a stall while there is one, and otherwise for the records that were lost. */
+function whyNotes({ words, board, hidesForecasts }: Frame): Note[] {
+  const { whyStalled, whyLost } = overviewLabels(words);
+  const link = (text: string, question: Question) =>
+    notesOf([text], {
+      part: 'why',
+      look: 'accent',
+      isHeading: true,
+      attributes: FOCUSABLE,
+      interaction: { intent: { kind: 'ask', question } },
+    });
+  if (board.stalledCount) return link(whyStalled, { kind: 'problem', about: 'worst' });
+  return board.tally?.states.lost && !hidesForecasts ? link(whyLost, { kind: 'problem', about: 'losses' }) : [];
+}
+
 function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: boolean): Note[] {
   const [node = ''] = card.nodes;
   const acks = acksInUse(frame.board);
   // The card of free play stands for one producer for each value of acks.
   const ofMerged = notesOf([!hasButtons && acks && boardLabels(frame.words).acks({ acks })], { look: 'strong' });
   const own = card.entity === null ? ofMerged : shownNotes(frame, describedClient(frame, node)?.notes);
-  const stalled = frame.board.partitions.find(
-    ({ stalledSince, isInternal }) => stalledSince !== undefined && !isInternal,
-  );
-  const why = notesOf([isFirst && frame.canAct && stalled && overviewLabels(frame.words).whyStalled], {
-    part: 'why',
-    look: 'accent',
-    isHeading: true,
-    attributes: FOCUSABLE,
-    interaction: {
-      intent: {
-        kind: 'ask',
-        question: frame.board.problems
-          ? { kind: 'problem', about: 'worst' }
-          : { kind: 'high-watermark', partition: stalled?.name ?? '' },
-      },
-    },
-  });
+  const why = isFirst && frame.canAct ? whyNotes(frame) : [];
   const { tally } = frame.board;
   const counts = isFirst && tally ? countNotes(frame.words, tally, ['failed', 'twice']) : [];
   const outcomes = counts.map((note) => ({ ...note, priority: PRIORITY.outcome }));
@@ -104,10 +104,22 @@ function controllerNotes({ frame, brokers }: StagePlan, card: Card): Note[] {
   return notes.length > 0 ? notes : notesOf([board.brokers.every(isWell) && overviewLabels(words).allInSync]);
 }
 
+/** Outside free play, *Keep sending* may start producers of its own. The card with that switch stands for them. */
+function withOneSender(cards: Card[]): Card[] {
+  const sender = cards.find(({ sendsTo, nodes }) => sendsTo !== undefined && nodes.length === 0);
+  if (sender === undefined) return cards;
+  const own = cards.filter(
+    ({ entity, isDown }) => entity?.kind === 'producer' && isSendButtonProducer(entity.node) && !isDown,
+  );
+  const nodes = own.flatMap((card) => card.nodes);
+  return cards.filter((card) => !own.includes(card)).map((card) => (card === sender ? { ...card, nodes } : card));
+}
+
 /** The stage's usual cards, with the notes that they have beside tapes. */
 export function tapeCards(plan: StagePlan): Card[] {
-  const sender = plan.cards.find(({ kind }) => kind === 'producer');
-  return plan.cards.map((full) => {
+  const cards = withOneSender(plan.cards);
+  const sender = cards.find(({ kind }) => kind === 'producer');
+  return cards.map((full) => {
     const { tally: _, isrOf: __, ...card } = full;
     if (card.kind === 'producer') return { ...card, notes: producerNotes(plan, card, full === sender) };
     if (card.kind === 'consumer') return { ...card, notes: consumerNotes(plan, card) };

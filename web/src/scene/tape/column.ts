@@ -9,7 +9,7 @@ import { faultyLinks, linkState, routeProgress } from '../message';
 import { pointAlong, routeVia, svgPath } from '../route';
 import type { Path, Shape } from '../shape';
 import { isLayerDrawn } from '../stage/subjects';
-import { arrowHead, circle } from '../symbols';
+import { arrowHead, circle, linkSymbol } from '../symbols';
 import { offsetAtLine } from './glide';
 import type { Column, TapeLayout } from './layout';
 import { drawStrip, type TapeAtTime, xOf } from './strip';
@@ -34,16 +34,13 @@ const MARK = { share: 0.5, max: 2.75, maxPitches: 5.5, toldShare: 0.52 };
 /** In em, for a usual column and for a narrow one. */
 const ARROW = { head: 0.85, dot: 0.26, corner: 0.5, gap: 0.25 };
 const NARROW_ARROW = { head: 0.55, dot: 0.18, corner: 0.25, gap: 0.1 };
+/** In em: the sign of a connection that is cut, held or slow. */
+const FAULT = { radius: 0.55, symbol: 0.85 };
 /** During playback, a follower has to be behind for this long before that is said. */
 const NOTE_DELAY_MICROS = 1_000_000;
 
 const bandIn = (row: Rect, height: number) => rectAround(middle(row), row.width, Math.round(height));
-
-/** Whether a follower's fetches cannot reach the broker that it asks, or are slowed. */
-function isHindered(frame: Frame, follower: BrokerView, source: BrokerView): boolean {
-  const isSilent = source.state === 'down' || source.state === 'paused' || follower.state === 'paused';
-  return isSilent || linkState({ links: faultyLinks(frame) }, source.node, follower.node, 'fetch') !== null;
-}
+const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'paused';
 
 /** What follows a replica's marks: its diverged tail, or how far it is behind if its log ends left of the column. */
 function tagOf(frame: Frame, placed: PlacedTape, cell: Cell, shown: TapeAtTime, inkEnd: number, layout: TapeLayout) {
@@ -79,34 +76,41 @@ function tagOf(frame: Frame, placed: PlacedTape, cell: Cell, shown: TapeAtTime, 
 /** From each follower's log end to its leader's. A dot on it is a response with records. */
 function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, inkEnds: number[], em: number): Path[] {
   const sizes = column.isNarrow ? NARROW_ARROW : ARROW;
+  const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
+  const trunk = column.trunk - column.x;
   const endOf = (index: number, minLength: number) => ({
     x: Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x,
     y: middle(cells[index]?.row as Rect).y,
   });
-  const paths: Path[] = [];
-  let dots = '';
+  const links = faultyLinks(frame);
+  // They change in every frame, and each path costs the browser a style and a layout. So there is one for each look.
+  const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
   for (const [index, { broker, replica }] of cells.entries()) {
     const sourceIndex = cells.findIndex((other) => other.broker.id === replica.source);
     const source = cells[sourceIndex]?.broker;
     if (source === undefined || source === broker) continue;
     const tip = endOf(sourceIndex, 0.5 * sizes.head * em);
+    const tail = endOf(index, 2);
     // All routes begin at the leader, so that their dashes coincide where they share the trunk.
-    const route = routeVia(tip, column.trunk - column.x, endOf(index, 2), sizes.corner * em);
-    const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
-    const head = arrowHead({ ...tip, angle: 180 }, sizes.head * em);
-    const isFaulty = isHindered(frame, broker, source);
-    paths.push(
-      { d: svgPath(route), look: isFaulty ? 'faultyWire' : wire },
-      { d: head, look: isFaulty ? 'faultStroke' : wire },
-    );
+    const route = routeVia(tip, trunk, tail, sizes.corner * em);
+    const fault = linkState({ links }, source.node, broker.node, 'fetch');
+    const isHindered = fault !== null || isSilent(source) || isSilent(broker) || replica.isHeldBack;
+    drawn[isHindered ? 'faultyWire' : 'wire'] += svgPath(route);
+    drawn[isHindered ? 'faultStroke' : 'wire'] += arrowHead({ ...tip, angle: 180 }, sizes.head * em);
+    const sign = { x: trunk - (sizes.corner + FAULT.radius) * em, y: tail.y };
+    if (fault !== null && sign.x - FAULT.radius * em > tail.x) {
+      drawn.faultDisc += circle(sign, FAULT.radius * em);
+      drawn.faultStroke += linkSymbol(fault, sign, FAULT.symbol * em);
+    }
     for (const view of frame.skipsWait ? [] : frame.board.messages) {
       if (view.kind !== 'fetch-answer' || view.from !== source.node || view.to !== broker.node || view.held) continue;
       if (!view.parts.some(({ partition, records }) => partition === tape.partition && records > 0)) continue;
       const progress = routeProgress({ view, boardTime: frame.board.time, route }, frame.time, frame.reducedMotion);
-      dots += circle(pointAlong(route, progress), sizes.dot * em);
+      drawn.disc += circle(pointAlong(route, progress), sizes.dot * em);
     }
   }
-  return dots === '' ? paths : [...paths, { d: dots, look: 'disc' }];
+  const looks = Object.keys(drawn) as (keyof typeof drawn)[];
+  return looks.flatMap((look) => (drawn[look] === '' ? [] : { d: drawn[look], look: look === 'wire' ? wire : look }));
 }
 
 export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout): Shape {

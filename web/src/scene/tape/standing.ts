@@ -7,7 +7,7 @@ import { overviewLabels } from '../../text/labels/overview';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
+import { bottom, inflate, middle, type Rect, right } from '../geometry';
 import { isStalled } from '../overview/summary';
 import { abbreviationsOf, opening } from '../overview/tiles';
 import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
@@ -15,18 +15,19 @@ import { connectionInteraction } from '../stage/arrows';
 import type { StagePlan } from '../stage/plan';
 import { outlineLook } from '../stage/rows';
 import { linkSymbol, star } from '../symbols';
-import { fitsIn } from '../typesetting';
+import { fitsIn, shorten } from '../typesetting';
 import type { PlacedTape } from './column';
-import type { TapeLayout } from './layout';
-import { lostWordings, numerals, tagShape } from './tags';
+import type { Column, TapeLayout } from './layout';
+import { lostWordings, numerals, tagShape, tagWidth } from './tags';
 
 const LINE_PX = 2;
 const GAP = 0.35;
 const STAR = { share: 0.36, maxRadius: 0.42 };
-/** The width of the pause sign, which stands for "stalled" in a narrow column. */
+/** The width of the pause sign, which keeps "15 stalled" from reading as a count. */
 const SIGN_WIDTH = 0.75;
 /** A name leaves this much room for the count of lost records, if that still lets it be written out. */
 const TAG_ROOM = 2;
+const TAG_GAP_PX = 3;
 
 /** The rows that the line crosses: the producer's, and those of the ISR, so that one sees who holds it back. */
 function rowsInWater({ partition, cells }: PlacedTape, { told }: TapeLayout): Rect[] {
@@ -98,28 +99,33 @@ export function columnNames(tapes: readonly PlacedTape[], layout: TapeLayout) {
   return { short, fontSize: fitAll(em, 2 * TAG_ROOM) ? em : small, areWhole: fitAll(small, GAP) };
 }
 
+/** A column's name and trouble may run on to where the next column's marks begin. */
+const endOfWords = (column: Column, { tapes, told }: TapeLayout) =>
+  tapes[tapes.indexOf(column) + 1]?.start ?? right(told);
+
+/** `short` is the partition's name if the stage has no room for names in full. */
 export function headingShape(
   frame: Frame,
-  placed: PlacedTape,
-  wordings: string[],
+  { partition, column, tape }: PlacedTape,
+  short: string | undefined,
   fontSize: number,
   layout: TapeLayout,
 ): Shape {
-  const { partition, column, tape } = placed;
   const { em, heading, measure } = layout;
   const { name } = partition;
   const height = Math.max(MIN_TARGET, LINE_HEIGHT * fontSize);
   const y = bottom(heading) - height;
-  const end = column.x + column.width;
+  // The tag must not seem to belong to the next name.
+  const end = Math.max(column.x + column.width, endOfWords(column, layout) - GAP * em);
   const lost = tape.lost > 0 && !frame.hidesForecasts ? lostWordings(frame.words, tape.lost) : [];
-  const options = wordings.map((text) => {
-    const width = measure(text, fontSize, true) + 1;
-    const x = column.start + width + (column.isNarrow ? 0 : GAP * em);
-    return { text, width, tag: tagShape('lost', 'lostCount', lost, { x, y: y + height / 2 }, end - x, layout) };
-  });
+  // After a bare number, "✕ 2 lost" would read as a product.
+  const wordings = short === undefined ? lost : lost.slice(1);
   // The count of lost records matters more than the name in full.
-  const hasCount = ({ tag }: (typeof options)[number]) => lost.length === 0 || /\d/.test(tag?.text ?? '');
-  const { text, width, tag } = options.find(hasCount) ?? (options.at(-1) as (typeof options)[number]);
+  const reserved = lost[1] === undefined ? 0 : tagWidth(lost[1], layout) + TAG_GAP_PX;
+  const text = short ?? shorten(name, fitsIn(end - column.start - reserved - 1, layout, true, fontSize));
+  const width = measure(text, fontSize, true) + 1;
+  const x = column.start + width + (column.isNarrow ? 0 : TAG_GAP_PX);
+  const tag = tagShape('lost', 'lostCount', wordings, { x, y: y + height / 2 }, end - x, layout);
   const trouble = troubleWordings(frame.words, partition)[0];
   const label = [...new Set([text, name]), trouble].filter(Boolean).join(', ');
   const title: Shape = {
@@ -155,20 +161,17 @@ export function footShapes({ words }: Frame, { partition, column, tape }: Placed
   const rect = { x: Math.max(column.x, column.line - width / 2), y, width, height };
   const shapes: Shape[] = [{ part: 'water-label', key: partition.name, rect, look, text, fontSize: small }];
 
-  const x = right(rect) + GAP * em;
-  const word = troubles.find(fitsIn(column.x + column.width - x, layout, true));
+  const sign = isStalled(partition) ? SIGN_WIDTH * em : 0;
+  if (sign > 0) {
+    const paths = [{ d: linkSymbol('held', { x: 0, y: 0 }, em), look: 'faultStroke' } as const];
+    const place = { x: right(rect) + sign / 2, y: middle(rect).y, width: 1, height: 1 };
+    shapes.push({ part: 'stalled', key: partition.name, rect: place, paths });
+  }
+  const x = right(rect) + (sign > 0 ? sign + TAG_GAP_PX : GAP * em);
+  const word = troubles.find(fitsIn(endOfWords(column, layout) - x, layout, true));
   if (word !== undefined) {
     const place = { x, y, width: measure(word, small, true), height };
     shapes.push({ part: 'stalled', key: partition.name, rect: place, look, text: word, fontSize: small });
-  } else if (isStalled(partition)) {
-    const place = rectAround({ x: right(rect) + (SIGN_WIDTH * em) / 2, y: middle(rect).y }, 0, 0);
-    const d = linkSymbol('held', { x: 0, y: 0 }, em);
-    shapes.push({
-      part: 'stalled',
-      key: partition.name,
-      rect: { ...place, width: 1, height: 1 },
-      paths: [{ d, look: 'faultStroke' }],
-    });
   }
   if (column !== tapes[0]) return shapes;
   // It leaves room for a number of four digits, so that it stays where it is.

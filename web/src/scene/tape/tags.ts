@@ -19,6 +19,10 @@ export const lostWordings = (words: Words, count: number): string[] => [
   '✕',
 ];
 
+/** The least width of a bold tag. */
+export const tagWidth = (text: string, { small, measure }: Type): number =>
+  measure(text, small, true) + TAG.tightPadding * small;
+
 /** The first wording that fits `maxWidth`, with its left edge and its middle at `at`. */
 export function tagShape(
   part: string,

@@ -6,21 +6,20 @@ import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { bottom, middle, type Rect, right } from '../geometry';
 import { roundedRoute } from '../route';
-import { button, MIN_TARGET, type Path, type Shape } from '../shape';
+import { MIN_TARGET, type Path, type Shape } from '../shape';
 import { arrowPaths } from '../stage/arrows';
 import { CARD_SIZE, formOf, innerRect, type PlacedCard, placeCards } from '../stage/card_places';
 import { cardShape, omittedCardShapes } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { growthButtons } from '../stage/growth';
-import { takeOverButton, topicSettings } from '../stage/heading';
 import type { StageSize } from '../stage/layout';
 import { withoutMembers } from '../stage/members';
 import type { Card, PlacedStage, StagePlan } from '../stage/plan';
 import { type StageScene, stagePlan } from '../stage/scene';
-import { fitsIn, shorten } from '../typesetting';
-import { brokerRows, rackShapes, toldRow } from './brokers';
+import { brokerRows, rackShapes, splitShapes, toldRow } from './brokers';
 import { senderShape, tapeCards } from './cards';
 import { columnShape, type PlacedTape } from './column';
+import { cornerShapes } from './corner';
 import { type TapeLayout, tapeHeights, tapeLayout } from './layout';
 import { arrowTargets, columnNames, footShapes, headingShape, lineShapes, waterShapes } from './standing';
 
@@ -39,44 +38,6 @@ function placeTapes({ frame, partitions, brokers }: StagePlan, { tapes, rows }: 
     });
     return { tape, partition, column, cells };
   });
-}
-
-/** Above the brokers' names: the topic's settings in free play, "Take over" in a story, or else the topic's name. */
-function cornerShapes({ frame, partitions, hasButtons }: StagePlan, layout: TapeLayout, namesTopic: boolean): Shape[] {
-  const { heading, headerWidth, headerPadding, rackWidth, small, measure, format } = layout;
-  const [partition] = partitions;
-  const x = format === 'wide' ? heading.x + headerPadding : heading.x - rackWidth + 2;
-  const fits = (isBold = false) => fitsIn(heading.x + headerWidth - x - 2, layout, isBold);
-  const height = Math.max(MIN_TARGET, layout.em * 1.5);
-  const rectOf = (text: string, isBold = false) => ({
-    x,
-    y: bottom(heading) - height,
-    width: measure(text, small, isBold) + 1,
-    height,
-  });
-  const settings = partition && hasButtons && topicSettings(frame, partition);
-  if (settings) {
-    const named = `${shorten(partition.topic, (topic) => fits()(`${topic} ▾`))} ▾`;
-    const text = (namesTopic ? undefined : settings.wordings.find(fits())) ?? named;
-    const attributes = {
-      ...settings.attributes,
-      ...(text === named && { 'aria-label': `${text}: ${settings.wordings.at(-1)}` }),
-    };
-    return [
-      button('settings', rectOf(text), text, small, {
-        look: 'accent',
-        align: 'start',
-        attributes,
-        interaction: settings.interaction,
-      }),
-    ];
-  }
-  if (frame.canAct && !hasButtons) {
-    const text = shorten(stageLabels(frame.words).takeOver, fits(true));
-    return [button('take-over', rectOf(text, true), text, small, { ...takeOverButton(frame.words), align: 'start' })];
-  }
-  const text = namesTopic && partition ? shorten(partition.topic, fits(true)) : '';
-  return text === '' ? [] : [{ part: 'note', rect: rectOf(text, true), look: 'strong', text, fontSize: small }];
 }
 
 /** From the producer to its row, and from the brokers to each card that reads. */
@@ -154,10 +115,9 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
     return { part: 'card', key: id, rect: rows[index] as Rect, look: state === 'down' ? 'downCard' : 'card', corners };
   });
   const names = columnNames(tapes, layout);
-  const headings = tapes.map((placed, index) => {
-    const wordings = [...(names.areWhole ? [placed.partition.name] : []), names.short[index] ?? ''];
-    return headingShape(frame, placed, wordings, names.fontSize, layout);
-  });
+  const headings = tapes.map((placed, index) =>
+    headingShape(frame, placed, names.areWhole ? undefined : names.short[index], names.fontSize, layout),
+  );
   const corner: Shape = {
     part: 'corner',
     rect: { ...heading, width: headerWidth },
@@ -174,6 +134,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
       ...rackShapes(plan, layout),
       { part: 'card', key: 'told', rect: told, look: 'card', corners: 'cell' },
       ...rowCards,
+      ...splitShapes(plan, layout),
     ]),
     layer(tapes.flatMap((placed) => [...waterShapes(placed, layout), ...lineShapes(placed, layout)])),
     layer([
