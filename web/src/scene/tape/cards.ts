@@ -55,7 +55,7 @@ function whyNotes({ words, board, hidesForecasts }: Frame): Note[] {
       attributes: FOCUSABLE,
       interaction: { intent: { kind: 'ask', question } },
     });
-  if (board.stalledCount) return link(whyStalled, { kind: 'problem', about: 'worst' });
+  if (board.stalledCount) return link(whyStalled, { kind: 'problem', about: 'stall' });
   return board.tally?.states.lost && !hidesForecasts ? link(whyLost, { kind: 'problem', about: 'losses' }) : [];
 }
 
