@@ -217,7 +217,11 @@ export function rackShapes({ frame, brokers }: StagePlan, layout: TapeLayout): S
       attributes: { role: 'img', ...(hasMenu && FOCUSABLE), 'aria-label': label, 'data-rack': divider.rack },
       ...(hasMenu && { interaction: { menu: { kind: 'rack', name: divider.rack } } }),
     };
-    return [{ part: 'rack', key: divider.rack, rect, look: rackLook(frame, divider.rack), corners: 'card' }, name, target];
+    return [
+      { part: 'rack', key: divider.rack, rect, look: rackLook(frame, divider.rack), corners: 'card' },
+      name,
+      target,
+    ];
   });
 }
 

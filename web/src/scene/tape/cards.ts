@@ -10,7 +10,6 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Rect, right, sum } from '../geometry';
 import { troubleNotes } from '../overview/summary';
-import { isSendButtonProducer } from '../replica';
 import { FOCUSABLE, type Shape } from '../shape';
 import { formRect, innerRect, type PlacedCard } from '../stage/card_places';
 import { titleShapes } from '../stage/cards';
@@ -104,22 +103,10 @@ function controllerNotes({ frame, brokers }: StagePlan, card: Card): Note[] {
   return notes.length > 0 ? notes : notesOf([board.brokers.every(isWell) && overviewLabels(words).allInSync]);
 }
 
-/** Outside free play, *Keep sending* may start producers of its own. The card with that switch stands for them. */
-function withOneSender(cards: Card[]): Card[] {
-  const sender = cards.find(({ sendsTo, nodes }) => sendsTo !== undefined && nodes.length === 0);
-  if (sender === undefined) return cards;
-  const own = cards.filter(
-    ({ entity, isDown }) => entity?.kind === 'producer' && isSendButtonProducer(entity.node) && !isDown,
-  );
-  const nodes = own.flatMap((card) => card.nodes);
-  return cards.filter((card) => !own.includes(card)).map((card) => (card === sender ? { ...card, nodes } : card));
-}
-
 /** The stage's usual cards, with the notes that they have beside tapes. */
 export function tapeCards(plan: StagePlan): Card[] {
-  const cards = withOneSender(plan.cards);
-  const sender = cards.find(({ kind }) => kind === 'producer');
-  return cards.map((full) => {
+  const sender = plan.cards.find(({ kind }) => kind === 'producer');
+  return plan.cards.map((full) => {
     const { tally: _, isrOf: __, ...card } = full;
     if (card.kind === 'producer') return { ...card, notes: producerNotes(plan, card, full === sender) };
     if (card.kind === 'consumer') return { ...card, notes: consumerNotes(plan, card) };
