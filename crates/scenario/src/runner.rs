@@ -25,6 +25,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::timer::Timer;
 use simulation::act::{Act, Operation};
 use simulation::event::{Step, StepKind};
 use simulation::history::{History, Position};
@@ -229,7 +230,20 @@ impl Runner {
         let step = self.history.append(act);
         self.watch_for_stop();
         self.judge_step();
+        if let StepKind::TimerFired { node, timer: Timer::LogCleaner, .. } = step.kind {
+            self.check_cleaner(node, at)?;
+        }
         Ok(step)
+    }
+
+    fn check_cleaner(&self, broker: NodeId, at: SourceLocation) -> Outcome {
+        let logs = self.history.world().cluster.slot(broker).into_iter().flat_map(|slot| slot.disk.logs.values());
+        if logs.map(|log| log.cleaner_index.batches_read).sum::<u64>() <= limits::CLEANED_BATCHES {
+            return Ok(());
+        }
+        let found = format!("a log cleaner has read more than {} batches", limits::CLEANED_BATCHES);
+        let expected = "raise log.cleaner.backoff.ms or min.cleanable.dirty.ratio, or shorten the run";
+        Err(StoryError::new(Code::RunTooLong, at, found, expected))
     }
 
     /// Applies an operation as one step. Fails if the cluster rejects it.

@@ -105,11 +105,44 @@ impl Log {
             markers_without_batches: Vec::new(),
             removed: Removed::default(),
         };
-        self.rewrite_batches(dirty.end, &mut |batch| pass.clean(batch));
+        self.rewrite_stored_batches(dirty.end, &mut pass);
         self.aborted.remove(&pass.markers_without_batches);
         self.merge_segments(dirty.end, config.segment_bytes as u64);
         self.cleaned_below = dirty.end;
         pass.removed
+    }
+
+    /// Lets a pass clean the batches below `end` that are not known to be gaps, and notes which are gaps afterwards.
+    fn rewrite_stored_batches(&mut self, end: Offset, pass: &mut Pass) {
+        let mut index = std::mem::take(&mut self.cleaner_index);
+        let known = std::mem::take(&mut index.gaps).into_iter().take_while(|gap| gap.start < end);
+        let mut from = Offset(i64::MIN);
+        for gap in known.chain(std::iter::once(end..end)) {
+            self.rewrite_batches(from..gap.start, &mut |batch| {
+                index.batches_read += 1;
+                let cleaned = pass.clean(batch);
+                if cleaned.as_ref().unwrap_or(batch).is_gap() {
+                    index.add(batch.base_offset..batch.next_offset());
+                }
+                cleaned
+            });
+            from = gap.end;
+            index.add(gap);
+        }
+        self.cleaner_index = index;
+    }
+
+    /// Measures a segment in pieces that each begin with a known gap, which `stored_batches` skips.
+    fn stored_bytes(&self, segment: Segment) -> u64 {
+        let starts = self.cleaner_index.gaps_from(segment.base_offset).iter().map(|gap| gap.start);
+        let inner = starts.filter(|start| *start > segment.base_offset).take_while(|start| *start < segment.end_offset);
+        let (mut bytes, mut base_offset) = (0, segment.base_offset);
+        for end_offset in inner.chain([segment.end_offset]) {
+            let piece = Segment { base_offset, end_offset, ..segment };
+            bytes += self.stored_batches(piece).map(|batch| batch.size).sum::<u64>();
+            base_offset = end_offset;
+        }
+        bytes
     }
 
     /// A tree, because the insertions of a sorted `Map` would take quadratic time. Source: Cleaner.buildOffsetMap.
@@ -138,7 +171,7 @@ impl Log {
             }
         }
         for group in &mut groups {
-            group.bytes = self.stored_batches(*group).map(|batch| batch.size).sum();
+            group.bytes = self.stored_bytes(*group);
         }
         groups.extend_from_slice(&self.closed_segments[count..]);
         self.closed_segments = groups;

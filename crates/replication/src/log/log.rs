@@ -6,8 +6,10 @@
 //!
 //! Source: UnifiedLog, LocalLog.
 
+use std::ops::Range;
 use std::sync::Arc;
 
+use super::cleaner_index::CleanerIndex;
 use super::leader_epoch_cache::LeaderEpochCache;
 use super::producer_state_manager::{NOTHING_EXPIRES, ProducerStateManager};
 use super::record::BATCH_OVERHEAD;
@@ -47,6 +49,7 @@ pub struct Log {
     recovery_point: Offset,
     /// Where the cleaner's last pass ended: this log's entry in the file `cleaner-offset-checkpoint`.
     pub(crate) cleaned_below: Offset,
+    pub cleaner_index: CleanerIndex,
     pub epochs: LeaderEpochCache,
     /// Only its snapshots are on disk. The rest is rebuilt at start-up.
     pub producers: ProducerStateManager,
@@ -80,6 +83,7 @@ impl Log {
             log_end_offset: offset,
             recovery_point: offset,
             cleaned_below: offset,
+            cleaner_index: CleanerIndex::default(),
             epochs: LeaderEpochCache::default(),
             producers: ProducerStateManager::default(),
             aborted: TransactionIndex::default(),
@@ -146,14 +150,18 @@ impl Log {
         }
     }
 
-    /// Offers each batch below `end` to `rewrite`, oldest first, and replaces those for which it returns another.
+    /// Offers each batch that begins in a range to `rewrite`, oldest first, and replaces those for which it returns
+    /// another.
     pub(super) fn rewrite_batches(
         &mut self,
-        end: Offset,
+        Range { start, end }: Range<Offset>,
         rewrite: &mut dyn FnMut(&RecordBatch) -> Option<RecordBatch>,
     ) {
-        for chunk in std::iter::once(&mut self.hidden).chain(&mut self.chunks) {
-            for index in 0..chunk.partition_point(|batch| batch.base_offset < end) {
+        let first = self.chunks.partition_point(|chunk| chunk.last().is_some_and(|batch| batch.base_offset < start));
+        let count = self.chunks[first..].partition_point(|chunk| chunk.first().is_some_and(|it| it.base_offset < end));
+        for chunk in std::iter::once(&mut self.hidden).chain(&mut self.chunks[first..first + count]) {
+            let [from, to] = [start, end].map(|offset| chunk.partition_point(|batch| batch.base_offset < offset));
+            for index in from..to {
                 if let Some(rewritten) = rewrite(&chunk[index]) {
                     Arc::make_mut(chunk)[index] = Arc::new(rewritten);
                 }
@@ -240,6 +248,7 @@ impl Log {
     /// Source: UnifiedLog.truncateTo.
     pub fn truncate_to(&mut self, target: Offset, expired_until: i64) {
         if target < self.log_end_offset {
+            self.cleaner_index.gaps.clear();
             while let Some(chunk) = self.chunks.last_mut() {
                 if chunk.first().is_some_and(|batch| batch.last_offset() >= target) {
                     self.chunks.pop();

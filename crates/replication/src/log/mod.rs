@@ -1,6 +1,7 @@
 //! A partition's log as one replica holds it: batches, offsets, the leader epoch cache, and the disk below it.
 
 pub mod cleaner;
+pub mod cleaner_index;
 pub mod coordinator_record;
 pub mod directories;
 pub mod disk;

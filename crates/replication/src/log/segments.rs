@@ -136,7 +136,8 @@ impl Log {
 
     /// The batches in a segment's file, even those below the log start offset.
     pub fn stored_batches(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {
-        self.batches_and_gaps(segment).filter(|batch| !batch.is_gap())
+        let base_offset = self.cleaner_index.skip_gap(segment.base_offset);
+        self.batches_and_gaps(Segment { base_offset, ..segment }).filter(|batch| !batch.is_gap())
     }
 
     fn batches_and_gaps(&self, segment: Segment) -> impl Iterator<Item = &Arc<RecordBatch>> {

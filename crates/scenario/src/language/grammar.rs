@@ -248,7 +248,7 @@ fn write_limits(out: &mut String) {
         "\n## Limits\n\n\
          A text has at most {} bytes and {} lines of {} characters. A cluster has at most {} brokers; a story at most {} topics\n\
          of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps,\n\
-         including its set-up before `begin`. A name has at most {} characters.\n\n\
+         including its set-up before `begin`. A log cleaner reads at most {} batches in it. A name has at most {} characters.\n\n\
          At most {} conditions can be joined. A question has at most {} answers. A challenge has at most {} moves and as many goals,\n\
          and its set-up with any one of its lines sends at most {} records.\n\n\
          A sweep has at most {} bars, {} marks and {} runs, two for each distinct moment of each bar. A run of it takes at most {} steps,\n\
@@ -266,6 +266,7 @@ fn write_limits(out: &mut String) {
         limits::RECORDS,
         limits::MODEL_TIME / 1_000_000,
         limits::STEPS,
+        limits::CLEANED_BATCHES,
         limits::NAME_CHARACTERS,
         limits::TERMS,
         limits::ANSWERS,

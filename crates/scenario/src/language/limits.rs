@@ -42,6 +42,8 @@ pub const NAME_CHARACTERS: usize = 249;
 pub const MODEL_TIME: u64 = 3_600 * 1_000_000;
 /// Steps of a whole run.
 pub const STEPS: u64 = 1_000_000;
+/// Batches that the cleaner of one broker reads in a whole run. Each pass reads all that it has kept before.
+pub const CLEANED_BATCHES: u64 = 20_000_000;
 /// How long `run until` and `settle` wait when no `max=` is given, in µs: one minute.
 pub const DEFAULT_WAIT: u64 = 60 * 1_000_000;
 /// Conditions joined by `and` and `or`.

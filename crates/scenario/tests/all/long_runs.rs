@@ -95,3 +95,20 @@ fn skipping_idle_partitions_changes_nothing_that_a_leader_knows() {
         assert_eq!(followers(skipping.world()), followers(reading_all.world()), "step {position}");
     }
 }
+
+#[test]
+fn the_cleaner_does_not_read_again_what_it_has_removed() {
+    let text = "cluster brokers=1 log.cleaner.backoff.ms=0
+        topic t assignment=1 cleanup.policy=compact segment.ms=1 min.cleanable.dirty.ratio=0
+        produce t kept
+        produce t k rate=100 count=500
+        settle";
+    let runner = run(&Story::parse(text, TOOLS).unwrap()).unwrap();
+    let cluster = &runner.history.world().cluster;
+    let (_, log) = cluster.leaders_log(cluster.partition_named("t", 0).unwrap()).unwrap();
+    let stored = || log.batches().filter(|batch| !batch.is_gap());
+    assert!(log.log_end_offset().0 == 501 && stored().count() < 5);
+    assert_eq!(log.size_in_bytes(), stored().map(|batch| batch.size).sum::<u64>());
+    // Reading the whole log in each of about 500 passes would take 125,000.
+    assert!(log.cleaner_index.batches_read < 5_000, "{}", log.cleaner_index.batches_read);
+}
