@@ -96,7 +96,7 @@ describe('a compacted log', () => {
 });
 
 it('a deleted topic keeps its column, also when it is created again', async () => {
-  const steps = [];
+  const steps: (string | undefined)[][] = [];
   for (const at of ['start', 'back', 'gone']) {
     const [laptop = []] = await atCaption('a_client_brings_a_deleted_topic_back', at);
     steps.push([...textsOf(laptop, 'partition'), textOf(laptop).match(/created again|deleted/)?.[0]]);
