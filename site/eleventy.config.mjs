@@ -47,6 +47,8 @@ export default function configure(eleventy) {
   for (const file of manualPictures) eleventy.addPassthroughCopy({ [file]: `manual/pictures/${basename(file)}` });
   // These are read as outlines.
   for (const texts of ['site/runbooks/**/*.md', 'site/reference/*.md']) eleventy.ignores.add(texts);
+  // These are published with the manual.
+  for (const texts of ['site/README.md', 'site/stories/guides/*.md']) eleventy.ignores.add(texts);
 
   const data = {
     lang: 'en',

@@ -1,4 +1,4 @@
-// Lists what each translation lacks. docs/translations.md explains the files.
+// Lists what each translation lacks. messages/README.md explains the files.
 //
 //   npm run translations [-- CODE…] [--update] [--quiet]
 //

@@ -1,4 +1,4 @@
-# The README's animation: free play's second cluster. docs/contributing.md has the command that draws it.
+# The README's animation: free play's second cluster. tools/README.md has the command that draws it.
 cluster brokers=3
 topic orders assignment=1,2,3/2,3,1/3,1,2 min.insync.replicas=2
 producer producer max.in.flight.requests.per.connection=1

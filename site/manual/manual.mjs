@@ -1,16 +1,29 @@
 // @ts-check
-// The manual's pages, from docs/. docs/README.md groups them by reader and describes each.
+// The manual's pages. docs/README.md groups them by reader and describes each.
 
 import { basename } from 'node:path';
 import { cards } from '../built.mjs';
 import { markdown, plainText } from '../markdown.mjs';
+import { MOVED_ANCHORS, MOVED_TEXTS } from './moved_anchors.mjs';
 import { manualFiles, manualText } from './sources.mjs';
 
 /** The manual shows the screenshots that the tests keep up to date. */
 const PICTURES = 'web/test/golden/pictures';
 
+/** The first group of docs/README.md that is for contributors. The later ones are too. */
+const FOR_CONTRIBUTORS = 'Contribute';
+
+/** The guide that belongs to a group of stories, by the group's id. */
+const GUIDES = {
+  'what-consumers-see': 'groups.md',
+  transactions: 'transactions.md',
+  'bandwidth-disks-and-zones': 'capacity.md',
+  'compaction-several-disks-and-new-topics': 'storage.md',
+  'the-controller-quorum': 'quorum.md',
+};
+
 /**
- * The page for a link in docs/; null for a file of the repository, which the site does not have.
+ * The page for a link in `manualText`; null for a file of the repository, which the site does not have.
  * @param {string} link
  */
 function pathOf(link) {
@@ -85,16 +98,36 @@ const groups = sections.map((section) => ({
   })),
 }));
 
+/** @param {typeof groups} among @param {string} file */
+const entryOf = (among, file) => among.flatMap(({ entries }) => entries).find(({ path }) => path === pathOf(file));
+
+const contributorsGroups = groups.slice(groups.findIndex(({ title }) => title === FOR_CONTRIBUTORS));
+
+/** @type {(html: string) => string[]} */
+const anchorsIn = (html) => html.match(/(?<=<h[2-6] id=")[^"]+/g) ?? [];
+
+/** The anchors that a page no longer has, each with its new address. @param {string} name @param {string} html */
+function movedAnchors(name, html) {
+  const heir = MOVED_TEXTS[name];
+  const inherited = heir === undefined ? [] : anchorsIn(render(manualText(`${heir}.md`)));
+  const targets = { ...Object.fromEntries(inherited.map((id) => [id, `${heir}#${id}`])), ...MOVED_ANCHORS[name] };
+  const kept = anchorsIn(html);
+  return Object.entries(targets)
+    .filter(([id]) => !kept.includes(id))
+    .map(([id, target]) => ({ id, path: `/manual/${target.replace('#', '/#')}` }));
+}
+
 const pages = manualFiles
   .filter((file) => file !== 'README.md')
   .map((file) => {
     const path = pathOf(file);
-    const entry = groups.flatMap(({ entries }) => entries).find((entry) => entry.path === path);
+    const entry = entryOf(groups, file);
     if (entry === undefined) console.warn(`docs/README.md does not list ${file}, so no page links to it.`);
     const [, heading = file, html = ''] = render(manualText(file)).match(/<h1[^>]*>(.*?)<\/h1>(.*)/s) ?? [];
     const title = plainText(heading);
-    const isForContributors = groups.at(-1)?.entries.some((one) => one === entry) ?? false;
-    return { path, title, description: entry?.description ?? title, html, isForContributors };
+    const isForContributors = entryOf(contributorsGroups, file) !== undefined;
+    const moved = movedAnchors(basename(file, '.md'), html);
+    return { path, title, description: entry?.description ?? title, html, isForContributors, moved };
   });
 
 /** The files of the pictures that the pages show. */
@@ -102,4 +135,6 @@ export const manualPictures = manualFiles.flatMap(
   (file) => manualText(file).match(new RegExp(`${PICTURES}/[\\w-]+\\.png`, 'g')) ?? [],
 );
 
-export const manual = { introduction: plainText(render(introduction.replace(/^# .*/, ''))), groups, pages };
+const guides = Object.fromEntries(Object.entries(GUIDES).map(([group, file]) => [group, entryOf(groups, file)]));
+
+export const manual = { introduction: plainText(render(introduction.replace(/^# .*/, ''))), groups, pages, guides };

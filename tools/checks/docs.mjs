@@ -4,10 +4,11 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { manualSources } from '../../site/manual/sources.mjs';
 import { root } from '../run/command.mjs';
 import { files, place, read, report } from './files.mjs';
 
-const pages = files('README.md', 'CHANGELOG.md', 'docs').filter((file) => file.endsWith('.md'));
+const pages = ['README.md', ...manualSources];
 const { scripts } = JSON.parse(read('package.json'));
 const crates = files('crates')
   .filter((file) => file.endsWith('/Cargo.toml'))

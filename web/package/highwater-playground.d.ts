@@ -1,4 +1,4 @@
-// Types of <highwater-playground>. README.md says what everything does.
+// Types of <highwater-playground>. embedding-reference.md says what everything does.
 
 /** The detail of the event `highwater-position`. */
 export interface HighwaterPosition {

@@ -12,8 +12,8 @@ use crate::input::read_text;
 use crate::play::run_story;
 
 pub fn bless() -> Result<(), String> {
-    update("docs/stories.md", &grammar::page())?;
-    update("docs/invariants.md", &invariants_page())?;
+    update("docs/reference/story-language.md", &grammar::page())?;
+    update("docs/reference/invariants.md", &invariants_page())?;
     update("crates/fuzzer/digests.txt", &fuzzer::digests())?;
     for shipped in STORIES {
         let path = format!("crates/scenario/stories/{}.story", shipped.name);
@@ -54,6 +54,6 @@ not violations. A story that switches a rule off lists the violations that it ex
 
 #[test]
 fn the_page_of_invariants_is_up_to_date() {
-    let written = read_text(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/invariants.md"));
-    assert!(written == Ok(invariants_page()), "docs/invariants.md is out of date: npm run bless");
+    let written = read_text(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/invariants.md"));
+    assert!(written == Ok(invariants_page()), "docs/reference/invariants.md is out of date: npm run bless");
 }

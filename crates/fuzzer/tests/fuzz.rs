@@ -3,7 +3,7 @@
 //!
 //! A test that says "needs each of its rules" switches Kafka's safety rules off one by one (the mutations), and expects
 //! the fuzzer to find a violation of the matching invariant. Their codes, such as `Q-01`, are listed in
-//! `docs/invariants.md`. `length` is in µs.
+//! `docs/reference/invariants.md`. `length` is in µs.
 
 use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 

@@ -1,5 +1,5 @@
 //! Reads JSON, with Kafka's error messages for a value of the wrong shape. Those quote the value with its fields in the
-//! order written. docs/architecture.md says what `serde_json` would cost the engine.
+//! order written. crates/README.md says what `serde_json` would cost the engine.
 //!
 //! Source: Json, JsonValue, DecodeJson; RFC 8259.
 

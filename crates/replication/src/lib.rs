@@ -1,7 +1,7 @@
 //! Kafka's replication rules: brokers, controller and clients as values that turn one input into effects.
 //!
 //! This crate has no clock, network, randomness, files or dependencies. Its simplifications are listed in
-//! `docs/not-modelled.md`, which the page shows under Help.
+//! `docs/reference/not-modelled.md`, which the page shows under Help.
 
 pub mod base;
 pub mod broker;

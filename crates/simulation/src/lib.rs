@@ -1,7 +1,7 @@
 //! The simulation, in three layers: the cluster, its observers, and the history of a run.
 //!
 //! It contains no Kafka rule. Each layer uses only those before it, and the modules have an order too, which
-//! docs/architecture.md states and tools/checks/imports.mjs enforces.
+//! crates/README.md states and tools/checks/imports.mjs enforces.
 
 // 1. The cluster: a value that only `Cluster::apply` changes. It delivers messages, fires timers and injects faults.
 pub mod act;

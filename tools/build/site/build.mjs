@@ -5,7 +5,7 @@
 // 1. site/content plays every story in the engine, and draws its stills. It does the same for the figures of the
 //    essay, and for the examples of runbooks and settings.
 // 2. With `--previews`, it also draws the pictures for chats.
-// 3. Eleventy writes the pages from that, from site/ and from docs/.
+// 3. Eleventy writes the pages from that, from site/ and from the manual's Markdown.
 //
 // With `--keep-core`, dist already has the playground, which is being served.
 // `HIGHWATER_SITE_URL` is the address at which dist will be published, if that is known.
@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { siteAddress } from '../../../site/addresses.mjs';
+import { manualSources } from '../../../site/manual/sources.mjs';
 import { root, runNode, script } from '../../run/command.mjs';
 import { filesAt, once } from '../../run/stamp.mjs';
 import { writeLabelModules } from '../../translations/label_modules.mjs';
@@ -26,8 +27,7 @@ const WRITE_PAGES = ['node_modules/@11ty/eleventy/cmd.cjs', '--config=site/eleve
 /** Files and folders. */
 const PAGE_INPUTS = [
   'site',
-  'docs',
-  'CHANGELOG.md',
+  ...manualSources,
   'package.json',
   'messages',
   'package-lock.json',

@@ -6,7 +6,8 @@ import type { Correction } from '../text/problem';
 
 /** The corrections of the versions after this one. */
 export function correctionsSince(version: string): Correction[] {
-  const [, ...releases] = changelog.split(/^## /m);
+  const withoutLinks = changelog.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+  const [, ...releases] = withoutLinks.split(/^## /m);
   return releases
     .filter((release) => (release.split(/\s/, 1)[0] ?? '').localeCompare(version, 'en', { numeric: true }) > 0)
     .flatMap((release) => release.split(/^### /m).filter((section) => section.startsWith('Corrected runs')))

@@ -6,7 +6,7 @@ import type { LabelFactory } from './label_file';
 export interface Language {
   /** The name of its folder in `messages`. */
   code: string;
-  /** This and the next two are from its `language.json`. docs/translations.md describes them. */
+  /** This and the next two are from its `language.json`. messages/README.md describes them. */
   tag: string;
   terms: Readonly<Record<string, readonly string[]>>;
   search: { fillerWords: string; synonyms: readonly string[] };

@@ -1,7 +1,7 @@
-// Parses docs/not-modelled.md for the Help dialog. Its chapters are `## Title`, and its points
+// Parses docs/reference/not-modelled.md for the Help dialog. Its chapters are `## Title`, and its points
 // `- **Title.** Text (`file.rs`)`.
 
-import markdown from '../../../docs/not-modelled.md?raw';
+import markdown from '../../../docs/reference/not-modelled.md?raw';
 
 const [, ...chapters] = markdown.split(/^## /m);
 
@@ -12,7 +12,8 @@ export const leftOut = chapters.map((text) => ({
 
 /** Splits a point into title and text. The source files named at its end are there for a test, and are dropped. */
 function parsePoint(markdown: string): { title: string; text: string } {
-  const oneLine = markdown.replace(/\s+/g, ' ').trim();
+  const withoutLinks = markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
+  const oneLine = withoutLinks.replace(/\s+/g, ' ').trim();
   const withoutFiles = oneLine.replace(/ \((?:`[\w/]+\.rs`(?:, )?)+\)$/, '');
   const [, title = '', text = withoutFiles] = /^\*\*(.+?)\.\*\* (.*)$/.exec(withoutFiles) ?? [];
   return { title: title.replaceAll('`', ''), text };

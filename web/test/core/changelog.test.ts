@@ -26,5 +26,5 @@ it("gives a link's notice every corrected run of the later versions, and no othe
   const counts = names.map((_, index) => releases.slice(0, index).reduce((sum, { rows }) => sum + rows, 0));
   expect(names.map((name) => correctionsSince(name).length)).toEqual(counts);
   expect(counts.at(-1)).toBeGreaterThan(0);
-  for (const { text } of correctionsSince('0.1.0')) expect(text).not.toContain('undefined');
+  for (const { text } of correctionsSince('0.1.0')) expect(text).not.toMatch(/undefined|\]\(/);
 });

@@ -1,8 +1,8 @@
-// Tests that the npm package's types, its custom-elements manifest and its README (docs/embedding.md) agree with the
+// Tests that the npm package's types, its custom-elements manifest and the embedding reference agree with the
 // code of the <highwater-playground> element.
 
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import readme from '../../../docs/embedding.md?raw';
+import reference from '../../../docs/reference/embedding-reference.md?raw';
 import * as manifestFile from '../../package/custom-elements.json';
 import type { HighwaterTrouble, HighwaterPlayground as Published } from '../../package/highwater-playground';
 import type { HighwaterPlayground as Actual } from '../../src/element/highwater_playground';
@@ -29,10 +29,10 @@ const source = sources.join('\n');
 const capturesInSource = (pattern: RegExp) =>
   [...new Set([...source.matchAll(pattern)].map((match) => match[1]))].sort();
 
-/** The names in the first column of the table in the README whose first header cell is `head`. */
-function namesInReadmeTable(head: string): string[] {
+/** The names in the first column of the table in the reference whose first header cell is `head`. */
+function namesInTable(head: string): string[] {
   // The table ends at a blank line. Its first two lines, the header and the rule, are dropped.
-  const rows = readme.split(`\n| ${head} |`)[1]?.split('\n\n')[0]?.split('\n').slice(2) ?? [];
+  const rows = reference.split(`\n| ${head} |`)[1]?.split('\n\n')[0]?.split('\n').slice(2) ?? [];
   return rows.flatMap((row) => {
     const [, first = ''] = row.split('|');
     // Expands a range such as `--hw-epoch-0` … `--hw-epoch-5` to all its names.
@@ -62,8 +62,8 @@ describe('attributes', () => {
     expect(sortedNames(manifest.attributes)).toEqual([...new Set([...observed, ...usedInCss, ...testedInCode])].sort());
   });
 
-  it('are listed in the README', () => {
-    expect(namesInReadmeTable('attribute').sort()).toEqual(sortedNames(manifest.attributes));
+  it('are listed in the reference', () => {
+    expect(namesInTable('attribute').sort()).toEqual(sortedNames(manifest.attributes));
   });
 });
 
@@ -81,31 +81,31 @@ describe('properties and methods', () => {
     }
   });
 
-  it('are listed in the README', () => {
+  it('are listed in the reference', () => {
     // A property that mirrors an attribute is listed only in the table of attributes.
     const mirroredAttributes = manifest.attributes.flatMap((attribute) =>
       'fieldName' in attribute ? attribute.name : [],
     );
-    const listed = [...namesInReadmeTable('property'), ...namesInReadmeTable('method'), ...mirroredAttributes];
+    const listed = [...namesInTable('property'), ...namesInTable('method'), ...mirroredAttributes];
     expect(listed.sort()).toEqual(sortedNames(manifest.members));
   });
 });
 
-it('events are those that are dispatched, and are listed in the README', () => {
+it('events are those that are dispatched, and are listed in the reference', () => {
   expect(sortedNames(manifest.events)).toEqual(capturesInSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
-  expect(namesInReadmeTable('event').sort()).toEqual(sortedNames(manifest.events));
+  expect(namesInTable('event').sort()).toEqual(sortedNames(manifest.events));
 });
 
-it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
+it('custom properties are those of the tokens, with their defaults, and are listed in the reference', () => {
   // `tokens` is the style sheet that declares them. Its at-rules override the defaults for older browsers, forced
   // colours and printing.
   const [defaults = ''] = tokens.split(/@supports|@media/);
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): ([^;]*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);
-  expect(namesInReadmeTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
+  expect(namesInTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
 });
 
-it('parts are those of the templates, and are listed in the README', () => {
+it('parts are those of the templates, and are listed in the reference', () => {
   expect(sortedNames(manifest.cssParts)).toEqual(capturesInSource(/\bpart="([\w-]+)"/g));
-  expect(namesInReadmeTable('part').sort()).toEqual(sortedNames(manifest.cssParts));
+  expect(namesInTable('part').sort()).toEqual(sortedNames(manifest.cssParts));
 });

@@ -125,7 +125,7 @@ it('the message for an internal error gives both step numbers', () => {
 });
 
 describe('what the model leaves out', () => {
-  it('has every chapter and point of docs/not-modelled.md, without the names of source files', () => {
+  it('has every chapter and point of docs/reference/not-modelled.md, without the names of source files', () => {
     expect(leftOut.map(({ chapter }) => chapter)).toEqual([
       'Logs and disks',
       'Brokers',
@@ -139,7 +139,7 @@ describe('what the model leaves out', () => {
     for (const { title, text } of points) {
       expect(title, text).not.toBe('');
       expect(text).toMatch(/\.$/);
-      expect(text).not.toContain('.rs');
+      expect(text).not.toMatch(/\.rs|\.md/);
     }
   });
 });

@@ -3,8 +3,9 @@
 // the version agrees with it.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { manualSources } from '../../../site/manual/sources.mjs';
 import { startEngine } from '../engine/shipped.mjs';
 
 const read = (/** @type {string} */ file) => readFileSync(file, 'utf8');
@@ -16,9 +17,7 @@ test('the shipped engine tells the version of this repository', () => {
 
 test('the manifests, the lock files and the file names in the manual have that version', () => {
   const npmLock = JSON.parse(read('package-lock.json'));
-  const manual = ['README.md', ...readdirSync('docs').map((page) => `docs/${page}`)].filter((file) =>
-    file.endsWith('.md'),
-  );
+  const manual = ['README.md', ...manualSources.filter((file) => file !== 'CHANGELOG.md')];
   /** @type {(file: string, pattern: RegExp) => string[][]} */
   const versionsIn = (file, pattern) => [...read(file).matchAll(pattern)].map(([, found = '']) => [file, found]);
   const places = [

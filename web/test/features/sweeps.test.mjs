@@ -23,7 +23,11 @@ const engine = startEngine();
 function storiesWithSweeps() {
   const read = (/** @type {string} */ path) => readFileSync(path, 'utf8');
   const examples = globSync('crates/scenario/tests/sweeps/*.story').map((path) => ({ name: path, text: read(path) }));
-  const fenced = ['docs/stories.md', 'docs/embedding.md', ...globSync('site/learn/essay.en.md')].flatMap((path) =>
+  const fenced = [
+    'docs/reference/story-language.md',
+    'docs/embedding.md',
+    ...globSync('site/learn/essay.en.md'),
+  ].flatMap((path) =>
     [...read(path).matchAll(/^```highwater.*\n([^`]*)^```/gm)].map(([, text = ''], index) => ({
       name: `${path}, story ${index + 1}`,
       text,
@@ -57,7 +61,7 @@ function ledgerAtEnd(/** @type {string} */ story) {
   }
 }
 
-/** The table of outcomes in docs/stories.md. @param {LedgerRow[]} rows */
+/** The table of outcomes in docs/reference/story-language.md. @param {LedgerRow[]} rows */
 function outcomeOf(rows) {
   const isSuccess = (/** @type {LedgerRow} */ { told }) => told.kind === 'acknowledged' || told.kind === 'unasked';
   const offsets = (/** @type {LedgerRow} */ { places }) =>

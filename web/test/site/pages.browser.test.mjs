@@ -66,6 +66,17 @@ test("an anchor of the former gallery opens the story's page at its code, which 
   await page.close();
 });
 
+test('a former anchor of the manual leads to its section, and an ordinary address stays', async () => {
+  const { page, problems } = await openPage(site, { viewport: laptop, driven: true });
+  await page.goto(`${top}manual/compatibility/`);
+  assert.equal(await page.getByRole('link', { name: 'This section has moved.' }).count(), 0);
+  assert.equal(page.url(), `${top}manual/compatibility/`);
+  await page.goto(`${top}manual/console/#differences-from-kafka`);
+  await page.waitForURL(`${top}manual/console-reference/#differences-from-kafka`);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
 /** These have all the colours and parts that the others are made of, so they are also checked in the other theme. */
 const MAIN_KINDS = [
   '',

@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { shippedStories } from '../../../tools/build/shipped_stories.mjs';
 import { crawl, fileOf } from '../browser/crawl.mjs';
 import { serveDist } from '../browser/server.mjs';
+import releasedAnchors from '../fixtures/released_manual_anchors.json' with { type: 'json' };
 import releasedPages from '../fixtures/released_pages.json' with { type: 'json' };
 
 const { siteAddress: top } = await serveDist();
@@ -86,6 +87,22 @@ test('each error has a cause, a remedy and a command, and each setting a recomme
 test('every address that was released still has its page', () => {
   const missing = releasedPages.filter((path) => !pages.has(fileOf(top + path)));
   assert.deepEqual(missing, []);
+});
+
+test('every anchor of the released manual is still a heading, or forwards to one', () => {
+  for (const [name, anchors] of Object.entries(releasedAnchors))
+    for (const id of anchors.split(' ')) {
+      const path = `manual/${name}/`;
+      const forward = sourceOf(path).match(new RegExp(`<a class="moved" id="${id}" href="(.*?)"`))?.[1];
+      const { href, hash } = new URL(forward ?? `#${id}`, top + path);
+      assert.ok(sourceOf(fileOf(href).slice(top.length)).match(`<h[23] id="${hash.slice(1)}"`), `${path}#${id}`);
+    }
+});
+
+test('each guide is linked from its group of stories', () => {
+  const links = pages.get(`${top}stories/`)?.links ?? [];
+  for (const file of readdirSync('site/stories/guides'))
+    assert.ok(links.includes(`${top}manual/${file.replace('.md', '/')}`), file);
 });
 
 /** The ids of the headings in the gallery of 0.3.0. Its other anchors were the names of the stories. */

@@ -116,9 +116,9 @@ test('"not" and "error" change nothing, a term gets its definition, and pages fo
   assert.deepEqual(withWeakWords, plain);
   await firstThree(['sweep']);
   const links = await page.locator('#results a').evaluateAll((links) => links.map((link) => Object(link).href));
-  const isForContributors = links.map((link) =>
-    /manual\/(architecture|front-end|contributing|extending|translations|console-and)/.test(link),
-  );
+  const forContributors = `architecture front-end contributing extending inside-the-engine inside-the-page
+    console-and-planner lab site tests messages releases`.split(/\s+/);
+  const isForContributors = links.map((link) => forContributors.some((name) => link.includes(`manual/${name}/`)));
   assert.ok(isForContributors.includes(true));
   assert.deepEqual(isForContributors, isForContributors.toSorted());
 });

@@ -165,7 +165,10 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
         echo '{"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}' > plan.json
         "#,
     );
-    for page in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap().flatten() {
+    let top = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
+    let folders = ["docs", "docs/reference", "site/stories/guides"].map(|name| top.join(name));
+    let entries = folders.iter().flat_map(|path| std::fs::read_dir(path).unwrap().flatten());
+    for page in entries.filter(|entry| entry.path().is_file()) {
         let text = std::fs::read_to_string(page.path()).unwrap();
         if text == MANUAL {
             continue;

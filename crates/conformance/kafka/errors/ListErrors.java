@@ -1,5 +1,5 @@
 // Prints each error of Kafka's protocol from Kafka's own `Errors`: code, name, exception class, whether it is
-// retriable, and its default message. Its output is site/errors/kafka.tsv; docs/extending.md has the command.
+// retriable, and its default message. Its output is site/errors/kafka.tsv; crates/README.md has the command.
 
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;

@@ -1,7 +1,7 @@
 // @ts-check
 // Runs the collecting script, the manual's restart script and five of the planner's plans on a real Kafka, typing each
 // command as it is printed.
-// Usage: node crates/conformance/kafka/real_plans/run.mjs [HIGHWATER [LIBS]]. See docs/console-and-planner.md.
+// Usage: node crates/conformance/kafka/real_plans/run.mjs [HIGHWATER [LIBS]]. See crates/operator/README.md.
 // HIGHWATER_PLANS=REGEX runs only the clusters that have a plan of such a name. HIGHWATER_FIRST_PORT moves the ports.
 
 import assert from 'node:assert/strict';

@@ -1,6 +1,6 @@
 // Prints the definitions of Kafka's settings, from Kafka's own ConfigDefs: what each configures, its name, type, validator
 // and default, separated by tabs. With the argument `checks` it prints only what the console needs to check a value.
-// docs/extending.md has the commands and the files that they write.
+// crates/README.md has the commands and the files that they write.
 
 import java.util.TreeMap;
 import kafka.server.KafkaConfig;

@@ -1,5 +1,5 @@
 // Prints the name of every setting of Kafka, with the things that it configures, from Kafka's own ConfigDefs.
-// Its output is crates/kafka_settings/src/kafka.txt; docs/extending.md has the command.
+// Its output is crates/kafka_settings/src/kafka.txt; crates/README.md has the command.
 
 import java.util.Collection;
 import java.util.Map;

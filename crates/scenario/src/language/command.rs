@@ -1,4 +1,4 @@
-//! A parsed line of a story: what the runner carries out. `docs/stories.md` describes each command.
+//! A parsed line of a story: what the runner carries out. `docs/reference/story-language.md` describes each command.
 //!
 //! A `LinksName` names connections between processes. A caption is the text of a `say` line. Times of type `u64` are in
 //! µs, and `max` is the longest that a command waits.

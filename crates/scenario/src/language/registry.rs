@@ -1,6 +1,6 @@
 //! Every command of the language. Each is defined once, as a `Spec` in one of the modules below: its arguments, example,
 //! menu entries, what the lab (which runs stories on a real Kafka) does with it, and the `Command` it stands for. The
-//! parser, docs/stories.md, the page's menus and the editor's completion all read these definitions.
+//! parser, docs/reference/story-language.md, the page's menus and the editor's completion all read these definitions.
 
 mod admin;
 pub(super) mod arguments;

@@ -62,7 +62,7 @@ fn the_index_lists_every_file_once_and_covers_the_24_ideas() {
         let name = path.file_stem().unwrap().to_str().unwrap();
         assert!(names.contains(name), "{name}");
     }
-    // The ideas are numbered in docs/extending.md.
+    // The ideas are numbered in crates/README.md.
     let ideas = levels.iter().flat_map(|level| level["ideas"].as_array().unwrap()).map(|idea| idea.as_u64().unwrap());
     assert_eq!(BTreeSet::from_iter(ideas), BTreeSet::from_iter(1..=24));
     assert!(texts("challenge").len() >= 24);

@@ -1,4 +1,4 @@
-//! The stories of docs/kafka-gaps.md reach the gaps that they stand for, and exemptions end.
+//! The stories of docs/reference/kafka-gaps.md reach the gaps that they stand for, and exemptions end.
 //!
 //! A *gap* is a known way in which Kafka itself breaks a guarantee. A partition that has hit one is *exempt*: the invariants
 //! that the gap breaks are not reported for it.

@@ -330,8 +330,8 @@ fn a_producer_does_not_become_idempotent_or_cease_to_be() {
 
 #[test]
 fn the_grammar_is_up_to_date() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/stories.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/story-language.md");
     let page = grammar::page();
     let written = fs::read_to_string(&path).unwrap_or_default();
-    assert!(written == page, "docs/stories.md differs from the registry: npm run bless");
+    assert!(written == page, "docs/reference/story-language.md differs from the registry: npm run bless");
 }

@@ -1,4 +1,4 @@
-//! What the introduction of docs/stories.md claims.
+//! What the introduction of docs/reference/story-language.md claims.
 
 use kafka_tools::TOOLS;
 use scenario::language::grammar;

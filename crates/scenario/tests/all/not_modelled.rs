@@ -1,5 +1,6 @@
-//! `docs/not-modelled.md`, "the list", says what the model leaves out, and the page shows it. These tests compare it
-//! with the code: every file that marks a simplification is named there, and every file named there has a marker.
+//! `docs/reference/not-modelled.md`, "the list", says what the model leaves out, and the page shows it. These tests
+//! compare it with the code: every file that marks a simplification is named there, and every file named there has a
+//! marker.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -58,7 +59,7 @@ fn files_with_markers() -> BTreeSet<String> {
 }
 
 fn list() -> String {
-    fs::read_to_string(crates().join("../docs/not-modelled.md")).expect("the list is there")
+    fs::read_to_string(crates().join("../docs/reference/not-modelled.md")).expect("the list is there")
 }
 
 #[test]
@@ -67,9 +68,12 @@ fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
     let named: BTreeSet<String> = list.split('`').filter(|word| word.ends_with(".rs")).map(String::from).collect();
     let files_with_markers = files_with_markers();
     let missing: Vec<_> = files_with_markers.difference(&named).collect();
-    assert!(missing.is_empty(), "docs/not-modelled.md does not name {missing:?}");
+    assert!(missing.is_empty(), "docs/reference/not-modelled.md does not name {missing:?}");
     let without_marker: Vec<_> = named.difference(&files_with_markers).collect();
-    assert!(without_marker.is_empty(), "docs/not-modelled.md names {without_marker:?}, which simplify nothing");
+    assert!(
+        without_marker.is_empty(),
+        "docs/reference/not-modelled.md names {without_marker:?}, which simplify nothing"
+    );
 }
 
 #[test]

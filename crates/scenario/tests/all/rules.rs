@@ -1,7 +1,7 @@
 //! Each of Kafka's safety rules, switched off, violates an invariant in a shipped story; switched on, the same story
 //! violates none. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
 //!
-//! Codes such as I-10 are those of docs/invariants.md. A *finding* is a violation of an invariant.
+//! Codes such as I-10 are those of docs/reference/invariants.md. A *finding* is a violation of an invariant.
 //!
 //! Two safeguards have no switch. An answer never reaches a later process of the same broker, because its connection
 //! ends with the process. And a follower is judged only while its Fetch is handled, in the epoch that Fetch names.

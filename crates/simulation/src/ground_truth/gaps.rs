@@ -1,5 +1,5 @@
-//! *Gaps*: situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine behaves like
-//! Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder` and
+//! *Gaps*: situations in which Kafka itself can lose committed records (docs/reference/kafka-gaps.md). The engine
+//! behaves like Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder` and
 //! `updates.rs` detect them.
 
 use replication::base::epoch::LeaderEpoch;

@@ -1,5 +1,5 @@
-//! Invariant I-20 (docs/invariants.md): a record that was acknowledged with acks=all is in the current leader's log, at
-//! the acknowledged offset.
+//! Invariant I-20 (docs/reference/invariants.md): a record that was acknowledged with acks=all is in the current
+//! leader's log, at the acknowledged offset.
 //!
 //! Not checked while the partition is exempt: outside Kafka's guarantees, as after an unclean election (`exemption.rs`).
 

@@ -1,5 +1,5 @@
-//! Invariant I-21 (docs/invariants.md): a record that was acknowledged with acks=all is on at least one disk, as long
-//! as fewer than `min.insync.replicas` disks have lost records.
+//! Invariant I-21 (docs/reference/invariants.md): a record that was acknowledged with acks=all is on at least one disk,
+//! as long as fewer than `min.insync.replicas` disks have lost records.
 
 use replication::base::id::TopicPartition;
 

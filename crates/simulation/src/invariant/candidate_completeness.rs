@@ -1,5 +1,5 @@
-//! Invariant I-13 (docs/invariants.md): the log of every running ISR and ELR member reaches the highest high watermark
-//! so far.
+//! Invariant I-13 (docs/reference/invariants.md): the log of every running ISR and ELR member reaches the highest high
+//! watermark so far.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,5 +1,6 @@
-//! Invariant I-11 (docs/invariants.md): the log of every member of the controller's ISR and ELR reaches the high
-//! watermark of every broker that acts as leader. So no replica that lacks committed records can be elected cleanly.
+//! Invariant I-11 (docs/reference/invariants.md): the log of every member of the controller's ISR and ELR reaches the
+//! high watermark of every broker that acts as leader. So no replica that lacks committed records can be elected
+//! cleanly.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,5 +1,5 @@
-//! Invariant I-40 (docs/invariants.md): the group's coordinator knows every acknowledged offset commit until a later
-//! one replaces it.
+//! Invariant I-40 (docs/reference/invariants.md): the group's coordinator knows every acknowledged offset commit until
+//! a later one replaces it.
 //!
 //! Not checked while the group's partition of `__consumer_offsets` is *exempt*: outside Kafka's guarantees, as after an
 //! unclean election (`exemption.rs`).

@@ -1,4 +1,4 @@
-//! Invariants I-63 and I-64 (docs/invariants.md): compaction does not change the last value of any key.
+//! Invariants I-63 and I-64 (docs/reference/invariants.md): compaction does not change the last value of any key.
 //!
 //! The other invariants compare logs as they were written, gaps included. Together with these two, all replicas
 //! therefore give the same last value for each key, however far each has been cleaned.

@@ -1,5 +1,5 @@
-//! Invariant I-25 (docs/invariants.md): a record that a consumer has read is at the same offset in every later leader's
-//! log.
+//! Invariant I-25 (docs/reference/invariants.md): a record that a consumer has read is at the same offset in every
+//! later leader's log.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,4 +1,4 @@
-//! Invariant I-60 (docs/invariants.md): an append never takes a disk above its capacity.
+//! Invariant I-60 (docs/reference/invariants.md): an append never takes a disk above its capacity.
 //!
 //! A disk can hold more only if its capacity was set below what it had already. Then no append may succeed.
 

@@ -1,6 +1,6 @@
-//! Invariant I-02 (docs/invariants.md): in the leader epoch cache, both epochs and start offsets rise strictly. Each
-//! epoch in the log has an entry at its first record, and no entry lies beyond the log end. An entry at the log end
-//! belongs to a leader that has appended nothing.
+//! Invariant I-02 (docs/reference/invariants.md): in the leader epoch cache, both epochs and start offsets rise
+//! strictly. Each epoch in the log has an entry at its first record, and no entry lies beyond the log end. An entry at
+//! the log end belongs to a leader that has appended nothing.
 
 use replication::base::id::TopicPartition;
 

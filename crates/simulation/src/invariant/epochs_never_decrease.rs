@@ -1,5 +1,5 @@
-//! Invariant I-04 (docs/invariants.md): leader epoch and partition epoch of the controller's metadata never decrease,
-//! each change raises the partition epoch, and a leader epoch has one leader at most.
+//! Invariant I-04 (docs/reference/invariants.md): leader epoch and partition epoch of the controller's metadata never
+//! decrease, each change raises the partition epoch, and a leader epoch has one leader at most.
 
 use replication::base::id::TopicPartition;
 use replication::log::metadata_record::PartitionRegistration;

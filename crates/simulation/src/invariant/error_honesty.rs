@@ -1,5 +1,5 @@
-//! Invariant I-22 (docs/invariants.md): a batch that was refused with an error that means "nothing was written" is in
-//! no log.
+//! Invariant I-22 (docs/reference/invariants.md): a batch that was refused with an error that means "nothing was
+//! written" is in no log.
 //!
 //! Only batches with a single attempt are checked, because an earlier attempt may have been appended.
 

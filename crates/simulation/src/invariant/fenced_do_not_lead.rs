@@ -1,4 +1,5 @@
-//! Invariant I-05 (docs/invariants.md): a broker that is fenced or shutting down is not in an ISR and leads nothing.
+//! Invariant I-05 (docs/reference/invariants.md): a broker that is fenced or shutting down is not in an ISR and leads
+//! nothing.
 //!
 //! Without ELR the last member of an ISR stays in it when it is fenced, so that it can lead again; then nobody leads.
 //! With ELR, only a cancelled reassignment leaves that state (`Gaps::reverted_to_fenced`).

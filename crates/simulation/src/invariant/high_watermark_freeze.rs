@@ -1,5 +1,5 @@
-//! Invariant I-15 (docs/invariants.md): a leader's high watermark does not change while its ISR, as the controller has
-//! confirmed it, is below min ISR. Kafka 3.6 does not promise this.
+//! Invariant I-15 (docs/reference/invariants.md): a leader's high watermark does not change while its ISR, as the
+//! controller has confirmed it, is below min ISR. Kafka 3.6 does not promise this.
 //!
 //! A broker applies the partition changes of one metadata update before its config changes. If the same update refills the
 //! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.

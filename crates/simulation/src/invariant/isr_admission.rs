@@ -1,5 +1,5 @@
-//! Invariant I-17 (docs/invariants.md): a follower joins the ISR only if it has fetched in the current epoch, at or
-//! above both the high watermark and the start of that epoch. Its broker must be unfenced, not shutting down, and
+//! Invariant I-17 (docs/reference/invariants.md): a follower joins the ISR only if it has fetched in the current epoch,
+//! at or above both the high watermark and the start of that epoch. Its broker must be unfenced, not shutting down, and
 //! registered with the broker epoch that it fetched with.
 
 use replication::base::id::{BrokerId, TopicPartition};

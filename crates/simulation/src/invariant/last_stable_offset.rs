@@ -1,5 +1,5 @@
-//! Invariant I-27 (docs/invariants.md): the last stable offset is neither above the high watermark nor above the first
-//! offset of an open transaction.
+//! Invariant I-27 (docs/reference/invariants.md): the last stable offset is neither above the high watermark nor above
+//! the first offset of an open transaction.
 //!
 //! The check scans the log and does not use the broker's indexes. A transaction whose marker is above the high
 //! watermark also holds the last stable offset back, but that is not checked: a restart forgets it, in Kafka as here.

@@ -1,6 +1,6 @@
-//! Invariant I-16 (docs/invariants.md): the latest offset that clients see never decreases. A new leader reports it
-//! only once its high watermark has reached the start of its epoch, and by then its high watermark must be at least
-//! that of any earlier leader.
+//! Invariant I-16 (docs/reference/invariants.md): the latest offset that clients see never decreases. A new leader
+//! reports it only once its high watermark has reached the start of its epoch, and by then its high watermark must be
+//! at least that of any earlier leader.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,5 +1,5 @@
-//! Invariant I-12 (docs/invariants.md): when a broker becomes leader, its log reaches the highest high watermark so far
-//! and holds every record that was acknowledged with acks=all.
+//! Invariant I-12 (docs/reference/invariants.md): when a broker becomes leader, its log reaches the highest high
+//! watermark so far and holds every record that was acknowledged with acks=all.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,4 +1,5 @@
-//! Invariant I-08 (docs/invariants.md): two replicas have the same records below the lower of their high watermarks.
+//! Invariant I-08 (docs/reference/invariants.md): two replicas have the same records below the lower of their high
+//! watermarks.
 //!
 //! Not checked while the partition is *exempt*, that is outside Kafka's guarantees (`exemption.rs`): after an unclean
 //! election, a returning replica keeps its old high watermark until its first fetch.

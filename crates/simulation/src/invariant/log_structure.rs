@@ -1,5 +1,5 @@
-//! Invariant I-01 (docs/invariants.md): the offsets in a log are contiguous, its leader epochs never decrease, and
-//! `log_start_offset <= high_watermark <= log_end_offset`.
+//! Invariant I-01 (docs/reference/invariants.md): the offsets in a log are contiguous, its leader epochs never
+//! decrease, and `log_start_offset <= high_watermark <= log_end_offset`.
 //!
 //! Gaps are allowed below the highest log start offset. If the leader's log starts within a batch, a follower that
 //! truncates there loses the whole batch and continues from the truncation point (LogSegment.truncateTo).

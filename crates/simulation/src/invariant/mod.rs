@@ -1,8 +1,8 @@
 //! The invariants: properties that must hold after every step.
 //!
-//! Each has a file and a line in `INVARIANTS`, and stories refer to it by number (docs/invariants.md). Each also names
-//! a situation that some test must reach, so that it does not hold vacuously. `exemption.rs` decides when Kafka itself
-//! gives no guarantee, such as after an unclean election; such a period is an *exemption*.
+//! Each has a file and a line in `INVARIANTS`, and stories refer to it by number (docs/reference/invariants.md). Each
+//! also names a situation that some test must reach, so that it does not hold vacuously. `exemption.rs` decides when
+//! Kafka itself gives no guarantee, such as after an unclean election; such a period is an *exemption*.
 
 mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;

@@ -1,7 +1,7 @@
-//! Invariant I-07 (docs/invariants.md): if two replicas hold a record of the same epoch at the same offset, it is the
-//! same record, and everything before it is the same. Holds in every configuration of brokers, also after unclean
-//! elections and lost disks, but not while a replica has lost its leader epochs or reused offsets (two of Kafka's own
-//! faults; see `gaps.rs`).
+//! Invariant I-07 (docs/reference/invariants.md): if two replicas hold a record of the same epoch at the same offset,
+//! it is the same record, and everything before it is the same. Holds in every configuration of brokers, also after
+//! unclean elections and lost disks, but not while a replica has lost its leader epochs or reused offsets (two of
+//! Kafka's own faults; see `gaps.rs`).
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;

@@ -1,4 +1,4 @@
-//! Invariant I-41 (docs/invariants.md): a coordinator never has one partition assigned to two members.
+//! Invariant I-41 (docs/reference/invariants.md): a coordinator never has one partition assigned to two members.
 //!
 //! A consumer that the group has removed may keep reading until it finds out. The fuzzer checks that every partition
 //! has exactly one consumer once the faults are healed.

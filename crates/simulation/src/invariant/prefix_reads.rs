@@ -1,5 +1,5 @@
-//! Invariant I-26 (docs/invariants.md): each read of a consumer continues where the previous one ended, unless its
-//! position was set or reset.
+//! Invariant I-26 (docs/reference/invariants.md): each read of a consumer continues where the previous one ended,
+//! unless its position was set or reset.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

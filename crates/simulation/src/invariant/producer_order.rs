@@ -1,5 +1,5 @@
-//! Invariant I-24 (docs/invariants.md): an idempotent producer's records are in the log in the order in which they were
-//! sent.
+//! Invariant I-24 (docs/reference/invariants.md): an idempotent producer's records are in the log in the order in which
+//! they were sent.
 //!
 //! Checked within one producer epoch, because after a bump the producer may resend batches whose result it did not
 //! learn. A leader that has no state of the producer accepts any sequence, so a batch is excused if that state had

@@ -1,5 +1,5 @@
-//! Invariant I-23 (docs/invariants.md): no sequence number of a producer is in a log twice, and within an epoch there
-//! is no gap.
+//! Invariant I-23 (docs/reference/invariants.md): no sequence number of a producer is in a log twice, and within an
+//! epoch there is no gap.
 //!
 //! Not checked while the partition is *exempt* (outside Kafka's guarantees, see `exemption.rs`), nor for records from
 //! before the end of that period, nor where the producer's state had expired: Kafka then accepts any sequence. A batch

@@ -1,6 +1,6 @@
-//! Invariant I-14 (docs/invariants.md): while the current leader's ISR has at least `min.insync.replicas` members, its
-//! maximal ISR includes the controller's ISR and ELR. Without a pending proposal, the maximal ISR equals the confirmed
-//! one.
+//! Invariant I-14 (docs/reference/invariants.md): while the current leader's ISR has at least `min.insync.replicas`
+//! members, its maximal ISR includes the controller's ISR and ELR. Without a pending proposal, the maximal ISR equals
+//! the confirmed one.
 //!
 //! The *maximal ISR* is the union of the confirmed ISR and the one that the leader has proposed.
 

@@ -1,5 +1,5 @@
-//! Invariant I-03 (docs/invariants.md): the controller's state of a partition is consistent. The ISR and ELR are
-//! disjoint subsets of the replicas, the leader is in the ISR, and the ELR is empty while the ISR has
+//! Invariant I-03 (docs/reference/invariants.md): the controller's state of a partition is consistent. The ISR and ELR
+//! are disjoint subsets of the replicas, the leader is in the ISR, and the ELR is empty while the ISR has
 //! `min.insync.replicas` members. The ISR can be empty only with ELR enabled and without a leader.
 //!
 //! Kafka has one exception, observed on 4.3.1: reassigning a leaderless partition leaves a removed replica in the ELR.

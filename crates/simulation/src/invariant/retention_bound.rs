@@ -1,4 +1,4 @@
-//! Invariant I-61 (docs/invariants.md): a replica deletes old records only below its high watermark.
+//! Invariant I-61 (docs/reference/invariants.md): a replica deletes old records only below its high watermark.
 //!
 //! A follower may also adopt its leader's log start offset, even one above its own log end. That leader has then deleted
 //! those records before, under the same rule.

@@ -1,5 +1,5 @@
-//! Invariant I-06 (docs/invariants.md): a broker acts as leader only if its own metadata says so, and then fetches from
-//! nobody. A follower fetches from at most one broker, and a running broker is registered.
+//! Invariant I-06 (docs/reference/invariants.md): a broker acts as leader only if its own metadata says so, and then
+//! fetches from nobody. A follower fetches from at most one broker, and a running broker is registered.
 
 use replication::base::id::{NodeId, TopicPartition};
 

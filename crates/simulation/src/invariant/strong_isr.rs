@@ -1,5 +1,5 @@
-//! Invariant I-10 (docs/invariants.md): for every broker that acts as leader, each member of the controller's ISR has
-//! the same records below that leader's high watermark.
+//! Invariant I-10 (docs/reference/invariants.md): for every broker that acts as leader, each member of the controller's
+//! ISR has the same records below that leader's high watermark.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).

@@ -1,5 +1,5 @@
-//! Invariant I-62 (docs/invariants.md): a leader that is over its throttle sends no records of a throttled partition to
-//! a follower outside the ISR.
+//! Invariant I-62 (docs/reference/invariants.md): a leader that is over its throttle sends no records of a throttled
+//! partition to a follower outside the ISR.
 //!
 //! With n samples of length w, Kafka's quota always remembers the last (n - 1) × w, and divides by at most (n + 1) × w. So
 //! whenever the leader sends such records, it has sent at most rate × (n + 1) × w bytes of them in the last (n - 1) × w.

@@ -1,5 +1,5 @@
-//! Invariant I-09 (docs/invariants.md): for every broker that acts as leader, each member of that leader's own ISR has
-//! the same records below its high watermark.
+//! Invariant I-09 (docs/reference/invariants.md): for every broker that acts as leader, each member of that leader's
+//! own ISR has the same records below its high watermark.
 //!
 //! Members that a reassignment has removed, or removed and added again, are skipped: they have deleted their logs, and
 //! the leader learns of that later.

@@ -1,6 +1,6 @@
 // Looks up what the caption (the text that explains the picture) is about: its subjects. The stage highlights them, and
 // draws some only then. The story language calls a subject a sign if it is a kind of element, such as `epochs` or
-// `racks` (docs/stories.md).
+// `racks` (docs/reference/story-language.md).
 
 import type { Detail } from '../../engine/explain';
 import type { LayerName, RackView, SignName, Term } from '../../engine/view';

@@ -1,0 +1,84 @@
+// @ts-check
+// The anchors that a released page of the manual has lost, and where their text is now. client/moved.ts forwards them.
+
+/** By the page's name, and then by the anchor. @type {Record<string, Record<string, string>>} */
+export const MOVED_ANCHORS = {
+  architecture: {
+    'the-life-of-one-fetch': 'architecture#the-life-of-one-send',
+    messages: 'inside-the-engine#messages',
+    narration: 'inside-the-engine#narration',
+    causes: 'inside-the-engine#causes',
+    'comparing-runs': 'inside-the-engine#comparing-runs',
+    sweeps: 'inside-the-engine#sweeps',
+    verbs: 'inside-the-engine#verbs',
+    dependencies: 'inside-the-engine#dependencies',
+  },
+  compatibility: {
+    corrections: 'changelog#corrected-runs',
+    'corrected-answers-of-your-cluster': 'changelog#corrected-answers-of-your-cluster',
+    'how-it-is-tested': 'tests#compatibility-with-releases',
+  },
+  console: {
+    'differences-from-kafka': 'console-reference#differences-from-kafka',
+  },
+  'console-and-planner': {
+    'the-console': 'inside-the-engine#the-console',
+  },
+  contributing: {
+    'rust-tests': 'tests#rust-tests',
+    scenes: 'tests#scenes',
+    'browser-tests': 'tests#browser-tests',
+    'long-runs': 'tests#long-runs',
+    'the-npm-package': 'releases#the-npm-package',
+  },
+  embedding: {
+    attributes: 'embedding-reference#attributes',
+    properties: 'embedding-reference#properties',
+    methods: 'embedding-reference#methods',
+    events: 'embedding-reference#events',
+    style: 'embedding-reference#style',
+  },
+  extending: {
+    'a-runbook': 'site#a-runbook',
+  },
+  'find-loss': {
+    'results-for-three-copies': 'find-loss#results-for-three-replicas',
+  },
+  'front-end': {
+    'the-course': 'inside-the-engine#the-course',
+    'the-site': 'site#where-the-pages-come-from',
+    dependencies: 'inside-the-page#dependencies',
+  },
+  learn: {
+    'how-it-was-tried': 'site#trials-of-the-course-and-the-essay',
+  },
+  playground: {
+    'after-you-act': 'playground#free-play',
+    'controls-of-free-play': 'playground#free-play',
+    'many-partitions-and-brokers': 'playground-reference#many-partitions-and-brokers',
+    'controllers-groups-and-transactions': 'playground-reference#controllers-groups-and-transactions',
+    'racks-bandwidth-and-disks': 'playground-reference#racks-bandwidth-and-disks',
+  },
+  publishing: {
+    'build-the-files': 'releases#build-the-files',
+    'make-a-release': 'releases#make-a-release',
+  },
+  translations: {
+    files: 'messages#files',
+    'add-a-label': 'messages#add-a-label',
+    'how-it-works': 'messages#how-it-works',
+  },
+  'your-cluster': {
+    'the-facts-that-decide-an-answer': 'your-cluster-reference#the-facts-that-decide-an-answer',
+    'what-is-read': 'your-cluster-reference#what-is-read',
+    'every-line-is-accounted-for': 'your-cluster-reference#every-line-is-accounted-for',
+    'the-commands': 'your-cluster-reference#the-commands',
+    'when-the-answer-is-unknown': 'your-cluster#reading-an-answer',
+    'what-is-assumed': 'your-cluster-reference#the-facts-that-decide-an-answer',
+    questions: 'your-cluster#on-the-command-line',
+    'durations-and-throttles': 'your-cluster-reference#the-commands',
+  },
+};
+
+/** Pages whose former text is now another page, with the same anchors. @type {Record<string, string>} */
+export const MOVED_TEXTS = { stories: 'story-language' };
