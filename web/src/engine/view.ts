@@ -70,7 +70,8 @@ sends?: Array<NamedSend>,
  */
 tally?: Tally, 
 /**
- * The tally for a reader who is being asked what will happen: lost records are still at risk. Present if it differs.
+ * The tally for a reader who is being asked what will happen: lost records are still at risk. Present if it
+ * differs.
  */
 tallyWithoutForecasts?: Tally, 
 /**
@@ -596,8 +597,8 @@ allFlushed: boolean,
  */
 divergesAt: number | null, 
 /**
- * The newest records, those beside landmarks and the survivors of compaction, oldest first. Empty unless the partition
- * is open.
+ * The newest records, those beside landmarks and the survivors of compaction, oldest first. Empty unless the
+ * partition is open.
  */
 records: Array<RecordView>, storage?: ReplicaStorage, 
 /**
@@ -653,7 +654,8 @@ holder?: HolderView,
  */
 cut?: Array<LostRecordView>, 
 /**
- * The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention setting.
+ * The size of its log. Present if the cluster has a rate, a capacity or a throttle, or the topic a retention
+ * setting.
  */
 logBytes?: number, 
 /**
@@ -965,8 +967,8 @@ told?: Array<SentRecordView>,
  */
 tally?: ProducerTally, 
 /**
- * The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if the
- * cluster has a bandwidth limit or a throttle.
+ * The time from `send()` to the acknowledgement of its newest acknowledged record since `begin`. Present only if
+ * the cluster has a bandwidth limit or a throttle.
  */
 latency?: number, };
 
