@@ -5,7 +5,7 @@ import { sendForm } from '../../src/render/stage/send_form';
 import { playFor } from '../fixtures/animation_frames';
 import freePlayOfRelease from '../fixtures/embeds/free_play_of_0.3.0.txt?raw';
 import { FIRST_STORY, labelOf, openFreePlay, openPage, type Page } from '../fixtures/page';
-import { partsOf, rowOf, textOf } from '../fixtures/played';
+import { partsOf, rowOf, textOf } from '../fixtures/shapes';
 
 const THREE =
   'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';

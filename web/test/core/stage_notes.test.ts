@@ -6,7 +6,8 @@ import type { Frame } from '../../src/scene/frame';
 import { middle, overlaps, right } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { movingShapes } from '../../src/scene/stage/messages';
-import { cardOf, desktop, partsOf, phone, played, rowOf, sceneOf, textOf } from '../fixtures/played';
+import { desktop, phone, played, sceneOf } from '../fixtures/played';
+import { cardOf, partsOf, rowOf, textOf } from '../fixtures/shapes';
 
 const setUp = (settings = '') =>
   `cluster brokers=3 ${settings}; topic t assignment=1,2,3 min.insync.replicas=2; producer shop acks=all; ` +

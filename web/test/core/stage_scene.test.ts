@@ -21,7 +21,8 @@ import { partitionsOnStage } from '../../src/scene/stage/selection';
 import { formatBytes } from '../../src/text/quantity';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
-import { desktop, partsOf, phone, played, rowOf, sceneOf, textOf } from '../fixtures/played';
+import { desktop, phone, played, sceneOf } from '../fixtures/played';
+import { partsOf, rowOf, textOf } from '../fixtures/shapes';
 
 /** Values for the parameter `reducedMotion`. */
 const FULL_MOTION = false;

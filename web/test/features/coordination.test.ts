@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { labelOf, openFreePlay, type Page } from '../fixtures/page';
-import { partsOf } from '../fixtures/played';
+import { partsOf } from '../fixtures/shapes';
 
 const sendRecord = (page: Page) => page.send({ kind: 'send-record', partition: 'orders-0' });
 

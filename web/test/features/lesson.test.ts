@@ -10,7 +10,7 @@ import type { Driver } from '../../src/model/store/driver';
 import { buttonsOfSolution } from '../browser/solution_buttons.mjs';
 import { elapsedMs, playFor } from '../fixtures/animation_frames';
 import { openPage } from '../fixtures/page';
-import { partsOf } from '../fixtures/played';
+import { partsOf } from '../fixtures/shapes';
 
 const challenges = chapters.flatMap(({ levels }) => levels).filter(({ kind }) => kind === 'challenge');
 

@@ -12,7 +12,7 @@ import { englishWords as words } from '../../src/text/words';
 import { openPage } from '../fixtures/page';
 // @ts-expect-error: a script without types.
 import { plannerModule } from '../fixtures/planner_in_node.mjs';
-import { partsOf } from '../fixtures/played';
+import { partsOf } from '../fixtures/shapes';
 import { View } from '../fixtures/view';
 
 const files = import.meta.glob<string>('../../../crates/operator/{paste/tests/forms,planner/tests/pastes}/*', {

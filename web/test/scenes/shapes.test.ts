@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { allShapes, type Shape } from '../../src/scene/shape';
-import { partsOf, textOf } from '../fixtures/played';
+import { partsOf, textOf } from '../fixtures/shapes';
 import { languages, newStore, picturesOf, shownRunOf, untilComputed } from './picture';
 
 const inLanguages = languages.slice(0, 1);
