@@ -30,7 +30,11 @@ export default defineConfig({
       // Recording the reels takes most of the time, as expected.
       checks: { bundlerTimings: false },
       output: {
-        chunkFileNames: 'highwater-playground.[name].js',
+        // A feature and its labels have the same name. Labels that several scripts share get a script of their own.
+        chunkFileNames: ({ name, isDynamicEntry, moduleIds }) => {
+          const areLabels = !isDynamicEntry && moduleIds.some((id) => id.endsWith(`/text/labels/${name}.ts`));
+          return `highwater-playground.[name]${areLabels ? '_labels' : ''}.js`;
+        },
         minify: true,
         // The first picture calls nearly every function of its script. With this hint a browser compiles them in the
         // background during the download.
