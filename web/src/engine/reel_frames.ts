@@ -102,16 +102,17 @@ function clipRecords(
   const isBeside = (offset: number, landmark: number) =>
     offset >= landmark - LANDMARK_REACH && offset < landmark + LANDMARK_REACH;
   const survivors = replicas.flatMap(({ compaction }) => compaction?.survivors ?? []);
-  return records.filter(
+  const kept = records.filter(
     ({ offset }) =>
       offset >= logEndOffset - viewport.records ||
       (viewport.landmarks && (survivors.includes(offset) || landmarks.some((landmark) => isBeside(offset, landmark)))),
   );
+  return viewport.omitsContents ? kept.map((record) => ({ ...record, value: record.value && '', headers: [] })) : kept;
 }
 
 /**
  * Trims a reel's full board to what the engine would return for this viewport (the part of the board that the page asks
- * for). It keeps what a viewport omits only to save time.
+ * for). It keeps what `briefProducers` and `omitsUsualDelays` omit, which is never drawn.
  */
 export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Viewport): DescribedBoard {
   // The fields that describe single records are present only if records are requested; those about a partition, only
@@ -119,6 +120,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
   const hasRecords = viewport.records > 0;
   const showsLog = (partition: string) => hasRecords && viewport.openPartitions.includes(partition);
   const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));
+  const maxFields = viewport.omitsContents ? 0 : viewport.maxFields;
   const omitUnless = <T>(isKept: boolean, fields: (keyof T)[], object: T): T =>
     isKept ? object : { ...object, ...Object.fromEntries(fields.map((field) => [field, undefined])) };
   return {
@@ -156,7 +158,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
       .map((message) => ({
         ...message,
         parts: message.parts.map((part) => omitUnless(hasRecords, ['names'], part)),
-        fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, viewport.maxFields),
+        fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, maxFields),
       })),
     ...(stage && hasRecords && { stage: withLogsOf(stage, showsLog) }),
   };
