@@ -6,6 +6,7 @@
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use scenario::language::command::Command;
@@ -197,15 +198,19 @@ impl State<'_> {
     /// What keeps writes from being acknowledged or read, apart from what the headline says.
     fn waiting_writes(&self) -> Vec<Message> {
         let (problems, mut all) = (&self.situation.problems, Vec::new());
-        let count = |kind| problems.of_kind(kind).map_or(0, |problem| problem.partitions.len());
+        // Nobody's records wait for a partition of an internal topic, and *Why* counts only those with waiting records.
+        let written_to = Set::from_iter(placement::user_partitions(self.situation).into_iter().map(|(id, _)| id));
+        let count = |kind| {
+            let affected = problems.of_kind(kind).into_iter().flat_map(|problem| &problem.partitions);
+            affected.filter(|id| written_to.contains(*id)).count()
+        };
         let partitions = count(ProblemKind::Offline) + count(ProblemKind::DeadLeader);
         all.extend((partitions > 0).then(|| message!("narration-steady-wait-for-leader", partitions)));
         let waits_for_all = self.sender.acks == Acks::All;
         let with_dead_follower = problems.of_kind(ProblemKind::DeadFollower).filter(|_| waits_for_all);
-        all.extend(
-            with_dead_follower.map(|it| message!("narration-steady-wait-for-copy", partitions = it.partitions.len())),
-        );
-        let partitions = count(ProblemKind::UnderMinIsr);
+        let partitions = if waits_for_all { count(ProblemKind::DeadFollower) } else { 0 };
+        all.extend((partitions > 0).then(|| message!("narration-steady-wait-for-copy", partitions)));
+        let partitions = problems.of_kind(ProblemKind::UnderMinIsr).map_or(0, |problem| problem.partitions.len());
         if partitions > 0 && !waits_for_all && self.situation.min_isr_holds_high_watermark() {
             all.push(message!("narration-steady-unreadable", partitions));
         }

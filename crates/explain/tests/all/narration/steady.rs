@@ -47,6 +47,15 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
     assert_eq!(user.takes_suggestion(&words, 6).suggestion().action, Action::Cluster { index: 2 });
 }
 
+/// Broker 4 leads orders-1 and the group's `__consumer_offsets-0`, and follows orders-2 and orders-5.
+#[test]
+fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
+    let mut user = User::of(CLUSTERS[2]);
+    user.takes_suggestion("keep sending with acks=all", 4).acts("crash b4", 4);
+    let words = "Writes to one partition are waiting for a leader. With acks=all, writes to 2 partitions are";
+    assert!(user.captions.last().unwrap().contains(words), "{:#?}", user.captions);
+}
+
 #[test]
 fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
