@@ -14,7 +14,11 @@ const DEFAULT_SEEDS = 20;
 const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? DEFAULT_SEEDS}`.split('-').map(Number);
 const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
 
-it.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))('cluster %i', async (seed) => {
+/** A producer has three errors at once, with long keys. */
+const CROWDED_CARD = 754;
+const seeds = new Set([...Array.from({ length: last - first + 1 }, (_, index) => first + index), CROWDED_CARD]);
+
+it.each([...seeds])('cluster %i', async (seed) => {
   // A long run must let the test runner hear from this worker.
   await new Promise((resolve) => setTimeout(resolve));
   const { story, acts } = randomCluster(seed);

@@ -206,9 +206,19 @@ export function flow(notes: readonly Note[], box: Rect, type: Type, options: Flo
   return result;
 }
 
+/** Where the records of some errors leave no room for the name of another, errors may go without their records. */
 function setWhatFits(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions): Flow {
+  const errorsIn = (some: readonly Note[]) => some.filter(({ isError }) => isError).length;
+  const usual = setVariants(notes, notes.map(variantsOf), box, type, options);
+  if (errorsIn(usual.omitted) === 0 || errorsIn(notes) === 1) return usual;
+  const orBare = (note: Note) => [...variantsOf(note), ...(note.isError ? variantsOf({ ...note, chips: [] }) : [])];
+  const tight = setVariants(notes, notes.map(orBare), box, type, options);
+  return errorsIn(tight.omitted) < errorsIn(usual.omitted) ? tight : usual;
+}
+
+/** Each note has its variants, the best first. */
+function setVariants(notes: readonly Note[], variants: Variant[][], box: Rect, type: Type, options: FlowOptions): Flow {
   const set = (chosen: readonly (Variant | undefined)[]) => typeset(chosen, box, type, options);
-  const variants = notes.map(variantsOf);
   let chosen = variants.map((list): Variant | undefined => list[0]);
   let result = set(chosen);
   if (result === null) {
