@@ -148,10 +148,13 @@ export const CLIENT_INCIDENTS = {
 
   'not-leader-or-follower#1': {
     cause(c) {
-      c.withSecondFault(() =>
-        c.do('producer hasty retries=0', 'produce payments key=early partition=0 from=hasty', 'run 1s'),
-      );
-      moveLeader(c);
+      let knownLeader;
+      c.withSecondFault(() => {
+        knownLeader = c.partition().leader;
+        c.do('producer hasty retries=0', 'produce payments key=early partition=0 from=hasty', 'run 1s');
+      });
+      // If a preferred election has moved it already, another move could bring it back to where the producer looks.
+      if (c.partition().leader === knownLeader) moveLeader(c);
       c.do('produce payments key=late partition=0 from=hasty', 'run until hasty failed=1');
       const isCured = () => {
         moveLeader(c);

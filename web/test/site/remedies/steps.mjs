@@ -78,6 +78,22 @@ function checkNoOffline(reader, step) {
   );
 }
 
+/** @typedef {{ broker: number, offset: number, epoch: number }} Log */
+
+/** Runs the step `compare-logs`, and puts the best log first. @type {(reader: Reader, row: Row) => Log[]} */
+function compareLogs(reader, row) {
+  const logs = survivorsOf(reader, row).map((broker) => {
+    const output = reader.runAll(reader.values.comparison, { broker, topic: row.topic, partition: row.partition });
+    const [offset = -1, epoch = -1] = (output.match(/\d+/g) ?? []).map(Number);
+    return { broker, offset, epoch };
+  });
+  return logs.sort((a, b) => b.epoch - a.epoch || b.offset - a.offset);
+}
+
+/** @param {Log[]} logs The best first. */
+const withBestLog = (logs) =>
+  logs.filter(({ epoch, offset }) => epoch === logs[0]?.epoch && offset === logs[0]?.offset).map((log) => log.broker);
+
 /** @type {Record<string, (reader: Reader, step: Step) => unknown>} */
 export const STEPS = {
   'start-broker'(reader, step) {
@@ -160,16 +176,19 @@ export const STEPS = {
     return ownRow(reader).leader === undefined ? 'next' : 'done';
   },
   'compare-logs'(reader, step) {
-    const logs = survivorsOf(reader, ownRow(reader)).map((broker) => {
-      const [offset = -1, epoch = -1] = (reader.runAll(step, { broker }).match(/\d+/g) ?? []).map(Number);
-      return { broker, offset, epoch };
-    });
-    reader.values.logs = logs.sort((a, b) => b.epoch - a.epoch || b.offset - a.offset);
+    reader.values.comparison = step;
+    reader.values.logs = compareLogs(reader, ownRow(reader));
   },
   'start-if-best'(reader, step) {
     const { topic, partition, logs } = reader.values;
-    const best = logs.filter(({ epoch, offset }) => epoch === logs[0].epoch && offset === logs[0].offset);
-    for (const { broker } of best) if (reader.cluster.powerless.has(broker)) reader.run(step, 0, { broker });
+    for (const broker of withBestLog(logs).filter((id) => reader.cluster.powerless.has(id))) {
+      for (const row of rowsOf(reader.run(step)).filter(({ replicas }) => replicas.includes(broker))) {
+        const isOffline = reader.cluster.partition(row.name).leader === null;
+        if (isOffline && !withBestLog(compareLogs(reader, row)).includes(broker))
+          reader.goTo('offline-partition#3', { topic: row.topic, partition: row.partition });
+      }
+      reader.run(step, 1, { broker });
+    }
     if (ownRow(reader).leader === undefined) reader.goTo('offline-partition#3', { topic, partition });
   },
   'start-survivors'(reader, step) {
