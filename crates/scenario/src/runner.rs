@@ -36,7 +36,7 @@ pub use self::lesson::Question;
 use self::waiting::Task;
 use crate::challenge::Attempt;
 use crate::facts::{StoryContext, node, partition};
-use crate::language::command::{Command, Line, Pace};
+use crate::language::command::{Command, Line, Pace, seed_of};
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::language::sign::Focus;
@@ -143,11 +143,8 @@ impl Runner {
 
     /// A runner with the story's seed that has not done anything yet.
     pub(crate) fn for_story(story: &Story) -> Self {
-        let seed = story.lines.iter().find_map(|line| match &line.command {
-            Command::Cluster(cluster) => Some(cluster.seed),
-            _ => None,
-        });
-        Runner::new(seed.unwrap_or(1), story.declared.tools)
+        let seed = seed_of(story.lines.iter().map(|line| &line.command));
+        Runner::new(seed, story.declared.tools)
     }
 
     /// The current position and time.

@@ -20,7 +20,7 @@ use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use scenario::facts::compaction::last_values;
 use scenario::facts::unmet;
-use scenario::language::command::{Command, Line as StoryLine};
+use scenario::language::command::{Command, Line as StoryLine, seed_of};
 use scenario::language::condition::{Condition, ExpectedValue, FactKind, FactValue, Subject};
 use scenario::language::value::NodeName;
 use scenario::runner::Runner;
@@ -44,11 +44,8 @@ pub struct Engine {
 
 impl Engine {
     pub fn new(story: &Story) -> Self {
-        let seed = story.lines.iter().find_map(|line| match &line.command {
-            Command::Cluster(cluster) => Some(cluster.seed),
-            _ => None,
-        });
-        Engine { runner: Some(Runner::new(seed.unwrap_or(1), TOOLS)), rules_off: false }
+        let seed = seed_of(story.lines.iter().map(|line| &line.command));
+        Engine { runner: Some(Runner::new(seed, TOOLS)), rules_off: false }
     }
 
     /// Runs a line on the engine. Expectations are skipped; `unmet` checks them.

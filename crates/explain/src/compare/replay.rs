@@ -8,7 +8,7 @@
 use kafka_tools::TOOLS;
 use replication::base::id::BrokerId;
 use replication::message::application::{Answer, Command as ClientCommand};
-use scenario::language::command::{Command, Group, Line};
+use scenario::language::command::{Command, Group, Line, seed_of};
 use scenario::language::declared::Declarations;
 use scenario::language::error::{Code, StoryError};
 use scenario::language::line;
@@ -89,14 +89,11 @@ impl<'a> Replay<'a> {
             Command::Produce(produce) => Some(produce.from.name.as_str()),
             _ => None,
         });
-        let seed = lines.iter().find_map(|executed_line| match &executed_line.line.command {
-            Command::Cluster(cluster) => Some(cluster.seed),
-            _ => None,
-        });
+        let seed = seed_of(lines.iter().map(|executed_line| &executed_line.line.command));
         let mut replay = Replay {
             has_begin: lines.iter().any(|executed_line| matches!(executed_line.line.command, Command::Begin)),
             rewriter: Rewriter { change, producers: producers.collect() },
-            runner: Runner::new(seed.unwrap_or(1), TOOLS),
+            runner: Runner::new(seed, TOOLS),
             declared: Declarations::new(TOOLS),
             shift: 0,
             lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],

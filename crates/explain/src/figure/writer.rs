@@ -4,7 +4,7 @@
 //! readable to the most precise, and keeps the first that arrives.
 
 use kafka_tools::TOOLS;
-use scenario::language::command::{Command, Group};
+use scenario::language::command::{Command, Group, seed_of};
 use scenario::language::declared::Declarations;
 use scenario::language::line;
 use scenario::language::value::print_duration;
@@ -137,11 +137,8 @@ pub struct Writer<'a> {
 
 impl<'a> Writer<'a> {
     pub fn new(original: &'a Session, style: Style) -> Self {
-        let seed = original.executed().iter().find_map(|it| match &it.line.command {
-            Command::Cluster(cluster) => Some(cluster.seed),
-            _ => None,
-        });
-        let (runner, declared) = (Runner::new(seed.unwrap_or(1), TOOLS), Declarations::new(TOOLS));
+        let seed = seed_of(original.executed().iter().map(|it| &it.line.command));
+        let (runner, declared) = (Runner::new(seed, TOOLS), Declarations::new(TOOLS));
         Writer { original, style, runner, declared, lines: Vec::new(), set_up_lines: 0, captions: Vec::new() }
     }
 

@@ -87,6 +87,15 @@ pub enum Lab {
     Refuses(&'static str),
 }
 
+/// The seed that the `cluster` line among these gives a run, or 1 if there is no such line.
+pub fn seed_of<'a>(mut commands: impl Iterator<Item = &'a Command>) -> u64 {
+    let seed = commands.find_map(|command| match command {
+        Command::Cluster(cluster) => Some(cluster.seed),
+        _ => None,
+    });
+    seed.unwrap_or(1)
+}
+
 /// A parsed line: its command and its location in the text.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Line {
