@@ -2,12 +2,12 @@
 // carries them, because highwater.html has no manual to link to.
 
 import changelog from '../../../CHANGELOG.md?raw';
+import { withoutLinks } from '../text/markdown';
 import type { Correction } from '../text/problem';
 
 /** The corrections of the versions after this one. */
 export function correctionsSince(version: string): Correction[] {
-  const withoutLinks = changelog.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
-  const [, ...releases] = withoutLinks.split(/^## /m);
+  const [, ...releases] = withoutLinks(changelog).split(/^## /m);
   return releases
     .filter((release) => (release.split(/\s/, 1)[0] ?? '').localeCompare(version, 'en', { numeric: true }) > 0)
     .flatMap((release) => release.split(/^### /m).filter((section) => section.startsWith('Corrected runs')))

@@ -2,6 +2,7 @@
 // `- **Title.** Text (`file.rs`)`.
 
 import markdown from '../../../docs/reference/not-modelled.md?raw';
+import { withoutLinks } from './markdown';
 
 const [, ...chapters] = markdown.split(/^## /m);
 
@@ -12,8 +13,7 @@ export const leftOut = chapters.map((text) => ({
 
 /** Splits a point into title and text. The source files named at its end are there for a test, and are dropped. */
 function parsePoint(markdown: string): { title: string; text: string } {
-  const withoutLinks = markdown.replace(/\[([^\]]*)\]\([^)]*\)/g, '$1');
-  const oneLine = withoutLinks.replace(/\s+/g, ' ').trim();
+  const oneLine = withoutLinks(markdown).replace(/\s+/g, ' ').trim();
   const withoutFiles = oneLine.replace(/ \((?:`[\w/]+\.rs`(?:, )?)+\)$/, '');
   const [, title = '', text = withoutFiles] = /^\*\*(.+?)\.\*\* (.*)$/.exec(withoutFiles) ?? [];
   return { title: title.replaceAll('`', ''), text };
