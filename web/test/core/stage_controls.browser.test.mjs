@@ -65,10 +65,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Crash: broker 1');
       await see(told(/D✓ written, but lost/));
       assert.equal(await recordOn(page, 1, 3).getAttribute('data-record-mark'), 'lost');
-      // A phone's row has no room for a chip.
-      await see(
-        device === 'touch' ? role(2, 'D lost') : rowOf(page, 2).locator('.st-chip.look-lost', { hasText: 'D' }),
-      );
+      await see(rowOf(page, 2).locator('.st-chip.look-lost', { hasText: 'D' }));
     });
 
     await lesson('the leader of the second of three partitions crashes', async () => {
