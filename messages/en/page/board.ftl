@@ -22,8 +22,8 @@ underMinIsr = under min ISR
 leader = leader
 
 # A replica that still acts as the leader, although the controller has named another.
-believesToLead = believes it leads, epoch { $epoch }
-notYetLeader = elected, not told yet
+believesToLead = stale leader, epoch { $epoch }
+notYetLeader = elected, not yet aware
 follower = follower
 followerInEpoch = follower, epoch { $epoch }
 logOnDisk = offline, log kept
@@ -47,7 +47,7 @@ flushedOffset = { $offset } flushed
 # A tile is a small box that stands for one replica whose log is not drawn. `marks` are words for its role and state.
 tileRole =
     .leader = leader
-    .believes = believes it leads
+    .believes = stale leader
     .follower = follower
     .offline = offline
 tileDescription = { $behind ->
@@ -57,18 +57,18 @@ tileDescription = { $behind ->
 brokers = brokers
 replicaOn = { $partition } on broker { $broker }
 offsetsDescription = { $highWatermark ->
-    [none] Log start offset { $logStartOffset }, high watermark not known, log end offset { $logEndOffset }.
+    [none] Log start offset { $logStartOffset }, high watermark unknown, log end offset { $logEndOffset }.
    *[other] Log start offset { $logStartOffset }, high watermark { $highWatermark }, log end offset { $logEndOffset }.
 }
-flushedDescription = Flushed to disk below { $offset }.
-divergenceDescription = From { $offset } on its log is not the leader's.
+flushedDescription = Records below offset { $offset } are flushed to disk.
+divergenceDescription = Its log diverges from the leader's at offset { $offset }.
 
 # What a leader knows of the follower `broker`. The offset is -1 until that has fetched.
 followerDescription = { $offset ->
-    [-1] It has not heard from broker { $broker } in this epoch.
-   *[other] It knows that broker { $broker } is at { $offset }.
+    [-1] Broker { $broker } has not fetched from it in this epoch.
+   *[other] It last saw broker { $broker } at offset { $offset }.
 }
-consumerDescription = Consumer { $node } is at { $position }.
+consumerDescription = Consumer { $node } is at offset { $position }.
 acks = acks={ $acks }
 fetchAt = { $offset ->
     [none] fetch
@@ -93,13 +93,13 @@ acknowledgedRange = { $first ->
 
 # A message that a fault keeps from being delivered for now.
 held = held
-addedLatency = { $one } to { $other } and back: each message { $ms } ms longer
-connection = Connection of { $one } and { $other }
+addedLatency = { $ms } ms added to each message between { $one } and { $other }
+connection = Connection between { $one } and { $other }
 
 # Describes a parked request: one that waits at its broker until it can be answered.
 parkedRequest = { $kind ->
-    [produce] waits for HW { $offset }
-   *[other] fetch at { $offset } waits
+    [produce] waiting for HW { $offset }
+   *[other] fetch waiting at offset { $offset }
 }
 parkedDescription = Parked on broker { $broker }, from { $from }: { $what }
 messageDescription = { $api } from { $from } to { $to }: { $what }
@@ -120,5 +120,5 @@ value = value { $value }
 fromProducer = from { $producer }
 committed = { $isCommitted ->
     [true] below the high watermark
-   *[false] not below the high watermark
+   *[false] at or above the high watermark
 }

@@ -13,11 +13,11 @@ logStart = starts at { $offset }
 notHeardYet = leader has not heard from it
 
 # `micros` is the time since the follower was last caught up.
-followerLag = late { DURATION($micros) }
+followerLag = lag { DURATION($micros) }
 highWatermarkWaitsFor = { COUNT($ids) ->
-    [0] HW waits for no follower
-    [1] HW waits for broker { $ids }
-   *[other] HW waits for brokers { $ids }
+    [0] no follower holds HW back
+    [1] HW waiting on broker { $ids }
+   *[other] HW waiting on brokers { $ids }
 }
 
 # Labels for the active controller, and for how far each broker has read the metadata log.
@@ -25,10 +25,10 @@ active = active
 metadata = metadata
 metadataOffset = offset { $offset }
 metadataBehind = metadata −{ $count }
-everyBrokerHasMetadata = every running broker has the newest
+everyBrokerHasMetadata = all running brokers are up to date
 brokerBehind = { $count ->
-    [1] broker { $id } lacks { $count } record
-   *[other] broker { $id } lacks { $count } records
+    [1] broker { $id } is { $count } record behind
+   *[other] broker { $id } is { $count } records behind
 }
 elr = ELR { $ids }
 minInsync = min.insync.replicas { $count }
@@ -44,7 +44,7 @@ position = { $offset ->
    *[other] position { $offset }
 }
 lag = lag { $lag }
-waitedFor = { $request }, for { DURATION($micros) } so far
+waitedFor = { $request } ({ DURATION($micros) } so far)
 connectionState = { $from } → { $to } { $state }
 
 ## Racks, network splits, bandwidth and disk space on the stage. Sizes and rates arrive as text, such as "1.25 MB".
@@ -107,12 +107,12 @@ controllers = controllers
 log = metadata log
 quorumState = { $state ->
     [active] { $majority } of { $voters } must agree
-    [electing] election ahead
+    [electing] election pending
    *[no-majority] no majority
 }
 whyState = Why? The state of the controllers
 batchDescription = { $state ->
-    [diverges] { OFFSETS($offset, $records) }, epoch { $epoch }: { $change }; will be cut
+    [diverges] { OFFSETS($offset, $records) }, epoch { $epoch }: { $change }; will be truncated
     [committed] { OFFSETS($offset, $records) }, epoch { $epoch }: { $change }; committed
     [uncommitted] { OFFSETS($offset, $records) }, epoch { $epoch }: { $change }; not known to be committed
    *[other] { OFFSETS($offset, $records) }, epoch { $epoch }: { $change }
@@ -163,11 +163,11 @@ secondLine = { $change ->
    *[producer-ids] ids
 }
 change = { $change ->
-    [elected] { $subject } leads the quorum
+    [elected] { $subject } becomes the quorum leader
     [voters] the voters are { $subject }
     [registered] { $subject } is registered
     [unregistered] { $subject } is unregistered
-    [disks] a log directory of { $subject } has failed
+    [disks] a log directory on { $subject } has failed
     [fenced] { $subject } is fenced
     [unfenced] { $subject } is unfenced
     [stopping] { $subject } is in controlled shutdown
@@ -186,21 +186,21 @@ role = { $role ->
         [true] ★ active
        *[false] ☆ acts as leader
     }
-    [follower] follows
+    [follower] follower
     [observer] observer
-    [prospective] seeks votes
+    [prospective] seeking votes
     [candidate] { $votes } of { $majority } votes
     [resigned] stepped down
    *[unattached] { $hasVoted ->
         [true] has voted
-       *[false] has no leader
+       *[false] no leader
     }
 }
 
 controllersDown = { $count } of { $of } down
 
 # On a broker that runs in the same process as a controller.
-sameNode = one node with { NODE($node) }
+sameNode = same node as { NODE($node) }
     .short = + { NODE($node) }
 
 ## Consumer groups on the stage. A saved offset is what Kafka calls a committed offset.
@@ -222,8 +222,8 @@ whyLag = Why? The lag of group { $name }
 coordinator = { $coordinator ->
     [none] no coordinator
    *[other] { $loading ->
-        [true] broker { $coordinator } loads it
-       *[false] broker { $coordinator } coordinates
+        [true] broker { $coordinator } loading
+       *[false] coordinator: broker { $coordinator }
     }
 }
 addMember = Add a member
@@ -243,8 +243,8 @@ rebalancing = rebalancing
 # The lines on a member's box. It reads some partitions, and the coordinator thinks that it holds some.
 reads = reads { $partitions }
 holds = holds { $partitions }
-doesNotPoll = does not poll
-hasNoPartition = has no partition
+doesNotPoll = not polling
+hasNoPartition = no partitions
 notAMember = not a member
 partitionCount = { $count ->
     [1] { $count } partition
@@ -300,7 +300,7 @@ abortCell = abort
     .short = ✕
 
 producerId = producer { $id }
-safeToReadEnds = safe to read ends here · { $label }
+safeToReadEnds = safe to read up to here · { $label }
 
 ## Labels for the messages of the quorum and of coordinators, in everyday words. The inspector shows Kafka's fields.
 
@@ -342,5 +342,5 @@ voteAnswer = { $isGranted ->
    *[false] no
 }
 fetch = fetch { $offset }
-diverging = cut your log
+diverging = truncate
 metadataRequest = metadata

@@ -3,7 +3,7 @@
 ## The overview: the picture of a whole cluster, with a tile for each replica.
 
 find = find a partition
-onlyTroubled = only those in trouble
+onlyTroubled = unhealthy only
 
 pageRange = { $first }–{ $last } of { $total }
 previous = Previous partitions
@@ -16,7 +16,7 @@ partitionCount = { $count ->
 }
 troubled =
     .noLeader = { $count } without a leader
-    .waiting = { $count } with waiting writes
+    .waiting = { $count } with writes waiting
     .underMinIsr = { $count } under min ISR
     .underReplicated = { $count } under-replicated
 stalled = stalled
@@ -24,8 +24,8 @@ label = The whole cluster: each broker with its partitions
 wholeCluster = ‹ Whole cluster
 
 holds = partitions: { $count }
-morePartitions = Further partitions on this broker: { $count }
-moreBrokers = brokers left out: { $count }
+morePartitions = More partitions on this broker: { $count }
+moreBrokers = brokers not shown: { $count }
 noRoomForTiles = no room for the partitions
 andInternal = { $partitions } + { $count } internal
 brokersDown = { $count } of { $of } brokers down
@@ -35,9 +35,9 @@ deletedTopic = { $topic } deleted
 
 ## Tapes: the picture of a busy cluster, in which each record is a mark that glides through the high watermark.
 
-# The top row. With acks=0 the producer is told nothing, and the row has the second name.
-told = what the producer was told
-    .short = what it was told
+# The top row. With acks=0 the producer gets no acknowledgements, so the row is called `sent`.
+told = the producer’s view
+    .short = producer’s view
     .shorter = told
 sent = what the producer has sent
     .short = what it has sent
@@ -50,7 +50,7 @@ watermark = high watermark
 whyStalled = Why is it stalled?
 whyLost = Why the loss?
 lost = ✕ { $count } lost
-toCut = { $count } to cut
+toCut = { $count } diverged
 
 allInSync = all replicas in sync
 hasRead = has read { $count }

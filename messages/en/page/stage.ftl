@@ -1,15 +1,15 @@
-### Texts on the stage. They use everyday words first, with Kafka's term beside them, and have little space. A verb is
-### the label of an action button, and a link is the connection between two processes.
+### Texts on the stage. They have little space, so some use an everyday word for a term of Kafka. A verb is the label of
+### an action button, and a link is the connection between two processes.
 
 stage = The cluster: a row for each broker, a column for each partition
 noTopic = no topic
 deleted = deleted
-createdAgain = created again
-filesStay = any old files stay on its disk
+createdAgain = recreated
+filesStay = any old files remain on disk
 morePartitions = +{ $count }
 showPartition = Show { $name }
 isr = { COUNT($ids) ->
-    [0] in sync (ISR): nobody
+    [0] in sync (ISR): none
     [1] in sync (ISR): broker { $ids }
    *[other] in sync (ISR): brokers { $ids }
 }
@@ -49,8 +49,8 @@ leader = ★ leader
     .short = ★
 
 # The broker is down, but the controller still lists it as the leader.
-stillNamed = still named leader
-named = named leader
+stillNamed = still listed as leader
+named = still leader
 leaderInOldEpoch = ★ leader, still in epoch { $epoch }
 down = down
 
@@ -66,15 +66,15 @@ diskFailed = disk failed
 membership =
     .in = in sync
     .out = not in sync
-    .joining = proposed as in sync
-    .leaving = proposed as not in sync
+    .joining = proposed for the ISR
+    .leaving = ISR removal proposed
 joined = back in sync
 leaderUnaware = leader unaware
 beingWritten = being written
-stillInIsr = still listed in sync
-notAwaited = the leader does not wait for it
+stillInIsr = still in the ISR
+notAwaited = leader is not waiting for it
 lastEpoch = log ends in epoch { $epoch }
-eligible = may lead (ELR)
+eligible = eligible (ELR)
 eligibleButCrashed = in ELR, but crashed
 notEligible = not eligible
 ledLast = last known leader
@@ -90,32 +90,33 @@ sequence = #{ $number }
 # see.
 shownAs = shown as
 lost = lost
-diverges = will be cut
+diverges = will be truncated
+    .short = will be cut
 
 # The leader has the same records, because their producer has retried.
-sentAgain = sent again, so these will be cut
-    .short = sent again
+sentAgain = resent, so will be truncated
+    .short = resent
 
 # With a rule of Kafka switched off, a diverged tail may stay.
 differs = differs
-reused = lost: offset { $offset } is reused
+reused = lost: offset { $offset } was reused
 behind = { $records ->
     [1] { $records } record behind
    *[other] { $records } records behind
 }
 behindBriefly = { $records } behind
-fetch = fetches offset { $offset }
+fetch = fetching offset { $offset }
     .short = fetch { $offset }
 fetchesWait = { $count ->
-    [1] 1 fetch waits
-   *[other] { $count } fetches wait
+    [1] 1 fetch waiting
+   *[other] { $count } fetches waiting
 }
     .short = { $count } waiting
 fetchHeld = fetch held
-answerHeld = answer held
-oldAnswerHeld = old answer held
+answerHeld = response held
+oldAnswerHeld = old response held
 refused = refused
-ackWaits = the ack waits for copies
+ackWaits = ack waiting for replicas
     .short = ack waits
 
 # Countdowns, in whole seconds.
@@ -134,16 +135,16 @@ readsFrom = from broker { $broker }
 took = { $result } in { DURATION($micros) }
 
 # These two introduce a producer's results (`told`) and the records that a consumer has read.
-wasTold = was told
+wasTold = results
 withAcks = { $result } with acks={ $acks }
 hasRead = has read
 told =
     .waiting = waiting
-    .retrying = tries again
+    .retrying = retrying
     .written = ✓ written
     .sent = sent
     .failed = ✕ failed
-    .unknown = no answer
+    .unknown = no response
 failedEarlier = ✕ failed earlier
 resultAndFate = { $result }, { $fate }
 
@@ -155,7 +156,7 @@ toldMark =
     .stored = but stored
     .missed = { "" }
 readMark =
-    .lost = since lost
+    .lost = lost later
     .duplicate = again
     .reordered = out of order
     .missed = never seen
@@ -163,15 +164,16 @@ readMark =
 send = Send a record
 sendBriefly = Send
 keepSending = Keep sending
-keepSendingHint = Sends records steadily, with keys that spread over the partitions. Time then runs at its real speed.
-sendingRate = Keep sending, in records a second
+keepSendingHint = Sends a steady stream of records, with keys that spread them across the partitions. The simulation
+    then runs in real time.
+sendingRate = Keep sending: records per second
 byKey = spreads records by key
     .short = → by key
 spreadByKey = Spread records by key
 addTopic = + topic
 addBroker = + broker
-loseAnswer = Lose the answer
-loseAnswerHint = Sends a record, and loses the leader’s answer on its way back
+loseAnswer = Lose the response
+loseAnswerHint = Sends a record and drops the leader’s response on its way back
 waitFor = and wait for
 acks =
     .none = nobody
@@ -186,23 +188,23 @@ stepperUnits =
        *[other] partitions
     }
     .copies = { $count ->
-        [1] copy
-       *[other] copies
+        [1] replica
+       *[other] replicas
     }
     .minIsr = must be in sync
 stepperLess =
-    .partitions = Fewer partitions (starts again)
-    .copies = Fewer copies
+    .partitions = Fewer partitions (starts over)
+    .copies = Fewer replicas
     .minIsr = Lower min.insync.replicas
 stepperMore =
     .partitions = More partitions
-    .copies = More copies
+    .copies = More replicas
     .minIsr = Raise min.insync.replicas
 
 # These replace a role that does not fit.
 shortRoles =
     .leaderInOldEpoch = ★ leader
-    .believes-to-lead = believes it leads
+    .believes-to-lead = stale leader
     .unaware = elected
     .follows-in-other-epoch = follower
     .offline = offline
@@ -237,7 +239,7 @@ inMemory = in memory only
     .short = memory
     .shorter = RAM
 onlyCopy = the only copy
-justCut = cut from its log
+justCut = truncated
     .short = cut
 neverFlushed = never reached the disk
     .short = gone
@@ -247,7 +249,7 @@ goneWithDisk = gone with the disk
 # A follower whose log diverges asks, and the leader answers.
 ownEpochEnds = my epoch { $epoch } ends before { $offset }
 epochEnds = epoch { $epoch } ends before { $offset }
-heartbeats = ♡ heartbeats arrive
+heartbeats = ♡ heartbeats OK
     .short = ♡
 consumerLag = consumer lag { $lag }
     .short = consumer: { $lag }
@@ -255,15 +257,15 @@ replicationLag = replication lag { $lag } (broker { $broker })
     .short = replication lag { $lag }
 requestHeld = request held
 refusedTimes = { $attempts ->
-    [1] ↩ refused
-   *[other] ↩ refused, { $attempts } tries
+    [1] ↩ rejected
+   *[other] ↩ rejected, { $attempts } tries
 }
 
 # What a message says, at its sender.
 saysTo = → { $receivers }: { $words }
-inTransit = { $size } on the way
+inTransit = { $size } in transit
 brokerLeads = broker { $broker } leads
-hasReadNothing = has read nothing
+hasReadNothing = nothing read yet
 tally =
     .safe = safe
     .waiting = waiting
@@ -277,12 +279,12 @@ counted = { $count } { $what }
 
 # The button that opens the steppers.
 topicSettings = { $copies ->
-    [1] 1 copy · { $needed } must be in sync ▾
-   *[other] { $copies } copies · { $needed } must be in sync ▾
+    [1] 1 replica · { $needed } must be in sync ▾
+   *[other] { $copies } replicas · { $needed } must be in sync ▾
 }
     .short = { $copies ->
-        [1] 1 copy · settings ▾
-       *[other] { $copies } copies · settings ▾
+        [1] 1 replica · settings ▾
+       *[other] { $copies } replicas · settings ▾
     }
     .shorter = Topic settings ▾
 moreActions = More actions …
@@ -292,7 +294,7 @@ sendTo = Switch to { $partition }
 
 # Shows the buttons of free play on a story's stage.
 takeOver = Take over
-takeOverHint = Shows the buttons with which you can crash brokers and send records
+takeOverHint = Shows the buttons for crashing brokers and sending records
 
 # The name of a figure's slider, and what stands beside it until it is moved.
 figureTime = Time
@@ -325,15 +327,15 @@ readElsewhere = { $count } from other partitions
 toPartition = sends to { $partition }
     .short = → { $partition }
 folded = { $count ->
-    [1] 1 record is not drawn
-   *[other] { $count } records are not drawn
+    [1] 1 record not shown
+   *[other] { $count } records not shown
 }
 
 # Below the number in a fold whose records compaction has removed.
 removed = gone
 removedRecords = { $count ->
-    [1] Compaction has removed 1 record
-   *[other] Compaction has removed { $count } records
+    [1] Compaction removed 1 record
+   *[other] Compaction removed { $count } records
 }
 
 # In the place of a record that a log lacks, although it has later ones.
@@ -371,4 +373,4 @@ responses =
     .OffsetForLeaderEpoch = at this offset
 
 # The response of any other API.
-answer = answer
+answer = response

@@ -115,6 +115,7 @@ shownAs = se muestra como
 lost = perdido
 # en: 6ac5d013
 diverges = se truncará
+    .short = se truncará
 # en: 602012f4
 differs = difiere
 # en: 7c49747d

@@ -114,6 +114,7 @@ shownAs = 显示为
 lost = 丢失
 # en: 6ac5d013
 diverges = 将被截断
+    .short = 将被截断
 # en: 602012f4
 differs = 不一致
 # en: 7c49747d

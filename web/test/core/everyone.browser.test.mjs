@@ -120,7 +120,7 @@ test('the first story is followed from the accessibility tree alone', async () =
       [/The order service sends three records/, 1, /log end offset 42\./],
       [/The leader has the records\. Nobody may read them yet/, 1, /high watermark 42, log end offset 45\./],
       [/Broker 2 has copied them/, 2, /follower.*high watermark 42, log end offset 45\./],
-      [/One follower is not enough/, 1, /It knows that broker 2 is at 45\. It knows that broker 3 is at 42\./],
+      [/One follower is not enough/, 1, /saw broker 2 at offset 45\. It last saw broker 3 at offset 42\./],
       [/Now all three are committed/, 1, /high watermark 45, log end offset 45\./],
       [/The producer is told/, 2, /high watermark 42, log end offset 45\./],
     ];

@@ -60,7 +60,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         texts.filter(({ size }) => size < 14),
         [],
       );
-      assert.equal(await page.getByRole('button', { name: /^fetches offset 3: / }).count(), 2);
+      assert.equal(await page.getByRole('button', { name: /^fetching offset 3: / }).count(), 2);
       assert.ok((await page.locator('.st-stage :is(button, input)').count()) <= 14);
       if (options.viewport.width === 1280 && !hasLargeText)
         assert.ok((await recordOn(page, 1, 2).boundingBox()).width >= 48);

@@ -72,7 +72,7 @@ test('brokers hold tiles, which come in pages, and a press shows the logs in pla
 
 test('a partition is found by its trouble, and opened with the keyboard', async (t) => {
   const page = await openMany(t, desktop);
-  await page.getByRole('checkbox', { name: 'only those in trouble' }).check();
+  await page.getByRole('checkbox', { name: 'unhealthy only' }).check();
   assert.equal(await range(page), '1–2 of 2');
   const focused = () => page.locator('.st-stage :focus').getAttribute('aria-label');
   const [first, second] = await page.locator('.st-host[data-broker="12"] .st-tile').all();

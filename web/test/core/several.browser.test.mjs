@@ -86,7 +86,7 @@ test('a connection is dragged aside, and its messages take longer', async () => 
     await page.mouse.move(from.x, from.y + 5);
     await page.locator('.hw-drag').waitFor({ state: 'hidden' });
     await page.mouse.move(from.x, from.y + 100, { steps: 4 });
-    await page.locator('.hw-drag').getByText('each message 100 ms longer').waitFor();
+    await page.locator('.hw-drag').getByText('100 ms added to each message').waitFor();
     await page.mouse.up();
     await page.waitForFunction(() =>
       /slow b[123]-b[123] by=100ms/.test(document.querySelector('highwater-playground').text),

@@ -53,7 +53,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     const role = (broker, words) => rowOf(page, broker).getByText(words);
     const isr = (brokers) => page.getByRole('img', { name: `in sync (ISR): brokers ${brokers} ·` });
     const openSettings = () => press(/(must be in sync|settings)\s▾$/);
-    const openLink = () => press(/^fetches offset \d+: Connection of broker 3 and broker 1$/);
+    const openLink = () => press(/^fetching offset \d+: Connection between broker 3 and broker 1$/);
     const closePopover = () => page.keyboard.press('Escape');
 
     await lesson('an acks=1 record is lost although the user hesitates for 20 s', async () => {
@@ -90,7 +90,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await see(page.getByRole('img', { name: /too few, needs 3$/ }));
       await press('Send a record');
       await see(headline(page, 'Refused: too few copies are in sync.'));
-      await see(told(/Dtries again/));
+      await see(told(/Dretrying/));
       await see(rowOf(page, 1).locator('.st-refusal'));
       await see(
         page
@@ -118,7 +118,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     await lesson('a lost answer makes a duplicate', async () => {
       await press('the leader acks=1', 'radio');
       await press('More ways to send');
-      await press('Lose the answer');
+      await press('Lose the response');
       await see(told(/D✓ written, twice/));
       await see(rowOf(page, 1).getByText('twice'));
       await see(cardWith(page, 'consumer', /Dagain/));
@@ -138,15 +138,15 @@ for (const [device, { options, use }] of Object.entries(devices)) {
 
       await lesson('a fourth copy adds a broker, and fewer partitions start the run again', async () => {
         await openSettings();
-        await press('More copies');
+        await press('More replicas');
         await see(isr('1, 2, 3, 4'));
         await press('More partitions');
         await see(page.locator('.st-stepper', { hasText: '2 partitions' }));
         await see(headline(page, 'The topic orders has 2 partitions now.'));
-        await press('Fewer partitions (starts again)');
+        await press('Fewer partitions (starts over)');
         await see(headline(page, /^Kafka cannot remove a partition/));
-        await see(page.locator('.st-stepper', { hasText: '4 copies' }));
-        await press('Fewer copies');
+        await see(page.locator('.st-stepper', { hasText: '4 replicas' }));
+        await press('Fewer replicas');
         await see(rowOf(page, 4).locator('.st-empty'));
         await closePopover();
       });

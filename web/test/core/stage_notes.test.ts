@@ -64,9 +64,9 @@ describe('logs', () => {
     expect(looksOf(row(LOST, 1))).toEqual(['dormant', 'dormant', 'lost']);
     const retried = LOST.replace('from=hasty', 'from=shop').replace('crash b1', 'hold shop>b2; crash b1');
     expect(looksOf(row(retried, 1))).toEqual(['dormant', 'dormant', 'diverging']);
-    expect(textOf(row(retried, 1))).toContain('will be cut');
-    expect(textOf(row(retried, 1))).not.toContain('sent again');
-    expect(textOf(row(`${retried}; release shop>b2; run 40s`, 1))).toContain('sent again');
+    expect(textOf(row(retried, 1))).toContain('will be truncated');
+    expect(textOf(row(retried, 1))).not.toContain('resent');
+    expect(textOf(row(`${retried}; release shop>b2; run 40s`, 1))).toContain('resent');
   });
 
   it('do not give a loss away while a question is open', () => {
@@ -91,16 +91,16 @@ describe('logs', () => {
 
   it('name a lost record at the leader, and say when another has taken its offset', () => {
     expect(textOf(row(LOST, 2))).toMatch(/ c lost(?!:)/);
-    expect(textOf(row(`${LOST}; produce t d from=shop; run 3s`, 2))).toContain('c lost: offset 2 is reused');
+    expect(textOf(row(`${LOST}; produce t d from=shop; run 3s`, 2))).toContain('c lost: offset 2 was reused');
   });
 
   it('keep a refused record at its broker, with the whole error', () => {
     const refused = 'request produce b2 t-0 key=k; settle';
-    expect(textOf(row(refused, 2))).toContain('k NOT_LEADER_OR_FOLLOWER ↩ refused');
+    expect(textOf(row(refused, 2))).toContain('k NOT_LEADER_OR_FOLLOWER ↩ rejected');
     // On a phone the error is on its sender's card, and at the broker too if the rows have the height.
     expect(textOf(staged(refused, {}, phone).shapes)).toContain('NOT_LEADER_OR_FOLLOWER');
     expect(textOf(rowOf(staged(refused, {}, { ...phone, height: 700 }), 2))).toContain('k NOT_LEADER_OR_FOLLOWER');
-    expect(textOf(row(refused, 1))).not.toContain('refused');
+    expect(textOf(row(refused, 1))).not.toMatch(/rejected|refused/);
   });
 
   it('put no key into a sentence, and no direction mark onto the stage', () => {
@@ -111,7 +111,7 @@ describe('logs', () => {
   it('distinguish a replaced leader from its successor, while neither knows of the change', () => {
     const drawn = staged('cut b1-c1; hold c1>b2:metadata; run until t-0 leader=2');
     const roles = [1, 2].flatMap((broker) => textsOf(rowOf(drawn, broker), 'role'));
-    expect(roles).toEqual(['believes it leads, epoch 0', 'elected, not told yet']);
+    expect(roles).toEqual(['stale leader, epoch 0', 'elected, not yet aware']);
   });
 
   it('say what is flushed only with the layer of disks', () => {
@@ -252,7 +252,10 @@ describe('messages', () => {
 
   it('that are held are noted in the row of their follower, and not drawn on a cut connection', () => {
     const drawn = staged('hold b2>b1:fetch; hold b1>b3:fetch; run 2s');
-    expect([2, 3].map((broker) => textsOf(rowOf(drawn, broker), 'speech'))).toEqual([['fetch held'], ['answer held']]);
+    expect([2, 3].map((broker) => textsOf(rowOf(drawn, broker), 'speech'))).toEqual([
+      ['fetch held'],
+      ['response held'],
+    ]);
     const rowAt = (y: number) => 1 + drawn.layout.rows.findIndex((rect) => rect.y < y && y < rect.y + rect.height);
     const fetches = drawn.sprites.filter(({ view }) => view.kind === 'fetch');
     expect(movingShapes(fetches, drawn.plan.frame).map(({ rect }) => rowAt(rect.y))).toEqual([2]);
@@ -266,8 +269,8 @@ describe('messages', () => {
       'cluster brokers=3; topic t assignment=1,2,3/1,2,3; produce t a partition=0; settle; run 1s; begin; ' +
       'hold b1>b3:fetch; produce t b partition=0 acks=1; run 100ms';
     const speech = (story: string) => textsOf(rowOf(sceneOf(played(story)), 3), 'speech');
-    expect(speech(held)).toEqual(['answer held']);
-    expect(speech(`${held}; reassign t-0 replicas=2,3; run 1s`)).toEqual(['old answer held']);
+    expect(speech(held)).toEqual(['response held']);
+    expect(speech(`${held}; reassign t-0 replicas=2,3; run 1s`)).toEqual(['old response held']);
   });
 });
 
@@ -321,7 +324,7 @@ describe('the facts that captions state', () => {
   });
 
   it('say that an acknowledgement waits', () => {
-    expect(textOf(row(HALF_COPIED, 1))).toMatch(/ack waits/);
+    expect(textOf(row(HALF_COPIED, 1))).toMatch(/ack wait(s|ing for replicas)/);
   });
 
   it('do not warn of a raw client’s failure once a producer has written a later record', () => {
@@ -343,14 +346,14 @@ describe('the layer of internals', () => {
 
   it('gives the offsets, and what the leader knows of each follower', () => {
     expect([1, 2, 3].map((broker) => notes(HALF_COPIED, broker))).toEqual([
-      ['LEO 3 · HW 2 · epoch 0 · preferred', 'HW waits for brokers 2, 3'],
+      ['LEO 3 · HW 2 · epoch 0 · preferred', 'HW waiting on brokers 2, 3'],
       ['LEO 3 · HW 2 · epoch 0', 'leader knows 3'],
       ['LEO 2 · HW 2 · epoch 0', 'leader knows 2'],
     ]);
   });
 
   it('says that a follower is late, or has not been heard', () => {
-    expect(notes(`${HALF_COPIED}; run 3s`, 3)[1]).toMatch(/^leader knows 2 · late [23](\.\d)? s$/);
+    expect(notes(`${HALF_COPIED}; run 3s`, 3)[1]).toMatch(/^leader knows 2 · lag [23](\.\d)? s$/);
     expect(notes('cut b3-b2; crash b1; run 12s', 3)[1]).toMatch(/^leader has not heard from it/);
   });
 

@@ -79,13 +79,14 @@ describe('logs', () => {
     const halfCopied = `${SET_UP}; hold b1>b3:fetch; produce t a from=p; run 100ms`;
     expect(description(rowOf(sceneOf(played(halfCopied)), 1))).toBe(
       't-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 0, ' +
-        'log end offset 1. It knows that broker 2 is at 1. It knows that broker 3 is at 0. Consumer r is at 0.',
+        'log end offset 1. It last saw broker 2 at offset 1. It last saw broker 3 at offset 0. ' +
+        'Consumer r is at offset 0.',
     );
     const crashed = sceneOf(played(`${halfCopied}; crash b2; crash b3; run 1ms`));
     expect(description(rowOf(crashed, 2))).toMatch(/^t-0 on broker 2: offline, log kept, epoch/);
     expect(description(rowOf(crashed, 3))).toMatch(/^t-0 on broker 3: offline, epoch/);
     const flushed = row(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
-    expect(description(flushed)).toContain('Flushed to disk below 40.');
+    expect(description(flushed)).toContain('Records below offset 40 are flushed to disk.');
   });
 });
 
@@ -301,7 +302,7 @@ describe('the layer of internals', () => {
       brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
     };
     expect(lines(stateEntriesOf(sceneWithInternals(board))).join('\n')).toMatch(
-      /^metadata offset \d+ · broker 2 lacks 2 records$/m,
+      /^metadata offset \d+ · broker 2 is 2 records behind$/m,
     );
   });
 
@@ -325,7 +326,7 @@ describe('the layer of internals', () => {
       2,
     );
     expect(lines(messageEntriesOf(sceneWithInternals(boards.start)))[0]).toMatch(
-      /: fetch at 42 waits, for 100 ms so far$/,
+      /: fetch waiting at offset 42 \(100 ms so far\)$/,
     );
   });
 });

@@ -28,7 +28,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
     await seek(page, 'one-of-two');
     await openTool(page, 'Internals');
     await page.locator('.st-internal').getByText('leader knows 42').waitFor();
-    await page.locator('.st-internals').getByText('every running broker has the newest').waitFor();
+    await page.locator('.st-internals').getByText('all running brokers are up to date').waitFor();
     assert.ok(await isInViewport(page.locator('.st-panel, .st-internal, .st-internals')));
     assert.deepEqual(await collisions(page), []);
     assert.equal(await seriousViolations(page), '');
@@ -42,7 +42,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
     assert.equal(await page.locator('.st-mover[data-selected]').count(), 1);
     await page
       .locator('.st-traffic')
-      .getByText(/from order-service: waits for HW 45/)
+      .getByText(/from order-service: waiting for HW 45/)
       .click();
     assert.equal(await page.locator('.st-wait').count(), 1);
     await inspector

@@ -99,9 +99,9 @@ it('a deleted topic keeps its column, also when it is created again', async () =
   const steps: (string | undefined)[][] = [];
   for (const at of ['start', 'back', 'gone']) {
     const [laptop = []] = await atCaption('a_client_brings_a_deleted_topic_back', at);
-    steps.push([...textsOf(laptop, 'partition'), textOf(laptop).match(/created again|deleted/)?.[0]]);
+    steps.push([...textsOf(laptop, 'partition'), textOf(laptop).match(/recreated|deleted/)?.[0]]);
   }
-  expect(steps).toEqual([undefined, 'created again', 'deleted'].map((word) => ['orders-0', 'audit-0', word]));
+  expect(steps).toEqual([undefined, 'recreated', 'deleted'].map((word) => ['orders-0', 'audit-0', word]));
 });
 
 it('a throttle is two bars on one scale', async () => {
