@@ -1,316 +1,346 @@
-### The answer to each story's question, in two sentences. An id is a story's name. A story without one shows the
-### first comment of its file.
+### The answer to each story's question, in two or three sentences. Each id is a story's name. A story without an
+### answer shows the first comment in its file.
 
 the_life_of_a_batch =
-    The partition’s leader appends it to its log, and the followers fetch it from there. Once every in-sync replica has
-    it, it is committed: a producer with acks=all is told, and consumers may read it.
+    The partition’s leader appends the record to its log, and the followers fetch it from the leader. Once every in-sync
+    replica has the record, it is committed. A producer using acks=all then gets its acknowledgement, and consumers can
+    read the record.
 acks_0_1_and_all_wait_for_different_things =
-    acks=0 waits for nothing, acks=1 for the leader’s append, and acks=all for every in-sync replica. By default none of
-    them waits for a disk.
+    With acks=0, the producer doesn’t wait at all. With acks=1, it waits for the leader to append the record, and with
+    acks=all, it waits for every in-sync replica. By default, none of them waits for a flush to disk.
 high_watermark_waits_for_the_slowest_in_sync_replica =
-    When the high watermark has passed it, which means that all of the ISR, the in-sync replicas, has it. A majority is
-    not enough, so the slowest member of the ISR sets the pace.
+    Consumers can read a record once the high watermark has passed it, which means that all the in-sync replicas (the
+    ISR) have it. A majority isn’t enough, so the slowest replica in the ISR sets the pace.
 followers_learn_the_high_watermark_one_fetch_later =
-    The leader’s answers to their fetches carry its high watermark. A follower therefore learns of a commit at least one
-    fetch later than the leader.
+    The leader includes its high watermark in its fetch responses. A follower therefore finds out that a record is
+    committed at least one fetch after the leader does.
 one_broker_leads_and_follows =
-    No broker leads the cluster: each partition has a leader of its own. The same broker leads some partitions and
-    follows others.
+    There is no single leader for the cluster, because each partition has its own. The same broker can be the leader for
+    some partitions and a follower for others.
 writes_do_not_pass_through_the_controller =
-    It keeps the metadata: who leads each partition, and who is in its ISR. Records never pass through it, so writes go
-    on without it until a leader or an ISR has to change.
+    The controller manages the cluster’s metadata, such as each partition’s leader and ISR. Records never pass through
+    it, so writes can continue without it until a leader or an ISR needs to change.
 produce_to_a_follower_finds_the_leader =
-    No, only the leader takes records. Any other replica answers NOT_LEADER_OR_FOLLOWER and names the leader, and the
-    Java producer tries again there.
+    No, only the leader accepts writes. Any other replica responds with NOT_LEADER_OR_FOLLOWER and identifies the
+    current leader, and the Java producer then retries on that broker.
 replication_factor_one =
-    Only if you can do without the partition while its broker is down, and without its records if the disk is lost. With
-    one replica even acks=all waits for nobody else, and Kafka makes no new copy by itself.
+    Only if you can do without the partition while its broker is down, and can afford to lose its records if the disk
+    fails. With one replica, even acks=all waits only for the leader, and Kafka never creates a replacement replica
+    automatically.
 more_copies_survive_more_and_cost_more =
-    With min.insync.replicas=2, three copies still take writes after one failure, and five after more. Each further copy
-    crosses the network and fills a disk once more.
+    With min.insync.replicas=2, a partition with three replicas still accepts writes after one failure, and one with
+    five replicas tolerates more. Each extra replica means sending all the data over the network and storing it one more
+    time.
 acks_1_record_is_lost_when_its_leader_dies =
-    No: the leader acknowledges a record while only it has it. If it crashes before a follower has fetched the record,
-    the record is lost, and the producer never hears of that.
+    No. The leader acknowledges a record before any other replica has it. If the leader crashes before a follower has
+    fetched the record, the record is lost and the producer never finds out.
 acks_0_producer_never_knows =
-    The producer gets no answer, so a record that is refused or never arrives still counts as sent. Even a planned
-    change of leader can lose records, and neither producer nor consumer sees a gap.
+    The producer gets no response, so a record counts as sent even if it is rejected or never arrives. Even a planned
+    leader change can lose records, and neither the producer nor the consumer sees a gap.
 unclean_election_loses_committed_records =
-    It costs every committed record that the new leader lacks, even those acknowledged with acks=all. In return the
-    partition is back at once; by default unclean.leader.election.enable is false, and Kafka waits for a complete
-    replica.
+    You lose every committed record that the new leader doesn’t have, even those acknowledged with acks=all. In return,
+    the partition comes back online immediately. By default, unclean.leader.election.enable is false, so Kafka waits for
+    a complete replica instead.
 power_loss_of_the_last_replica =
-    No: acks=all promises copies on the in-sync replicas, which may all be only in memory. A broker that loses power can
-    lose acknowledged records, so Kafka prefers a replica that is known to be complete.
+    No. With acks=all, every in-sync replica has the record, but they may all have it only in memory. A broker that
+    loses power can lose acknowledged records, so Kafka prefers to elect a replica that is known to be complete.
 old_leader_truncates_its_divergent_tail =
-    It had records that the new leader does not have, usually because it was the leader and nobody had copied them. It
-    finds by leader epochs where the two logs part, cuts its own there, and fetches the rest.
+    The broker had records that the new leader doesn’t have, usually because it was the previous leader and no follower
+    had fetched them yet. It uses leader epochs to find where the two logs diverge, truncates its own log at that point,
+    and fetches the rest from the new leader.
 isolated_leader_is_a_zombie_until_it_learns =
-    Two brokers can believe that they lead, but only one can commit records. The cut-off one still acknowledges acks=1
-    writes, which are lost when it learns of the new epoch; acks=all writes to it time out.
+    Two brokers can both believe they are the leader, but only one of them can commit records. The isolated broker still
+    acknowledges acks=1 writes, which are lost when it learns about the new epoch. Any acks=all writes sent to it time
+    out.
 response_lost_record_kept =
-    The record was stored, but the answer was lost, so it was sent again. With enable.idempotence, the default, the
-    leader recognises the producer’s own retry, but never a second send() by the application.
+    The record was stored, but the acknowledgement was lost, so the record was sent again. With enable.idempotence,
+    which is on by default, the leader recognises the producer’s own retries. It never recognises a second send() call
+    from the application as a duplicate.
 a_retry_after_a_lost_answer_is_recognised =
-    The producer numbers its records, and the leader remembers the numbers of each producer’s last five batches. A retry
-    gets the original offset and is not written again, even at a new leader.
+    The producer gives its records sequence numbers, and the leader remembers the numbers of each producer’s last five
+    batches. A retried batch is acknowledged with its original offset instead of being written again, even after a
+    leader change.
 a_batch_given_up_ends_the_epoch_of_its_producer =
-    After a TimeoutException you cannot know: the record may be stored although delivery.timeout.ms has run out. If the
-    application sends it again, that is a new record, and idempotence does not remove it.
+    After a TimeoutException, you can’t tell. The record may have been stored even though delivery.timeout.ms expired.
+    If the application sends it again, Kafka treats it as a new record, so idempotence won’t prevent a duplicate.
 two_producers_one_order =
-    The leader of each partition does: records stand in the order in which they reach it, whoever sent first. Between
-    partitions there is no order.
+    Each partition’s leader does. It appends records in the order they arrive, regardless of which producer sent first.
+    There is no ordering across partitions.
 five_in_flight_stay_in_order_after_the_first_failed =
-    Not with an idempotent producer, which is the default. If one batch fails, the leader refuses those behind it with
-    OUT_OF_ORDER_SEQUENCE_NUMBER, and the producer sends them all again in order.
+    Not if the producer is idempotent, which it is by default. If one batch fails, the leader rejects the following
+    batches with OUT_OF_ORDER_SEQUENCE_NUMBER, and the producer resends them all in order.
 a_gap_in_the_sequence_is_refused =
-    It is a batch whose sequence number is not the next one that the leader expects from its producer. The leader writes
-    nothing and answers OUT_OF_ORDER_SEQUENCE_NUMBER, because the missing batch may still come.
+    It means that a batch doesn’t have the sequence number the leader expects next from that producer. Because the
+    missing batch may still arrive, the leader writes nothing and responds with OUT_OF_ORDER_SEQUENCE_NUMBER.
 a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time =
-    Either a broker has stopped or lost its session, or, as here, a follower has not caught up for
-    replica.lag.time.max.ms. The leader then drops it after 30 to 45 s, and until then the high watermark waits for it.
+    Either a broker has stopped or lost its session, or a follower has failed to catch up within
+    replica.lag.time.max.ms, as in this story. The leader removes a lagging follower after 30 to 45 s. Until then, the
+    follower holds back the high watermark.
 a_follower_that_caught_up_joins_the_isr_again =
-    It keeps fetching until it asks for an offset at the high watermark or beyond, in the leader’s current epoch. The
-    leader then proposes it for the ISR, and the controller writes the change.
+    The follower keeps fetching until its fetch offset has reached both the high watermark and the leader’s current
+    epoch. The leader then asks the controller to add it to the in-sync replicas (the ISR), and the controller records
+    the change.
 a_slow_disk_makes_a_follower_lag =
-    acks=all is as slow as the slowest in-sync replica, so one follower with a slow disk delays every write. It stays in
-    the ISR as long as it catches up within replica.lag.time.max.ms.
+    An acks=all write is only as fast as the slowest in-sync replica, so one follower with a slow disk delays every
+    write. That follower stays in the ISR as long as it catches up within replica.lag.time.max.ms.
 a_paused_follower_is_fenced_first =
-    A paused follower neither fetches nor sends heartbeats, so acks=all writes wait for it. After
-    broker.session.timeout.ms, 9 s, the controller fences it and takes it out of the ISR, and they go on.
+    A paused follower stops fetching and sending heartbeats, so acks=all writes have to wait for it. After
+    broker.session.timeout.ms (9 s), the controller fences the broker and removes it from the ISR, and the writes
+    complete.
 slow_follower_cannot_become_leader =
-    Only while it is still in the ISR, or eligible because it has every committed record. Otherwise it is passed over,
-    and by default Kafka leaves the partition offline rather than elect it.
+    Only if it is still in the ISR, or is eligible because it has every committed record. Otherwise, the controller
+    skips it. By default, Kafka leaves the partition offline rather than elect such a replica.
 min_isr_refuses_before_the_append =
-    The partition has fewer in-sync replicas than min.insync.replicas, so its leader refuses writes with acks=all.
-    Nothing was written, and a retry succeeds once enough followers are back in the ISR.
+    The partition has fewer in-sync replicas than min.insync.replicas, so the leader rejects writes with acks=all.
+    Nothing was written, and a retry will succeed once enough followers have rejoined the ISR.
 appended_then_stuck_below_min_isr =
-    The leader appended the record while the ISR was large enough, and then waited in vain for the followers.
-    REQUEST_TIMED_OUT removes nothing from the log, so the record was committed when a follower came back.
+    The leader appended the record while the ISR was still large enough, but the request timed out waiting for the
+    followers. REQUEST_TIMED_OUT doesn’t remove anything from the log, so the record was committed when a follower came
+    back.
 before_3_7_an_error_came_after_the_append =
-    Yes, if the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND: the record is already in the log. Up to Kafka 3.6 a leader
-    left alone in the ISR committed it, so consumers read what the producer took for failed.
+    Yes. If the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND, the record is already in the log. In Kafka 3.6 and earlier,
+    the leader committed it even as the only in-sync replica, so consumers could read a record that the producer thought
+    had failed.
 min_isr_equal_to_replication_factor_stops_writes_at_one_failure =
-    With three replicas it leaves no margin: one restart stops all writes with acks=all. With min.insync.replicas=2 they
-    go on, and an acknowledged record still survives the loss of one broker.
+    With three replicas, that setting leaves no headroom, so a single restart blocks all writes with acks=all. With
+    min.insync.replicas=2, writes continue, and an acknowledged record still survives the loss of one broker.
 consumer_lag_is_not_replication_lag =
-    Consumer lag is the distance from a consumer to the high watermark, and replication lag that from a follower to the
-    leader’s log end. A stuck follower holds the high watermark back, so consumer lag can be 0 during an outage.
+    Consumer lag is how far a consumer is behind the high watermark, while replication lag is how far a follower is
+    behind the leader’s log end offset. A stuck follower holds back the high watermark, so consumer lag can be 0 during
+    an outage.
 a_group_reads_again_what_it_could_not_commit =
-    A member that takes over a partition starts at the group’s last committed offset. Commits go to __consumer_offsets,
-    and can fail unnoticed while reading goes on, so all that was read since comes again.
+    A consumer that takes over a partition starts from the group’s last committed offset. Commits are written to
+    __consumer_offsets, and they can fail unnoticed while the consumer keeps reading. Everything it read after the last
+    successful commit is then delivered again.
 a_new_leader_does_not_rebalance_a_group =
-    No: a member is assigned a partition, not a broker, and reads on from the new leader at the same offset. A group
-    rebalances when its members, subscriptions or partitions change.
+    No. Consumers are assigned partitions rather than brokers, so they continue from the same offset on the new leader.
+    A group rebalances when its members, subscriptions or partitions change.
 one_copy_of_the_offsets_topic_stops_a_group =
-    If __consumer_offsets has one replica, a group’s coordinator goes down with that broker, and members get
-    COORDINATOR_NOT_AVAILABLE. offsets.topic.replication.factor counts only when the topic is created, so add replicas
-    by a reassignment.
+    If __consumer_offsets has only one replica, a group loses its coordinator when that broker goes down, and its
+    members get COORDINATOR_NOT_AVAILABLE. Because offsets.topic.replication.factor only applies when the topic is
+    created, you have to add replicas with a reassignment.
 an_offset_out_of_range_is_reset =
-    Usually retention has deleted the records at that offset, because it does not wait for consumers. After
-    OFFSET_OUT_OF_RANGE, auto.offset.reset decides where reading goes on, and its default also skips the records that
-    still exist.
+    Usually, the records at that offset have been deleted, because retention doesn’t wait for consumers. After
+    OFFSET_OUT_OF_RANGE, auto.offset.reset determines where the consumer resumes. With the default value, it also skips
+    the records that still exist.
 a_consumer_reads_from_the_follower_in_its_rack =
-    Yes, from a replica in their own rack, if they set client.rack and the brokers set replica.selector.class. A
-    follower serves only what is below its own high watermark, so records arrive a little later.
+    Yes. Consumers can read from a replica in their own rack if they set client.rack and the brokers set
+    replica.selector.class. A follower only serves records below its own high watermark, so they arrive slightly later.
 read_committed_stops_at_the_last_stable_offset =
-    With isolation.level=read_committed it stops at the last stable offset, where the oldest open transaction begins.
-    Everything after that waits until the transaction’s marker is replicated.
+    With isolation.level=read_committed, a consumer can’t read past the last stable offset, which is where the oldest
+    open transaction starts. All later records are held back until that transaction’s marker has been replicated.
 a_commit_marker_leaves_a_lag_of_1 =
-    Each transaction ends in a marker, which takes an offset but is never given to the application. An application that
-    commits its last record’s offset plus 1 stays one behind; one that commits the consumer’s position has a lag of 0.
+    Every transaction ends with a marker, which takes up an offset but is never delivered to the application. If the
+    application commits the offset of its last record plus 1, it stays one offset behind. If it commits the consumer’s
+    position instead, the lag drops to 0.
 an_abandoned_transaction_blocks_read_committed =
-    A producer has crashed with a transaction open, and all later records of the partition wait behind it, whoever wrote
-    them. The coordinator aborts it after transaction.timeout.ms, 60 s by default.
+    A producer crashed with a transaction still open, and all later records in the partition are stuck behind it,
+    regardless of which producer wrote them. The coordinator aborts the transaction after transaction.timeout.ms, which
+    is 60 s by default.
 a_lost_marker_leaves_a_hanging_transaction =
-    Find it with kafka-transactions find-hanging, and abort it with the same tool. No timeout ends it, because the
-    coordinator has finished with it while the partition has lost its marker.
+    Find the transaction with kafka-transactions find-hanging, then abort it with the same tool. It will never time out,
+    because the coordinator considers it finished even though the partition has lost its marker.
 exactly_once_covers_output_and_offsets =
-    It covers what a transaction writes to the same Kafka cluster: output records and consumed offsets count together or
-    not at all. A record can still be processed twice, and so can an email or a database write.
+    Exactly-once covers what a transaction writes to a single Kafka cluster. The output records and the consumed offsets
+    are either committed together or not at all. A record can still be processed twice, so side effects such as emails
+    or database writes can be repeated.
 controlled_shutdown_moves_leaders_first =
-    It first asks the controller, which gives its partitions new leaders and takes it out of every ISR. Producers need
-    only a retry, and nobody waits for a session to expire as after a crash.
+    The broker first contacts the controller, which elects new leaders for its partitions and removes it from every ISR.
+    Producers only need to retry, and they don’t have to wait for the broker’s session to expire as they would after a
+    crash.
 rolling_restart_with_no_headroom =
-    When no partition is under-replicated any more. A running process is not enough: until the last broker is back in
-    every ISR, the next stop can leave fewer than min.insync.replicas, and writes stop.
+    Wait until there are no under-replicated partitions. It isn’t enough for the previous broker to be running again.
+    Until it has rejoined every ISR, stopping the next broker can take a partition below min.insync.replicas and block
+    writes.
 metrics_follow_an_outage =
-    UnderReplicatedPartitions says that a replica is out of sync, UnderMinIsrPartitionCount that acks=all is refused,
-    and OfflinePartitionsCount that nobody leads. Watch all three, because the first two miss a partition without a
-    leader.
+    UnderReplicatedPartitions tells you that a replica is out of sync, UnderMinIsrPartitionCount that acks=all writes
+    are being rejected, and OfflinePartitionsCount that a partition has no leader. Monitor all three, because the first
+    two don’t count partitions that have no leader.
 preferred_leader_takes_over_again =
-    Not by coming back: it returns as a follower. If it is the preferred leader, the first replica of the assignment, a
-    preferred election makes it lead again once it is in the ISR.
+    Not right away, because it comes back as a follower. If it is the preferred leader (the first replica in the
+    assignment), a preferred leader election makes it the leader again once it has rejoined the ISR.
 leadership_drifts_and_is_rebalanced =
-    Each restart moves a broker’s leaderships to others, and they do not come back with it. The controller returns them
-    to the preferred leaders every five minutes (leader.imbalance.check.interval.seconds).
+    Every time a broker restarts, other brokers take over as leader for its partitions, and they stay the leaders when
+    it comes back. The controller moves leadership back to the preferred leaders every five minutes
+    (leader.imbalance.check.interval.seconds).
 a_partition_moves_by_adding_before_it_removes =
-    A reassignment first adds the new replica, which copies the log like any follower. The old replica is removed only
-    when the new one is in the ISR.
+    A reassignment first adds the new replica, which copies the log like any other follower. The old replica is only
+    removed once the new one has joined the ISR.
 a_reassignment_changes_the_replication_factor =
-    With a reassignment that gives each partition a longer or shorter list of replicas. The replication factor is only
-    the length of that list, so kafka-topics --alter cannot change it.
+    To increase or decrease the number of replicas of an existing topic, run a reassignment that gives each partition a
+    longer or shorter replica list. The replication factor is just the length of that list, which is why kafka-topics
+    --alter can’t change it.
 a_new_broker_gets_no_partitions =
-    Kafka chooses brokers only when it creates a partition, and never moves a replica by itself. A new broker stays
-    empty until you reassign partitions to it or create new ones.
+    Kafka only assigns replicas to brokers when it creates a partition, and it never moves them automatically. A new
+    broker stays empty until you reassign partitions to it or create new ones.
 a_broker_is_removed_after_its_replicas_have_moved =
-    Reassign its replicas to other brokers, stop it, and then unregister it. Stopping alone moves only its leaderships,
-    and leaves each of its partitions a copy short.
+    Reassign its replicas to other brokers, stop it, and then unregister it. If you just stop the broker, only
+    leadership moves, and each of its partitions is left one replica short.
 three_replicas_need_three_registered_brokers =
-    A broker holds at most one replica of a partition, so a topic with more replicas than registered brokers gets
-    INVALID_REPLICATION_FACTOR. Add brokers or ask for fewer replicas, also for the internal topics, which want 3 by
-    default.
+    A broker can host only one replica of each partition, so creating a topic with more replicas than there are
+    registered brokers fails with INVALID_REPLICATION_FACTOR. Add brokers or request fewer replicas. The same applies to
+    the internal topics, which default to 3 replicas.
 a_deleted_topic_does_not_come_back_with_its_broker =
-    The deletion waits for no broker, and the old records do not come back with it. When it returns, it knows its log by
-    the old topic id and sets it aside, even if a new topic has the same name.
+    The deletion goes ahead without waiting for the broker, and the old records don’t reappear when it comes back. The
+    broker recognises the stale log by its old topic ID and sets it aside, even if there is now a new topic with the
+    same name.
 a_reassignment_competes_with_producers =
-    A reassignment copies whole logs as fast as the network allows, and the fetches that acks=all waits for queue behind
-    them. A throttle makes the move slower and gives producers their latency back.
+    A reassignment copies entire logs as fast as the network allows, and the fetches that acks=all writes depend on have
+    to queue behind that traffic. A throttle slows down the reassignment and brings producer latency back down.
 a_throttled_move_races_the_writes =
-    The throttle also counts the new records that the new replica has to copy, so below the rate of writes it falls ever
-    further behind. Raise it above that rate, and verify the finished move to remove it.
+    The throttle also applies to incoming records that the new replica has to copy. If it is lower than the write rate,
+    the replica falls further and further behind. Raise the throttle above the write rate, and verify the reassignment
+    once it has finished so that the throttle is removed.
 a_disk_fills_up =
-    A broker halts when a write fails on its only disk, and its records stay intact. The other replicas hold the same
-    records and soon follow, so give them more space, and limit the log with retention.bytes.
+    A broker halts when a write to its only disk fails, but its records stay intact. The other replicas store the same
+    records, so their disks will soon fill up too. Give the brokers more space, and limit the size of the log with
+    retention.bytes.
 a_crashed_broker_recovers_its_log =
-    After a crash or a forced stop, a broker reads back every log file that was not completely flushed before it serves
-    again. A clean shutdown spares it this log recovery, so give a shutdown time to finish.
+    After a crash or a forced stop, a broker has to reread every log file that wasn’t fully flushed before it can serve
+    requests again. A clean shutdown avoids this log recovery, so give brokers enough time to shut down.
 a_restarted_pod_opens_its_port =
-    No: a restarted broker accepts connections long before it has copied what it missed. Restart the next pod only when
-    no partition is under-replicated.
+    No. A restarted broker accepts connections long before it has caught up on the records it missed. Don’t restart the
+    next pod until there are no under-replicated partitions.
 one_of_three_zones_fails =
-    Yes, if each partition keeps min.insync.replicas replicas outside that zone, and the controllers their majority.
-    With broker.rack set, Kafka spreads new topics over the zones, but it neither checks your own assignments nor moves
-    existing replicas.
+    Yes, as long as the remaining zones have at least min.insync.replicas replicas of each partition and a majority of
+    the controllers. If broker.rack is set, Kafka spreads new topics across the zones, but it doesn’t check manual
+    assignments or move existing replicas.
 two_data_centres_lose_their_link =
-    No: one of the two has the majority of the controllers, and if that one fails, nobody can elect a leader. With a
-    controller in a third site, any one site may fail.
+    No. One of the two data centres has a majority of the controllers, and if that one fails, no leaders can be elected.
+    With a controller at a third site, the cluster can survive the loss of any one site.
 longest_log_does_not_win =
-    When its session ends, the controller gives each partition that it led to the first live in-sync replica of the
-    assignment. Log lengths play no part: committed records survive, and what the new leader lacks is cut from the other
-    logs.
+    When the broker’s session expires, the controller elects a new leader for each partition it led, choosing the first
+    live in-sync replica in the assignment. The length of the logs doesn’t matter. Committed records survive, and any
+    records the new leader doesn’t have are truncated from the other replicas.
 every_replica_down_then_back =
-    A replica that was in the ISR, or in the ELR: the replicas that are known to have every committed record. Any other
-    has to wait, and the partition stays offline even though that broker is up.
+    The leader has to be a replica that was in the ISR or the ELR, because only those are known to have every committed
+    record. Any other replica has to wait, so the partition stays offline even though that replica’s broker is up.
 all_crashed_then_the_last_known_leader_leads =
-    After a crash no replica is known to be complete, so Kafka waits for the last known leader and elects it. Whatever
-    that broker lost in its crash is then cut from the others too.
+    After a crash, none of the replicas is known to be complete, so Kafka waits for the last known leader and elects it.
+    Any records that broker lost in the crash are then truncated from the other replicas too.
 the_active_controller_crashes =
-    The other controllers notice after controller.quorum.fetch.timeout.ms, 2 s, and elect a successor that already has
-    the metadata. Writes go on meanwhile, because they need no controller.
+    The other controllers detect the failure after controller.quorum.fetch.timeout.ms (2 s) and elect a new active
+    controller, which already has the metadata. Writes continue in the meantime because they don’t involve the
+    controller.
 an_isolated_controller_steps_down =
-    For a moment two can believe that they lead, but only the one with a majority can commit anything. The other steps
-    down when no majority has fetched from it for 3 s.
+    Two controllers can briefly both believe they are active, but only the one with a majority can commit anything. The
+    other one steps down after 3 s without fetches from a majority.
 brokers_go_on_without_a_majority_of_controllers =
-    Brokers go on with the leaders and ISRs that they know, so reads and writes work. But nothing can be changed: one
-    dead follower then stays in the ISR, and stops every write with acks=all.
+    Brokers keep using their current leaders and ISRs, so reads and writes still work. However, the metadata can’t
+    change. If a follower fails, it stays in the ISR and blocks every write with acks=all.
 every_controller_and_broker_restarts =
-    First a majority of the controllers has to be up and elect an active one. Only then can brokers register, each once
-    its old session has run out, and partitions get leaders again.
+    First, a majority of the controllers must start and elect an active controller. Each broker can then register once
+    its old session has expired, and the partitions get leaders again.
 a_controller_returns_with_a_longer_log =
-    No: the log with the later epoch wins, whatever its length. A controller that returns with records that were never
-    committed cuts them off.
+    No. The log with the latest epoch wins, regardless of its length. If a controller comes back with records that were
+    never committed, it truncates them.
 combined_nodes_lose_two_of_three =
-    Not if each node is broker and controller at once. The third may have every record, but one controller of three is
-    no majority, so nobody can elect it.
+    Not if each node is both a broker and a controller. The surviving node may have every record, but one controller out
+    of three isn’t a majority, so there is no active controller to elect it leader.
 a_topic_whose_creation_timed_out_exists =
-    Not necessarily: a timeout says that the outcome is unknown, and undoes nothing. The change can wait in the
-    controller’s log, and take effect when a majority is back.
+    Not necessarily. A timeout only means that the outcome is unknown, and it doesn’t roll anything back. The change may
+    be sitting in the controller’s log, and can still take effect when a majority of the controllers is back.
 without_truncation_by_epoch_a_follower_throws_away_committed_records =
-    A follower hears of the high watermark one fetch late, so it would cut committed records, and could then be elected
-    without them. Since 0.11 it compares leader epochs instead.
+    A follower learns the high watermark one fetch late, so truncating to it could discard committed records. The
+    follower could then be elected leader without them. Since Kafka 0.11, followers compare leader epochs instead.
 without_the_epoch_in_the_answer_a_fork_stays_in_the_logs =
-    The leader may never have had the follower’s last epoch, and then an offset alone does not show where the logs part.
-    The follower would cut too little, and the two logs would differ for ever.
+    The leader may never have seen the follower’s last epoch, in which case an offset alone doesn’t show where the logs
+    diverge. The follower would truncate too little, and the two logs would differ permanently.
 without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates =
-    So that a leader counts only followers that know of its election. One that is behind on the news could be counted
-    for a commit, then cut that record to match a past leader, and be elected without it.
+    The epoch ensures that a leader only counts followers that know it has been elected. Otherwise, a follower with
+    stale metadata could count towards committing a record, truncate that record to match a previous leader, and then be
+    elected without it.
 without_the_epoch_start_test_a_lagging_replica_joins_the_isr =
-    A new leader’s high watermark can lag behind what its predecessor committed. A follower that has only reached that
-    mark could join the ISR, and be elected, without acknowledged records.
+    A new leader’s high watermark can lag behind what the previous leader committed. If reaching the high watermark were
+    enough, a follower could join the ISR and be elected while it was still missing acknowledged records.
 without_the_high_watermark_test_a_lagging_replica_joins_the_isr =
-    Any member of the ISR may be elected, so each must have every committed record. One that joined below the high
-    watermark could lead without them, and the others would cut them too.
+    Any replica in the ISR can be elected, so each one must have every committed record. A replica that joined before
+    reaching the high watermark could become the leader without some of those records, and the other replicas would then
+    truncate them too.
 without_waiting_for_unknown_followers_a_new_leader_commits_alone =
-    It does not know how far a follower is until that one fetches. If it committed without waiting, a member of the ISR
-    could lack an acknowledged record and be elected next.
+    A new leader doesn’t know which records a follower has until that follower fetches. If the leader committed records
+    without waiting, an in-sync replica could be missing an acknowledged record and still be elected next.
 without_the_leaving_member_a_shrink_commits_too_early =
-    Until the controller has agreed, that replica is still in the ISR and may be elected. Records that were committed
-    without it would then be lost.
+    Until the controller confirms the change, that replica is still in the ISR and can be elected. If it were elected,
+    any records committed without it would be lost.
 without_the_joining_member_an_expansion_commits_too_early =
-    The controller may have accepted it before the leader hears so, and may elect it from then on. So the leader waits
-    for it from the moment it proposes it.
+    The controller may add the replica to the ISR before the leader gets the confirmation, and from then on the replica
+    can be elected. The leader therefore starts waiting for it as soon as it proposes the change.
 without_broker_epochs_a_restarted_broker_joins_on_old_merits =
-    They tell a restarted broker from the process that it was before. Without them, a late proposal could put a broker
-    into the ISR that has lost its log meanwhile.
+    Broker epochs distinguish a restarted broker from its previous incarnation. Without them, a delayed request to
+    expand the ISR could add a broker that had lost its log in the meantime.
 without_a_fresh_start_in_each_epoch_a_follower_is_refused_for_ever =
-    Each fetch carries a leader epoch, and a leader refuses an old one. A follower that kept its old epoch because the
-    leader is the same broker would never get another record.
+    Every fetch carries a leader epoch, and the leader rejects fetches with an outdated one. If a follower kept its old
+    epoch because the same broker was still the leader, it would never receive another record.
 without_comparing_offsets_a_late_answer_leaves_a_hole =
-    A follower may have cut its log while the response was on its way. If it appended those records all the same, its
-    log would have a hole.
+    The follower may have truncated its log while the response was in flight. If it appended those records anyway, it
+    would leave a hole in its log.
 without_comparing_epochs_a_late_answer_cuts_committed_records =
-    A late response from an earlier epoch can fit the follower’s offset by chance. If it says to cut the log, the
-    follower would cut records that have been committed since.
+    A delayed response from an earlier epoch can happen to match the follower’s offset. If that response told the
+    follower to truncate, the follower would discard records that have since been committed.
 without_the_frozen_high_watermark_a_record_is_committed_on_one_replica =
-    Below min.insync.replicas nothing more is committed, so a replica that leaves the ISR then stays complete and may
-    safely lead later. If the high watermark moved on, electing that replica would lose committed records.
+    Nothing new is committed while the ISR is below min.insync.replicas, so a replica that leaves the ISR at that point
+    still has every committed record and can safely become the leader later. If the high watermark kept advancing,
+    electing that replica would lose committed records.
 without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads =
-    A broker that did not shut down cleanly may have lost records that it had not flushed. Kafka takes it out of the
-    ELR, so that it is not elected ahead of a replica that has them.
+    A broker that didn’t shut down cleanly may have lost records it hadn’t flushed. Kafka removes it from the ELR so
+    that it isn’t elected ahead of a replica that still has those records.
 without_emptying_the_elr_a_stale_replica_leads =
-    With enough replicas in sync, records are committed again, and the members of the ELR do not get them. If they
-    stayed eligible, one of them could lead without those records.
+    Once enough replicas are in sync, the leader starts committing records again, and the replicas in the ELR don’t
+    receive them. If those replicas stayed eligible, one of them could become the leader without the new records.
 without_forgetting_empty_epochs_a_follower_diverges_for_ever =
-    A broker that led without writing anything has an epoch that the next leader never had. If it kept that epoch, every
-    fetch would be told to truncate, and it would never get back in sync.
+    If a broker was the leader but never wrote anything, it has an epoch that the next leader has never seen. If it kept
+    that epoch, every fetch response would tell it to truncate, and it would never get back in sync.
 without_the_test_of_the_last_known_leader_a_fenced_broker_leads =
-    A fenced broker has not said yet that it is ready. If it were elected, clients would be sent to a leader that does
-    not answer.
+    A fenced broker hasn’t yet reported that it is ready. If it were elected, clients would be sent to a leader that
+    doesn’t respond.
 without_consent_an_unclean_election_loses_committed_records =
-    A replica outside the ISR may lack acknowledged records, and electing it loses them. Kafka waits instead, unless you
-    accept that with unclean.leader.election.enable or order such an election.
+    A replica outside the ISR may be missing acknowledged records, and they are lost if it is elected. Kafka waits
+    instead, unless you accept that risk by setting unclean.leader.election.enable or triggering an unclean election
+    yourself.
 without_the_end_of_the_old_session_one_epoch_has_two_histories =
-    It may have lost records that its followers still have. In the same epoch it would write others at their offsets,
-    and comparing epochs could never tell the logs apart.
+    A restarted leader may have lost records that its followers still have. If it continued in the same epoch, it would
+    write different records at the same offsets, and comparing epochs would never reveal that the logs had diverged.
 without_a_pending_proposal_a_leader_believes_in_an_isr_that_never_was =
-    The controller elects from the ISR that it has written, not from the one that the leader believes in. A leader that
-    took INVALID_UPDATE_VERSION for a yes would commit without a replica that can still be elected.
+    The controller elects leaders from the ISR it has recorded, which may differ from the leader’s view. If a leader
+    treated INVALID_UPDATE_VERSION as success, it would commit records without waiting for a replica that can still be
+    elected.
 without_the_high_watermark_for_readers_a_consumer_reads_what_goes_again =
-    Records above it are not on every in-sync replica yet, and a change of leader can replace them. A consumer that read
-    them would have acted on records that no longer exist.
+    Records above the high watermark aren’t on every in-sync replica yet, so they can be overwritten after a leader
+    change. A consumer that read them could end up acting on records that no longer exist.
 without_recognising_copies_a_lost_answer_makes_two_records =
-    A producer whose answer was lost sends the same batch again. Only by its sequence numbers can the leader tell that
-    retry from a new batch, and store it once.
+    If an acknowledgement is lost, the producer sends the same batch again. Sequence numbers are the only way the leader
+    can tell that retry from a new batch and avoid storing it twice.
 without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it =
-    A gap means that an earlier batch has failed and may come again. If the leader took the later one, the retry would
-    stand behind it, and the order would change without any error.
+    A gap means that an earlier batch has failed and may be retried. If the leader accepted the later batch, the retry
+    would be appended after it, and the records would be reordered without any error.
 librdkafka_writes_twice_what_java_writes_once =
-    Python's confluent-kafka uses librdkafka, whose producer is not idempotent by default, so a retry after a failover
-    can be stored again. Set enable.idempotence=true, which is the default in Java. The application must then
-    handle a fatal error by creating a new producer: librdkafka stops for good if a leader has lost its last
-    acknowledged records, as after an unclean election.
+    Python’s confluent-kafka is built on librdkafka, whose producer isn’t idempotent by default, so a retry after a
+    failover can be stored twice. Set enable.idempotence=true, which is already the default in Java. Your application
+    must then handle fatal errors by creating a new producer, because librdkafka stops permanently if the leader has
+    lost the producer’s last acknowledged records, for example after an unclean election.
 two_clients_put_one_key_into_two_partitions =
-    Java's producer hashes a key with murmur2, and librdkafka, which Python's confluent-kafka uses, with CRC-32. Give
-    librdkafka partitioner=murmur2_random, and both choose the same partition.
+    The Java producer hashes keys with murmur2, while librdkafka, which Python’s confluent-kafka is built on, uses
+    CRC-32. Set partitioner=murmur2_random in librdkafka, and both clients will choose the same partition.
 kafka_3_9_trusts_the_last_replica_after_a_power_loss =
-    In 3.9 the last in-sync replica leads again even after a power loss took records from it, and the others then drop
-    them too. With the eligible leader replicas of 4.x switched on, and min.insync.replicas of at least 2, a complete
-    replica leads instead.
+    In 3.9, the last in-sync replica becomes the leader again even if it lost records in a power failure, and the other
+    replicas then truncate those records too. In 4.x, if eligible leader replicas are enabled and min.insync.replicas is
+    at least 2, a complete replica is elected instead.
 a_compacted_log_skips_offsets =
-    Compaction removes the older records of each key, and the others keep their offsets. A consumer that asks for a
-    removed offset gets the next record.
+    Compaction removes the older records for each key, and the remaining records keep their offsets. A consumer that
+    requests a removed offset gets the next available record.
 a_deleted_key_comes_back =
-    A replica was away while the key's tombstone was written and, after delete.retention.ms, removed. It keeps the old
-    value, and serves it once it leads.
+    A replica was down when the key’s tombstone was written, and was still down when the tombstone was removed after
+    delete.retention.ms. That replica keeps the old value and serves it once it becomes the leader.
 one_disk_fails_and_its_broker_lives =
-    With several log.dirs, a failed disk takes only its own replicas offline, and other brokers take over. The broker
-    halts if it was the last disk, or held the metadata log.
+    If a broker has several log.dirs, a disk failure only takes the replicas on that disk offline, and other brokers
+    take over those partitions. The broker only halts if that was its last disk or the one that held the metadata log.
 one_disk_fills_while_the_other_is_empty =
-    A broker puts a new replica on the disk with the fewest replicas, whatever their sizes, and never moves one by
-    itself. A reassignment with log_dirs does.
+    A broker places each new replica on the disk with the fewest replicas, regardless of their size, and it never moves
+    them automatically. To move a replica to another disk, run a reassignment with log_dirs.
 a_topic_that_created_itself_has_one_replica =
-    With auto.create.topics.enable, a client that asks for a missing topic creates it with the brokers' defaults, and
-    default.replication.factor is 1.
+    If auto.create.topics.enable is on, a topic is created automatically when a client requests one that doesn’t exist.
+    It gets the brokers’ default settings, and default.replication.factor is 1.
 a_client_brings_a_deleted_topic_back =
-    A running client still asks for the topic, and auto.create.topics.enable creates it again: empty, and with the
-    brokers' defaults. Stop the clients first.
+    A running client is still requesting the topic, so with auto.create.topics.enable on, Kafka recreates it as an empty
+    topic with the brokers’ default settings. Stop the clients before you delete a topic.
