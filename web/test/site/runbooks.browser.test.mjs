@@ -22,8 +22,12 @@ test('a runbook has an alert and several causes, each with a check, steps, a way
     const causes = causesAt(`runbooks/${name}`);
     assert.ok(causes.length >= 2, name);
     for (const cause of causes) {
-      assert.match(cause, /How to tell.*class="copyable sh".*>Remedy<.*data-step.*To undo/s, name);
-      assert.match(cause, /How to tell.*Example output.*>Remedy<.*say ended .*\nexpect |lacks this cause/s, name);
+      assert.match(cause, /How to tell.*class="copyable sh".*>What to do<.*data-step.*To undo/s, name);
+      assert.match(
+        cause,
+        /How to tell.*Example output.*>What to do<.*say ended .*\nexpect |not model this cause/s,
+        name,
+      );
     }
   }
 });
@@ -43,7 +47,7 @@ test('the output is that of the run with its deciding field marked, and a newer 
   // Source: TopicCommand.PartitionDescription.printDescription.
   assert.match(`${causesAt('runbooks/offline-partition')[0]}`, /Leader: none\t<mark>Replicas: 3<\/mark>\tIsr: \t/);
   for (const path of ['runbooks/reassignment-stuck', 'errors/NETWORK_EXCEPTION'])
-    assert.match(readFileSync(`dist/${path}/index.html`, 'utf8'), /--include-fenced-brokers.*\n.*Needs Kafka 4\.0/);
+    assert.match(readFileSync(`dist/${path}/index.html`, 'utf8'), /--include-fenced-brokers.*\n.*Requires Kafka 4\.0/);
 });
 
 test('a figure plays without the engine, a command is copied, and a paste opens in Your cluster', async () => {

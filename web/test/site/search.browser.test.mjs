@@ -58,7 +58,7 @@ test('when no page fits, the search says so and lists the symptoms', async () =>
   assert.ok(await list.isHidden());
   for (const query of ['giraffe', 'kerberos keytab renewal on the schema registry']) {
     await firstThree([query]);
-    assert.match(`${await page.locator('main [role=status]').textContent()}`, /^No page fits/, query);
+    assert.match(`${await page.locator('main [role=status]').textContent()}`, /^No pages match/, query);
     assert.ok(await list.getByRole('link', { name: 'Under-replicated partitions' }).isVisible());
   }
 });
