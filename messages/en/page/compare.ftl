@@ -1,37 +1,37 @@
 ### The What-if panel, which compares two runs. Their outcomes and first difference are worded by the engine.
 
 heading = What if one thing had been different?
-introduction = The same acts are played again at the same times, beside the run that you have just seen.
+introduction = The same actions are replayed at the same times, side by side with the run you just saw.
 currentSetting = This run: { $setting }
 settings =
     .acks = What the producer waits for
-    .min-insync-replicas = Copies that must be in sync
-    .copies = Copies of each partition
-    .enable-idempotence = Retries are recognised (idempotence)
-    .unclean-leader-election-enable = An out-of-sync copy may lead (unclean election)
+    .min-insync-replicas = Replicas that must be in sync
+    .copies = Replicas per partition
+    .enable-idempotence = Retries are deduplicated (idempotence)
+    .unclean-leader-election-enable = An out-of-sync replica can be elected (unclean election)
     .client = The producer’s client library
-    .kafka = The version of Kafka
+    .kafka = The Kafka version
 # The buttons that choose a value.
 acksValues =
     .none = nobody (acks=0)
     .leader = the leader (acks=1)
     .all = all in sync (acks=all)
 copies = { $count ->
-    [1] 1 copy
-   *[other] { $count } copies
+    [1] 1 replica
+   *[other] { $count } replicas
 }
 switchValues =
     .true = yes
     .false = no
 switchOffRule = Switch off one of Kafka’s rules
 switchOn = Switch it on
-originalRun = As it ran
+originalRun = Original run
 changedRun = With one change
-chooseOtherChange = { $setting }: choose another change
+chooseOtherChange = { $setting }: choose a different change
 outcomePrefix = In the end:
 notesHeading = In the changed run
 partitionSelector = Partition on both stages
-timeSlider = Place in both runs
+timeSlider = Position in both runs
 next = Next
 seconds = { $clock } s
 firstDifference = First difference
@@ -47,11 +47,13 @@ ruleLabel = { $state ->
 theRule = The rule: { $statement }
 
 # The sweep of one act. The limit in `tooManyMoments` is SWEEP_RUNS of crates/scenario/src/language/limits.rs.
-momentHeading = What if it had happened at another moment?
+momentHeading = What if it had happened at a different time?
 actAt = At { CLOCK($time) } s: { $act }
-momentIntroduction = Drag the moment. It counts from the act before, and later acts keep their distance.
+momentIntroduction = Drag to change when it happens, measured from the previous action. Later actions move along with
+    it.
 otherChange = Another change
-computing = Playing every moment …
-runCount = From { $runs } runs of the model.
-tooManyMoments = This act has too many moments to try, or its runs are too long. The limit is 2,000 short runs. Choose an act that closely follows another.
-cannotMove = This act cannot be moved: { $reason }
+computing = Trying every timing …
+runCount = Based on { $runs } runs of the model.
+tooManyMoments = This action has too many possible timings, or its runs are too long. The limit is 2,000 short runs.
+    Choose an action that comes soon after another one.
+cannotMove = This action cannot be moved: { $reason }

@@ -12,24 +12,24 @@ client = Client
 option = Option
 copy = Copy
 copied = Copied.
-notCopied = The browser does not let this page copy. The text is selected: copy it with the keyboard.
+notCopied = Your browser blocked copying. The text is selected, so you can copy it with the keyboard.
 hint = This output is live. Select a field to see what it means.
 hintByTool =
-    .producer = What kafka-console-producer would print for this producer: only retries and failures.
+    .producer = What kafka-console-producer would print for this producer. It only reports retries and failures.
     .consumer = What kafka-console-consumer would print for this consumer.
-    .ran = Every administrative command of this run, with its output.
+    .ran = Every admin command in this run, with its output.
 noOutputByTool =
     .describe = No output: no partition or topic matches.
     .get-offsets = No output: no partition has such an offset.
     .producer = No output: no record has failed or been retried.
     .consumer = No output: no record has been read yet.
-    .ran = Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a
+    .ran = No commands have been run yet. Type one below, or use a menu to elect a leader, move a partition or create a
         topic.
 noOutput = No output.
 waiting = waiting for the response …
 omittedLines = { $lines ->
-    [1] One earlier line is omitted.
-   *[other] { $lines } earlier lines are omitted.
+    [1] One earlier line omitted.
+   *[other] { $lines } earlier lines omitted.
 }
 output = Output
 
@@ -86,11 +86,11 @@ stop = Stop
 suggestions = Suggestions
 transcript = Commands and their output
 runningOutput = Output of { $command }
-waitingForRecords = Waiting for records. The prompt is free meanwhile.
+waitingForRecords = Waiting for records. You can run other commands in the meantime.
 failed = failed
-notInEffect = undone, or later than the moment shown
+notInEffect = undone, or later in the run
 save = Save
 saveAndRun = Save and run
 cancel = Cancel
-earlierLines = { $count } earlier lines are not shown. Narrow the output with grep or head.
-stopped = Stopped. This line changed nothing, and the lines after it were not run.
+earlierLines = { $count } earlier lines are not shown. Use grep or head to narrow the output.
+stopped = Stopped. This line had no effect, and the lines after it were not run.

@@ -5,15 +5,15 @@
 title = Change the run
 tabs =
     .settings = Settings
-    .rules = Rules of Kafka
+    .rules = Kafka’s rules
 
 ## The Settings tab. A setting's scope is the kind of thing that it configures, and its owner is the particular topic
 ## or process.
 
 search = Search settings
-noMatch = No setting matches.
-notModelled = Kafka has these settings too, but they are not modelled: { $names }
-defaultOf = { $name } is the brokers’ default for the topic setting { $setting }.
+noMatch = No matching settings.
+notModelled = These settings also exist in Kafka, but are not modelled: { $names }
+defaultOf = { $name } is the broker-level default for the topic setting { $setting }.
 scopes =
     .all = All
     .topic = Topic
@@ -21,7 +21,7 @@ scopes =
     .controller = Controller
     .producer = Producer
     .consumer = Consumer
-scopeSelector = Show the settings of
+scopeSelector = Show settings for
 ownerSelector =
     .topic = Which topic
     .broker = Which broker
@@ -41,17 +41,17 @@ moreSettings =
     .producer = { $count } more producer settings
     .consumer = { $count } more consumer settings
 dynamicNote = Changes apply to the running cluster.
-staticNote = Read at startup, so a change reruns the story.
+staticNote = These are read at startup, so changing one reruns the story.
 isSet = set
-brokersDiffer = The brokers differ: { $values }.
+brokersDiffer = The brokers have different values: { $values }.
 defaultIs = Default { $value }
 apply = Apply
 applyAndRerun = Apply and rerun
 applyFromHere = Apply from here on
-applyFromHereHint = Only the model can do this. Kafka would need a restart or a new client.
+applyFromHereHint = This is only possible in the model. Real Kafka would need a restart or a new client.
 resetToDefault = Reset to default
 applied = Set { $name } to { $value }.
-pending = The change is on its way to the controller, and applies when the run continues.
+pending = The change is on its way to the controller, and will take effect when the run continues.
 
 # `isChecked`: the `expect` lines of the story still hold, and were kept.
 wasRerun = { $isChecked ->
@@ -74,10 +74,10 @@ allBrokers = all brokers
 
 ## The tab that switches Kafka's safety rules off.
 
-rulesIntroduction = Switch one of Kafka’s safety rules off to see what it prevents. It applies to every process from this
-    moment on.
+rulesIntroduction = Switch off one of Kafka’s safety rules to see what it prevents. The change applies to every process
+    from this point on.
 searchRules = Search rules
-noRuleMatches = No rule matches.
+noRuleMatches = No matching rules.
 source = since { $since } · { $source }
 off = off
 on = on
@@ -85,7 +85,8 @@ switchLabel = Rule { $name }
 
 ## The editor of the story text.
 
-storyIntroduction = This run as text, including your actions. When you run an edited version, this one is kept as a branch.
+storyIntroduction = This is the current run as text, including your actions. If you edit and run it, the current run is
+    kept as a branch.
 text = Story text
 run = Run it
 runKeys = Ctrl Enter
@@ -100,11 +101,11 @@ errorCount = { $count ->
 runFailed = The run failed:
 errorLocation = line { $line }, column { $column }
 loadCurrentRun = Load the current run
-tooLarge = { $name } has { $bytes } bytes; the limit is { $most }.
+tooLarge = { $name } is { $bytes } bytes, but the limit is { $most }.
 unreadable = { $name } could not be read.
-fileLoaded = { $name } is loaded, and has not been run yet.
+fileLoaded = { $name } is loaded, but has not been run yet.
 defaultTitle = A story of your own
 suggestions = Suggestions
-suggestionsHint = Ctrl+Space moves here from the text.
+suggestionsHint = Press Ctrl+Space in the editor to jump here.
 syntaxHint = Each line is a command, followed by arguments and key=value options.
-isOnStage = This text is now on the stage.
+isOnStage = This story is now on the stage.

@@ -14,31 +14,31 @@ verdicts =
     .lost = Lost.
     .duplicated = Stored twice.
     .reordered = Out of order.
-    .failed = An error.
+    .failed = Send failed.
     .undecided = Undecided.
     .safe = Safe.
     .impossible = Not possible.
 
 # The ids are those of crates/explain/src/sweep.rs.
 reason = { $reason ->
-    [lost-after-answer] The producer was told that { $record } is written, but in the end the leader has no { $record }.
-    [lost-without-answer] In the end the leader has no { $record }. The producer asked for no answer, so it never finds out.
-    [duplicated] The producer sends { $record } again, and the log has it more than once.
-    [reordered] A retry puts an earlier record of the same producer after { $record }.
-    [failed] The producer is told that sending { $record } has failed.
-    [failed-but-stored] The producer is told that sending { $record } has failed, but the log has it.
-    [leaderless] In the end the partition has no leader. The next election decides about { $record }.
-    [unanswered] In the end the producer has no answer for { $record }.
-    [uncommitted] In the end { $record } counts as sent, but it is not committed.
-    [deduplicated] The producer sends { $record } again. The leader recognises it, and keeps one.
-    [retried] The producer sends { $record } again, and the log has it once.
-    [stored] { $record } is stored once, at the first try.
-    [nothing-sent] No record is sent, and none is lost.
-   *[impossible] At this moment one of the story’s acts cannot be carried out.
+    [lost-after-answer] The producer got an acknowledgement for { $record }, but the final leader doesn’t have it.
+    [lost-without-answer] The final leader doesn’t have { $record }. The producer didn’t ask for an acknowledgement, so it never finds out.
+    [duplicated] The producer resends { $record }, and it ends up in the log more than once.
+    [reordered] After a retry, an earlier record from the same producer ends up behind { $record }.
+    [failed] The producer gets an error for { $record }.
+    [failed-but-stored] The producer gets an error for { $record }, even though the record is in the log.
+    [leaderless] The partition ends up with no leader. Whether { $record } survives depends on the next election.
+    [unanswered] When the run ends, the producer still has no response for { $record }.
+    [uncommitted] When the run ends, { $record } counts as sent but is not committed.
+    [deduplicated] The producer resends { $record }. The leader recognises the duplicate and doesn’t store it again.
+    [retried] The producer resends { $record }, and it is stored only once.
+    [stored] { $record } is stored once, on the first attempt.
+    [nothing-sent] No records are sent, so none are lost.
+   *[impossible] With this timing, one of the story’s actions cannot be carried out.
 }
 withOthers = { $others ->
-    [1] { $sentence } One more record has this outcome.
-   *[other] { $sentence } { $others } more records have this outcome.
+    [1] { $sentence } One other record has the same outcome.
+   *[other] { $sentence } { $others } other records have the same outcome.
 }
 
 # The moment of the act, counted from the start of the bars.

@@ -13,13 +13,13 @@ examplesLabel = Common searches
 otherGroup = More stories
 
 # Marks the card of the story that is on screen.
-isOpen = open now
+isOpen = currently open
 storyLength = { $steps ->
     [1] { $steps } step · { $minutes } min
    *[other] { $steps } steps · { $minutes } min
 }
 resultCount = { $count ->
     [1] 1 story
-   *[other] { $count } stories, the closest first
+   *[other] { $count } stories, best match first
 }
-noMatch = No story matches “{ $query }”. Here are all of them.
+noMatch = No story matches “{ $query }”. Showing all stories instead.

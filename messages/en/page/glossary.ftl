@@ -1,79 +1,87 @@
 ### The definitions of Kafka's terms. An id is a term of web/src/text/glossary.ts, with hyphens between its words.
 
-broker = A server of the cluster. It stores replicas: it leads some partitions and follows others.
-controller = Keeps the metadata of the cluster: who is alive, who leads, who is in the ISR. Records never pass through
+broker = A server in the cluster. It stores replicas, and is the leader for some partitions and a follower for others.
+controller = Manages the cluster's metadata: which brokers are alive, and each partition's leader and ISR. Records never
+    pass through it.
+partition = One of a topic's ordered logs. Ordering and offsets apply only within a single partition.
+replica = One broker's copy of a partition's log. One replica is the leader, and the others are followers.
+leader = The only replica that accepts writes. Followers replicate from it, and by default consumers read from it. In
+    the controller quorum, the leader is the active controller.
+follower = A replica that fetches the leader's records and stores them in the same order. It never accepts writes from
+    clients.
+offset = A record's position in its partition. The leader assigns it, and it is the same on every replica.
+log-end-offset = The offset that the next record appended to a log will get. Each replica has its own.
+high-watermark = Records below this offset have been replicated to every in-sync replica, so consumers are allowed to
+    read them.
+ISR = In-sync replicas: the leader, plus the followers that have caught up with it in the last 30 seconds. Membership
+    depends on time, not on how many records a follower is behind.
+ELR = Eligible leader replicas. They are outside the ISR but known to have every committed record, so they can be
+    elected when no ISR member is available.
+committed = For a record: below the high watermark, so no election from the ISR can lose it. For a transaction:
+    succeeded. For a group's offset: saved. For metadata: stored on a majority of controllers.
+acks = What a producer waits for: nothing (0), the leader's write (1), or every in-sync replica (all). None of these
+    waits for a flush to disk.
+batch = A group of records for one partition that are sent and stored together.
+fetch = A request for records starting at a given offset. A follower's fetch also tells the leader that the follower has
+    everything below that offset.
+parked = A request is parked when the broker can't answer it yet. It waits there until it can be completed or times out.
+epoch = A number that increases with each new term of a leader, broker, producer, coordinator or group member. Kafka
+    uses it to detect messages from an earlier term.
+leader-epoch = Numbers the successive leaders of a partition or the quorum. Each record carries the epoch of the leader
+    that appended it, and requests with an older epoch are rejected.
+min-insync-replicas = If the ISR is smaller than this, acks=all writes are rejected and the high watermark stops
+    advancing. An acks=all write still waits for the whole ISR.
+replica-lag-time-max-ms = How long a follower can go without catching up before the leader removes it from the ISR. The
+    default is 30 s.
+preferred-leader = The first replica in the assignment. A leader rebalance moves leadership back to it.
+fenced = A broker is fenced when it stops or its heartbeats time out, and then can't be a leader or join an ISR. A
+    producer is fenced when a newer one takes over its transactional.id.
+metadata = The cluster's record of its own state. Brokers fetch it from the controller, so each broker's view can be
+    slightly out of date.
+position = The next offset a consumer will read. It advances as the consumer reads, whether or not the consumer commits
     it.
-partition = One ordered log of a topic. Order and offsets hold within one partition only.
-replica = One broker's copy of a partition's log. One replica leads, the others follow.
-leader = The one replica that takes writes. All others copy from it, and consumers read from it by default. Among
-    controllers: the active one.
-follower = A replica that pulls the leader's records in the leader's order. It never takes writes of a client.
-offset = A record's number within its partition, given by the leader and the same on every replica.
-log-end-offset = Where a log ends: the offset that its next record will get. Each replica has its own.
-high-watermark = The offset below which records are replicated to every in-sync replica, so that consumers may read
-    them.
-ISR = In-sync replicas: the leader and the followers that have caught up with it in the last 30 seconds. It goes by
-    time, not by number of records.
-ELR = Eligible leader replicas: out of the ISR, but known to hold every committed record. They may lead when nobody of
-    the ISR can.
-committed = Of a record: below the high watermark, where no election from the ISR can lose it. Of a transaction:
-    succeeded. Of a group's offset: saved. Of metadata: held by most controllers.
-acks = What a producer waits for: 0 nothing, 1 the leader's write, all every in-sync replica. None of them waits for a
-    disk.
-batch = Records of one partition that travel and are stored together.
-fetch = A request for records from an offset on. A follower's fetch also tells the leader that it has everything below
-    that offset.
-parked = A request that cannot be answered yet waits at its broker until it can, or until its time is up.
-epoch = A number that rises with each new term of a leader, broker, producer, coordinator or group member. By it Kafka
-    recognises what comes from an earlier term.
-leader-epoch = Counts the leaders of a partition, or of the quorum. Every record carries the epoch of the leader that
-    took it; a request of an older epoch is refused.
-min-insync-replicas = With fewer ISR members than this, acks=all is refused and the high watermark stops advancing.
-    acks=all still waits for the whole ISR.
-replica-lag-time-max-ms = How long a follower may fail to catch up before the leader takes it out of the ISR: 30 s by
-    default.
-preferred-leader = The first replica of the assignment. Leadership goes back to it when a rebalance asks for it.
-fenced = Shut out. A broker is fenced when it stops or its heartbeats end: it may not lead or join an ISR. A producer is
-    fenced when a newer one takes its transactional.id.
-metadata = What the cluster knows about itself. Brokers pull it from the controller, so each may be a little behind.
-position = The next offset a consumer will read. It moves by reading, whether or not it is saved.
-lag = How far behind. A consumer lags behind the high watermark (with read_committed, the last stable offset), a
-    follower behind the leader's log end: two different things.
-truncated = Cut from the end: a follower gives up records that its leader does not have.
-last-known-ELR = The broker that was leader when the ISR and the ELR became empty. It leads again once it is back,
-    although it may lack records.
-unclean-election = Chooses a leader that may lack committed records, because no other replica is available. The records
-    that it lacks are lost. Off by default.
-partition-epoch = Rises with every change of a partition's metadata. The controller refuses an ISR change that carries
-    an older one.
+lag = Consumer lag is the distance to the high watermark (or the last stable offset, with read_committed). Replication
+    lag is a follower's distance to the leader's log end offset.
+truncated = Removed from the end of a log. A follower truncates any records its leader doesn't have.
+last-known-ELR = The broker that was the leader when both the ISR and the ELR became empty. It becomes the leader again
+    when it returns, even though it may be missing records.
+unclean-election = Elects a leader that may be missing committed records, because no other replica is available. Any
+    records it is missing are lost. Disabled by default.
+partition-epoch = Increases with every change to a partition's metadata. The controller rejects an ISR change that
+    carries an older partition epoch.
 broker-epoch = Identifies one registration of a broker. The controller assigns a higher one each time the broker
     registers.
 assignment = The brokers assigned to a partition, in order. The first is the preferred leader.
-session = As long as heartbeats of a broker reach the controller, its session goes on: it ends 9 s after the last one,
-    and the broker is fenced.
-heartbeat = What a broker sends to the controller every 2 s, to report that it is alive and how much metadata it has
-    read.
-controlled-shutdown = A broker that is to stop asks the controller first, which moves its leaderships to others.
-log-start-offset = The first offset still in a log. What came before was deleted, by retention or on request.
-recovery-point = Up to here a log is flushed to its disk. A process that crashes loses nothing above it; a machine that
-    loses power may.
-linger-ms = How long a producer waits for more records before it sends a batch: 5 ms by default.
-accumulator = Where a producer keeps records until they are sent. No broker knows of them yet.
-idempotent = An idempotent producer numbers its batches, so that a leader recognises a duplicate and refuses a gap. It
-    is the default.
+session = A broker's session stays alive as long as its heartbeats reach the controller. It expires 9 s after the last
+    heartbeat, and the broker is then fenced.
+heartbeat = A request a broker sends to the controller every 2 s to report that it is alive and how much of the metadata
+    log it has read.
+controlled-shutdown = Before it stops, a broker asks the controller to move the leadership of its partitions to other
+    brokers.
+log-start-offset = The first offset still in a log. Earlier records were deleted, either by retention or on request.
+recovery-point = The offset up to which a log has been flushed to disk. Records above it survive a process crash, but
+    can be lost if the machine loses power.
+linger-ms = How long a producer waits for more records before sending a batch. The default is 5 ms.
+accumulator = The buffer where a producer holds records until it sends them. No broker has seen them yet.
+idempotent = An idempotent producer numbers its batches so that the leader can detect duplicates and reject gaps.
+    Idempotence is enabled by default.
 producer-id = Identifies an idempotent producer. A broker assigns it when the producer starts.
-producer-epoch = Rises each time a producer id is initialised again. Sequence numbers then restart at 0, and batches of
-    an older epoch are refused.
-sequence-number = Numbers the records of one producer in one partition. A leader accepts only the next number: a
-    repeated one is a duplicate, and any other is a gap.
-transaction = Records in several partitions that are committed or aborted together; a marker in each log says which.
-marker = The record that commits or aborts a transaction in one partition. It takes an offset, but no application gets
-    it.
-group = Consumers that share partitions, one member for each, and keep their saved offsets in Kafka.
-committed-offset = Where reading goes on after a restart. A group's is a record in the topic __consumer_offsets.
-coordinator = The broker in charge of a group or a transaction: the leader of the internal partition that stores it.
-rebalance = Reassigning a group's partitions among its members, as when one joins or leaves.
-quorum = The controllers that vote. More than half of them must agree to elect the active one or to commit metadata.
-pre-vote = A trial election that raises no epoch, so that a controller that is cut off disturbs nobody.
-last-stable-offset = Below it every transaction is decided. Consumers with isolation.level=read_committed stop there,
-    others at the high watermark.
+producer-epoch = Increases each time a producer id is reinitialised. Sequence numbers then restart at 0, and batches
+    with an older epoch are rejected.
+sequence-number = Numbers a producer's records within one partition. The leader accepts only the next number in the
+    sequence. It treats a repeated number as a duplicate, and anything else as a gap.
+transaction = A set of writes to several partitions that are committed or aborted together. A marker in each log records
+    the outcome.
+marker = The control record that commits or aborts a transaction in one partition. It takes up an offset, but
+    applications never see it.
+group = A set of consumers that share partitions and store their committed offsets in Kafka. Each partition is assigned
+    to one member.
+committed-offset = The offset where a consumer resumes after a restart. A group's committed offsets are stored as
+    records in the __consumer_offsets topic.
+coordinator = The broker that manages a group or a transaction. It is the leader of the internal partition that stores
+    its state.
+rebalance = Redistributes a group's partitions among its members, for example when one joins or leaves.
+quorum = The controllers that vote. A majority must agree to elect the active controller or to commit metadata.
+pre-vote = A trial election that doesn't bump the epoch, so an isolated controller can't disrupt the others.
+last-stable-offset = Every transaction below this offset has been committed or aborted. Consumers with
+    isolation.level=read_committed stop here, while other consumers read up to the high watermark.

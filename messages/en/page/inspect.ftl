@@ -15,27 +15,27 @@ tabs =
     .console = Console
     .story = Story text
     .change = Change
-layers = Also on the stage
+layers = Also show on the stage
 layerNames =
-    .internals = the internals, after I leave this tab
+    .internals = internals, even after I leave this tab
     .idle-messages = heartbeats and idle fetches
-    .disk-layer = what is flushed to disk
+    .disk-layer = what has been flushed to disk
     .overview = an overview of all partitions
 
 # What each entry of the tab Change is for.
 changeHints =
-    .cluster = Add topics, clients or controllers, hold an election, split the network.
+    .cluster = Add topics, clients or controllers, trigger an election, or split the network.
     .settings = Configure topics, brokers and clients, or switch off a safety rule.
-    .whatIf = Play this run again with one setting changed, side by side.
-    .findLoss = Search for the fewest faults that lose an acknowledged record.
+    .whatIf = Replay this run with one setting changed, and compare the two side by side.
+    .findLoss = Search for the fewest failures that lose an acknowledged record.
 
 ## The event log.
 
 eventsTitle = What happened
-empty = Nothing yet. The story begins here.
+empty = Nothing has happened yet. The story starts here.
 goToEvent = Go to this moment (seconds since the start)
-showRule = The rule behind this
-whyRefused = Why was this refused?
+showRule = Show the rule behind this
+whyRefused = Why was this rejected?
 
 ## The Why panel. Its questions and answers come from the engine.
 
@@ -44,14 +44,14 @@ askAboutHighWatermark = Ask about the high watermark
 otherQuestions = Other questions
 stepByStep = Step by step
 rootCause = Root cause
-stepsBetween = { $count } steps between
+stepsBetween = { $count } steps in between
 moreBranches = { $count } more
-allCausesApply = All of these at once:
+allCausesApply = All of these apply:
 
 ## The metrics of one process in the inspector.
 
 metricsTitle = Metrics (JMX)
-note = What this process reports now. PerSec metrics are counts since it started.
+note = What this process currently reports. PerSec metrics are shown as counts since it started.
 
 ## The table that lists each replica's offsets.
 
@@ -68,7 +68,7 @@ viewSelector = What to show
 views =
     .records = Records
     .costs = Costs
-caption = One row per record that was handed to send(), the newest first
+caption = One row per record passed to send(), newest first
 
 # The table's headings, by the CSS class of their column.
 columns =
@@ -76,11 +76,11 @@ columns =
     .producer = Producer
     .with = acks
     .place = Partition @ offset
-    .told = Producer was told
-    .copies = Copies, by broker
+    .told = Producer’s result
+    .copies = Copies by broker
     .fate = State
-noneYet = No record has been sent yet.
-historyLabel = What became of { $record }
+noneYet = No records have been sent yet.
+historyLabel = What happened to { $record }
 inPageCache = in the page cache
 onDisk = flushed to disk
 noCopy = no copy
@@ -91,13 +91,13 @@ showFlushed = Show flushed data on the stage
 formerPlace = { $partition }, was @ { $offset }
 
 # What the producer was told.
-acknowledged = success, after { DURATION($micros) }
-failed = { $error }, after { DURATION($micros) }
-timedOut = timeout, after { DURATION($micros) }
+acknowledged = success after { DURATION($micros) }
+failed = { $error } after { DURATION($micros) }
+timedOut = timed out after { DURATION($micros) }
 noResult =
-    .nothing = nothing yet
-    .unasked = nothing (acks=0)
-    .unknown = nothing: connection lost
+    .nothing = none yet
+    .unasked = none (acks=0)
+    .unknown = none (connection lost)
 
 # The tooltip of one broker's copy of a record. `place` is `inPageCache`, `onDisk` or `noCopy`.
 copy = { $process ->
@@ -122,15 +122,15 @@ cleaned = { $why ->
 
 ## The ledger's tables of latencies and bytes.
 
-latencyTitle = From send() to the answer
+latencyTitle = Latency from send() to result
 latencyColumns =
     .acks = acks
     .records = records
     .shortest = shortest
     .median = median
     .longest = longest
-latencyNote = Since the story began. With acks=0 a record counts as done once it is sent.
-noLatencies = No record has been acknowledged since the story began.
+latencyNote = Measured since the start of the story. With acks=0, a record counts as complete once it is sent.
+noLatencies = No records have been acknowledged since the story started.
 bytesTitle = Record batches, in bytes
 
 # By the field of the engine's costs that each column shows.
@@ -142,8 +142,8 @@ byteColumns =
     .fromLeaders = copied in
     .toFollowers = copied out
     .toConsumers = consumed
-bytesNote = Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is
-    not included.
+bytesNote = Stored and flushed are current sizes. The other columns are totals since the start of the story. Protocol
+    overhead is not included.
 replicaSizes = Size of each replica
 sizeColumns =
     .partition = partition
@@ -159,11 +159,11 @@ moreReplicas = { $count ->
 
 chartsTitle = Metrics over time
 chartTabs =
-    .alerts = Worth an alert
+    .alerts = Worth alerting on
     .all = All metrics
-introduction = Each chart is the sum over all running processes (MaxLag: the maximum). PerSec metrics are counts since
-    the process started. The dashed line marks the moment on screen.
-sampled = This run is long, so it was sampled at intervals: a short peak may be missing.
+introduction = Each chart shows the sum across all running processes (for MaxLag, the maximum). PerSec metrics are shown
+    as counts since the process started. The dashed line marks the current point in the run.
+sampled = This run is long, so it was sampled at intervals and short spikes may be missing.
 reading = Reading the run …
 alwaysZero = 0 throughout
 currentValue = { $value ->
@@ -177,7 +177,7 @@ change = { $value ->
     [none] not reported from { CLOCK($time) } s
    *[other] { $value } from { CLOCK($time) } s
 }
-outdated = Pause to bring the charts up to date.
+outdated = Pause to update the charts.
 
 ## Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first
 ## action.
@@ -188,20 +188,20 @@ runCount = { $count ->
 }
 
 # Stands in for a story's missing title.
-ownStory = A story of this page
+ownStory = Untitled story
 
 # Describes the original run, which no action started.
 originalDescription = the story without your actions
 
 # `from` is the name of the parent run, and `time` is in µs.
-forkedFrom = branches from “{ $from }” at { CLOCK($time) } s
+forkedFrom = branches off “{ $from }” at { CLOCK($time) } s
 fromOtherStory = from another story: { $title }
 nameField = Name of the run “{ $name }”
 isCurrent = on screen
 goTo = Go to it
 goToNamed = Go to “{ $name }” at the same time
 compare = Compare with
-compareTitle = Switches between the two runs at the same time. Key: \ in the time bar
+compareTitle = Switches between the two runs at the same point in time. Shortcut: \ in the time bar
 undo = Undo
 redo = Redo
 

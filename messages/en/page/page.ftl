@@ -3,7 +3,7 @@
 ## The header and the caption. Free play is the mode in which the user acts without a story.
 
 # The title of index.html, which a translation replaces.
-documentTitle = Highwater: how Apache Kafka keeps copies of a partition
+documentTitle = Highwater: how Apache Kafka replicates a partition
 name = Highwater
 tagline = Kafka replication, simulated
 playgroundLabel = Highwater: { $story }
@@ -29,7 +29,7 @@ shortAudiences =
     .check = operators
     .troubleshoot = on-call
     .docs = authors
-skipToContent = Skip to the content
+skipToContent = Skip to content
 stories = Stories
 yourCluster = Your cluster
 language = Language
@@ -44,19 +44,19 @@ help = Help
 # `acts` counts the user's actions that are queued until the engine has loaded.
 loadingEngine = { $acts ->
     [0] Loading the engine …
-    [1] Loading the engine … Your action waits for it.
-   *[other] Loading the engine … { $acts } actions wait for it.
+    [1] Loading the engine … Your action is queued.
+   *[other] Loading the engine … { $acts } actions are queued.
 }
 computingRun = Computing the run …
 stopComputing = Stop
 cannotPlayEmbed = This example cannot be played
-notKafka = This is not Kafka any more.
+notKafka = This is no longer Kafka.
 rulesOff = { $count ->
     [1] A safety rule is switched off.
    *[other] { $count } safety rules are switched off.
 }
 openRules = Rules
-changedStoryTitle = { $title }, changed
+changedStoryTitle = { $title } (modified)
 
 # The headline of a story without a title.
 untitled = A simulated Kafka cluster.
@@ -70,11 +70,11 @@ playOn = Play on
 
 # The button that resumes free play when it has paused at a record that the followers have yet to copy.
 letItCopy = Let it copy
-acksChosen = The next record is sent with acks={ $acks }.
+acksChosen = The next record will be sent with acks={ $acks }.
 acksWaitsFor =
-    .none = The producer waits for nobody. It never learns whether the record was written.
-    .leader = The producer waits until the leader has the record, and for no other copy.
-    .all = The producer waits until every copy in sync has the record.
+    .none = The producer doesn't wait for a response, so it never finds out whether the record was written.
+    .leader = The producer waits only for the leader to write the record.
+    .all = The producer waits until every in-sync replica has the record.
 clusters =
     .single = One partition
     .partitions = Three partitions
@@ -84,14 +84,14 @@ shortClusters =
     .single = 1 log
     .partitions = 3 logs
     .racks = 3 racks
-clusterSwitch = Cluster to start from
-startFromCluster = Start from this cluster. What you have done here is kept under Inspect.
+clusterSwitch = Starting cluster
+startFromCluster = Switch to this cluster. Your current run stays available under Inspect.
 changesButton = What changed ({ $count })
-changesTitle = What changed since your action, the most important first
+changesTitle = What changed since your last action, most important first
 startOver = Start over
 undo = Undo
 openInFull = Open in full
-changedUntitledStory = A story, changed
+changedUntitledStory = A modified story
 inspect = Inspect
 allPartitions = All partitions
 cluster = Cluster
@@ -110,15 +110,16 @@ key = Key
 value = Value
 partition = Partition
 partitionByKey = by key
-moreOptions = Many records, size, headers
+moreOptions = Count, rate, size and headers
 count = Number of records
 rate = Per second
 rateHint = all at once
 size = Size of each value
-sizeHint = such as 500KB
+sizeHint = e.g. 500KB
 headers = Headers
 headersHint = source:order-service,trace:7
-numberingHint = A number at the end of the key is incremented. { "{" }n{ "}" } in the value becomes that number.
+numberingHint = If the key ends in a number, it is incremented for each record. { "{" }n{ "}" } in the value is replaced
+    with that number.
 acks = acks
 acksHint =
     .none = Does not wait for a response.
@@ -128,8 +129,8 @@ send = Send
 noTopic = This cluster has no topic to produce to.
 
 # Where a record goes.
-noKeyHint = Without a key the producer stays with one partition for a batch's worth of bytes.
-hashedKeyHint = Partition { $partition } by the key's murmur2 hash.
+noKeyHint = Without a key, the producer sticks to one partition until it has sent a batch's worth of bytes.
+hashedKeyHint = Goes to partition { $partition }, chosen by the key's murmur2 hash.
 
 ## Texts beside a link that the user can copy.
 
@@ -140,11 +141,12 @@ notCopied = The link is selected. Copy it with the keyboard.
 
 ## Errors about the story file that an embedded playground loads.
 
-httpError = { $address }: the server answered { $status }. Check that the site publishes the story file at that address.
-foundWebPage = { $address }: found a web page instead of a story. Check that the site publishes the story file at that
+httpError = { $address }: the server returned { $status }. Check that your site publishes the story file at that
     address.
-unreachable = { $address }: the file could not be fetched. Check the address and the connection; another origin has to
-    allow it (CORS).
+foundWebPage = { $address }: found a web page instead of a story. Check that your site publishes the story file at that
+    address.
+unreachable = { $address }: the file could not be fetched. Check the address and your connection. If the file is on
+    another origin, that server must allow cross-origin requests (CORS).
 
 ## Error messages and notices: what went wrong, and what the user can do.
 
@@ -156,53 +158,53 @@ parts =
     .share = the Share dialog
     .finder = the story finder
     .course = the course
-    .metrics = the metric charts
-    .loss = the search for a lost record
+    .metrics = the metrics charts
+    .loss = the data loss search
     .cluster = Your cluster
     .planner = the planner
     .console = the console
     .comparison = the comparison
-    .internals = the layer of internals
-    .overview = the overview of partitions
-    .tape = the picture of a busy cluster
-    .extension = the picture of controllers, groups and transactions
-    .resources = the picture of racks, bandwidth and disks
+    .internals = the internals view
+    .overview = the partition overview
+    .tape = the busy cluster view
+    .extension = the view of controllers, groups and transactions
+    .resources = the view of racks, bandwidth and disks
     .panel = this panel
 partLoading = Loading { $part } …
 partMissing =
-    .title = A part of this page could not be loaded.
-    .text = Missing: { $part }. Your work is kept. Check the connection and try again.
+    .title = Part of this page could not be loaded.
+    .text = Highwater could not download { $part }. Your work is safe. Check your connection and try again.
 upgraded =
-    .title = There is a new version of this page.
+    .title = A new version of this page is available.
     .text = { $keepsWork ->
-        [true] Reload it to go on. Your work is kept.
-       *[false] Reload it to go on. This example then starts again.
+        [true] Reload to continue. Your work will be kept.
+       *[false] Reload to continue. This example will start over.
     }
 
 # Shown in place of a panel that failed to load.
-panelMissing = This part of the page could not be loaded. Your work is kept, and the page retries every few seconds.
+panelMissing = This part of the page could not be loaded. Your work is safe, and the page will retry every few seconds.
 noWebAssembly =
-    .title = This browser does not run WebAssembly.
-    .text = The cluster is simulated by a WebAssembly module. Any recent browser runs it, unless its settings or this
-        page's content security policy forbid it: the policy needs 'wasm-unsafe-eval'.
+    .title = This browser cannot run WebAssembly.
+    .text = The simulation needs WebAssembly. All recent browsers support it, but it can be blocked by a browser setting
+        or by this page's content security policy, which must allow 'wasm-unsafe-eval'.
 engineDidNotLoad =
     .title = The engine could not be loaded.
-    .text = Cause: { $detail }. Check the connection and try again. If this is your page: serve
-        highwater-playground.wasm and the other files beside the script, or with a bundler import
-        'highwater-playground/inline'.
+    .text = Cause: { $detail }. Check your connection and try again. If this is your site, serve
+        highwater-playground.wasm and the other files from the same folder as the script, or import
+        'highwater-playground/inline' if you use a bundler.
 storyUnknown =
     .title = There is no story called { $name }.
     .text = Available stories: { $names }.
 storyBroken = This story cannot be played.
 openingStopped =
-    .title = Stopped before the run was computed.
-    .text = A long story takes a few seconds.
+    .title = Stopped before the run was fully computed.
+    .text = A long story takes a few seconds to compute.
 engineStopped =
-    .title = The engine stopped on an internal error at step { $position }.
-    .text = Your run was rebuilt up to step { $rebuilt }, with what you did before.
+    .title = The engine hit an internal error at step { $position }.
+    .text = Your run was restored up to step { $rebuilt }, including your earlier actions.
 engineStoppedForGood =
-    .title = The engine stopped on an internal error, and your run could not be rebuilt.
-    .text = The story itself can be played from its start.
+    .title = The engine hit an internal error, and your run could not be restored.
+    .text = You can still play the story from the beginning.
 recoveries =
     .try-again = Try again
     .reload = Reload
@@ -212,16 +214,16 @@ recoveries =
 
 # A link or saved work with a line that fails since the model was corrected. $text is that line.
 failedLine =
-    .title = This run stops at line { $number }, which no longer holds.
-    .text = Line { $number }, “{ $text }”: { $reason }. The story text keeps that line and the rest as comments.
-        CHANGELOG.md lists the corrections of the model.
+    .title = This run stops at line { $number }, which now fails.
+    .text = Line { $number }, “{ $text }”: { $reason }. That line and the ones after it are kept as comments in the
+        story text. CHANGELOG.md lists the corrections made to the model.
 
 # Opens the list of corrections, which is in English.
-corrections = What was corrected, from CHANGELOG.md
+corrections = What was corrected (from CHANGELOG.md)
 levelUnknown =
     .title = The course has no level called { $name }.
     .text = Available levels: { $names }.
 
 sendingUnchanged =
-    .title = Keep sending cannot be changed at this moment.
+    .title = Keep sending cannot be changed at this point in the run.
     .text = { CAPITALIZE($reason) }.

@@ -5,8 +5,8 @@
 
 actions = Actions
 moreActions = More actions
-doesNotExist = This does not exist at the moment shown. Step to a moment when it does.
-needsEngine = The details appear when the engine has loaded.
+doesNotExist = This does not exist at the current point in the run. Step to a point where it does.
+needsEngine = Details will appear once the engine has loaded.
 connections = Connections
 connectionWith = with { NODE($node) }
 connection = Between { NODE($from) } and { NODE($to) }
@@ -15,11 +15,11 @@ appliesOnlyTo = { CAPITAL_NODE($nodes) } only
 # A message with `label` and `help` is an entry of a menu.
 selectMore =
     .label = Select others as well
-    .help = The next action then applies to all of them.
-chooseMore = Now choose the others.
+    .help = Your next action will apply to all of them.
+chooseMore = Now select the others.
 actOnAll = Act on all of them
 clearSelection = Clear selection
-nothingToDo = No action is available for this.
+nothingToDo = No actions available.
 back = Back
 
 # Precedes the command that a form will run, as it would be written in a story.
@@ -39,20 +39,20 @@ traffic = Traffic
 allTraffic = all traffic
 addMember =
     .label = Add a group member
-    .help = Members of a group share the partitions.
+    .help = The members of a group share its partitions.
 addTransactionalProducer =
     .label = Add a transactional producer
     .help = Send records, then commit or abort.
-controllersLabel = Controllers (runs the story again)
+controllersLabel = Controllers (reruns the story)
 
 # A choice of how many controllers there are. `combined` ones run in the brokers' processes.
 quorum = { $combined ->
-    [true] { $count } in the brokers
+    [true] { $count } in combined mode
    *[false] { $count }
 }
 electionHelp =
-    .preferred = The first replica of the assignment leads again.
-    .unclean = If there is no leader, any live replica may lead. Records may be lost.
+    .preferred = Moves leadership back to the first replica in the assignment.
+    .unclean = If there is no leader, any live replica can be elected. Records may be lost.
 allItsConnections = all its connections
 allConnectionsOf = All connections of { NODE($node) }
 
@@ -104,46 +104,47 @@ quorumSection = Quorum
 ## The Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded time line.
 
 title = Help
-description = A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.
-howToRead = On the stage each row is a broker with its copy of the log, a box per record. Committed records are filled
-    and stand in water, up to the high watermark; outlined ones are not committed yet. Amber is a fault, and red a loss
-    or a refusal. An arrow is a follower asking the leader for an offset. Internals adds each replica's offsets and
-    epochs, and how far the leader knows it to be.
+description = This is a simulated Apache Kafka cluster. You can play it, step back, produce your own records, and ask
+    why things happen.
+howToRead = Each row on the stage is a broker with its replica of the log, and each box is a record. Committed records
+    are filled in and sit in the water, which reaches up to the high watermark. Outlined records are not committed yet.
+    Amber marks a fault, and red marks a lost or rejected record. An arrow is a follower fetching an offset from the
+    leader. Internals adds each replica's offsets and epochs, and its position as the leader sees it.
 conformance = How the model compares with a real Kafka cluster
-gallery = Every story, with the code to embed it
+gallery = All stories, with their embed code
 globalKeys = Keys that work anywhere
 stageKeys = Keys on the stage and the overview
 timeBarKeys = Keys in the time bar
 glossary = Glossary
 leftOutTitle = What this model leaves out
-leftOutIntroduction = Everything here is Kafka 4.3, except for what follows. Each point says what you will therefore not
-    see.
+leftOutIntroduction = The model follows Kafka 4.3, with the exceptions below. Each one tells you what you won't see as a
+    result.
 showLeftOut = Show all { $points } points
 
 # What the keys do.
 globalEffects =
-    .nextStep = the next step of the story (on the full page)
-    .previousStep = the step before (on the full page)
+    .nextStep = next step of the story (full page only)
+    .previousStep = previous step of the story (full page only)
     .back = one step back
     .forward = one step forward
-    .undo = undo your last action; its run is kept as a branch
+    .undo = undo your last action (the undone run is kept as a branch)
     .redo = redo
-    .help = this help
-    .escape = close what is open, clear the selection
+    .help = show this help
+    .escape = close whatever is open, or clear the selection
 stageEffects =
     .move = move to the next item
     .ends = move to the first broker or the last replica
-    .open = open the menu of a broker, partition or client; on a replica, inspect it and then move among its records
-    .select = add a broker to the selection, like Shift and a click
-    .drag = a connection sideways to add latency: the further, the more
-    .menu = open the menu of any item, like a right click or a long press
+    .open = open the menu of a broker, partition or client; on a replica, inspect it and then move between its records
+    .select = add a broker to the selection (same as Shift-click)
+    .drag = a connection sideways to add latency; drag further to add more
+    .menu = open the menu of any item (same as a right-click or long press)
 timeBarEffects =
-    .play = play, pause
+    .play = play or pause
     .step = one step back or forward
-    .event = the previous or next event
-    .pace = slower, faster
+    .event = previous or next event
+    .pace = slower or faster
     .switch = switch between this run and the last one shown
-    .marks = on a lane: move between marks, and go to one
+    .marks = move between the marks on a lane, and jump to one
     .ends = go to the start or the end
 
 ## Labels in the popover that shows the rule of Kafka behind an event. The rule's text comes from the engine.
@@ -152,53 +153,54 @@ ruleTitle = The rule
 source = In Kafka’s source:
 switchesHeading = Parts that you can switch off under Settings:
 since = since { $version }
-isOff = It is switched off here.
+isOff = It is switched off in this run.
 
 ## Texts around the choice of a language.
 
-modelMade = Translations are model-made. To correct or add one, see docs/translations.md in the source.
+modelMade = Translations are model-made. To correct or add one, see docs/translations.md in the repository.
 
 ## What is wrong with a link, and what to do about it.
 
 damaged =
     .title = This link is damaged.
-    .text = It was cut off or altered, so it cannot be read. Copy the whole address, from #v1. to its last character.
+    .text = It was cut off or altered, so it cannot be read. Copy the whole address, including everything from #v1. to
+        the end.
 tooLong =
     .title = This link is too long.
-    .text = It exceeds the size limit for a story, and was not read.
+    .text = It exceeds the size limit for a story, so it was not opened.
 newerFormat =
     .title = This link is newer than this page.
-    .text = It has format { $version }, and this page reads format 1. Reload to get the newest page.
+    .text = It uses format { $version }, but this page only reads format 1. Reload to get the latest version.
 invalidField =
     .title = This link cannot be read.
-    .text = Its field { $field } is invalid. The link was altered, or was not made by Highwater.
+    .text = Its { $field } field is invalid. The link was either altered or not created by Highwater.
 cannotDecompress =
-    .title = This browser cannot unpack links.
-    .text = Links are compressed, and this browser lacks DecompressionStream. Use a recent browser.
+    .title = This browser cannot decompress links.
+    .text = Links are compressed, and this browser does not support DecompressionStream. Use a more recent browser.
 storyUnknown =
     .title = There is no story called { $name } here.
-    .text = The link was made with a version that has this story.
-storyBroken = The story of this link cannot be played.
+    .text = The link was created with another version of Highwater, which has that story.
+storyBroken = The story in this link cannot be played.
 slowToPlay =
     .title = This link takes a long time to play.
-    .text = Its run is large or long, and may take minutes to compute. You can stop it at any time.
+    .text = The run is large or long, and could take minutes to compute. You can stop it at any time.
 
 # The titles of the notice about a link whose engine version, story or result differs.
-sameResult = This link is from another version, and gives the same result.
+sameResult = This link is from another version, but gives the same result.
 otherResult = { $isSameVersion ->
     [true] This link gives a different result than when it was made.
-   *[false] This link is from another version, and gives a different result.
+   *[false] This link is from another version and gives a different result.
 }
 
 # The sentences of that notice.
-otherVersion = It was made with engine { $made }; this is { $here }.
-storyChanged = The story has been changed since; it is played as it is now.
+otherVersion = It was made with engine { $made }, and this page runs { $here }.
+storyChanged = The story has changed since then, and you are seeing its current version.
 outcome = { $isSameOutcome ->
-    [true] The result at this moment matches the one stored in the link.
-   *[false] The result at this moment differs from the one stored in the link, so its author saw something else.
+    [true] The result at this point matches the one stored in the link.
+   *[false] The result at this point differs from the one stored in the link, so its author saw something different.
 }
 
 # The link's moment was found by its result. $before and $now are seconds.
 moved =
-    .title = The moment of this link now comes at another time.
-    .text = It was at { $before } s and is now at { $now } s, with the same leaders, logs and client results.
+    .title = The moment in this link now happens at a different time.
+    .text = It has moved from { $before } s to { $now } s. The leaders, logs and client results are the same.

@@ -10,16 +10,17 @@ tabs =
     .embed = Embed
     .more = More
 introductions =
-    .link = Opens this story at this moment, with everything you did in it. The link contains the story and your
-        actions; nothing is stored on a server.
-    .figure = A figure for your docs, with a slider and your captions. Edit them, copy the code, and paste it into a page.
-    .embed = The playground itself in your own page, at this moment, for readers to play on. Until it has loaded, they see
-        its picture.
+    .link = Opens this story at this moment, including everything you did. The story and your actions are in the link
+        itself, so nothing is stored on a server.
+    .figure = A figure for your docs, with a slider and captions. Edit the captions, then copy the code and paste it
+        into a page.
+    .embed = Embeds the playground in your own page, opened at this moment, so readers can carry on from here. They see
+        a picture of it until it has loaded.
     .story = The whole run as story text, including your actions. You can edit it, save it, and run it on the command
         line.
-    .picture = For a README, a wiki, a chat or a slide: the stage and its caption as a file that needs no script.
-    .text = The event log between two times.
-    .diagram = The messages between two times as a Mermaid diagram, which GitHub and many documentation tools render.
+    .picture = The stage and its caption as an image that needs no script. Use it in a README, wiki, chat or slide.
+    .text = The event log for a time range.
+    .diagram = The messages in a time range as a Mermaid diagram, which GitHub and many documentation tools can render.
 contentLabels =
     .link = The link
     .figure = The code to paste
@@ -36,21 +37,21 @@ copyButtons =
     .picture = Copy SVG
     .text = Copy text
     .diagram = Copy diagram
-localFileNote = This link names a file on your computer. The part that begins with # opens in any copy of the
+localFileNote = This link points to a file on your computer. The part from # onwards works in any copy of the
     playground.
 copied = Copied.
-storyPage = This story also has a page, with its answer and every step:
-notCopied = The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.
-preview = What it looks like
+storyPage = This story also has its own page, with the answer and every step:
+notCopied = Your browser blocked copying. The text is selected, so press Ctrl+C (⌘C on a Mac).
+preview = Preview
 from = From
 to = To
 seconds = s
 wholeRun = The whole run
-sinceCaption = Since the caption began
-includeRoutineTraffic = With routine traffic: heartbeats, idle fetches, Metadata, ApiVersions
+sinceCaption = Since this caption
+includeRoutineTraffic = Include routine traffic (heartbeats, idle fetches, Metadata, ApiVersions)
 playIt = Play it
-tooLong = This run is too long for a link. Its story can be copied instead.
-emptyInterval = Nothing happened between these times.
+tooLong = This run is too long for a link. You can copy its story text instead.
+emptyInterval = Nothing happened in this time range.
 ownStory = A story of my own
 characterCount = { $letters } characters
 
@@ -62,7 +63,7 @@ otherFormats =
 
 ## The Figure tab of the Share dialog. A mark is a place in the run that has a caption.
 
-makingFigure = Making the figure …
+makingFigure = Creating the figure …
 figureEnds =
     .first = Starts at
     .last = Ends at
@@ -74,24 +75,24 @@ captionHints =
     .headline = Headline
     .text = Text (optional)
 includeCaption = Include caption { $number }, at { $time }
-restoreCaption = Restore the proposal
+restoreCaption = Restore the suggestion
 figureFormats =
     .markdown = Markdown
     .html = HTML
 figureObstacles =
-    .tooManyPartitions = A figure shows at most { $partitions } partitions, and this cluster has more. Embed has no such
-        limit.
-    .tooManyEvents = Too much happens in this range: a figure holds at most { $events } events, and as many steps near
-        them. Start later or end earlier.
-    .notReproduced = This range could not be written as a story. Choose another one, or use Embed.
+    .tooManyPartitions = A figure can show at most { $partitions } partitions, and this cluster has more. Embed has no
+        such limit.
+    .tooManyEvents = This range has too much activity. A figure can hold at most { $events } events, and the same number
+        of steps around them. Start later or end earlier.
+    .notReproduced = This range could not be turned into a story. Choose a different range, or use Embed.
 playFirst = Nothing has happened yet. Close this dialog, send a record or crash a broker, and come back.
-withoutComparison = A figure shows one run. To share the comparison, use Embed.
-slowFigure = Your readers’ browsers need a while to compute this run. With a recording it starts at once: run npx
-    highwater-playground record on your pages.
+withoutComparison = A figure shows only one run. To share the comparison, use Embed.
+slowFigure = This run will take a while to compute in your readers’ browsers. To make it start immediately, record it by
+    running npx highwater-playground record on your pages.
 firstFigure = First figure on this site?
 
 # Follows the commands of `install`.
-loadScript = It prints the lines that load the element in your pages. Add them once.
+loadScript = It prints the lines that load the element. Add them to your pages once.
 
 ## The Embed tab of the Share dialog.
 
@@ -107,21 +108,22 @@ folder = Where does your site serve the files?
 install = To add them to your site, run this in its folder:
 
 # Like `install`, where the package has no address to be installed from.
-installLocal = To add them to your site, make the package with npm run package in Highwater’s source folder. Put that
-    file into your site’s folder, and run:
-otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe needs no such
-    permission.
-onlyLocal = This address works only on your computer. Your readers need one on your site, such as /highwater/.
-minimalControls = With the time bar only
-withScript = With the script tag
+installLocal = To add them to your site, build the package by running npm run package in Highwater’s source folder. Copy
+    the resulting file to your site’s folder, and run:
+otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe doesn’t have this
+    restriction.
+onlyLocal = This address works only on your computer. Your readers need an address on your site, such as /highwater/.
+minimalControls = Show only the time bar
+withScript = Include the script tag
 
 ## Shown before a run with names from the user's real cluster is shared.
 
-warning = This run has the names of your topics and racks. Whoever gets a link, an embed or an export can read them.
-offer = They can be replaced with topic1, rack1 and so on. Broker ids, placement and settings stay.
+warning = This run contains the names of your topics and racks. Anyone who gets a link, an embed or an export can read
+    them.
+offer = You can replace them with topic1, rack1 and so on. Broker ids, replica placement and settings are kept.
 replace = Replace the names
 keep = Share with my names
-pastedNamesTitle = Your cluster, with other names
+pastedNamesTitle = Your cluster, with names replaced
 
 ## The Picture tab of the Share dialog.
 
@@ -129,20 +131,20 @@ extent = What to show
 moment = This moment
 interval = An interval
 dark = Dark background
-speed = Speed of the GIF
-gifDuration = The GIF plays for { $seconds } s; the limit is { $most } s. SVG and PNG show one picture for each caption.
-intervalReversed = The interval ends before it begins.
+speed = GIF speed
+gifDuration = The GIF plays for { $seconds } s (the limit is { $most } s). SVG and PNG show one picture per caption.
+intervalReversed = The interval ends before it starts.
 download = Download { $format }
 downloadGif = Animated GIF …
 loading = Loading the encoder …
-encoding = Making the file
+encoding = Creating the file
 stop = Stop
 stopped = Stopped.
-saved = Downloaded { $name }, { $kilobytes } KB.
+saved = Downloaded { $name } ({ $kilobytes } KB).
 encoderNotLoaded = The encoder could not be loaded. Try again.
 
 # For a PNG or GIF the browser must draw the picture on a canvas, which can fail. An SVG needs no canvas.
-failed = The browser could not draw the picture. SVG works without that.
+failed = The browser could not draw the picture. SVG export doesn’t depend on that, so try it instead.
 
 ## Texts of an exported picture. `story` is the story's title.
 
@@ -159,8 +161,9 @@ titleWithHeadline = { $story }, at { CLOCK($time) } s: { $headline }
 
 ## Errors for an export that exceeds a limit. `most` is that limit; `millions` is the limit in millions of pixels.
 
-tooManyCaptions = An SVG or PNG shows at most { $most } captions, and this interval has more. Choose a shorter one.
-gifTooLong = The GIF would play for { $seconds } s, and the limit is { $most } s. Choose a shorter interval or a higher
+tooManyCaptions = An SVG or PNG can show at most { $most } captions, and this interval has more. Choose a shorter
+    interval.
+gifTooLong = The GIF would play for { $seconds } s, but the limit is { $most } s. Choose a shorter interval or a higher
     speed.
-tooManyPixels = The picture would have { $width } × { $height } pixels, and the limit is { $millions } million. An SVG
+tooManyPixels = The picture would be { $width } × { $height } pixels, but the limit is { $millions } million pixels. SVG
     has no such limit.

@@ -3,7 +3,7 @@
 ## The time bar.
 
 timeBar = Time
-start = To the start
+start = Go to the start
 back = Back
 stepBack = Step back
 playBackwards = Play backwards
@@ -20,13 +20,13 @@ paceOption = { $kind ->
     [event] event pace { $number }×
    *[other] { $number } s per second
 }
-scrubber = Place in the run
+scrubber = Position in the run
 stepNumber = step { $steps }
 stepOf = { $step } of { $steps }
 speed = Speed
-slowMotion = Time runs { $factor } times slower.
+slowMotion = Time is slowed down { $factor }×.
 writesCurve = { $withAcks0 ->
-    [true] Blue: writes answered per second, or sent with acks=0.
+    [true] Blue: writes answered (or sent with acks=0) per second.
    *[false] Blue: writes answered per second.
 }
 writesInSecond = { $count ->
@@ -48,9 +48,9 @@ leads = { $leader ->
 }
 inSync = { $count } in sync
 moments =
-    .refused = refused
+    .refused = rejected
     .failed = send failed
-    .truncated = log cut
+    .truncated = truncated
 acts =
     .cut = link cut
     .slow = link slowed
@@ -60,22 +60,22 @@ internals = Internals
 ## Playback: what it skips, what comes next, and why it stopped.
 
 shortenedWait = { $isBackwards ->
-    [true] wait shortened: { DURATION($micros) } earlier
-   *[false] wait shortened: { DURATION($micros) } later
+    [true] skipped back { DURATION($micros) }
+   *[false] skipped ahead { DURATION($micros) }
 }
 
 # A burst of similar events: "24 × connection lost, within 12.6 s".
 eventBurst = { $micros ->
     [0] { $count } × { $event }
-   *[other] { $count } × { $event }, within { DURATION($micros) }
+   *[other] { $count } × { $event } in { DURATION($micros) }
 }
-nothingScheduled = Playing stopped: nothing is scheduled any more. Start a process, or produce a record.
-runLimitReached = Playing stopped: a run is limited to one hour of simulated time, or a million steps.
-sendingAtRunLimit = Sending has stopped, because a run is limited to one hour of simulated time or a million steps. Go back on
-    the time line, or start again.
-sendingAtStreamLimit = Sending has stopped at its limit of { $records } records for each topic. Switch Keep sending on again to
-    continue.
-clusterAtRest = The cluster has come to rest. Play shows its heartbeats and idle fetches.
+nothingScheduled = Playback stopped because nothing else is scheduled. Start a process or produce a record.
+runLimitReached = Playback stopped because a run is limited to one hour of simulated time or a million steps.
+sendingAtRunLimit = Sending has stopped because a run is limited to one hour of simulated time or a million steps. Go
+    back on the timeline, or start over.
+sendingAtStreamLimit = Sending has stopped at the limit of { $records } records per topic. Switch Keep sending back on
+    to continue.
+clusterAtRest = The cluster is idle. Press Play to watch its heartbeats and idle fetches.
 nextTimer = Next timer:
 goToTimer = Go there
 
@@ -88,8 +88,8 @@ processActs =
     .resume = resume { $processes }
     .isolate = isolate { $processes }
     .roll = restart { $processes }
-    .power-loss = power loss of { $processes }
-    .lose-disk = lose the disk of { $processes }
+    .power-loss = cut power to { $processes }
+    .lose-disk = wipe the disk of { $processes }
 # The same as names of moments on the time line.
 processMoments =
     .add-broker = { $processes } added
@@ -101,7 +101,7 @@ processMoments =
     .isolate = { $processes } isolated
     .roll = { $processes } restarted
     .power-loss = { $processes } lost power
-    .lose-disk = { $processes } lost the disk
+    .lose-disk = { $processes } disk wiped
 processCount = { $count } processes
 controllers = controllers { AND($ids) }
 
@@ -116,11 +116,11 @@ actsAndViolations = actions, alerts
 legend = Lane symbols
 legendTitle = What the lanes show
 bandLane =
-    .leader = Who leads { $partition }
-    .isr = Who is in the ISR of { $partition }
-clientLane = What clients did and were told in { $partition }
+    .leader = Leader of { $partition }
+    .isr = ISR of { $partition }
+clientLane = Client activity on { $partition }
 originalRun = original
-actLane = Actions, branches and violated invariants
+actLane = Actions, branches and invariant violations
 otherPartitions = Other partitions
 showInFull = Show { $partition } in full
 leaderBand = { $leader ->
@@ -131,11 +131,11 @@ leaderBand = { $leader ->
 # The rest describes bands, marks and lanes, for tooltips and screen readers. Without `to`, an interval lasts to the
 # end of the run.
 interval = { $to ->
-    [none] from { CLOCK($from) } s on
+    [none] from { CLOCK($from) } s onwards
    *[other] from { CLOCK($from) } s to { CLOCK($to) } s
 }
 leaderDescription = { $hasLeader ->
-    [true] { $band }, leads { $interval }.
+    [true] { $band }: leader { $interval }.
    *[false] { $band } { $interval }.
 }
 isrDescription = ISR { $isr }, { $interval }.
@@ -146,15 +146,15 @@ clientEvents =
        *[other] A producer sent { $records } records
     }
     .acknowledged = { $records ->
-        [1] A producer was told that 1 record is stored
-        [0] A producer was told that records are stored
-       *[other] A producer was told that { $records } records are stored
+        [1] A producer got an acknowledgement for 1 record
+        [0] A producer got an acknowledgement
+       *[other] A producer got an acknowledgement for { $records } records
     }
-    .refused = A broker refused records; the producer may try again
+    .refused = A broker rejected records that the producer may retry
     .failed = { $records ->
-        [0] A call failed permanently, records
-        [1] A call failed permanently, { $records } record
-       *[other] A call failed permanently, { $records } records
+        [0] A call failed permanently
+        [1] A call failed permanently for { $records } record
+       *[other] A call failed permanently for { $records } records
     }
     .read = { $records ->
         [0] A consumer read records
@@ -164,47 +164,47 @@ clientEvents =
 
 # One mark stands for `count` of the `clientEvents`.
 clientMark = { $count ->
-    [1] { $event }, { CLOCK($time) } s.
-   *[other] { $event }, { $count } times from here on, { CLOCK($time) } s.
+    [1] { $event } at { CLOCK($time) } s.
+   *[other] { $event } ({ $count } events, starting at { CLOCK($time) } s).
 }
 act = { $byHand ->
     [true] Your command at { CLOCK($time) } s: { $line }
    *[false] Story command at { CLOCK($time) } s: { $line }
 }
-violation = { $invariant } does not hold in { $partition }: { $statement }, { CLOCK($time) } s.
+violation = { $invariant } was violated in { $partition } at { CLOCK($time) } s: { $statement }.
 fork = The run “{ $name }” branches off at { CLOCK($time) } s.
 
-# The lane of a partition that is not shown in full: "orders-1, led by broker 2, from 9.204 s by broker 3". `earlier`
-# is the description so far.
+# The lane of a partition that is not shown in full: "orders-1, led by broker 2, then broker 3 from 9.204 s".
+# `earlier` is the description so far.
 ledBy = { $leader ->
-    [none] { $partition }, led by nobody
+    [none] { $partition }, no leader
    *[other] { $partition }, led by broker { $leader }
 }
 thenLedBy = { $leader ->
-    [none] { $earlier }, from { CLOCK($time) } s by nobody
-   *[other] { $earlier }, from { CLOCK($time) } s by broker { $leader }
+    [none] { $earlier }, then no leader from { CLOCK($time) } s
+   *[other] { $earlier }, then broker { $leader } from { CLOCK($time) } s
 }
 moreChanges = { $count ->
-    [1] { $earlier }, and { $count } change more
-   *[other] { $earlier }, and { $count } changes more
+    [1] { $earlier }, and { $count } more change
+   *[other] { $earlier }, and { $count } more changes
 }
 noOffsets = No offsets.
 offsetsDescription = High watermark { $firstHw } to { $lastHw }, log end offset { $firstEnd } to { $lastEnd }.
 
 # What each symbol means, by the symbol's CSS class.
 symbols =
-    .leader = who leads, in the color of its leader epoch
+    .leader = the leader, coloured by leader epoch
     .nobody = no leader
     .isr = the in-sync replicas
-    .offsets = high watermark, and log end offset (dotted) where it is ahead
+    .offsets = high watermark, with the log end offset (dotted) when it is ahead
     .sent = records sent
     .acknowledged = acknowledged to the producer
     .read = records read by a consumer
-    .refused = refused by a broker
+    .refused = rejected by a broker
     .failed = failed permanently
     .by-hand = what you did
     .told = what the story did
     .fork = another run branches off
     .finding = an invariant was violated
-    .shrunk = another partition, whose ISR has shrunk
+    .shrunk = another partition whose ISR has shrunk
     .wait = a long wait, which playback shortens

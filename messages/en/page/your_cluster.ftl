@@ -4,32 +4,32 @@
 ## themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
 
 name = Your cluster
-headline = Bring your cluster, and ask what would happen.
-subtitle = May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?
+headline = Paste your cluster and ask what would happen.
+subtitle = Can I restart this broker now? What if a rack fails? Will this reassignment finish? Why isn’t my lag falling?
 
 # Introduces a shell script that users run against their real cluster.
-scriptIntroduction = This script collects what the answers need. It changes nothing in your cluster.
+scriptIntroduction = This script collects the data Highwater needs. It doesn’t change anything in your cluster.
 pasteLabel = Paste or drop the output of kafka-topics --describe, a configuration or a log
-addLabel = Your paste is too long to edit here. What you put in this field is added to it.
+addLabel = Your paste is too long to edit here. Anything you enter in this field is appended to it.
 placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
-otherFormats = Also read, alone or mixed: server.properties, Strimzi’s resources, Compose files, Helm values, a
-    producer’s settings or code, logs, kcat -L, consumer groups, quorum status and reassignment JSON.
-sample = An example: two lines of kafka-topics --describe, and what Highwater answers
+otherFormats = You can also paste any mix of server.properties, Strimzi resources, Compose files, Helm values, producer
+    settings or code, logs, kcat -L output, consumer groups, quorum status and reassignment JSON.
+sample = Example: two lines of kafka-topics --describe output, and Highwater’s answer
 privacyNote = What you paste stays in this browser.
 notSaved = This browser can’t store your cluster, so it will be lost if you reload or leave this page.
 readPaste = Read it
 openFile = Open a file
 tryExample = Try an example
-buildByClicking = Build one by clicking
+buildByClicking = Build one by hand
 fromStage = Use the cluster on the stage
 back = Back to the answers
-busy = Trying it on a copy of your cluster…
-tooLarge = That is more than { $mebibytes } MiB. Highwater reads at most 64 MiB of text.
-failed = That did not work ({ $detail }). Your text is still here; try again.
+busy = Simulating it on a copy of your cluster…
+tooLarge = That is more than { $mebibytes } MiB. Highwater can read at most 64 MiB of text.
+failed = Something went wrong ({ $detail }). Your text is still here, so you can try again.
 clusterReplaced = This replaced your previous cluster.
 
 # Follows `clusterReplaced`: merges the new paste into the previous cluster.
-addInstead = Add it to that one instead
+addInstead = Merge the two instead
 changePaste = Change the paste
 editCluster = Edit the cluster
 undo = Undo
@@ -63,36 +63,36 @@ rack = rack { $name }
 # The label, for screen readers, of a button that belongs to one broker.
 brokerButtonLabel = { $action } (broker { $id })
 
-# Buttons that correct the planner's guess about a broker. "Late" means running, but out of the ISR.
-markLate = Mark as late
+# Buttons that correct the planner's guess about a broker. "Lagging" means running, but out of the ISR.
+markLate = Mark as lagging
 markDown = Mark as down
 markCaughtUp = Mark caught up
-replicaCaughtUp = { $role }: { $partition } on broker { $id }. Press when it has caught up.
-gridLabel = Replicas by broker and partition, as they are now
+replicaCaughtUp = { $role }: { $partition } on broker { $id }. Press to mark it as caught up.
+gridLabel = Current replicas by broker and partition
 ifRestarted = If restarted now
 filter = Find a topic
 partitionsShown = { $shown } of { $all } partitions, affected ones first
 showMore = Show more
-lateHint = A late copy stays behind until you press it to say that it has caught up.
+lateHint = A lagging replica stays behind until you select it to mark it as caught up.
 
 # Buttons for the values 1, 2 and 3 complete the sentence.
-minIsrMissing = min.insync.replicas is not in the text. Yours is
+minIsrMissing = The text doesn’t include min.insync.replicas. Yours is
 whatWasRead = What was read
 
 # The kinds of notes about the paste that are shown as warnings.
 noteWarnings =
     .Guessed = guessed
     .Missing = missing
-    .Conflict = in conflict
-    .No-effect = without effect
+    .Conflict = conflicting
+    .No-effect = with no effect
     .Not-understood = not understood
     .Error-in-the-text = with errors
 whatToDo = What to do
 nothingToDo = Nothing to do
-noSteps = No steps to offer
+noSteps = No steps to suggest
 
 # Ends a shortened list of partitions, and refers to the file that the button `saveAsText` downloads.
-restInSavedText = … The saved text names all.
+restInSavedText = … Save as text to get the full list.
 morePartitions = and { $count } more
 copy = Copy
 copied = Copied
@@ -105,12 +105,12 @@ lagGroup = Group
 lagTable = Offsets of group { $group }
 lagColumns =
     .partition = Partition
-    .saved = Saved offset
+    .saved = Committed offset
     .end = Log end
     .lag = Lag
     .member = Member
 rateLabels =
-    .bandwidth = Bandwidth of a broker
+    .bandwidth = Bandwidth per broker
     .writeRate = Writes to all topics
     .throttle = Throttle
 rateExamples =
@@ -119,8 +119,8 @@ rateExamples =
     .throttle = e.g. 50 MB/s
 
 # Follows the script, whose first two lines are `server=` and `config=`.
-securedCluster = Put your address into the first line. With TLS or SASL, put the file for --command-config into the
-    second.
+securedCluster = Set your bootstrap server in the first line. If you use TLS or SASL, set your --command-config file in
+    the second.
 
 # Names the list above the verdict: lines of the paste that were not understood, errors and contradictions.
 warnings = Problems in the paste
@@ -129,7 +129,7 @@ warnings = Problems in the paste
 togetherWith = Together with…
 controller = Controller { $id }
 controllerButtonLabel = { $action } (controller { $id })
-kafkaVersion = Version of Kafka
+kafkaVersion = Kafka version
 
 ## The form of "Your cluster" in which brokers and topics are edited by hand.
 
@@ -139,18 +139,18 @@ id = Id
 rackField = Rack
 nameField = Name
 partitions = Partitions
-copies = Copies
+copies = Replicas
 minIsr = Min ISR
 moreTopics = { $count } more topics are not listed here.
 addBroker = Add a broker
 addTopic = Add a topic
 remove = Remove { $what }
 fieldLabel = { $field } of { $what }
-idTaken = Another broker has this id.
+idTaken = Another broker already has this id.
 quorumSize = { $combined ->
     [true] { $count ->
-        [1] { $count } controller inside the brokers
-       *[other] { $count } controllers inside the brokers
+        [1] { $count } controller in combined mode
+       *[other] { $count } controllers in combined mode
     }
    *[false] { $count ->
         [1] { $count } controller
@@ -164,17 +164,17 @@ done = Done
 
 ## The table of facts under an answer of "Your cluster" and of the search for a loss.
 
-title = The facts that decide this answer
+title = The facts behind this answer
 names =
-    .copies = Copies
+    .copies = Replicas
     .min-isr = min.insync.replicas
-    .in-sync = Replicas in sync
+    .in-sync = In-sync replicas
     .unclean-election = Unclean election
-    .offsets-copies = Copies of __consumer_offsets
-    .transaction-log = Transaction log (copies/min)
+    .offsets-copies = Replicas of __consumer_offsets
+    .transaction-log = Transaction log (replicas/min ISR)
     .controllers = Controllers
     .storage = Storage
-    .client = Producer’s client
+    .client = Producer client
     .acks = acks
     .idempotence = Idempotence
     .unread-lines = Lines not understood
@@ -183,9 +183,9 @@ names =
 origins =
     .read = line { $line }
     .chosen = your choice
-    .tried = each was tried
+    .tried = all were tried
     .assumed = assumed
-    .unknown = line { $line } leaves it open
+    .unknown = line { $line } is inconclusive
 
 # In place of "assumed", if that line has the value but does not show that it is in force.
 hint = assumed; line { $line } is only a hint

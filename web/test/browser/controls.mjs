@@ -15,7 +15,7 @@ export const phone = { ...desktop, viewport: { width: 390, height: 844 }, hasTou
  */
 export const control = (within, name) => within.getByRole('button', { name, exact: true });
 /** @param {Page} page */
-export const slider = (page) => page.getByLabel('Place in the run');
+export const slider = (page) => page.getByLabel('Position in the run');
 /** @param {Page | Locator} within */
 export const menu = (within) => within.locator('dialog.menu');
 /**
@@ -80,7 +80,7 @@ export async function visitTab(within, name, work) {
  * @param {Page | Locator} within
  * @param {string} [label]
  */
-export const toggleLayer = (within, label = 'the internals') =>
+export const toggleLayer = (within, label = 'internals, even after') =>
   visitTab(within, 'Internals', () => within.locator('.layers').getByLabel(label).click());
 
 /**
@@ -162,7 +162,7 @@ export function runText(page, text) {
   return visitTab(page, 'Story text', async () => {
     await editor(page).fill(text);
     await control(page, 'Run it').click();
-    await page.getByText('This text is now on the stage.').waitFor();
+    await page.getByText('This story is now on the stage.').waitFor();
   });
 }
 

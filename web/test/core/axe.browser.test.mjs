@@ -113,7 +113,7 @@ for (const colorScheme of ['light', 'dark']) {
         { viewport: { width, height }, colorScheme, reducedMotion: 'reduce', driven: true },
         site.firstStory,
         async (page) => {
-          await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+          await page.getByLabel('Position in the run').press('Shift+ArrowRight');
           await loadAxe(page);
           assert.deepEqual(await faults(page), []);
           for (const { name, open, place, close } of openings) {

@@ -38,10 +38,10 @@ for (const [device, options, use] of [
       const middle = [box.x + box.width / 2, box.y + box.height / 2];
       await (options.hasTouch ? page.touchscreen.tap(...middle) : page.mouse.move(...middle));
       await playFor(page, 1000);
-      assert.match(await page.locator('.hw-tip:visible').textContent(), /^All records of the run\./);
+      assert.match(await page.locator('.hw-tip:visible').textContent(), /^All records in the run\./);
       await press('the leader acks=1', 'radio');
-      await see('The next record is sent with acks=1.');
-      assert.match(await captionText(), /until the leader has the record/);
+      await see('The next record will be sent with acks=1.');
+      assert.match(await captionText(), /only for the leader to write the record/);
     });
 
     await t.test('the same crash loses nothing with acks=all, and records with acks=1', async () => {
@@ -68,7 +68,7 @@ for (const [device, options, use] of [
     await t.test('a topic is added, and a rack goes down', async () => {
       await press('3 racks');
       await see('Six brokers in three racks.');
-      const chosen = page.getByRole('group', { name: 'Cluster to start from' }).getByRole('button', { pressed: true });
+      const chosen = page.getByRole('group', { name: 'Starting cluster' }).getByRole('button', { pressed: true });
       assert.equal(await chosen.textContent(), '3 racks');
       await press('Keep sending', 'switch');
       await see('The producer sends 30 records a second to 6 partitions.');

@@ -65,7 +65,7 @@ describe('a story', () => {
   it('shows the routine with Play and Play on once an act is at rest, and says that it is', async () => {
     const page = await embed(THREE);
     await page.pressOnStage('Crash: broker 3');
-    await page.untilText('.note', 'The cluster has come to rest.');
+    await page.untilText('.note', 'The cluster is idle.');
     expect(page.text('.note')).not.toMatch(/\d/);
     for (const name of ['Play', 'Play on']) {
       const { position } = page.shownRun;

@@ -73,7 +73,7 @@ test('a link whose run was corrected says so, and names the correction', async (
   const page = new Page();
   const { content } = await page.openLink(QUORUM_LINK);
   assert.equal(page.outcome, content.outcome);
-  assert.match(noticeOf(page).text, /^It was at 11\.50* s and is now at 11\.0/);
+  assert.match(noticeOf(page).text, /^It has moved from 11\.50* s to 11\.0/);
   assert.ok(noticeOf(page).corrections?.some(({ text }) => text.includes('fences a silent broker 9 s after')));
 });
 

@@ -355,7 +355,7 @@ test('a browser without WebAssembly plays the stories, and is told what it canno
   await openDetails(page);
   await slider(page).press('Shift+ArrowRight');
   await sendFromForm(page);
-  assert.match(await page.getByRole('alert').textContent(), /does not run WebAssembly/);
+  assert.match(await page.getByRole('alert').textContent(), /cannot run WebAssembly/);
   await control(page, 'Close').click();
   await chooseStory(page, 'unclean_election_loses_committed_records');
   await slider(page).press('End');

@@ -88,7 +88,7 @@ test('a story that cannot be played is reported and leaves the fallback, until a
     ['story="none"', '', /no story called none.*the_life_of_a_batch/s],
     ['learn="three_copys"', '', /no level called three_copys.*three_copies/],
     ['src="index.html"', '', /a web page instead of a story/],
-    ['src="none.story"', '', /none\.story: the server answered 404/],
+    ['src="none.story"', '', /none\.story: the server returned 404/],
   ]) {
     assert.match((await outcomes(page, element(`${code}<p>Fallback</p>`, attributes)))[0], error);
     await page.getByText('Fallback').waitFor();

@@ -146,7 +146,7 @@ test('in forced colours every control has a frame or is seen by its text, and no
   await withPage(site, desktop, async (page) => {
     await page.emulateMedia({ forcedColors: 'active' });
     await openDetails(page);
-    await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+    await page.getByLabel('Position in the run').press('Shift+ArrowRight');
     // Text that is painted in the colour of what is under it; a frame that takes no system colour.
     const lost = await page.evaluate(() => {
       const root = document.querySelector('highwater-playground').shadowRoot;

@@ -43,7 +43,7 @@ test('the first screen has fourteen controls around the stage', () =>
       '3 racks',
       'Pause',
       'Speed',
-      'Place in the run',
+      'Position in the run',
       'Inspect',
     ]);
   }));

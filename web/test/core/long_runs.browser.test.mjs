@@ -23,7 +23,7 @@ test('a story at the limits shows its progress, answers a click meanwhile, and c
   await page.getByText('Host page').click();
   assert.ok(await page.locator('body > details').evaluate((details) => details.hasAttribute('open')));
   await stop(page);
-  await page.getByText('Stopped before the run was computed.').waitFor();
+  await page.getByText('Stopped before the run was fully computed.').waitFor();
   assert.equal(await of(page, 'position'), undefined);
   await page.getByRole('button', { name: 'Start again' }).click();
   await underWay(page);

@@ -41,7 +41,7 @@ it('has its selection and its layers', async () => {
   expect(page.shownRun.position).toBe(position);
   expect(page.text('.inspector')).toContain('partitionLeaderEpoch');
   await page.openTab('Internals');
-  expect(page.field(/what is flushed to disk/i).attributes.checked).toBe('true');
+  expect(page.field(/what has been flushed to disk/i).attributes.checked).toBe('true');
 });
 
 it('opens five minutes after the end of its story', async () => {
@@ -70,7 +70,7 @@ it('on a reel says that the result differs once the engine is there', async () =
 it('from another version lists the corrections in a notice that can be closed', async () => {
   const change = { engine: '0.0.1', outcome: 'f'.repeat(16) };
   const page = await pageAt(await changed(goldenLink('at a caption').link, change));
-  expect(page.text('.trouble')).toContain('It was made with engine 0.0.1;');
+  expect(page.text('.trouble')).toContain('It was made with engine 0.0.1,');
   expect(page.text('.trouble details')).toMatch(/^What was corrected.*fences a silent broker/);
   await page.press('Close', '.trouble');
   expect(page.all('.trouble')).toEqual([]);

@@ -29,7 +29,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
   await shown(page);
   await openDetails(page);
   await page.getByRole('tab', { name: 'Why' }).click();
-  await page.getByLabel('Place in the run').focus();
+  await page.getByLabel('Position in the run').focus();
   const tops = new Set();
   let moments = 0;
   let before = -1;
@@ -58,7 +58,7 @@ test('on a phone it follows the answer, and can be scrolled to above the control
   await page.goto(`${site.address}?story=every_replica_down_then_back`);
   await shown(page);
   await openDetails(page);
-  await page.getByLabel('Place in the run').focus();
+  await page.getByLabel('Position in the run').focus();
   for (let i = 0; i < 30; i++) await page.keyboard.press('Shift+ArrowRight');
   await page.getByRole('tab', { name: 'Why' }).tap();
   const answer = await page.locator('.why').boundingBox();

@@ -83,8 +83,8 @@ test('a panic of the engine: three elements are built again, each with its acts 
     globalThis.armed = true;
   });
   await sendFromForm(broken, 'ord-7');
-  await playUntil(page, broken.getByText(/^The engine stopped on an internal error at step [\d,]+\.$/));
-  await broken.getByText(/^Your run was rebuilt up to step [\d,]+, with what you did before\.$/).waitFor();
+  await playUntil(page, broken.getByText(/^The engine hit an internal error at step [\d,]+\.$/));
+  await broken.getByText(/^Your run was restored up to step [\d,]+, including your earlier actions\.$/).waitFor();
   assert.match(await broken.evaluate((element) => element.text), /key=ord-7/);
   // It stopped when it was to play on after that.
   const link = await broken.getByRole('textbox', { name: 'This link reproduces it:' }).inputValue();
@@ -119,7 +119,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
     globalThis.armed = true;
   });
   await sendFromForm(page, 'ord-8');
-  await page.getByText(/^The engine stopped on an internal error at step [\d,]+\.$/).waitFor();
+  await page.getByText(/^The engine hit an internal error at step [\d,]+\.$/).waitFor();
   assert.equal(await of(page, 'text'), before);
   await page.getByRole('button', { name: 'Copy link' }).click();
   await page.getByText('Copied.').waitFor();
@@ -160,7 +160,7 @@ test('what Share, Story text or Stories needs does not load: it is told, and ask
   await page.goto(site.firstStory);
   await waitForEngine(page);
   const text = await of(page, 'text');
-  const notice = page.getByText('A part of this page could not be loaded.');
+  const notice = page.getByText(/^Part of this page could not be loaded\./);
   for (const [file, button, name] of parts) {
     const open = () => (file === 'edit' ? openTool(page, String(button)) : control(page, button).click());
     await open();

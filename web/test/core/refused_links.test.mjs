@@ -42,7 +42,7 @@ test('a link that cannot be read says why, and leads to the first story', async 
 test('a link whose story cannot be played says so, and leads to the first story', async () => {
   const page = new Page();
   await page.openLink(await linkTo({ text: 'cluster brokers=three' }));
-  assert.equal(noticeOf(page).title, 'The story of this link cannot be played.');
+  assert.equal(noticeOf(page).title, 'The story in this link cannot be played.');
   await page.send({ kind: 'recover' });
   assert.deepEqual([page.store.state.problem, page.store.state.story?.name], [null, engine.stories()[0]?.name]);
 });

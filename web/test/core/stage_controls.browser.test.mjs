@@ -105,7 +105,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await openLink();
       await press('Cut it');
       await press('Send a record');
-      await see(page.locator('.fold-note', { hasText: 'wait shortened' }).or(role(3, 'not in sync')));
+      await see(page.locator('.fold-note', { hasText: 'skipped ahead' }).or(role(3, 'not in sync')));
       await see(role(3, 'not in sync'));
       assert.equal(await recordOn(page, 3, 3).count(), 0);
       // Below a long caption, a phone's row has no line left for notes.
@@ -154,7 +154,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await lesson('the legend and the other ways to fail are close at hand', async () => {
         await press('Inspect');
         await press('Legend');
-        assert.ok(await isInViewport(page.getByText('A fold: this many records are not drawn.')));
+        assert.ok(await isInViewport(page.getByText('A fold, showing how many records are hidden.')));
         await page.keyboard.press('Escape');
         await press('Inspect');
         await press('Stop, pause, power loss and more: broker 2');

@@ -54,7 +54,7 @@ test('on the site, a phone has the switch in one place, and three racks with the
   t.after(() => page.close());
   await page.goto(site.siteAddress);
   await waitForEngine(page);
-  const clusters = page.getByRole('group', { name: 'Cluster to start from' });
+  const clusters = page.getByRole('group', { name: 'Starting cluster' });
   const place = await clusters.boundingBox();
   await control(page, 'Send a record').tap();
   await playFor(page, 2000);

@@ -119,8 +119,8 @@ describe('glossary terms', () => {
 it('the message for an internal error gives both step numbers', () => {
   const { title, text } = problemText(englishWords, { kind: 'engine-stopped', position: 1204, rebuilt: 1203 });
   expect(`${title} ${text}`).toBe(
-    'The engine stopped on an internal error at step 1,204. ' +
-      'Your run was rebuilt up to step 1,203, with what you did before.',
+    'The engine hit an internal error at step 1,204. ' +
+      'Your run was restored up to step 1,203, including your earlier actions.',
   );
 });
 

@@ -61,7 +61,7 @@ test('under the pointer one reads what was so there; a press goes there, and dra
       await page.getByRole('button', { name }).first().click({ force: true });
       return seconds(page);
     };
-    const refused = await go(/^A broker refused records/);
+    const refused = await go(/^A broker rejected records/);
     await page.locator('.log .newest').getByText('NOT_ENOUGH_REPLICAS').first().waitFor();
     const act = await go(/^Story command at .*: crash b2/);
     await page.getByRole('button', { name: /^ISR 1, from/ }).press('Enter');
@@ -84,9 +84,9 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     };
     await slider(page).focus();
     const begin = await of(page, 'position');
-    await tabTo(/leads from 0\.000 s to/, 'Shift+Tab');
+    await tabTo(/leader from 0\.000 s to/, 'Shift+Tab');
     await page.keyboard.press('ArrowRight');
-    assert.match(await focused(), /^broker 2, epoch 1, leads from/);
+    assert.match(await focused(), /^broker 2, epoch 1: leader from/);
     assert.equal(await of(page, 'position'), begin, 'an arrow on a lane goes from mark to mark');
     await page.keyboard.press('Enter');
     await page
@@ -95,7 +95,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
       .waitFor();
     await tabTo(/^A producer sent 3 records/);
     await page.keyboard.press('ArrowRight');
-    assert.match(await focused(), /^A producer was told that 3 records are stored/);
+    assert.match(await focused(), /^A producer got an acknowledgement for 3 records/);
     await page.keyboard.press(' ');
     await page
       .locator('.log')

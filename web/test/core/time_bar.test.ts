@@ -63,7 +63,7 @@ it('stops where nothing happens for six minutes, says what is scheduled next, an
   await page.press('Play');
   await page.playToRest();
   const note = page.text('.stopped');
-  expect(note).toContain('The cluster has come to rest');
+  expect(note).toContain('The cluster is idle');
   const [, minutes, seconds = 0] = /preferred-leader check of controller 1 in (\d) min(?: (\d+) s)?/.exec(note) ?? [];
   expect(minutes, note).toBeDefined();
   expect(page.storyText, 'looking ahead leaves the run as it is').toBe(storyText);
@@ -120,20 +120,20 @@ run 3s`;
 
   it('have marks for outcomes and acts, which lead to their places', async () => {
     const page = await openStory(eventful);
-    const told = await goToMark(page, /^A producer was told that 1 record is stored, 0\.\d+ s\.$/);
+    const told = await goToMark(page, /^A producer got an acknowledgement for 1 record at 0\.\d+ s\.$/);
     expect(told).toSatisfy((seconds: number) => seconds > 0 && seconds < 0.2);
     expect(page.text('.log')).toContain('was told offset 0');
-    const refused = await goToMark(page, /^A broker refused records/);
+    const refused = await goToMark(page, /^A broker rejected records/);
     expect(refused).toBeGreaterThan(40);
     expect(page.text('.log')).toContain('NOT_ENOUGH_REPLICAS');
-    expect(await goToMark(page, /^A call failed permanently, 1 record/)).toBeGreaterThanOrEqual(refused);
+    expect(await goToMark(page, /^A call failed permanently for 1 record/)).toBeGreaterThanOrEqual(refused);
     const act = await goToMark(page, /^Story command at .*: crash b2/);
     expect(act).toSatisfy((seconds: number) => seconds > told && seconds < refused);
   });
 
   it("have a flag for a finding, a pin for the user's act, and the place where another run parts", async () => {
     const page = await openDetails({ name: 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs' });
-    await goToMark(page, /^I-07 does not hold in orders\.placed-0: /);
+    await goToMark(page, /^I-07 was violated in orders\.placed-0 at [\d.]+ s: /);
     expect(page.text('.log')).toContain('I-07');
     await page.send({ kind: 'start' });
     await page.choose({ kind: 'broker', id: 2 }, /^Crash/);
@@ -145,9 +145,11 @@ run 3s`;
   it('have a line for each other partition, whose name opens it in full', async () => {
     const page = await openStory(eventful);
     const labels = (within: string) => page.all(within).map(({ attributes }) => attributes['aria-label']);
-    expect(labels('.other [role=img]')).toEqual([expect.stringMatching(/^t-1, led by broker 2, from .* by/)]);
+    expect(labels('.other [role=img]')).toEqual([
+      expect.stringMatching(/^t-1, led by broker 2, then .* from [\d.]+ s/),
+    ]);
     await page.press('Show t-1 in full');
-    expect(labels('.lanes [role=toolbar]')).toContain('Who leads t-1');
+    expect(labels('.lanes [role=toolbar]')).toContain('Leader of t-1');
     expect(page.buttons('.lanes')).toContain('Show t-0 in full');
   });
 });

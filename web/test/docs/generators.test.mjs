@@ -37,7 +37,7 @@ const shared = await visit(files, {}, async (page, address) => {
   for (const [name, { dialect, base = '/', addsBase, served = 'highwater' }] of Object.entries(generators)) {
     await page.getByRole('radio', { name: formats[dialect.extension] ?? 'Markdown fence' }).check();
     await page.getByLabel('Where does your site serve the files?').fill((addsBase ? '/' : base) + served);
-    await page.getByLabel('With the script tag').setChecked(name !== 'vitepress');
+    await page.getByLabel('Include the script tag').setChecked(name !== 'vitepress');
     code.set(name, await page.locator('.share textarea').inputValue());
   }
   return { position, code };

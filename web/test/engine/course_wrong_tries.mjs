@@ -39,11 +39,15 @@ export const wrongTries = {
     ],
   ],
   third_in_line: [
-    ['Shut down broker 1', 'Broker 3 leads', 'It was not the turn of broker 3'],
-    ['Shut down broker 1; run; Start broker 1', 'Broker 3 leads', 'Broker 2 leads'],
+    ['Shut down broker 1', 'Broker 3 leads', 'Broker 3 wasn’t next in line'],
+    ['Shut down broker 1; run; Start broker 1', 'Broker 3 leads', 'Broker 2 is the leader'],
     ['Shut down broker 1; run; Shut down broker 2', 'In the end', 'Broker 1 is down'],
-    ['Shut down broker 3; run; Start broker 3', 'Broker 3 leads', 'Broker 1 leads'],
-    ['Shut down broker 1; run; Shut down broker 2; run; Shut down broker 3', 'There is always', 'Nobody leads'],
+    ['Shut down broker 3; run; Start broker 3', 'Broker 3 leads', 'Broker 1 is the leader'],
+    [
+      'Shut down broker 1; run; Shut down broker 2; run; Shut down broker 3',
+      'There is always',
+      'orders-0 has no leader',
+    ],
   ],
   alive_but_out: [
     ['Cut broker 3 off from broker 1', 'Broker 3 is out', 'stays in sync for as long as nothing is written'],
@@ -95,7 +99,7 @@ export const wrongTries = {
       'logs of brokers 1, 2, 3',
     ],
     ['Crash broker 1; Crash broker 2; Start broker 3', 'Broker 3 leads', 'Only an unclean election would choose it'],
-    ['Crash broker 1; Start broker 3; run; Force an unclean election', 'Broker 3 leads', 'Broker 2 leads'],
+    ['Crash broker 1; Start broker 3; run; Force an unclean election', 'Broker 3 leads', 'Broker 2 is the leader'],
     [
       'Crash broker 1; Crash broker 2; Isolate broker 3; Start broker 3; run; Force an unclean election',
       'Broker 3 leads',
@@ -114,7 +118,7 @@ export const wrongTries = {
   ],
   one_power_cut: [
     ['Cut the power of broker 1', 'An acknowledged', 'logs of brokers 2, 3'],
-    ['Crash broker 2; Crash broker 3; run; Cut the power of broker 1', 'An acknowledged', 'the goal needs more'],
+    ['Crash broker 2; Crash broker 3; run; Cut the power of broker 1', 'An acknowledged', 'enough to reach the goal'],
     [
       'Crash broker 3; run; Shut down broker 2; run; Cut the power of broker 1; run; Start all three',
       'An acknowledged',
@@ -188,7 +192,7 @@ export const wrongTries = {
   ],
   move_the_leader: [
     ['Reassign to 3, 1, 2', 'Broker 3 leads', 'A manual preferred election would move it'],
-    ['Reassign to 2, 3, 1; wait 1s; Elect the preferred leader', 'Broker 3 leads', 'Broker 2 leads'],
+    ['Reassign to 2, 3, 1; wait 1s; Elect the preferred leader', 'Broker 3 leads', 'Broker 2 is the leader'],
     [
       'Reassign to 3, 1, 2; wait 1s; Force an unclean election',
       'Broker 3 leads',
@@ -243,10 +247,10 @@ export const wrongTries = {
     ['Cut broker 1 off from the controller', 'Broker 1 acknowledges', 'No new record has been sent'],
   ],
   before_leader_epochs: [
-    ['wait 2s; Crash broker 1; Crash broker 2', 'An acknowledged', 'brokers 1, 2, 3. Broker 3 leads'],
-    ['Crash broker 1', 'An acknowledged', 'brokers 1, 2, 3. Broker 2 leads'],
-    ['Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. Broker 1 leads'],
-    ['Crash broker 1; Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. Nobody leads'],
+    ['wait 2s; Crash broker 1; Crash broker 2', 'An acknowledged', 'brokers 1, 2, 3. Broker 3 is the leader'],
+    ['Crash broker 1', 'An acknowledged', 'brokers 1, 2, 3. Broker 2 is the leader'],
+    ['Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. Broker 1 is the leader'],
+    ['Crash broker 1; Crash broker 2; Crash broker 3', 'An acknowledged', 'brokers 1, 2, 3. orders-0 has no leader'],
   ],
   who_may_lead: [
     ['Start broker 1', 'A leader has', 'Broker 1 led last, and is elected only when ISR and ELR are both empty'],
@@ -264,7 +268,7 @@ export const wrongTries = {
 export const mistakes = [
   ['three_copies', 'Send a copy to broker 3', 'Send a copy to broker 3', 'Nobody sends copies'],
   ['written_not_readable', 'Shut down broker 3; wait 3s; Send a record', 'Shut down broker 3', 'leaves the ISR'],
-  ['written_not_readable', 'Send a record', 'Send a record', 'another move has to come before it'],
+  ['written_not_readable', 'Send a record', 'Send a record', 'Another move has to come first'],
   ['alive_but_out', 'Cut broker 3 off from broker 2', 'Cut broker 3 off from broker 2', 'never talk to each other'],
   ['refused', 'Crash broker 1', 'Crash broker 1', 'broke the rule “Broker 1 stays up”'],
   ['all_can_mean_one', 'Send a record; wait 1s; Cut the power of broker 1', 'Send a record', 'too early'],
@@ -274,7 +278,7 @@ export const mistakes = [
     'Send a record',
     'Take them out of the ISR first',
   ],
-  ['one_power_cut', 'Cut the power of broker 1', 'Cut the power of broker 1', 'another move has to come before it'],
+  ['one_power_cut', 'Cut the power of broker 1', 'Cut the power of broker 1', 'Another move has to come first'],
   [
     'twice_in_the_log',
     "Lose the producer's next request; Send a record",

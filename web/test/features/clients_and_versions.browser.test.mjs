@@ -20,7 +20,7 @@ test('the search takes the client from its code, and the version from its form',
   await page.waitForURL(/acks=1&.*client=librdkafka/);
   await page.getByText('Client, version and failures').click();
   await control(page, '3.6').click();
-  await page.getByText(/runs Kafka 3.6 .*client is librdkafka/).waitFor({ state: 'attached' });
+  await page.getByText(/runs Kafka 3.6 .*uses the librdkafka client/).waitFor({ state: 'attached' });
   await page.close();
   assert.deepEqual(problems, []);
 });

@@ -92,7 +92,7 @@ test('operators get their answers from a paste and at most two clicks', async (t
     ['how long until it is in sync?', form('18-shrink-log-line.txt'), [], 'Broker 1 lacks 1 record'],
     ['may I, if the paste lacks a setting?', filtered, [whatIf(1)], 'broker 1 now? Unknown.'],
     ['and with my min ISR?', filtered, ['min.insync.replicas=2', whatIf(1)], 'broker 1 now? Not yet.'],
-    ['and if it is late, not down?', filtered, ['Mark as late (broker 3)'], 'broker 3 has not caught up'],
+    ['and if it is late, not down?', filtered, ['Mark as lagging (broker 3)'], 'broker 3 has not caught up'],
   ];
   await withPage(site, laptop, async (/** @type {Page} */ page) => {
     for (const [question, pasted, clicks, answer] of questions) {
@@ -151,7 +151,7 @@ test('the tab stores no credential, and a reload gives the same answer', () =>
 
 test('a cluster that is built in the dialog survives a reload', () =>
   withPage(site, laptop, async (/** @type {Page} */ page) => {
-    for (const name of ['Your cluster', 'Build one by clicking']) await button(page, name).click();
+    for (const name of ['Your cluster', 'Build one by hand']) await button(page, name).click();
     await page.getByLabel('Id of Broker 3').fill('44256');
     await page.keyboard.press('Tab');
     await page.getByLabel('Rack of Broker 44256').waitFor();

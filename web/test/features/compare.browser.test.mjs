@@ -88,8 +88,8 @@ test('a change is chosen from the menu; its link and embeds show the same compar
   assert.equal(await clock(small.page), difference);
   const [upper, lower] = await stageBoxes(small.page);
   assert.ok(upper.left === lower.left && upper.bottom <= lower.top && lower.right <= phone.viewport.width);
-  await control(small.page, /choose another change/).tap();
-  await control(small.page.getByRole('listitem').filter({ hasText: 'Copies of each partition' }), '1 copy').tap();
+  await control(small.page, /choose a different change/).tap();
+  await control(small.page.getByRole('listitem').filter({ hasText: 'Replicas per partition' }), '1 replica').tap();
   await small.page.getByText(/broker 2 holds no copy/).waitFor();
   assert.deepEqual(small.problems, []);
   await small.page.close();

@@ -81,6 +81,6 @@ test('a pasted group is told why its lag stays, and that plays on the stage', ()
     assert.equal(await seriousViolations(page), '');
     await control(page, 'Play it on the stage').click();
     await headline(page, 'This is your cluster').waitFor();
-    await page.getByLabel('Place in the run').press('End');
+    await page.getByLabel('Position in the run').press('End');
     await page.locator('[data-kind="group"]').getByText('lag 1').waitFor();
   }));

@@ -41,10 +41,10 @@ it('opens the rule behind an event, with its source and what goes wrong without 
   const line = page.texts('.log li').findIndex((text) => text.includes(event));
   await page.dispatch(page.all('.log .rule-sign')[line], ['click']);
   for (const words of [
-    'the lowest log end offset, as the leader knows it',
+    'the lowest log end offset the leader has seen',
     'Partition.maybeIncrementLeaderHW',
     'min-isr-holds-high-watermark',
-    'Without it a record is committed on fewer replicas than asked for.',
+    'Without it, a record is committed on fewer replicas than the topic requires.',
   ])
     expect(page.text('.rule')).toContain(words);
 });
@@ -52,7 +52,7 @@ it('opens the rule behind an event, with its source and what goes wrong without 
 it('answers why a produce was refused, down to a root cause', async () => {
   const page = await openDetails({ name: 'min_isr_refuses_before_the_append' }, { controls: 'full' });
   await goTo(page, 'NOT_ENOUGH_REPLICAS');
-  expect(page.buttons('.log')).toContain('Why was this refused?');
+  expect(page.buttons('.log')).toContain('Why was this rejected?');
   await page.dispatch(page.all('.log .ask-here').at(-1), ['click']);
   expect(page.text('.why')).toContain('asks for 2. Nothing was written');
   expect(page.texts('.why .chain .root').at(-1)).toMatch(/\S/);
@@ -65,7 +65,7 @@ it('finds a lost record in the ledger, with its cause and the setting that would
   expect(page.text('.ledger-summary')).toContain('1 record: 1 committed');
   await page.send({ kind: 'end' });
   expect(page.text('.ledger-summary')).toContain('3 records: 2 committed, 1 lost');
-  expect(rowOfM1()).toMatch(/order-service 1 orders.placed-0, was @ 1 success, after 5\.7 ms.*lost/);
+  expect(rowOfM1()).toMatch(/order-service 1 orders.placed-0, was @ 1 success after 5\.7 ms.*lost/);
 
   await page.press('m1', '.ledger');
   expect(page.text('.became')).toMatch(/Broker 1 crashed before broker 2 had copied it.*Its producer reported success/);
@@ -84,7 +84,7 @@ it('finds a lost record in the ledger, with its cause and the setting that would
   expect(rowOfM1()).toBeDefined();
 
   await page.press('Costs', '.ledger');
-  expect(page.texts('.costs caption')).toEqual(['From send() to the answer', 'Record batches, in bytes']);
+  expect(page.texts('.costs caption')).toEqual(['Latency from send() to result', 'Record batches, in bytes']);
   // A row for each acks, one for each broker, and then the replicas.
   const rowHeaders = page.texts('.costs [scope=row]').filter((text) => !text.startsWith('orders.placed'));
   expect(rowHeaders).toEqual(['1', 'all', '1', '2', '3']);
@@ -114,7 +114,7 @@ describe('the console', () => {
     terminal.enter('run 3000s');
     await vi.waitUntil(() => store.state.progressPercent, { timeout: 60_000, interval: 5 });
     await page.press('Stop', '.opening');
-    expect(terminal.entries.at(-1)?.output[0]?.text).toContain('Stopped. This line changed nothing');
+    expect(terminal.entries.at(-1)?.output[0]?.text).toContain('Stopped. This line had no effect');
     expect(page.storyText).toBe(storyText);
   });
 

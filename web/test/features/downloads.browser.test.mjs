@@ -112,7 +112,7 @@ const fileOf = (url) => new URL(url).pathname.replace(new URL(site.address).path
 /** @param {Page} page */
 const loadingNotice = (page) => page.getByText(/^\s*Loading /).filter({ visible: true });
 /** @param {Page} page */
-const failureNotice = (page) => page.getByText(/could not be loaded|did not work/).filter({ visible: true });
+const failureNotice = (page) => page.getByText(/could not be loaded|Something went wrong/).filter({ visible: true });
 
 /** Polls until one of the conditions holds, and gives its index. @param {(() => Promise<unknown>)[]} conditions */
 async function firstOf(...conditions) {

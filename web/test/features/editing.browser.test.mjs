@@ -35,7 +35,7 @@ test('by touch: settings, rules and the text on a phone, each control large enou
     await dialog(page).getByLabel('retries').fill('7');
     await button(page, 'Apply from here on').tap();
     await state(page, 'Set retries to 7.');
-    await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).tap();
+    await dialog(page).getByRole('tab', { name: 'Kafka’s rules' }).tap();
     const rule = dialog(page).getByRole('switch').first();
     assert.ok((await rule.boundingBox()).height >= 43.5);
     await rule.tap();
@@ -45,7 +45,7 @@ test('by touch: settings, rules and the text on a phone, each control large enou
     assert.ok(width <= 390 && width > 250);
     await text(page).fill('cluster brokers=1\ntopic t assignment=1\nbegin\n');
     await control(page, 'Run it').tap();
-    await page.getByText('This text is now on the stage.').waitFor();
+    await page.getByText('This story is now on the stage.').waitFor();
     assert.match(await of(page, 'text'), /^cluster brokers=1\n/);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   });
@@ -64,7 +64,7 @@ for (const colorScheme of ['light', 'dark']) {
       await dialog(page).getByLabel('min.insync.replicas').press('Enter');
       await dialog(page).getByRole('alert').waitFor();
       await check('settings');
-      await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).click();
+      await dialog(page).getByRole('tab', { name: 'Kafka’s rules' }).click();
       await dialog(page).getByRole('switch').first().click();
       await check('rules');
       await page.keyboard.press('Escape');

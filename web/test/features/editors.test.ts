@@ -140,9 +140,9 @@ describe('the story editor', () => {
     const choose = (name: string, content: string) =>
       editor.dispatch(editor.all('[type=file]')[0], ['change'], { files: [new File([content], name)] });
     await choose('mine.story', 'cluster brokers=2\n');
-    await expect.poll(status, { timeout: 60_000 }).toContain('mine.story is loaded, and has not been run yet.');
+    await expect.poll(status, { timeout: 60_000 }).toContain('mine.story is loaded, but has not been run yet.');
     await choose('large.story', 'x'.repeat(4_194_305));
-    expect(status()).toContain('large.story has 4,194,305 bytes; the limit is 4,194,304');
+    expect(status()).toContain('large.story is 4,194,305 bytes, but the limit is 4,194,304');
     expect(editor.value('Story text')).toBe('cluster brokers=2\n');
   });
 
@@ -163,7 +163,7 @@ run 2s
     const { page, editor, status } = await openEditor();
     await editor.fill('Story text', story);
     await editor.press('Run it');
-    expect(status()).toContain('This text is now on the stage.');
+    expect(status()).toContain('This story is now on the stage.');
     const linked = new Page();
     await linked.openLink((await makeLink(page.store)) ?? '');
     expect([(await openEditor(linked)).editor.value('Story text'), linked.storyText]).toEqual([story, story]);

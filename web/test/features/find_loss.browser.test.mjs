@@ -35,7 +35,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   await page.goto(`${site.address}?check`);
   await answerHas(page, 'Yes. It takes two network cuts and one power loss.');
   assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
-  await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Before, it took 3.');
+  await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Previously it took 3.');
   await answerHas(page, 'one network cut, one crash and one power loss');
   await page.locator('.attack-run[data-ending=kept] .st-row').first().waitFor();
   await control(page, /A record is sent/).click();
@@ -44,7 +44,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   assert.equal(await seriousViolations(page), '');
   release();
 
-  await control(page, 'Check the changed settings').click();
+  await control(page, 'Check the new settings').click();
   await answerHas(page, 'These are the recommended settings.');
   await choose(page, 'Replication factor', '2');
   await answerHas(page, 'Yes. It takes one crash and one power loss.');
@@ -72,7 +72,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await waitForEngine(page);
   await openTool(page, TOOL);
   await page.getByText('Client, version and failures').click();
-  await choose(page, 'Failures at most', '1');
+  await choose(page, 'Maximum failures', '1');
   await answerHas(page, 'No loss was found with one failure.');
   await answerHas(page, 'orders: 3 replicas, acks=all, min.insync.replicas=2');
   await answerHas(page, /\d+ runs with up to 1 failure \(Network cut, Crash, Power loss and Lost disk\)/);
@@ -131,7 +131,7 @@ test('the last level is won by settings that lose nothing and still accept write
   };
   await attack(
     { 'Replication factor': '3', acks: 'all', 'min.insync.replicas': '2' },
-    'is lost with three network cuts',
+    'is lost after three network cuts',
   );
   assert.equal(await page.locator('.check-fix, [data-ending=kept]').count(), 0);
   await control(page, 'Open this run').click();

@@ -145,18 +145,18 @@ test('a move is made on the stage, and a miss is explained, watched slowly and f
     await levelShown(page, 'alive_but_out');
     await broker(page, 3).click();
     await control(page.locator('.st-popover'), 'Cut broker 3 off from broker 1').click();
-    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^No move was wrong/);
+    assert.match((await pressInSight(page, ['Let it run'])).verdict, /^None of your moves was wrong/);
     const reason = page.locator('.reason');
     assert.match((await reason.textContent()) ?? '', /Broker 3 is out of the ISR.*as long as nothing is written/s);
     assert.equal(await seriousViolations(page), '');
-    await control(page, 'All the causes').click();
+    await control(page, 'Show all causes').click();
     await page.locator('.why').getByText('Why is broker 3 in the ISR?').waitFor();
     await control(page, 'Close Inspect').click();
 
     await control(page.locator('.st-stage'), 'Send a record').click();
     assert.match((await pressInSight(page, ['Wait 10 s'])).verdict, /^no verdict/);
     assert.match((await pressInSight(page, ['Let it run'])).verdict, /^Solved in 2/);
-    await control(page, 'Watch it slowly').click();
+    await control(page, 'Watch in slow motion').click();
     await playFor(page, 3000);
     assert.deepEqual([await of(page, 'playing'), await verdict(page).count()], ['forwards', 0]);
     await playUntil(page, verdict(page));
@@ -201,10 +201,10 @@ test('the list is a page that survives a reload, and a solution for an earlier v
     await levelShown(page, 'three_copies');
     const { progressLink } = JSON.parse(readFileSync('web/test/fixtures/released_work/5f4190f3.json', 'utf8'));
     await page.evaluate((link) => location.assign(link), progressLink);
-    await page.getByText(/more levels are done/).waitFor();
+    await page.getByText(/more levels completed/).waitFor();
     await page.reload();
     await page.locator('[data-state=holds] > [data-level=three_copies]').click();
-    await page.getByText('your stored solution no longer wins').waitFor();
+    await page.getByText('your saved solution no longer works').waitFor();
     assert.equal(await control(page, 'Replay my solution').count(), 0);
     await control(page, 'Skip to the next level').click();
     await control(page, 'Replay my solution').waitFor();
@@ -216,7 +216,7 @@ test('the list is a page that survives a reload, and a solution for an earlier v
     await control(page, 'Try it in free play').click();
     await page.locator('.board').waitFor();
     await page.goBack();
-    await page.getByText('The settings to take home').waitFor();
+    await page.getByText('Settings to take away').waitFor();
   }));
 
 /**
@@ -280,7 +280,7 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
     await levelShown(page, one.name);
     for (const _ of one.text?.match(/^hint /gm) ?? []) await control(page, /hint$/).click();
     await control(page, 'Show me a solution').click();
-    await playUntil(page, verdict(page).getByText('does not count'));
+    await playUntil(page, verdict(page).getByText('doesn’t count'));
     assert.deepEqual(await stored(page), {});
 
     await control(page, 'Start over').click();
@@ -304,16 +304,16 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
     await levelShown(page, other.name);
     assert.match((await pressInSight(page, buttonsOfSolution(other.text))).verdict, /^Solved in/);
     await page.goto(link.slice(0, -5));
-    await page.getByText('The link with your progress is damaged').waitFor();
+    await page.getByText('This progress link is damaged').waitFor();
     assert.deepEqual(Object.keys(await stored(page)), [other.name]);
     await page.goto(link);
-    await page.getByText('1 more level is done').waitFor();
+    await page.getByText('1 more level completed').waitFor();
     assert.deepEqual(Object.keys(await stored(page)), [other.name, one.name]);
 
     await page.evaluate(() => localStorage.setItem(Object.keys(localStorage)[0] ?? '', '{"version":2}'));
     await page.goto(`${site.address}?learn=nowhere`);
     await page.getByText('no level called nowhere').waitFor();
-    await page.getByText('stored by a newer Highwater').waitFor();
+    await page.getByText('saved by a newer version of Highwater').waitFor();
     assert.deepEqual(await page.evaluate(() => Object.values(localStorage)), ['{"version":2}']);
   });
 });
@@ -410,9 +410,9 @@ test('embeds report answers and solved goals, and download nothing of this befor
   await playUntil(page, verdict(page));
   assert.deepEqual(await heard(), []);
   await pressAll(page, ['Start over', 'Let it run']);
-  await playUntil(page, page.getByText('waiting will not help'));
+  await playUntil(page, page.getByText('Waiting won’t help'));
   await pressAll(page, ['Crash broker 1', 'Let it run']);
-  await playUntil(page, verdict(page).getByText('Solved in 1 move. No shorter way is known.'));
+  await playUntil(page, verdict(page).getByText('Solved in 1 move. No shorter solution is known.'));
   const [{ solution, ...solved }, ...more] = await heard();
   assert.deepEqual([solved, more], [{ level: null, moves: 1, fewest: 1 }, []]);
   assert.match(solution, /^crash b1$/m);

@@ -74,7 +74,7 @@ describe('a row of the ledger', () => {
       cells.producerResult(englishWords, onOneBroker),
       cells.fate(englishWords, onOneBroker),
       cells.location(englishWords, onOneBroker),
-    ]).toEqual(['m1', 'success, after 5.7 ms', 'not committed', 'orders.placed-0 @ 1']);
+    ]).toEqual(['m1', 'success after 5.7 ms', 'not committed', 'orders.placed-0 @ 1']);
   });
 
   it('says where a lost record was', () => {
@@ -102,12 +102,10 @@ describe('a row of the ledger', () => {
 
   it('names an error, and says with acks=0 that nobody told the producer anything', () => {
     const failed = { kind: 'failed', error: 'NETWORK_EXCEPTION', at: 0, after: 6_724 } as const;
-    expect(cells.producerResult(englishWords, { ...onOneBroker, told: failed })).toBe(
-      'NETWORK_EXCEPTION, after 6.7 ms',
-    );
+    expect(cells.producerResult(englishWords, { ...onOneBroker, told: failed })).toBe('NETWORK_EXCEPTION after 6.7 ms');
     expect(
       cells.producerResult(englishWords, { ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } }),
-    ).toBe('nothing (acks=0)');
+    ).toBe('none (acks=0)');
   });
 
   it('says that a record is stored twice', () => {

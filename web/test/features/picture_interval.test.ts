@@ -89,7 +89,7 @@ describe('an animation', () => {
     expect([positions[0], positions.at(-1)]).toEqual([from.position, to.position]);
     const headlines = new Set(shots.map(({ caption }) => caption?.headline));
     for (const { headline } of camera.run.timeline.captions) expect(headlines).toContain(headline);
-    expect(shots.some(({ note }) => note?.startsWith('wait shortened'))).toBe(true);
+    expect(shots.some(({ note }) => note?.startsWith('skipped ahead'))).toBe(true);
   });
 
   it('is refused if longer than a minute, unless it is played faster', () => {

@@ -103,7 +103,7 @@ it('says where a key leads, and sends many records with headers at a rate', asyn
   // Kafka's own vectors: murmur2 of 21 is -973932308, of abc 479470107; the sign goes, the rest is taken modulo 2.
   for (const [partition, key] of ['21', 'abc'].entries()) {
     await page.fill('Key', key);
-    expect(page.text('.produce')).toContain(`Partition ${partition} by the key's murmur2 hash.`);
+    expect(page.text('.produce')).toContain(`Goes to partition ${partition}, chosen by the key's murmur2 hash.`);
   }
   await page.fill('Key', 'ord-7');
   await page.fill('Number of records', '3');

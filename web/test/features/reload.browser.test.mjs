@@ -109,7 +109,7 @@ test('acts made before the engine has loaded are kept, also through a reload wit
   await control(page, 'Send a record').click();
   await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('OrderPlaced'));
   await crash(page, 2);
-  await page.getByText('Your action waits for it.').waitFor();
+  await page.getByText('Your action is queued.').waitFor();
   await page.reload();
   await page.getByText('Loading the engine').waitFor();
   await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -70,7 +70,7 @@ test('without leave to copy, the text is selected and one is told how', async ()
     await share(page, 'Link');
     await dialog(page).getByRole('button', { name: 'Copy link' }).click();
     await dialog(page)
-      .getByText(/It is selected: press Ctrl\+C/)
+      .getByText(/The text is selected, so press Ctrl\+C/)
       .waitFor();
     const selected = await content(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd));
     assert.match(selected, /#v1\.[\w-]+$/);

@@ -57,7 +57,7 @@ test('an edited caption reaches the preview and the pasted HTML, and outlives a 
   const embed = await openEmbed(site, await page.evaluate(() => navigator.clipboard.readText()));
   context.after(() => embed.page.close());
   assert.equal(await embed.page.locator(current).textContent(), typed);
-  await control(page, 'Restore the proposal').click();
+  await control(page, 'Restore the suggestion').click();
   assert.notEqual(await headline.inputValue(), typed);
   assert.deepEqual([...problems, ...embed.problems], []);
 

@@ -42,7 +42,7 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     assert.match(await text(page).inputValue(), /\ncrash b2 \n/);
     await state(page, /No syntax errors/);
     await page.keyboard.press('Control+Enter');
-    await state(page, 'This text is now on the stage.');
+    await state(page, 'This story is now on the stage.');
     assert.match(await of(page, 'text'), /^# Mine\.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b2 \n/);
     await slider(page).press('Control+z');
     await page.locator('.past').getByText('2 runs').waitFor();
@@ -58,7 +58,7 @@ test('a chosen file in Windows-1252 with curly quotes is the same run, and a dro
       'produce orders k1 value="grüße aus köln"\nrun 2s\n';
     const digestAtTheEnd = async () => {
       await button(page, 'Run it').click();
-      await state(page, 'This text is now on the stage.');
+      await state(page, 'This story is now on the stage.');
       await headline(page, /^Größe zählt\.$/).waitFor();
       await slider(page).press('End');
       return of(page, 'digest');

@@ -33,7 +33,7 @@ test('What if moves an act of the run, and its link shows the same sweep', async
   const outcomes = await bar.getAttribute('aria-label');
   // The answer comes after linger.ms and one round trip. The story holds the fetches, so m1 is never copied.
   assert.match(String(outcomes), /^Outcome: safe from 0 µs to 5\.\d ms; lost from [^;]+$/);
-  assert.equal(await page.locator('.what-if h2:focus').textContent(), 'What if it had happened at another moment?');
+  assert.equal(await page.locator('.what-if h2:focus').textContent(), 'What if it had happened at a different time?');
   assert.equal(await seriousViolations(page), '');
 
   await control(page, 'Share').click();
@@ -53,25 +53,25 @@ test('keys and the mouse move the act and choose the setting', async () => {
   const { page, problems } = await openEmbed(site, element('what-if="moment=2" controls="minimal"'), wide);
   const slider = page.getByRole('slider', { name: 'The leader dies' });
   const copies = () => page.locator('.what-if .st-record', { hasText: 'D' }).count();
-  assert.match(await verdict(page), /^Lost\. The producer was told that D is written/);
+  assert.match(await verdict(page), /^Lost\. The producer got an acknowledgement for D, but/);
   assert.equal(await slider.getAttribute('aria-valuetext'), 'after 200 ms: the leader has it');
 
   // linger.ms, and 60 ms to the leader and 240 ms on to the followers.
   await slider.press('PageUp');
   assert.match(String(await slider.getAttribute('aria-valuetext')), /^after 306 ms/);
-  assert.equal(await verdict(page), 'Safe. D is stored once, at the first try.');
+  assert.equal(await verdict(page), 'Safe. D is stored once, on the first attempt.');
   const copiesWhenSafe = await copies();
   await slider.press('ArrowLeft');
   assert.match(await verdict(page), /^Lost/);
   assert.ok((await copies()) < copiesWhenSafe);
   await page.getByRole('radio', { name: 'acks=1' }).press('ArrowDown');
-  assert.equal(await verdict(page), 'Safe. The producer sends D again, and the log has it once.');
+  assert.equal(await verdict(page), 'Safe. The producer resends D, and it is stored only once.');
 
   const bar = await page.getByRole('img', { name: /^acks=0: lost from 0 µs to 306 ms; safe/ }).boundingBox();
   assert.ok(bar);
   await page.mouse.move(bar.x + 5, bar.y + 10);
   await page.mouse.down();
-  assert.match(await verdict(page), /^Lost\..* asked for no answer/);
+  assert.match(await verdict(page), /^Lost\..* didn’t ask for an acknowledgement/);
   await page.mouse.move(bar.x + bar.width + 20, bar.y + 40);
   await page.mouse.up();
   assert.equal(await slider.getAttribute('aria-valuetext'), 'after 700 ms: committed');
@@ -111,9 +111,12 @@ test('a figure fits a phone in each language, and a finger drags along its bars'
   await page.close();
 });
 
-test('What if refuses an act with too many moments', async () => {
+test('What if refuses an act with too many possible timings', async () => {
   const story = 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nrun 60s\ncrash b1';
   const { page } = await openEmbed(site, element('what-if="moment=1" controls="minimal"', story), wide);
-  assert.match(String(await page.locator('.what-if').getByRole('alert').textContent()), /too many moments.*2,000/);
+  assert.match(
+    String(await page.locator('.what-if').getByRole('alert').textContent()),
+    /too many possible timings.*2,000/,
+  );
   await page.close();
 });

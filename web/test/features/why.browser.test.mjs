@@ -51,14 +51,14 @@ test('by keyboard a term opens its meaning, a sentence its rule, and a refusal i
     await page.keyboard.press('Escape');
 
     await goTo(page, /NOT_ENOUGH_REPLICAS/);
-    await page.getByRole('button', { name: 'The rule behind this' }).last().press('Enter');
+    await page.getByRole('button', { name: 'Show the rule behind this' }).last().press('Enter');
     const rule = page.getByRole('dialog', { name: 'The rule' });
     await rule.waitFor();
     await page.keyboard.press('Escape');
     await rule.waitFor({ state: 'hidden' });
     assert.match(await focused(page), /rule-sign/);
 
-    await page.getByRole('button', { name: 'Why was this refused?' }).last().press('Enter');
+    await page.getByRole('button', { name: 'Why was this rejected?' }).last().press('Enter');
     await page.locator('.why h3:focus').waitFor();
   });
 });
@@ -66,7 +66,7 @@ test('by keyboard a term opens its meaning, a sentence its rule, and a refusal i
 test('on a phone a tap opens the rule and a tap beside it closes it', async () => {
   await withDetails(site, phone, async (page) => {
     await goTo(page, /High watermark 42 → 45/);
-    await page.getByRole('button', { name: 'The rule behind this' }).last().tap();
+    await page.getByRole('button', { name: 'Show the rule behind this' }).last().tap();
     const rule = page.getByRole('dialog', { name: 'The rule' });
     await rule.waitFor();
     const box = await rule.boundingBox();
@@ -124,7 +124,7 @@ test('beside the stage a long answer is shown from its top, folded between its s
   const [side, answer] = await Promise.all([page.locator('.side').boundingBox(), why.boundingBox()]);
   assert.ok(answer.y - side.y < 70, `it is seen from its beginning, not ${answer.y - side.y} px down`);
   await why
-    .getByText(/^\d+ steps between$/)
+    .getByText(/^\d+ steps in between$/)
     .nth(1)
     .click();
   assert.ok(await behind.isVisible());

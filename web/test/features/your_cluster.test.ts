@@ -131,7 +131,7 @@ it('lets an assumed fact be changed in place, and keeps it through a reload', as
   await paste(`${CLUSTER}acks=\${ACKS}`);
   await view.press('What if? (broker 4)');
   expect(headline()).toContain('Line 8 leaves acks open.');
-  expect(view.all('.facts')[0]?.attributes['aria-label']).toBe('The facts that decide this answer');
+  expect(view.all('.facts')[0]?.attributes['aria-label']).toBe('The facts behind this answer');
   await view.fill('acks', 'all', '.facts');
   expect(headline()).toContain('Yes, if the assumptions in the table hold');
   await view.fill('Storage', 'ephemeral', '.facts');
@@ -147,7 +147,7 @@ it('gives a move its throttle and duration from typed rates, and warns of a thro
   const { view, paste, headline } = openCluster();
   const sizes = '{"brokers":[{"broker":4,"logDirs":[{"partitions":[{"partition":"billing-0","size":900000000000}]}]}]}';
   await paste(`${CLUSTER}${sizes}\n{"partitions":[{"topic":"billing","partition":0,"replicas":[4,3,2]}]}`);
-  await view.fill('Bandwidth of a broker', '1 Gbit/s');
+  await view.fill('Bandwidth per broker', '1 Gbit/s');
   const commands = view.all('.steps code').map(({ attributes }) => attributes.textcontent);
   expect(commands.join('\n')).toContain('--throttle 63000000');
   expect(headline()).toContain('Copying 900 GB takes about 4 h');
@@ -163,17 +163,16 @@ it('adds a second paste to the first', async () => {
   const { view, paste, headline } = openCluster();
   await paste(await form('02-4x-filter-rows-without-header.txt'));
   await paste('min.insync.replicas=3');
-  await view.press('Add it to that one instead');
+  await view.press('Merge the two instead');
   expect(headline()).toContain('No: 3 partitions refuse writes.');
 });
 
 describe('on the stage', () => {
   it('is a cluster that was built by clicking, also after a reload', async () => {
     const { view, reloaded } = openCluster();
-    for (const name of ['Build one by clicking', 'Add a broker', 'Add a topic', 'Remove orders'])
-      await view.press(name);
+    for (const name of ['Build one by hand', 'Add a broker', 'Add a topic', 'Remove orders']) await view.press(name);
     expect(view.all('.builder [value=orders]')).toEqual([]);
-    const changes = { 'Id of Broker 4': '44256', 'Rack of Broker 44256': 'b', 'Copies of topic2': '5' };
+    const changes = { 'Id of Broker 4': '44256', 'Rack of Broker 44256': 'b', 'Replicas of topic2': '5' };
     for (const [label, value] of Object.entries(changes)) await view.fill(label, value);
     expect(view.text()).toContain('topic2 has 5 copies, but the cluster has 4 running brokers');
     const page = await (await reloaded()).onStage();
@@ -194,8 +193,8 @@ describe('on the stage', () => {
     const { view, onStage } = openCluster();
     await view.press('Try an example');
     await view.press('Weak spots');
-    await view.fill('Producer’s client', 'librdkafka');
-    await view.fill('Version of Kafka', 'Kafka 3.9');
+    await view.fill('Producer client', 'librdkafka');
+    await view.fill('Kafka version', 'Kafka 3.9');
     expect(view.text()).toContain('The producer uses librdkafka, which is not idempotent by default');
     expect((await onStage()).text('.older-kafka')).toContain('This cluster runs Kafka 3.9.');
   });

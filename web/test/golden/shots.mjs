@@ -98,7 +98,7 @@ async function ledger(site) {
   );
   await page.getByRole('button', { name: 'Inspect', exact: true }).click();
   await page.getByRole('tab', { name: 'Ledger' }).click();
-  await page.getByLabel('Place in the run').press('End');
+  await page.getByLabel('Position in the run').press('End');
   await page.getByRole('region', { name: 'Durability ledger' }).getByRole('button', { name: 'm1' }).click();
   await page.getByText('This would have changed it:').waitFor();
   await settled(page);

@@ -102,7 +102,7 @@ test('the first Tab finds a link that skips the header', async () => {
     await page.goto(top + address);
     await page.locator(`${content} :is(.st-send, textarea)`).waitFor();
     if (address === '') await page.keyboard.press('Tab');
-    else await link(page, 'Skip to the content').focus();
+    else await link(page, 'Skip to content').focus();
     for (const key of ['Enter', 'Tab']) await page.keyboard.press(key);
     assert.equal(await page.locator(`${content} :focus`).count(), 1, address);
   }
@@ -161,7 +161,7 @@ test('a tab that is open during an upgrade offers a reload, which keeps the run'
   const text = await of(page, 'text');
   await upgrade(page);
   await control(page, 'Share').click();
-  await page.getByText('There is a new version of this page.').waitFor();
+  await page.getByText('A new version of this page is available.').waitFor();
   await Promise.all([page.waitForEvent('load'), control(page, 'Reload').click()]);
   await waitForEngine(page);
   assert.equal(await of(page, 'text'), text);
@@ -177,7 +177,7 @@ test('a figure whose script is of a newer build keeps its still, and offers a re
   await upgrade(page);
   const sweep = page.locator('#figure-leader-dies');
   await sweep.scrollIntoViewIfNeeded();
-  await sweep.getByText('There is a new version of this page.').waitFor();
+  await sweep.getByText('A new version of this page is available.').waitFor();
   assert.ok(await sweep.locator('.still').isVisible());
   await Promise.all([page.waitForEvent('load'), sweep.getByRole('button', { name: 'Reload' }).click()]);
   await sweep.scrollIntoViewIfNeeded();
