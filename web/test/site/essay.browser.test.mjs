@@ -93,7 +93,7 @@ for (const viewport of [laptop, phone]) {
     await page.goto(`${site.siteAddress}learn/`);
     const figure = page.locator('#figure-the-loss');
     await figure.getByRole('button', { name: 'Send D' }).click();
-    await figure.getByRole('status').getByText('Kafka says that D is written.').waitFor();
+    await figure.getByRole('status').getByText('Kafka says D has been written.').waitFor();
     await figure.getByRole('button', { name: 'Crash the leader' }).click();
     await figure.getByRole('status').getByText('D is gone.').waitFor();
     const { y = 0, height = Infinity } = (await figure.boundingBox()) ?? {};

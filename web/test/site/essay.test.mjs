@@ -81,8 +81,8 @@ test('the five settings withstand every accident, and each guards against its ow
   assert.ok(harm['replication factor']?.includes('A disk dies'));
   assert.ok(harm['min.insync.replicas']?.includes('A lone leader’s disk dies'));
   assert.ok(harm['unclean election']?.includes('A stale replica returns'));
-  assert.ok(harm['acks,enable.idempotence']?.includes('A crash in mid-write'));
-  assert.ok(harm['enable.idempotence']?.includes('An answer is lost'));
+  assert.ok(harm['acks,enable.idempotence']?.includes('A crash mid-write'));
+  assert.ok(harm['enable.idempotence']?.includes('A response is lost'));
 });
 
 test('the levels that lead back to the essay are those that its chapters end with', () => {
