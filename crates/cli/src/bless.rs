@@ -41,9 +41,9 @@ fn invariants_page() -> String {
 
 # Invariants
 
-`highwater check` and `highwater fuzz` test these properties. Those that read whole logs are tested at the end of a run, and by `fuzz`
-every 1,000 steps; the others after every step. [Losses that Kafka permits](kafka-gaps.md), such as those of an unclean election, are
-not violations. A story that switches a rule off lists the violations that it expects by number: `expect finding I-10 I-12`.
+`highwater check` and `highwater fuzz` test these properties. Most are checked after every step. Those that need to read whole logs are
+checked at the end of a run, and `fuzz` also checks them every 1,000 steps. [Losses that Kafka permits](kafka-gaps.md), such as those caused by
+an unclean election, are not violations. A story that switches off a rule lists the violations it expects by number: `expect finding I-10 I-12`.
 
 | number | what must hold | source |
 | --- | --- | --- |

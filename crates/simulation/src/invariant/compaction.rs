@@ -16,7 +16,7 @@ use crate::world::World;
 
 pub const NEWEST_IS_KEPT: Invariant = Invariant {
     code: "I-63",
-    statement: "compaction removes a value only for a newer, committed record of its key",
+    statement: "compaction removes a value only if its key has a newer, committed record",
     source: "Cleaner.shouldRetainRecord, LogCleanerManager.cleanableOffsets",
     check: Check::WholeLog(newest_is_kept),
     exercised_when: "a cleaner has removed a replaced record",
@@ -25,7 +25,7 @@ pub const NEWEST_IS_KEPT: Invariant = Invariant {
 
 pub const DELETED_STAYS_DELETED: Invariant = Invariant {
     code: "I-64",
-    statement: "a cleaner that removes a tombstone leaves no older value of its key",
+    statement: "a cleaner that removes a tombstone leaves no older value for its key",
     source: "Cleaner.shouldRetainRecord; KIP-534",
     check: Check::WholeLog(deleted_stays_deleted),
     exercised_when: "a cleaner has removed a tombstone or a marker",

@@ -9,7 +9,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-60",
-    statement: "no append takes a disk above its capacity",
+    statement: "an append never exceeds a disk's capacity",
     source: "LogSegment.append, LogDirFailureChannel",
     check: Check::Step(check),
     exercised_when: "a broker has halted because its disk was full",

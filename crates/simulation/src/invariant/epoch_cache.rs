@@ -9,7 +9,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-02",
-    statement: "the leader epoch cache rises strictly and has the first offset of each epoch in the log",
+    statement: "the leader epoch cache is strictly increasing and has the first offset of each epoch in the log",
     source: "LeaderEpochFileCache.assign, truncateFromEndAsyncFlush; KIP-101",
     check: Check::State(check),
     exercised_when: "an epoch begins above offset 0",

@@ -12,7 +12,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-22",
-    statement: "a batch refused before the append is in no log",
+    statement: "a batch that was rejected before the append is not in any log",
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
     check: Check::WholeLog(check),
     exercised_when: "a batch was refused before the append",

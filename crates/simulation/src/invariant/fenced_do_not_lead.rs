@@ -11,7 +11,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-05",
-    statement: "a fenced or stopping broker is in no ISR and leads nothing",
+    statement: "a fenced or stopping broker is never a leader or an ISR member",
     source: "ReplicationControlManager.handleBrokerFenced, handleBrokerInControlledShutdown; KIP-841",
     check: Check::State(check),
     exercised_when: "a broker is fenced",

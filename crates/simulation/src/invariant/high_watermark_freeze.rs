@@ -14,7 +14,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-15",
-    statement: "a high watermark does not move while the ISR is below min ISR",
+    statement: "the high watermark does not advance while the ISR is below min.insync.replicas",
     source: "Partition.maybeIncrementLeaderHW, isUnderMinIsr; KIP-966",
     check: Check::Step(check),
     exercised_when: "a leader below min ISR has records above its high watermark",

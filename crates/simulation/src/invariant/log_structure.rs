@@ -12,7 +12,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-01",
-    statement: "offsets in a log are contiguous, epochs never decrease along it, log start <= high watermark <= log end",
+    statement: "offsets in a log are contiguous, epochs never decrease, and log start <= high watermark <= log end",
     source: "UnifiedLog.append, UnifiedLog.updateHighWatermark",
     check: Check::State(check),
     exercised_when: "a log holds two leader epochs",

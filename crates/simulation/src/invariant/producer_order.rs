@@ -18,7 +18,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-24",
-    statement: "an idempotent producer's records are in the log in the order of send()",
+    statement: "an idempotent producer's records are in the log in the order they were sent",
     source: "RecordAccumulator.insertInSequenceOrder, ProducerAppendInfo.checkSequence; KIP-98",
     check: Check::WholeLog(check),
     exercised_when: "an idempotent producer had two batches of a partition in flight",

@@ -11,7 +11,7 @@ use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
     code: "I-14",
-    statement: "a leader's high watermark waits for every replica that the controller may elect",
+    statement: "a leader's high watermark waits for every replica that the controller can elect",
     source: "PartitionState.maximalIsr; KIP-497, KIP-966; ReplicationQuorumSuperset of the TLA+ model",
     check: Check::State(check),
     exercised_when: "a leader has a proposal under way",

@@ -6,7 +6,7 @@ use crate::txn::Outcome;
 
 pub const ONLY_COMMITTED_IS_READ: Invariant = Invariant {
     code: "I-50",
-    statement: "a read_committed consumer receives no record of an aborted or open transaction",
+    statement: "a read_committed consumer never receives records from an aborted or open transaction",
     source: "UnifiedLog.lastStableOffset, CompletedFetch.nextFetchedRecord; KIP-98",
     check: Check::WholeLog(|world, partition, report| {
         if world.truth.txn.is_some() {
@@ -19,7 +19,7 @@ pub const ONLY_COMMITTED_IS_READ: Invariant = Invariant {
 
 pub const ALL_OR_NOTHING: Invariant = Invariant {
     code: "I-51",
-    statement: "all records of a transaction have the same outcome, the one that its producer saw",
+    statement: "all records of a transaction have the same outcome, which is the one its producer saw",
     source: "TransactionCoordinator.endTransaction; KIP-98, KIP-890",
     check: Check::WholeLog(|world, partition, report| {
         if world.truth.txn.is_some() {
@@ -34,7 +34,7 @@ pub const ALL_OR_NOTHING: Invariant = Invariant {
 
 pub const NOTHING_HANGS: Invariant = Invariant {
     code: "I-52",
-    statement: "the coordinator knows of every partition in which a transaction is open",
+    statement: "the coordinator knows about every partition in which a transaction is open",
     source: "ReplicaManager.handleProduceAppend, TransactionStateManager.loadTransactionsForTxnTopicPartition; KIP-890",
     check: Check::WholeLog(|world, partition, report| {
         if world.truth.txn.is_some() {
