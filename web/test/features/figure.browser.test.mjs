@@ -103,7 +103,7 @@ test('verbs and options work without a recording, also by the methods of the ele
   await crash.click();
   assert.match(`${await caption(page)}`, /^B is lost/);
   await page.getByRole('button', { name: 'all', exact: true }).click();
-  assert.deepEqual([await caption(page), await copiesOf(page, 'B')], ['Broker 2 leads, and has B. ', 3]);
+  assert.deepEqual([await caption(page), await copiesOf(page, 'B')], ['Broker 2 takes over with B. ', 3]);
   await page.getByRole('button', { name: 'Start over' }).click();
   assert.deepEqual([await caption(page), problems], ['Every broker has A. ', []]);
   await page.close();
