@@ -163,7 +163,7 @@ argument-hold-only = lets responses through, so `hold b2>b1:fetch only=requests`
 command-release = Delivers the held messages and stops holding new ones.
 menu-release = Release
 
-command-step = Lets held messages through, one in each held direction.
+command-step = Lets one held message through in each direction that is being held.
 menu-step = Let one through
 argument-step-count = how many messages in each direction; default: 1
 

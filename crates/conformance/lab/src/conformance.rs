@@ -60,8 +60,8 @@ pub fn summary(results: &[StoryResult], trials: &Trials) -> String {
         count => format!(" The engine differs from {}.", count_of(count, "other recording", "other recordings")),
     };
     format!(
-        "{} recorded on real clusters of Apache Kafka {} are kept as regression tests. The engine was corrected until it matched \
-         them, so new stories are the harder test.{differing} {}",
+        "{} recorded on real Apache Kafka {} clusters serve as regression tests. The engine was fixed until it matched \
+         them, so new stories are a tougher test.{differing} {}",
         count_of(regression_tests(results), "story", "stories"),
         versions(results),
         trials.headline()
@@ -100,7 +100,7 @@ pub fn page(results: &[StoryResult], trials: &Trials) -> String {
 /// The numbers at the top of the page.
 fn figures(results: &[StoryResult], trials: &Trials) -> String {
     format!(
-        "<ul class=\"figures\"><li><b>{} of {}</b> new stories matched at the first try</li>\
+        "<ul class=\"figures\"><li><b>{} of {}</b> new stories matched on the first try</li>\
          <li><b>{}</b> recorded stories are regression tests</li></ul>\n",
         trials.new_stories.matched.len(),
         trials.new_stories.tried(),
@@ -206,7 +206,7 @@ fn left_out(results: &[StoryResult]) -> String {
         let times = all.get(&kind).copied().unwrap_or_default();
         let _ = writeln!(
             html,
-            "<dt>{} <span>left out {} times</span></dt><dd>{}.</dd>",
+            "<dt>{} <span>excluded {} times</span></dt><dd>{}.</dd>",
             escaped(&capitalized(kind.what())),
             with_separators(times),
             escaped(&capitalized(kind.why()))
@@ -255,16 +255,16 @@ fn escaped(text: &str) -> String {
 const ABOUT: &str = "<details><summary>How a story is compared</summary>
 <p>Each story runs on Apache Kafka processes on one machine, with a proxy between them that can hold any Fetch. The lab \
 records the controller's metadata records in order; every replica's log, leader epochs, log end offset and high watermark; each Fetch that was \
-stepped through the proxy; the responses to requests; the output of Kafka's tools; and the value of each fact that the story expects. The engine then \
-gets the same acts, and the two results are compared field by field, in both directions. The engine's own timers decide when a session ends or a follower has lagged \
+stepped through the proxy; the responses to requests; the output of Kafka's tools; and the value of each fact that the story checks. The engine then \
+performs the same actions, and the two results are compared field by field, in both directions. The engine's own timers decide when a session expires or a follower has lagged \
 too long.</p>
-<p>Controllers in a quorum are compared by role, because real elections are random: who is active, what is committed, and what each one holds \
-uncommitted or truncates. Groups and transactions run on Kafka's own Java clients. Both are compared once they have settled, so the steps within \
-an election or a rebalance, a client's single requests, and metadata snapshots are not. A story with a quorum that is recorded twice is compared \
-with the engine both times.</p>
-<p>The duration of a throttled move, and how far the logs have grown during it, must agree within 25 %. A full disk is a small tmpfs. \
-The lab cannot limit a real broker's network or disk rate, so <code>bandwidth</code> and the time that log recovery takes are not compared.</p>
-<p>To see it on your own machine, with Java 17 and Maven: <code>npm run lab -- run the_life_of_a_batch</code>.</p>
+<p>Real elections are random, so the controllers in a quorum are compared by role: which one is active, what is committed, and which uncommitted \
+records each one holds or truncates. Groups and transactions run on Kafka's own Java clients. Quorums, groups and transactions are compared only \
+once they have settled, which excludes the steps within an election or a rebalance, a client's individual requests, and metadata snapshots. If a \
+quorum story is recorded twice, both recordings are compared with the engine.</p>
+<p>The duration of a throttled move, and how far the logs have grown during it, must agree within 25 %. A small tmpfs stands in for a full disk. \
+The lab cannot limit a real broker's network or disk throughput, so <code>bandwidth</code> and log recovery times are not compared.</p>
+<p>To try it on your own machine, install Java 17 and Maven and run <code>npm run lab -- run the_life_of_a_batch</code>.</p>
 </details>
 ";
 

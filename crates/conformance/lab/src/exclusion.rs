@@ -111,18 +111,18 @@ impl Exclusion {
     /// What is left out.
     pub fn what(self) -> &'static str {
         match self {
-            Exclusion::WallTime => "wall times, except the duration of a throttled move",
+            Exclusion::WallTime => "wall-clock times, except the duration of a throttled move",
             Exclusion::GrowingLogs => "records, epochs and high watermarks during a throttled move or a steady write",
-            Exclusion::AnswerBeforeHalt => "whether a broker with a full disk answers before it halts",
-            Exclusion::OrderOfUnrelatedRecords => "the order of metadata records that do not concern each other",
+            Exclusion::AnswerBeforeHalt => "whether a broker with a full disk responds before it halts",
+            Exclusion::OrderOfUnrelatedRecords => "the order of unrelated metadata records",
             Exclusion::AnsweringBroker => "a single broker's own defaults among the synonyms of a topic's setting",
-            Exclusion::NotReplayed => "expectations about the lab's own clients, or a controller named by its role",
+            Exclusion::NotReplayed => {
+                "expectations about the lab's own clients, or about a controller identified by its role"
+            }
             Exclusion::StartUp => "the order in which brokers first register and are unfenced",
             Exclusion::RenamedLogs => "renamed log directories, until a topic has been deleted",
-            Exclusion::UnreportedFact => "facts of groups, transactions and Java clients that Kafka did not report",
-            Exclusion::OrderOfDirectoryReport => {
-                "whether a replica's directory or a change of its ISR was recorded first"
-            }
+            Exclusion::UnreportedFact => "facts about groups, transactions and Java clients that Kafka did not report",
+            Exclusion::OrderOfDirectoryReport => "whether a replica's directory or its ISR change was recorded first",
             Exclusion::SkippedLine => "story lines that the lab skips",
             Exclusion::DiskUsage => "the number of bytes on a disk",
             Exclusion::HighWatermarkCheckpoint => "the high watermark in the checkpoint file",
@@ -131,30 +131,30 @@ impl Exclusion {
             Exclusion::OrderInSets => "the order within ISR, ELR and last known ELR",
             Exclusion::OrderBetweenPartitions => "which of two partitions was written first",
             Exclusion::OrderOfJoining => "which of two followers joined the ISR first",
-            Exclusion::ProposedAgain => "an AlterPartition sent again unchanged",
+            Exclusion::ProposedAgain => "an AlterPartition request that is resent unchanged",
             Exclusion::TopicId => "topic ids",
-            Exclusion::RecordTime => "timestamps of records",
+            Exclusion::RecordTime => "record timestamps",
             Exclusion::PausedProcess => "everything in a story that pauses a process",
             Exclusion::ModelTime => "expectations about the story's clock",
-            Exclusion::RunningSession => "expectations while a session or a lag time is running out",
+            Exclusion::RunningSession => "expectations while a session timeout or a lag timeout is running",
             Exclusion::Transient => "expectations about a transient state",
             Exclusion::WithoutRule => "expectations that hold only with a rule switched off",
             Exclusion::Unobservable => "expectations that cannot be observed on a real cluster",
             Exclusion::Address => "addresses that a tool was given or prints",
-            Exclusion::LogFolder => "the folders of logs in an assignment that a tool prints",
-            Exclusion::OrderOfTopics => "the order of several partitions that a tool has elected or deleted records of",
-            Exclusion::ElectionWinner => "which of two equal controllers wins an election",
-            Exclusion::QuorumEpoch => "the number of the quorum's epoch, and single votes",
+            Exclusion::LogFolder => "the log directories in an assignment that a tool prints",
+            Exclusion::OrderOfTopics => {
+                "the order in which a tool lists partitions after an election or after deleting records"
+            }
+            Exclusion::ElectionWinner => "which of two equivalent controllers wins an election",
+            Exclusion::QuorumEpoch => "the quorum's epoch number, and individual votes",
             Exclusion::MetadataOffset => "offsets and lags in the metadata log",
-            Exclusion::OrderOfRows => "the order of voters, observers and group members in what a tool prints",
-            Exclusion::RandomId => "ids of the cluster, of directories and of group members, and the width of columns",
-            Exclusion::ProducerId => "producer ids in what a tool prints",
+            Exclusion::OrderOfRows => "the order of voters, observers and group members in a tool's output",
+            Exclusion::RandomId => "cluster, directory and group member ids, and column widths",
+            Exclusion::ProducerId => "producer ids in a tool's output",
             Exclusion::OffsetsLog => "positions, leader epoch caches and membership records in __consumer_offsets",
             Exclusion::OrderOfAdding => "which of two partitions a transaction added first",
             Exclusion::WhoTimedOut => "whether a tool or its broker timed out first",
-            Exclusion::FencingOvertaken => {
-                "under a new controller, the fencing of a broker just before it registers again"
-            }
+            Exclusion::FencingOvertaken => "whether a new controller fences a broker just before it re-registers",
             Exclusion::StackTrace => "stack traces that a tool logs",
             Exclusion::UsageText => "the list of options that a tool prints after a usage error",
             Exclusion::FailedRebalances => "the generation of a classic member that joined below min ISR",
@@ -165,109 +165,126 @@ impl Exclusion {
     /// Why it is left out.
     pub fn why(self) -> &'static str {
         match self {
-            Exclusion::WallTime => "no two runs of real processes take equally long",
+            Exclusion::WallTime => "no two runs of real processes take the same time",
             Exclusion::HighWatermarkCheckpoint => {
-                "it is written periodically; the high watermark that a broker restarts with is compared"
+                "the file is only written periodically. The high watermark that a broker restarts with is compared"
             }
             Exclusion::UnheldFetches => {
-                "how many long polls a follower sends depends on the clock; what they brought is in the logs. On held links \
-                 every Fetch is compared"
+                "the number of long polls a follower sends depends on timing, and the data they return shows up in \
+                 the logs. On held links, every Fetch is compared"
             }
             Exclusion::SecondFencing => {
-                "it is written when the old session ends, or when the answer to a registration was late, and changes nothing"
+                "it is written when the old session expires or a registration response is late, and it changes \
+                 nothing"
             }
-            Exclusion::OrderInSets => "members are listed in the order in which they joined, which is a race",
+            Exclusion::OrderInSets => "members are listed in the order they joined, which is a race",
             Exclusion::OrderBetweenPartitions => {
-                "each is decided on its own, at the same moment; the order of a partition's own records is compared"
+                "the two are decided independently at the same moment. The order of each partition's own records is \
+                 compared"
             }
             Exclusion::OrderOfJoining => {
-                "both have caught up, and the one whose Fetch comes first is first; how many there are after each record, and \
-                 the ISR when all have joined, is compared"
+                "both have caught up, so it depends on whose Fetch arrives first. The ISR's size after each record is \
+                 compared, as is the final ISR"
             }
             Exclusion::ProposedAgain => {
-                "a leader whose connection to the controller breaks retries for as long as it has time"
+                "a leader that loses its connection to the controller keeps retrying until it runs out of time"
             }
             Exclusion::OrderOfUnrelatedRecords => {
-                "it depends on which heartbeat or request comes first; the order of each partition's records is compared, \
-                 and that of each broker's, with the changes that add it to or remove it from a leadership, an ISR or an ELR"
+                "it depends on which heartbeat or request arrives first. The order of each partition's records is \
+                 compared. So is the order of each broker's records, including the changes that give it or cost it a \
+                 leadership or a place in an ISR or ELR"
             }
-            Exclusion::AnsweringBroker => "the tool asks any broker, and each lists only its own",
+            Exclusion::AnsweringBroker => "the tool can ask any broker, and each broker lists only its own defaults",
             Exclusion::NotReplayed => {
-                "the replay has neither; those clients' requests and responses and each controller's state are compared"
+                "the replay has neither. Those clients' requests and responses are compared, as is each controller's \
+                 state"
             }
-            Exclusion::StartUp => "they start at the same time; that each does both is compared",
-            Exclusion::RenamedLogs => "the lab lists them only from then on",
+            Exclusion::StartUp => {
+                "the brokers start at the same time. The comparison checks that each one registers and is unfenced"
+            }
+            Exclusion::RenamedLogs => "the lab only starts listing them at that point",
             Exclusion::UnreportedFact => {
-                "a client that is closed or a coordinator that is down reports none. The count is of those that it reported \
-                 earlier"
+                "a closed client or a coordinator that is down reports nothing. The count covers the facts it \
+                 reported earlier"
             }
             Exclusion::OrderOfDirectoryReport => {
-                "the broker's report races with the leader's AlterPartition; its order with elections is compared"
+                "the broker's report races with the leader's AlterPartition. Its order relative to elections is \
+                 compared"
             }
             Exclusion::SkippedLine => "they switch off a rule, or print something that is not compared",
-            Exclusion::TopicId => "each is drawn at random",
+            Exclusion::TopicId => "they are generated at random",
             Exclusion::GrowingLogs => {
-                "they change while they are read. Log end offsets must then agree within 25 % or two records, and \
-                 everything is compared exactly once the cluster has settled"
+                "they change while they are being read. Log end offsets must then agree within 25 % or two records, \
+                 and everything is compared exactly once the cluster has settled"
             }
             Exclusion::AnswerBeforeHalt => {
-                "one thread sends KAFKA_STORAGE_ERROR while another ends the process; a producer retries either way"
+                "one thread sends KAFKA_STORAGE_ERROR while another halts the process. The producer retries either \
+                 way"
             }
             Exclusion::DiskUsage => {
-                "a real disk also holds indexes, checkpoints and the metadata log, in whole pages; which append does not \
-                 fit is compared"
+                "a real disk also holds indexes, checkpoints and the metadata log, all in whole pages. The comparison \
+                 checks which append fails to fit"
             }
-            Exclusion::RecordTime => "the lab's records carry the time they were made, the engine's the model's time",
-            Exclusion::ModelTime => "the lab keeps a story's order and not its times",
+            Exclusion::RecordTime => {
+                "the lab's records carry their real creation time, while the engine's carry simulated time"
+            }
+            Exclusion::ModelTime => "the lab follows the order of a story's steps, but not their timing",
             Exclusion::RunningSession => {
-                "the lab reads the cluster only after it has settled, which is when the session has ended"
+                "the lab reads the cluster only after it has settled, and by then the session has expired"
             }
             Exclusion::Transient => {
                 "the lab reads the cluster only after it has settled, and by then the state has also ended in the engine"
             }
             Exclusion::WithoutRule => "a real Kafka cannot switch a rule off",
-            Exclusion::Unobservable => "no request and no file of a broker reveals the value",
+            Exclusion::Unobservable => "no request or broker file exposes the value",
             Exclusion::PausedProcess => {
                 "after SIGSTOP, messages wait in socket buffers, so two recordings of the same story differ"
             }
             Exclusion::Address => "the lab uses whichever ports are free, and the console omits the cluster's address",
-            Exclusion::LogFolder => "each lab has a folder of its own; the console shows Kafka's default",
-            Exclusion::OrderOfTopics => "they come out of a Java hash map; the console has a fixed order",
+            Exclusion::LogFolder => "each lab run has its own folder, while the console shows Kafka's default",
+            Exclusion::OrderOfTopics => "they come out of a Java hash map, while the console uses a fixed order",
             Exclusion::ElectionWinner => {
-                "election time-outs are random. Voters with the same changes in their logs and the same connections \
-                 swap names in the replay; combined nodes are replayed with up to 32 seeds. The lab lets c1 win the \
-                 first election"
+                "election timeouts are random. In the replay, voters that have the same changes in their logs and the \
+                 same connections can swap names, and combined nodes are replayed with up to 32 seeds. The lab lets \
+                 c1 win the first election"
             }
-            Exclusion::QuorumEpoch => "a split vote uses up an epoch; whether there was a new election is compared",
+            Exclusion::QuorumEpoch => {
+                "a split vote uses up an epoch. The comparison checks whether there was a new election"
+            }
             Exclusion::MetadataOffset => {
-                "an idle leader appends two no-op records a second; the records that change a broker or a partition \
-                 are compared, and which controller holds or lacks them"
+                "an idle leader appends two no-op records per second. The records that change a broker or a partition \
+                 are compared, along with which controllers have them"
             }
             Exclusion::OrderOfRows => {
                 "controllers are matched by role, and observers and members are ordered by hashes of random ids"
             }
             Exclusion::RandomId => "the ids are random, and a column is as wide as its longest value",
-            Exclusion::ProducerId => "each broker hands them out from a block of its own; producer epochs are compared",
+            Exclusion::ProducerId => "each broker hands them out from its own block. Producer epochs are compared",
             Exclusion::OffsetsLog => {
-                "automatic commits and heartbeats write there by the clock; on every replica, the distinct commits of \
-                 each partition and the transaction markers are compared in order"
+                "automatic commits and heartbeats write there on a timer. On every replica, each partition's distinct \
+                 commits and the transaction markers are compared in order"
             }
             Exclusion::OrderOfAdding => {
-                "a producer's requests for them race; how many there are after each record, and the whole set, is compared"
+                "the producer's requests for them race. The number of partitions after each record is compared, as is \
+                 the final set"
             }
             Exclusion::WhoTimedOut => {
-                "both wait a minute for a controller, and each words the TimeoutException in its own way"
+                "both wait a minute for a controller, and they word the TimeoutException differently"
             }
             Exclusion::FencingOvertaken => {
-                "once its old session has ended, the registration races with the controller's periodic check"
+                "once the broker's old session has expired, its registration races with the controller's periodic \
+                 check"
             }
-            Exclusion::StackTrace => "the engine has none; the error message that the tool prints is compared",
-            Exclusion::UsageText => "the engine prints only the error; that and the exit status are compared",
+            Exclusion::StackTrace => {
+                "the engine has no stack traces. The error message that the tool prints is compared"
+            }
+            Exclusion::UsageText => "the engine prints only the error. The error and the exit status are compared",
             Exclusion::FailedRebalances => {
-                "each assignment that __consumer_offsets cannot commit uses up a generation, so it counts the seconds of the outage"
+                "each assignment that __consumer_offsets cannot commit uses up a generation, so the number depends on \
+                 how many seconds the outage lasts"
             }
             Exclusion::RandomPlan => {
-                "Kafka picks the first broker at random; which brokers a partition goes to is compared"
+                "Kafka picks the first broker at random. The set of brokers that each partition goes to is compared"
             }
         }
     }

@@ -15,7 +15,7 @@ pub fn example(results: &[StoryResult]) -> String {
     let Some(kafka) = recordings.find(|recording| recording.header.story == STORY) else { return String::new() };
     let Ok(ours) = replay(kafka, None) else { return String::new() };
     let mut html = format!(
-        "<h2>One story, side by side</h2>\n<p>{} Each row is the settled cluster, with the records in each log.</p>\n\
+        "<h2>One story, side by side</h2>\n<p>{} Each row shows the cluster once it has settled, with the records in each log.</p>\n\
          <table class=\"example\">\n<thead><tr><th scope=\"col\">After</th><th scope=\"col\">Kafka {}</th>\
          <th scope=\"col\">Highwater</th></tr></thead>\n<tbody>\n",
         escaped(&kafka.header.summary),

@@ -59,7 +59,7 @@ impl Trials {
     pub(super) fn headline(&self) -> String {
         let new = &self.new_stories;
         format!(
-            "Of {} new stories, {} matched at the first try, before any fix. {}",
+            "Of {} new stories, {} matched on the first try, before any fixes. {}",
             new.tried(),
             new.matched.len(),
             new.chosen
