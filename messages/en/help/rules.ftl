@@ -110,7 +110,7 @@ rule-duplicates-are-recognised = The leader acknowledges a duplicate batch with 
 without-duplicates-are-recognised = Without it, a batch whose acknowledgement was lost is written twice.
 
 rule-sequences-have-no-gaps = The leader accepts a producer's batches only in sequence number order.
-without-sequences-have-no-gaps = Without it, a retried batch ends up behind batches that were sent after it.
+without-sequences-have-no-gaps = Without it, a retried batch is stored after batches that were sent later.
 
 rule-consumers-read-committed = A consumer reads only up to the high watermark.
 without-consumers-read-committed = Without it, a consumer reads records that could still be lost.

@@ -24,7 +24,7 @@ reason = { $reason ->
     [lost-after-answer] The producer got an acknowledgement for { $record }, but the final leader doesn’t have it.
     [lost-without-answer] The final leader doesn’t have { $record }. The producer didn’t ask for an acknowledgement, so it never finds out.
     [duplicated] The producer resends { $record }, and it ends up in the log more than once.
-    [reordered] After a retry, an earlier record from the same producer ends up behind { $record }.
+    [reordered] Because of a retry, an earlier record from the same producer is stored after { $record }.
     [failed] The producer gets an error for { $record }.
     [failed-but-stored] The producer gets an error for { $record }, even though the record is in the log.
     [leaderless] The partition ends up with no leader. Whether { $record } survives depends on the next election.
