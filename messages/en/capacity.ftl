@@ -1,208 +1,217 @@
 ### Bandwidth, throttles, disk space, recovery, retention and racks. Amounts and rates arrive as text: "1.5 MB", "10 MB/s".
 
 bottleneck = { $kind ->
-    [leader-throttle] the leader throttle of broker { $broker } ({ $limit })
-    [follower-throttle] the follower throttle of broker { $broker } ({ $limit })
-    [network-in] the inbound network of broker { $broker } ({ $limit })
-    [network-out] the outbound network of broker { $broker } ({ $limit })
-    [disk] the disk of broker { $broker } ({ $limit })
+    [leader-throttle] broker { $broker }'s leader throttle ({ $limit })
+    [follower-throttle] broker { $broker }'s follower throttle ({ $limit })
+    [network-in] broker { $broker }'s inbound bandwidth ({ $limit })
+    [network-out] broker { $broker }'s outbound bandwidth ({ $limit })
+    [disk] broker { $broker }'s disk ({ $limit })
    *[other] { $kind }
 }
 
 ## The event log
 
-
-event-acted-with-throttle = { $acted } The throttle is { $rate }.
+event-acted-with-throttle = { $acted } The throttle was { $rate }.
 event-given-with-size = { $records ->
-    [1] { $given } Its value has { $size }.
-   *[other] { $given } Each value has { $size }.
+    [1] { $given } The value was { $size }.
+   *[other] { $given } Each value was { $size }.
 }
-event-disk-full = Broker { $broker } halted: an append did not fit on its disk, which has { $used_size } of { $size } in use.
-    The records on the disk are intact.
-event-start-failed = Broker { $broker } exited while it started: its disk is full, so it cannot write its metadata log.
-event-recovery-began = Broker { $broker } began to recover its logs, because it had not stopped cleanly. It has { $size } to
-    scan, and serves nothing until then.
+event-disk-full = Broker { $broker } halted because its disk had no room for an append ({ $used_size } of { $size }
+    used). The records already on the disk are intact.
+event-start-failed = Broker { $broker } exited during startup because its disk was too full to write the metadata log.
+event-recovery-began = Broker { $broker } started log recovery after an unclean shutdown. It has to scan { $size }
+    before it can serve requests.
 event-recovery-ended = Broker { $broker } finished recovering its logs.
 event-retention-deleted = { $cause ->
-    [size] { event-segments-deleted }, because the log was larger than retention.bytes.
-    [time] { event-segments-deleted }, because the records were older than retention.ms.
-    [log-start] { event-segments-deleted }, because the records were below the log start offset.
+    [size] { event-segments-deleted } because the log exceeded retention.bytes.
+    [time] { event-segments-deleted } because the records were older than retention.ms.
+    [log-start] { event-segments-deleted } because the records were below the log start offset.
    *[other] { event-segments-deleted }.
 }
 event-segments-deleted = { $segments ->
     [one] Broker { $broker } deleted the oldest segment of { $partition } ({ $size })
    *[other] Broker { $broker } deleted the { $segments } oldest segments of { $partition } ({ $size })
 }
-event-follower-restarted = Broker { $broker } emptied its log, which ended at { $from }, and continues at { $to }: its leader
-    has already deleted the records in between.
+event-follower-restarted = Broker { $broker } discarded its log, which ended at offset { $from }, and resumed at offset
+    { $to }, because the leader had already deleted the records in between.
 event-throttle-changed = { $limit ->
     [none] { event-throttle } was cleared.
    *[other] { event-throttle } was set to { $limit }.
 }
 event-throttle = { $is_leader ->
-    [true] The leader throttle of broker { $broker }
-   *[false] The follower throttle of broker { $broker }
+    [true] Broker { $broker }'s leader throttle
+   *[false] Broker { $broker }'s follower throttle
 }
 
 ## The ledger
 
-history-expired = It has since been deleted, by retention or on request. That does not count as a loss.
+history-expired = It has since been deleted, either by retention or on request, which doesn't count as a loss.
 
 ## The inspector
 
 means-halted = It halted because its disk was full. Its records are intact.
-means-recovering = It is recovering its logs after an unclean stop. Until then it serves nothing.
+means-recovering = It is recovering its logs after an unclean shutdown, and can't serve requests until it has finished.
 value-part-of = { $part } of { $whole }
 label-recovery = log recovery
 value-recovery = { $left } of { $total } left, { DURATION($micros) }
-means-recovery = It scans every segment from its last checkpointed recovery point on, at the rate of its disk.
+means-recovery = The broker scans every segment after the last checkpointed recovery point, as fast as its disk allows.
 label-disk-space = disk space
-means-disk-space = The space that its logs use. The first append that does not fit halts the broker.
+means-disk-space = The space used by the broker's logs. The broker halts as soon as an append doesn't fit.
 label-awaiting-deletion = awaiting deletion
-means-awaiting-deletion = Deleted segments use their space until log.segment.delete.delay.ms has passed.
+means-awaiting-deletion = Deleted segments keep taking up space until log.segment.delete.delay.ms has elapsed.
 label-resource = { $kind ->
     [in] network in
     [out] network out
    *[disk] disk rate
 }
-means-resource = In use at this instant: { $produce } by producers, { $replication } by replication and { $consume } by consumers.
+means-resource = Producers are currently using { $produce }, replication { $replication } and consumers { $consume }.
 label-size = size
-means-log-size = The size of all its segments.
-means-value-size = The size that the value counts as. The model does not store these bytes.
-means-message-size = The size of the record batches in it.
+means-log-size = The total size of the log's segments.
+means-value-size = The nominal size of the value. The simulation doesn't store the actual bytes.
+means-message-size = The total size of the record batches in the message.
 inspect-backlog = Catching up
 label-backlog = backlog
-means-backlog = The part of the leader's log that it has not copied yet.
-label-copy-rate = copies at
-means-copy-rate = An average over the next seconds. The leader's log grows by { $written }.
+means-backlog = How much of the leader's log the follower still has to copy.
+label-copy-rate = copy rate
+means-copy-rate = The average over the next few seconds. The leader's log is growing by { $written }.
 label-time-left = time left
 value-time-left = { $micros ->
     [none] not catching up
    *[other] { DURATION($micros) }
 }
-means-time-left = Until it has caught up, if nothing else changes.
+means-time-left = How long the follower will take to catch up if nothing else changes.
 label-throttled = throttled
-means-throttled = Whether a replication throttle applies to it.
+means-throttled = Whether a replication throttle applies to this replica.
 label-bottleneck = bottleneck
-means-bottleneck = The limit that decides how fast the records are copied.
+means-bottleneck = The limit that determines how fast the records are copied.
 label-transferred = transferred
 means-transferred = The current rate is { $rate }.
-means-stalled = It is not moving: it waits behind another message, or a process is paused.
+means-stalled = The transfer has stalled, because it is queued behind another message or a process is paused.
 
 ## Why
 
 ask-backlog = { $partition ->
-    [none] Why is broker { $broker } behind, and when does it catch up?
-   *[other] Why is broker { $broker } behind in { $partition }, and when does it catch up?
+    [none] Why is broker { $broker } behind, and when will it catch up?
+   *[other] Why is broker { $broker } behind on { $partition }, and when will it catch up?
 }
-ask-reassignment = Is { $partition } being moved, and what does the move wait for?
-asked-still-moving = Why has the move of { $partition } not finished?
-ask-disk = How full is the disk of broker { $broker }, and why?
-ask-retention = What does retention delete from { $partition }?
-ask-throttle = Does a throttle limit broker { $broker } in { $partition }, and if not, why?
-why-backlog = Broker { $broker } still has to copy { $bytes } of { $partition }.
+ask-reassignment = Is { $partition } being reassigned?
+asked-still-moving = Why hasn't the reassignment of { $partition } finished?
+ask-disk = What is using the disk space on broker { $broker }?
+ask-retention = How does retention affect { $partition }?
+ask-throttle = Is broker { $broker }'s replication of { $partition } being throttled?
+why-backlog = Broker { $broker } still has { $bytes } of { $partition } to copy.
 why-catches-up = { $is_written ->
-    [true] It copies { $rate } while the leader's log grows by { $written }, so it catches up in about { DURATION($ends_in) }.
-   *[false] It copies { $rate }, so it catches up in about { DURATION($ends_in) }.
+    [true] It is copying at { $rate } while the leader's log grows by { $written }, so it will catch up in about
+        { DURATION($ends_in) }.
+   *[false] At { $rate }, it will catch up in about { DURATION($ends_in) }.
 }
-why-does-not-catch-up = It is not catching up: it copies { $rate }, and the leader's log grows by { $written }.
-why-copies-nothing = It is not catching up: it copies nothing.
+why-does-not-catch-up = It isn't catching up, because it is copying at { $rate } while the leader's log grows by
+    { $written }.
+why-copies-nothing = It isn't copying anything at the moment, so it isn't catching up.
 why-no-backlog = Broker { $broker } is at most one fetch behind the leader of { $partition }.
 why-bottleneck = The bottleneck is { $limit }.
 why-throttle = { $is_leader ->
-    [true] While the throttled replicas that it leads exceed this rate, it sends no records to their followers outside the ISR.
-   *[false] While its throttled replicas exceed this rate, it stops fetching for those that lag.
+    [true] Whenever traffic for the throttled replicas it leads exceeds this rate, the broker stops sending records to
+        their out-of-sync followers.
+   *[false] Whenever traffic for its throttled replicas exceeds this rate, the broker stops fetching for the ones that
+        are lagging.
 }
 why-throttle-counts-in-sync = { $in_sync ->
-    [one] Any traffic of { $in_sync } in-sync follower is not held back, but uses up the same quota.
-   *[other] Any traffic of { $in_sync } in-sync followers is not held back, but uses up the same quota.
+    [one] Traffic for { $in_sync } in-sync follower isn't throttled, but counts towards the same quota.
+   *[other] Traffic for { $in_sync } in-sync followers isn't throttled, but counts towards the same quota.
 }
 why-throttle-is-shared = { $out_of_sync ->
-    [one] It shares the rate with { $out_of_sync } other replica that is catching up.
-   *[other] It shares the rate with { $out_of_sync } other replicas that are catching up.
+    [one] The quota is shared with { $out_of_sync } other replica that is catching up.
+   *[other] The quota is shared with { $out_of_sync } other replicas that are catching up.
 }
-why-copies-from = Broker { $broker } copies { $partition } from broker { $leader }. Each has a throttle of its own,
-    which needs a rate on the broker and its replica in a list of the topic.
-why-throttle-not-set = Broker { $broker } has no { $side }.replication.throttled.rate, and its replica is not in
+why-copies-from = Broker { $broker } replicates { $partition } from broker { $leader }, and each side has its own
+    throttle. A throttle only applies if the broker has a rate set and the topic lists its replica as throttled.
+why-throttle-not-set = Broker { $broker } has no { $side }.replication.throttled.rate set, and its replica isn't listed
+    in { $side }.replication.throttled.replicas.
+why-throttle-without-rate = Broker { $broker }'s replica is listed in { $side }.replication.throttled.replicas, but that
+    has no effect because the broker has no { $side }.replication.throttled.rate set.
+why-throttle-not-listed = Broker { $broker } has a { $side }.replication.throttled.rate of { $limit }, but that has no
+    effect here because its replica of { $partition } isn't listed in the topic's
     { $side }.replication.throttled.replicas.
-why-throttle-without-rate = The replica on broker { $broker } is in { $side }.replication.throttled.replicas, but that
-    does nothing: the broker has no { $side }.replication.throttled.rate.
-why-throttle-not-listed = Broker { $broker } has a { $side }.replication.throttled.rate of { $limit }, but that does
-    nothing here: its replica of { $partition } is not in the topic's { $side }.replication.throttled.replicas.
 why-throttle-spares-in-sync = { $is_leader ->
-    [true] The leader throttle of broker { $broker } ({ $limit }) does not hold this follower back, because it is in the
-        ISR.
-   *[false] The follower throttle of broker { $broker } ({ $limit }) does not hold it back, because its last fetch
-        reached the high watermark.
+    [true] Broker { $broker }'s leader throttle ({ $limit }) doesn't apply, because the follower is in the ISR.
+   *[false] Broker { $broker }'s follower throttle ({ $limit }) doesn't apply, because its last fetch reached the high
+        watermark.
 }
-why-throttle-applies = The { $side }.replication.throttled.rate of broker { $broker } ({ $limit }) applies. Its average
-    over the quota window is { $measured }, { $is_exceeded ->
-    [true] so the copying pauses.
-   *[false] so the next fetch passes, however large it is.
+why-throttle-applies = Broker { $broker }'s { $side }.replication.throttled.rate of { $limit } applies. Traffic has
+    averaged { $measured } over the quota window, { $is_exceeded ->
+    [true] so replication is paused for now.
+   *[false] so the next fetch will go through, however large it is.
 }
 why-transfer = { $api ->
-    [Fetch] A Fetch response from { NODE($from) } to { NODE($to) } is being transferred:
-   *[other] A { $api } request from { NODE($from) } to { NODE($to) } is being transferred:
-} { $left } of { $total } are left, which takes { DURATION($ends_in) } at the current { $rate }.
-why-transfer-of-backlog = It carries the backlog of { AND($catching_up) }. { CAPITAL_NODE($to) } has one fetch at a time to this
-    leader, so all its partitions wait for it.
+    [Fetch] A Fetch response from { NODE($from) } to { NODE($to) } is still being transferred,
+   *[other] A { $api } request from { NODE($from) } to { NODE($to) } is still being transferred,
+} with { $left } of { $total } to go. At the current rate of { $rate }, that will take { DURATION($ends_in) }.
+why-transfer-of-backlog = The response contains the backlog of { AND($catching_up) }. { CAPITAL_NODE($to) } only sends
+    one fetch at a time to this leader, so all the partitions it follows there have to wait.
 why-shared-with = { COUNT($others) ->
-    [0] Nothing else uses it at this instant.
+    [0] Nothing else is using it at the moment.
    *[other] It is shared with { AND($others) }.
 }
 why-resource-user = { $kind ->
-    [produce] the records of { NODE($from) } ({ $rate })
-    [consume] the reads of { NODE($to) } ({ $rate })
-    [catch-up] { NODE($to) } catching up from { NODE($from) } ({ $rate })
+    [produce] writes from { NODE($from) } ({ $rate })
+    [consume] reads by { NODE($to) } ({ $rate })
+    [catch-up] catch-up traffic from { NODE($from) } to { NODE($to) } ({ $rate })
    *[replication] replication from { NODE($from) } to { NODE($to) } ({ $rate })
 }
 why-moving = { COUNT($brokers) ->
-    [0] The move of { $partition } finishes with the next ISR change, if the new replicas alone meet min.insync.replicas.
-    [1] The move of { $partition } finishes when { broker-list } has joined the ISR.
-   *[other] The move of { $partition } waits for { broker-list } to join the ISR.
+    [0] The reassignment of { $partition } will finish with the next ISR change, provided the new replicas satisfy
+        min.insync.replicas on their own.
+    [1] The reassignment of { $partition } will finish when { broker-list } joins the ISR.
+   *[other] The reassignment of { $partition } is waiting for { broker-list } to join the ISR.
 }
 why-not-moving = { COUNT($brokers) ->
-    [0] No move of { $partition } is running.
-   *[other] No move of { $partition } is running, but it is still throttled on { broker-list }. kafka-reassign-partitions --verify
-        clears the throttle once no partition is moving.
+    [0] No reassignment of { $partition } is in progress.
+   *[other] No reassignment of { $partition } is in progress, but the partition is still throttled on { broker-list }.
+        Running kafka-reassign-partitions --verify clears the throttle once all reassignments have finished.
 }
 why-disk-use = { $has_deleted ->
-    [true] The logs of broker { $broker } use { $used } of { $capacity }. That includes { $deleted } of deleted files, which stay
-        for log.segment.delete.delay.ms.
-   *[false] The logs of broker { $broker } use { $used } of { $capacity }.
+    [true] Broker { $broker }'s logs take up { $used } of its { $capacity } disk. That includes { $deleted } of deleted
+        files, which are kept until log.segment.delete.delay.ms has elapsed.
+   *[false] Broker { $broker }'s logs take up { $used } of its { $capacity } disk.
 }
-why-halted = Broker { $broker } halted because an append did not fit on its disk. Its records are intact. It does not start until
-    its disk has more space.
-why-log-size = The log of { $partition } has { $bytes }.
-why-kept-without-limit = Its topic has no limit on size (retention.bytes=-1), and Kafka deletes nothing to make room.
-why-kept-below-limit = That is not above retention.bytes ({ $limit }), which takes no account of the disk's size.
-why-kept-in-whole-segments = That is above retention.bytes ({ $limit }), but retention deletes only whole segments, of
-    up to { $segment } (segment.bytes), and only while at least the limit remains.
-why-kept-until-check = That is above retention.bytes ({ $limit }), but retention deletes only committed records, and
-    only at its check every { DURATION($every) } ({ $setting }).
-why-limit-per-partition = retention.bytes ({ $limit }) counts for each partition, so it lets the { $partitions }
-    partitions of { $topic } on broker { $broker } keep { $total } together.
-why-recovering = Broker { $broker } did not stop cleanly, so it scans { $total } of its logs before it serves anything. { $left } are
-    left, which takes { DURATION($ends_in) } at the { $rate } of its disk. Until then its port is closed, and it does not ask to be unfenced.
+why-halted = Broker { $broker } halted because its disk had no room for an append. Its records are intact, but it won't
+    start again until it has more disk space.
+why-log-size = The log of { $partition } takes up { $bytes }.
+why-kept-without-limit = The topic has no size limit (retention.bytes=-1), and Kafka never deletes data just to free up
+    space.
+why-kept-below-limit = That is within retention.bytes ({ $limit }), a limit that doesn't take the size of the disk into
+    account.
+why-kept-in-whole-segments = That exceeds retention.bytes ({ $limit }), but retention only deletes whole segments, which
+    can be up to { $segment } (segment.bytes), and only if the remaining log is at least as large as the limit.
+why-kept-until-check = That exceeds retention.bytes ({ $limit }), but retention only deletes committed records, and only
+    runs every { DURATION($every) } ({ $setting }).
+why-limit-per-partition = retention.bytes ({ $limit }) applies per partition, so the { $partitions } partitions of
+    { $topic } on broker { $broker } can keep { $total } in total.
+why-recovering = Broker { $broker } didn't shut down cleanly, so it has to scan { $total } of logs before it can serve
+    requests. The remaining { $left } will take { DURATION($ends_in) } at the disk's rate of { $rate }. Until then, its
+    port stays closed and it won't ask to be unfenced.
 why-segments-deleted = { $by_size ->
-    [true] { why-last-deletion }, because the log was larger than retention.bytes.
-   *[false] { why-last-deletion }, because the records were older than retention.ms.
+    [true] { why-last-deletion } because the log exceeded retention.bytes.
+   *[false] { why-last-deletion } because the records were older than retention.ms.
 }
-why-last-deletion = Retention on broker { $broker } last deleted { $bytes } of { $partition }, up to offset { $log_start_offset },
-    { DURATION($ago) } ago
+why-last-deletion = The most recent deletion was { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, when broker { $broker } removed { $bytes } of { $partition } below offset { $log_start_offset }
 why-retention = { COUNT($limits) ->
     [0] { $partition } has no retention limit.
-   *[other] Retention deletes the oldest segments of { $partition } { JOIN($limits, separator: ", and ") }. The next check is in
-        { DURATION($next_check_in) }.
+   *[other] Retention deletes the oldest segments of { $partition } { JOIN($limits, separator: ", or ") }. The next
+        check is in { DURATION($next_check_in) }.
 } { $segments ->
-    [one] The leader's log has { $bytes } in { $segments } segment.
-   *[other] The leader's log has { $bytes } in { $segments } segments.
+    [one] The leader's log currently holds { $bytes } in { $segments } segment.
+   *[other] The leader's log currently holds { $bytes } in { $segments } segments.
 }
-why-retention-bytes = as long as at least { $bytes } remain (retention.bytes)
+why-retention-bytes = when the log would still hold at least { $bytes } without them (retention.bytes)
 why-retention-time = { $days ->
-    [0] when their newest record is older than { DURATION($time) } (retention.ms)
-    [one] when their newest record is older than { $days } day (retention.ms)
-   *[other] when their newest record is older than { $days } days (retention.ms)
+    [0] when their newest record is more than { DURATION($time) } old (retention.ms)
+    [one] when their newest record is more than { $days } day old (retention.ms)
+   *[other] when their newest record is more than { $days } days old (retention.ms)
 }
 
 ## The narration: acts
@@ -213,84 +222,88 @@ narration-device = { $device ->
    *[both] network and disk
 }
 narration-bandwidth = { $rate ->
-    [none] You removed the limit on the { narration-device } of { NODE($nodes) }.
-   *[other] You limited the { narration-device } of { NODE($nodes) } to { $rate }.
+    [none] You removed the { narration-device } bandwidth limit on { NODE($nodes) }.
+   *[other] You limited the { narration-device } bandwidth of { NODE($nodes) } to { $rate }.
 }
 narration-bandwidth-text = { $rate ->
-    [none] Records no longer take time there.
-   *[other] Producers, replication and consumers share that rate. Only large records will show it.
+    [none] The size of a record no longer affects how long it takes to transfer there.
+   *[other] Producers, replication and consumers all share that bandwidth. You'll only notice the limit with large
+        records.
 }
 narration-capacity = { $size ->
-    [none] You removed the limit on the disk space of { NODE($nodes) }.
-   *[other] You set the disk space of { NODE($nodes) } to { $size }.
+    [none] You removed the disk space limit on { NODE($nodes) }.
+   *[other] You set the disk space on { NODE($nodes) } to { $size }.
 }
 narration-capacity-text = { $size ->
-    [none] A broker that has halted still has to be started.
-   *[other] The first append that does not fit halts the broker. One that has halted stays down until it is started.
+    [none] A broker that has already halted still needs to be restarted.
+   *[other] A broker halts as soon as an append doesn't fit, and then stays down until it is restarted.
 }
-narration-config-broker = You asked to set { AND($settings) } for { NODE($nodes) }.
-narration-config-broker-text = A throttle applies only to the replicas that their topic lists as throttled.
-narration-move-throttle = The copying is throttled to { $rate }, until the move is verified.
-narration-throttle-not-set = The move did not start.
-narration-throttle-not-set-why = The tool first sets the throttle on every broker of the move, and got no answer from
-    { broker-list }. The same move without a throttle skips that step.
-narration-verify = You verified the move.
+narration-config-broker = You asked to set { AND($settings) } on { NODE($nodes) }.
+narration-config-broker-text = A throttle only applies to replicas that are listed as throttled in their topic's
+    configuration.
+narration-move-throttle = Replication is throttled to { $rate } until you verify the reassignment.
+narration-throttle-not-set = The reassignment didn't start.
+narration-throttle-not-set-why = The tool first sets the throttle on every broker involved, and it got no response from
+    { broker-list }. Running the same reassignment without a throttle skips that step.
+narration-verify = You verified the reassignment.
 narration-verify-text = { $preserve_throttles ->
-    [true] The throttles stay as they are.
-   *[false] If no partition is moving any more, that also clears the throttles.
+    [true] The throttles stay in place.
+   *[false] If all reassignments have finished, this also clears the throttles.
 }
 narration-rack = { $capital ->
     [true] Rack { $rack }
    *[false] rack { $rack }
 }
 narration-rack-replicas = { $partitions ->
-    [0] Every partition has a replica outside { broker-list }.
-    [one] { $partitions } partition has no replica outside { broker-list }.
-   *[other] { $partitions } partitions have no replica outside { broker-list }.
+    [0] Every partition has a replica somewhere other than { broker-list }.
+    [one] { $partitions } partition has no replicas except on { broker-list }.
+   *[other] { $partitions } partitions have no replicas except on { broker-list }.
 }
-narration-rack-too-few = { $inside } of the { $replicas } replicas of { $partition } { $inside ->
-    [one] is
-   *[other] are
-} on { broker-list }. That leaves fewer than the { $needed } that acks=all needs (min.insync.replicas).
-narration-split = You split the network: { NODE($side) } on one side, { NODE($other) } on the other.
-narration-split-text = Nothing passes between the two sides. A process that is on neither side reaches both.
+narration-rack-too-few = { $partition } has { $inside } of its { $replicas } replicas on { broker-list }, which leaves
+    fewer than the { $needed } required for acks=all (min.insync.replicas).
+narration-split = You split the network, with { NODE($side) } on one side and { NODE($other) } on the other.
+narration-split-text = No traffic gets through between the two sides. A process that isn't on either side can still
+    reach both.
 narration-split-controller = { COUNT($brokers) ->
-    [0] The split keeps no broker from { NODE($node) }, the active controller.
-   *[other] { CAPITALIZE(broker-list) } cannot reach { NODE($node) }, the active controller.
+    [0] The split doesn't cut any broker off from { NODE($node) }, the active controller.
+   *[other] { CAPITALIZE(broker-list) } can't reach { NODE($node) }, the active controller.
 }
 
 ## The narration: what follows
 
 narration-halted = { COUNT($brokers) ->
-    [1] Broker { $brokers } has halted: its disk is full.
-   *[other] Brokers { AND($brokers) } have halted: their disks are full.
+    [1] Broker { $brokers } has halted because its disk is full.
+   *[other] Brokers { AND($brokers) } have halted because their disks are full.
 }
-narration-halted-text = The records on disk are intact.
-narration-halted-others = Other replicas copy the same records, so disks of the same size can fill up too.
+narration-halted-text = The records already on disk are intact.
+narration-halted-others = Other replicas store the same records, so disks of the same size may fill up too.
 narration-recovering = Broker { $broker } is recovering its logs.
-narration-recovering-why = It did not stop cleanly, so it scans { $size } at { $rate }. Until then it serves nothing.
+narration-recovering-why = It didn't shut down cleanly, so it has to scan { $size } at { $rate } before it can serve
+    requests.
 narration-copying = { COUNT($brokers) ->
     [1] Broker { $brokers } is
    *[other] Brokers { AND($brokers) } are
 } still copying { $partition }, limited by { $limit }.
 narration-not-catching-up = { COUNT($brokers) ->
-    [1] Broker { $brokers } is
-   *[other] Brokers { AND($brokers) } are
-} not catching up with { $partition }, limited by { $limit }.
-narration-transfer = Records from { NODE($from) } to { NODE($to) } are limited by { $limit }.
+    [1] Broker { $brokers } can't
+   *[other] Brokers { AND($brokers) } can't
+} catch up on { $partition } because of { $limit }.
+narration-transfer = The transfer of records from { NODE($from) } to { NODE($to) } is limited by { $limit }.
 narration-retention-deleted = { $by_size ->
     [true] Retention has deleted the oldest records of { $partition } (retention.bytes).
    *[false] Retention has deleted the oldest records of { $partition } (retention.ms).
 }
-narration-follower-restarted = Retention overtook broker { $broker }: it emptied its log of { $partition }, and began again at the
-    start of the leader's.
-narration-change-halted = { CAPITAL_NODE($node) } halted: { halt-cause }.
-narration-change-recovery-began = { CAPITAL_NODE($node) } began to recover its logs: it had not stopped cleanly.
+narration-follower-restarted = Retention deleted records that broker { $broker } still needed, so it discarded its log
+    of { $partition } and resumed from the leader's log start offset.
+narration-change-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
+narration-change-recovery-began = { CAPITAL_NODE($node) } started log recovery after an unclean shutdown.
 narration-change-recovery-ended = { CAPITAL_NODE($node) } finished recovering its logs.
 narration-change-retention = { $why ->
-    [size] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions }: the log was larger than retention.bytes.
-    [time] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions }: they were older than retention.ms.
+    [size] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions } because the log exceeded
+        retention.bytes.
+    [time] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions } because they were older than
+        retention.ms.
    *[other] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions }.
 }
-narration-change-follower-restarted = { CAPITAL_NODE($node) } emptied its log of { $partitions }: the leader had deleted the records
-    that it needed next.
+narration-change-follower-restarted = { CAPITAL_NODE($node) } discarded its log of { $partitions } because the leader
+    had deleted the records it needed next.

@@ -27,28 +27,28 @@ broker-list = { COUNT($brokers) ->
 }
 # Several whole sentences, one after the other.
 sentences = { JOIN($all, separator: " ") }
-not-known = not known
+not-known = unknown
 
 # Why a group rebalances. $cause is the engine's name for it.
 rebalance-cause = { $cause ->
     [joined] { $member } joined
-    [rejoined] { $member } asked for a new assignment
+    [rejoined] { $member } requested a new assignment
     [left] { $member } left
-    [session-expired] { $member } sent no heartbeat for a whole session and was removed
-    [too-slow] { $member } did not do its part within max.poll.interval.ms and was removed
-    [topics-changed] the partitions of its topics changed
-    [write-failed] its assignment was not replicated in __consumer_offsets
+    [session-expired] { $member } was removed after its session timed out
+    [too-slow] { $member } was removed for not completing the rebalance within max.poll.interval.ms
+    [topics-changed] the partitions of its subscribed topics changed
+    [write-failed] its assignment couldn't be replicated in __consumer_offsets
    *[other] { $cause }
 }
 halt-cause = { $why ->
     [disk-full] its disk was full
-    [disk-broken] a disk that it cannot do without was broken
+    [disk-broken] a disk that it can't run without had failed
     [duplicate-logs] it found the same partition in two log directories ("Duplicate log directories")
     [misplaced-metadata-log] it found its metadata log in a directory that is no longer configured for it
-    [two-leaders] it heard of a second leader of one epoch of the quorum
-    [forgotten-leadership] the quorum names it as the leader of an epoch that its disk does not remember
-    [logs-differ] its metadata log contradicts that of the quorum's leader
-    [committed-records-missing] the quorum's leader lacks metadata that it knows to be committed
-    [registration-timed-out] it could not register with a controller within initial.broker.registration.timeout.ms
+    [two-leaders] it discovered a second quorum leader for the same epoch
+    [forgotten-leadership] the quorum lists it as the leader of an epoch that its disk has no record of
+    [logs-differ] its metadata log contradicts the quorum leader's
+    [committed-records-missing] the quorum leader is missing metadata that it knows was committed
+    [registration-timed-out] it couldn't register with a controller within initial.broker.registration.timeout.ms
    *[other] { $why }
 }

@@ -4,7 +4,7 @@
 
 problem-because = { $because ->
     [none] { "." }
-   *[other] : { $because }.
+   *[other] { " " }because { $because }.
 }
 problem-clauses = { COUNT($others) ->
     [0] { $last }
@@ -19,13 +19,29 @@ problem-offline = { $count ->
     [1] { $partition } has no leader
    *[other] { $count } partitions have no leader
 }{ problem-because }
-problem-dead-leader = { problem-partitions } can't be written or read until the controller replaces a dead leader{ problem-because }
-problem-dead-follower = The controller hasn't yet removed a dead follower from the ISR of { problem-partitions }{ problem-because }
+problem-dead-leader = { problem-partitions } can't serve reads or writes { $because ->
+    [none] until the controller elects { $count ->
+        [1] a new leader.
+       *[other] new leaders.
+    }
+   *[other] because { $because }. The controller has to elect { $count ->
+        [1] a new leader
+       *[other] new leaders
+    } first.
+}
+problem-dead-follower = { $because ->
+    [none] The controller hasn't yet removed a dead follower from the ISR of { problem-partitions }.
+   *[other] The ISR of { problem-partitions } contains a dead follower because { $because }. The controller hasn't
+        removed it yet.
+}
 problem-blocked = New records in { problem-partitions } can't be committed{ problem-because }
 problem-no-controller = { $has_no_majority ->
     [true] The controllers have no majority
    *[false] There is no active controller
-}, so no leader or ISR can change{ problem-because }
+}{ $because ->
+    [none] , so leaders and ISRs can't change.
+   *[other] { " " }because { $because }. As a result, leaders and ISRs can't change.
+}
 problem-under-min-isr = { $count ->
     [1] { $partition } has
    *[other] { $count } partitions have
@@ -34,22 +50,22 @@ problem-under-replicated = { $count ->
     [1] { $partition } is under-replicated
    *[other] { $count } partitions are under-replicated
 }{ problem-because }
-problem-no-internal-topic = { $topic } can't be created: { $setting } is { $replication_factor }, but the cluster has only
-    { $brokers ->
-        [one] { $brokers } broker
-       *[other] { $brokers } brokers
-    }.
+problem-no-internal-topic = { $topic } can't be created because { $setting } is { $replication_factor } and the cluster
+    has only { $brokers ->
+    [one] { $brokers } broker
+   *[other] { $brokers } brokers
+}.
 problem-writes = { $count ->
     [0] Writes
    *[other] Writes to { problem-partitions }
 }
-problem-rejected = { problem-writes } are being rejected, because too few replicas are in sync{ problem-because }
+problem-rejected = { problem-writes } are being rejected for lack of in-sync replicas{ problem-because }
 problem-stalled = { problem-writes } are { $obstacle ->
     [producer] waiting in the producer
     [metadata] waiting for metadata
-    [no-leader] waiting, because there is no leader
+    [no-leader] waiting for a leader to be elected
     [leader-not-ready] waiting for a working leader
-    [restarted] waiting for a leader that has restarted, and can't register until its old session ends
+    [restarted] waiting for a restarted leader, which can't register until its old session expires
     [leader] waiting for the leader
     [former-leader] waiting for the producer to switch to the new leader
     [too-few] waiting for more in-sync replicas
@@ -59,10 +75,13 @@ problem-stalled = { problem-writes } are { $obstacle ->
     [several] waiting
    *[other] still waiting
 }{ problem-because }
-problem-oldest = The oldest record has been waiting for { DURATION($age) }.
+problem-oldest = { $age ->
+    [0] The oldest record has only just started waiting.
+   *[other] The oldest record has been waiting for { DURATION($age) }.
+}
 problem-errors = { COUNT($errors) ->
-    [1] The last response was { $errors }.
-   *[other] The last responses were { AND($errors) }.
+    [1] The most recent error was { $errors }.
+   *[other] The most recent errors were { AND($errors) }.
 }
 problem-waiting-records = { CAPITAL_NODE($node) } has { n-records } waiting.
 problem-waited = Writes from { $producer } waited up to { DURATION($wait) }.
@@ -70,20 +89,26 @@ problem-still-open = Unresolved: { JOIN($all, separator: " ") }
 
 ## Losses. Records that were lost in different ways get a share for each. $state is what was wrong with the broker.
 
-problem-lost = { $records ->
-    [1] One record is lost
-   *[other] { $records } records are lost
-}{ problem-because }
-problem-share = { $records ->
-    [1] one
-   *[other] { $records }
-} because { $because }
-problem-shares = { JOIN($all, separator: "; ") }
-problem-more-lost = { $records ->
-    [1] One more record is lost, { $total } in all.
-   *[other] { $records } more records are lost, { $total } in all.
+problem-lost = { $because ->
+    [none] { $records ->
+        [1] One record is lost.
+       *[other] { $records } records are lost.
+    }
+   *[other] { $records ->
+        [1] One record was lost because { $because }.
+       *[other] { $records } records were lost because { $because }.
+    }
 }
-problem-lost-in-all = In all, { $records } records are lost.
+problem-share = { $because } ({ $records ->
+    [one] { $records } record
+   *[other] { $records } records
+})
+problem-shares = { JOIN($all, separator: ", and because ") }
+problem-more-lost = { $records ->
+    [1] One more record is lost, making { $total } in total.
+   *[other] { $records } more records are lost, making { $total } in total.
+}
+problem-lost-in-all = In total, { $records } records are lost.
 problem-lost-earlier = { $records ->
     [1] One record was lost earlier.
    *[other] { $records } records were lost earlier.
@@ -96,7 +121,7 @@ problem-never-appended = the producer sent { problem-them } with acks=0 to broke
     [down] was down
     [paused] was paused
     [cut-off] was cut off
-   *[other] never wrote { problem-them }
+   *[other] never appended { problem-them }
 }
 problem-not-copied = broker { $broker } { $state ->
     [crashed] crashed
@@ -105,11 +130,11 @@ problem-not-copied = broker { $broker } { $state ->
     [paused] was paused and replaced as leader
     [cut-off] was cut off and replaced as leader
    *[other] was replaced as leader
-} before the next leader, broker { $leader }, had copied { problem-them }
+} before the new leader, broker { $leader }, had replicated { problem-them }
 problem-deposed-leader = broker { $broker } { $state ->
-    [cut-off] was cut off, and accepted
+    [cut-off] was cut off and still accepted
    *[other] accepted
-} { problem-them } after broker { $leader } had replaced it as leader
+} { problem-them } after broker { $leader } had taken over as leader
 problem-was = { COUNT($brokers) ->
     [1] was
    *[other] were
@@ -125,13 +150,14 @@ problem-leaders-replaced = the { problem-leaders }, { broker-list }, { $state ->
     [paused] { problem-was } paused
     [cut-off] { problem-was } cut off
    *[other] { problem-was } replaced
-}, and the new { problem-leaders } never got { problem-them }
-problem-unclean-election = broker { $leader } became leader without { problem-them } in an unclean election
-problem-last-known-leader = broker { $leader }, the last known leader, was elected without { problem-them }
-problem-unflushed = { broker-list } lost power before flushing { problem-them }
+}, and the new { problem-leaders } never received { problem-them }
+problem-unclean-election = an unclean election chose broker { $leader }, which didn't have { problem-them }
+problem-last-known-leader = the controller fell back on the last known leader, broker { $leader }, which didn't have
+    { problem-them }
+problem-unflushed = { broker-list } lost power before flushing { problem-them } to disk
 problem-disk-lost = { COUNT($brokers) ->
-    [1] the disk of { broker-list } was lost
-   *[other] the disks of { broker-list } were lost
+    [1] { broker-list } lost its disk
+   *[other] { broker-list } lost their disks
 }
 
 ## Faults, as clauses. $capital: the clause starts a sentence. $also: an earlier one is about the same processes.
@@ -164,14 +190,18 @@ fault-paused = { fault-nodes-are } paused{ fault-and-isolated }
 fault-isolated = { fault-nodes-are } isolated
 fault-client-cut-off = { fault-nodes-are } cut off from every broker
 fault-cut-off = { fault-nodes-are } cut off from { NODE($peers) }
-fault-ends = { NODE($nodes) } and { NODE($peers) }
+fault-ends = { NODE($nodes) } and { COUNT($peers) ->
+    [1] { NODE($peers) }
+    [2] both { NODE($peers) }
+   *[other] each of { NODE($peers) }
+}
 fault-cut = { $capital ->
     [true] The link between { $ends } is cut
    *[false] the link between { $ends } is cut
 }
 fault-held = { $capital ->
-    [true] Messages between { $ends } are held
-   *[false] messages between { $ends } are held
+    [true] Messages between { $ends } are being held
+   *[false] messages between { $ends } are being held
 }
 fault-slow-link = { $capital ->
     [true] The link between { $ends } adds { DURATION($by) } to each message
@@ -181,8 +211,8 @@ fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
     [1] has a slow disk, which adds
    *[other] have slow disks, which add
 } { DURATION($by) } to each append
-fault-broken-disk = { fault-nodes }{ fault-also } has a broken disk
-fault-held-back = { fault-nodes-are } held back from fetching
+fault-broken-disk = { fault-nodes }{ fault-also } has a failed disk
+fault-held-back = { fault-nodes-are } being kept from fetching
 fault-bandwidth = { fault-nodes }{ fault-also } has limited bandwidth
 
 ## Fixes, which follow "Try:" or "To fix it,".
@@ -196,29 +226,29 @@ fix-reconnect = reconnect { NODE($nodes) }
 fix-heal = heal the link between { $ends }
 fix-release = release the messages between { $ends }
 fix-slow-link = remove the delay between { $ends }
-fix-slow-disk = restore the disk speed of { NODE($nodes) }
-fix-repair = repair the disk of { NODE($nodes) }
+fix-slow-disk = restore normal disk speed on { NODE($nodes) }
+fix-repair = repair the disk on { NODE($nodes) }
 fix-release-replicas = let { NODE($nodes) } fetch again
-fix-bandwidth = restore the bandwidth of { NODE($nodes) }
+fix-bandwidth = remove the bandwidth limit on { NODE($nodes) }
 fix-disk-space = give { NODE($nodes) } more disk space
 
 ## What a trial on a copy of the run has found.
 
-fix-works = To fix it, { $fix }.
-fix-or-wait = Otherwise it will resolve on its own in about { DURATION($wait) }.
-fix-wait = It will resolve on its own in about { DURATION($wait) }.
-fix-loses-records = You could { $fix }, but that loses records, and no safer fix was found.
+fix-works = To fix this, { $fix }.
+fix-or-wait = Otherwise, it will resolve on its own in about { DURATION($wait) }.
+fix-wait = This will resolve on its own in about { DURATION($wait) }.
+fix-loses-records = You could { $fix }, but that would lose records. No safer fix was found.
 fix-unclean-election = To get a leader, { $fix ->
     [none] { "" }
-   *[other] { $fix }, and then{ " " }
-}trigger an unclean election, which loses whatever the new leader lacks.
-fix-unknown = No fix was found: neither waiting nor undoing a fault ends it within { DURATION($horizon) }.
-fix-prevent-loss = To prevent such a loss, use { JOIN($settings, separator: " with ") }.
-fix-prevention-fails = No setting was found that prevents it: even with { JOIN($settings, separator: " and ") }, the same
-    run loses records.
-fix-prevention-untried = Using { JOIN($settings, separator: " with ") } should prevent such a loss, but that couldn't be
-    tested on this run.
-fix-fault-of-loss = To clear the fault behind it, { $fix }.
+   *[other] first { $fix }. Then{ " " }
+}trigger an unclean election, which loses any records that the new leader doesn't have.
+fix-unknown = No fix was found. Neither waiting nor undoing a fault resolves this within { DURATION($horizon) }.
+fix-prevent-loss = To prevent this kind of loss, use { JOIN($settings, separator: " with ") }.
+fix-prevention-fails = No setting was found that prevents this. The same run loses records even with
+    { JOIN($settings, separator: " and ") }.
+fix-prevention-untried = Using { JOIN($settings, separator: " with ") } should prevent this kind of loss, but that
+    couldn't be tested on this run.
+fix-fault-of-loss = To clear the underlying fault, { $fix }.
 fix-outage = To end the outage, { $fix }.
 
 ## Questions

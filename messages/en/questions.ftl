@@ -2,52 +2,52 @@
 
 ## Before the answer is known. $partition is `none` where the list of questions concerns only one partition.
 
-ask-record = Is { $record } committed, and why?
-ask-readable = May { $consumer } read { $record }, and why?
-ask-acknowledgement = What was its producer told, and why?
-ask-loss = Is it lost, or where is it stored?
+ask-record = Is { $record } committed?
+ask-readable = Can { $consumer } read { $record }?
+ask-acknowledgement = What result did the producer get?
+ask-loss = Was this record lost, and if not, where is it?
 ask-duplicate = Why is this record in the log more than once?
 ask-order = Why is this record out of order?
-ask-latency = Where did the time of this write go?
-ask-slowest-write = Where did the time of the slowest recent write of { $producer } go?
-ask-writes = Does { $partition } accept writes, and why?
+ask-latency = Where did this write spend its time?
+ask-slowest-write = Where did the slowest recent write from { $producer } spend its time?
+ask-writes = Is { $partition } accepting writes?
 ask-placement = Why are the replicas of { $partition } on these brokers?
-ask-replica-placement = Does broker { $broker } have a replica of { $partition }, and why?
+ask-replica-placement = Does broker { $broker } have a replica of { $partition }?
 ask-high-watermark = { $partition ->
-    [none] Why is the high watermark where it is?
-   *[other] Why is the high watermark of { $partition } where it is?
+    [none] What determines the current high watermark?
+   *[other] What determines the high watermark of { $partition }?
 }
 ask-replica-high-watermark = { $partition ->
-    [none] Why is broker { $broker }'s high watermark where it is?
-   *[other] Why is broker { $broker }'s high watermark of { $partition } where it is?
+    [none] What determines broker { $broker }'s high watermark?
+   *[other] What determines broker { $broker }'s high watermark for { $partition }?
 }
 ask-leadership = { $partition ->
-    [none] Who leads, and why not another?
-   *[other] Who leads { $partition }, and why not another?
+    [none] Which broker is the leader, and why?
+   *[other] Which broker is the leader of { $partition }, and why?
 }
 ask-membership = { $partition ->
-    [none] Is broker { $broker } in the ISR, and why?
-   *[other] Is broker { $broker } in the ISR of { $partition }, and why?
+    [none] Is broker { $broker } in the ISR?
+   *[other] Is broker { $broker } in the ISR of { $partition }?
 }
 ask-last-stable-offset = { $partition ->
-    [none] What holds back the last stable offset?
-   *[other] What holds back the last stable offset of { $partition }?
+    [none] What is holding back the last stable offset?
+   *[other] What is holding back the last stable offset of { $partition }?
 }
-ask-lag = Does group { $group } lag in { $partition }, and why?
-ask-rebalance = Is group { $group } rebalancing, and why?
-ask-commit = What became of the last commit of { $consumer }?
-ask-transaction = What does the transaction of { $producer } wait for?
-ask-parked = Why does this request wait?
-ask-message = Where is this message, and what delays it?
-ask-client = What does { $node } wait for?
-ask-session = Is broker { $broker } fenced, and why?
-ask-metadata = Is broker { $broker } behind in the metadata, and why?
-ask-quorum = Can the controllers decide, and why?
-ask-controller = What is { NODE($node) } doing, and why?
-ask-refusal = Why was this refused?
-ask-last-refusal = Why was the last request of { NODE($node) } refused?
-ask-delivery = Which records did { $consumer } get twice or skip, and why?
-ask-group-delivery = Which records did group { $group } get twice or skip, and why?
+ask-lag = Is group { $group } lagging on { $partition }?
+ask-rebalance = Is group { $group } rebalancing?
+ask-commit = What happened to the last commit from { $consumer }?
+ask-transaction = What is the transaction from { $producer } waiting for?
+ask-parked = What is this request waiting for?
+ask-message = Where is this message, and is anything delaying it?
+ask-client = What is { $node } waiting for?
+ask-session = Is broker { $broker } fenced?
+ask-metadata = Is broker { $broker }'s metadata up to date?
+ask-quorum = Is the controller quorum working?
+ask-controller = What is { NODE($node) } doing?
+ask-refusal = Why was this request rejected?
+ask-last-refusal = Why was a request from { NODE($node) } rejected?
+ask-delivery = Which records did { $consumer } skip or read twice?
+ask-group-delivery = Which records did group { $group } skip or read twice?
 
 ## As the heading of an answer
 
@@ -56,10 +56,10 @@ asked-not-committed = Why is { $record } not committed?
 asked-whether-committed = Is { $record } committed?
 asked-where-offset = Where is { $record }?
 asked-has-read = Has { $consumer } read offset { $offset }?
-asked-may-read = May { $consumer } read { $record }?
-asked-not-told = Why does the producer have no result for { $record } yet?
-asked-told = What was the producer told about { $record }?
-asked-fate = What became of { $record }?
+asked-may-read = Can { $consumer } read { $record }?
+asked-not-told = Why doesn't the producer have a result for { $record } yet?
+asked-told = What result did the producer get for { $record }?
+asked-fate = What happened to { $record }?
 asked-where-record = Where is { $record }?
 asked-this-record = this record
 asked-duplicate = { $count ->
@@ -67,22 +67,22 @@ asked-duplicate = { $count ->
    *[other] Why is { $record } in the log { $count } times?
 }
 asked-order = Why is { $record } out of order?
-asked-writes-refused = Why do writes to { $partition } not succeed?
-asked-last-failure = Why did a send of { NODE($node) } fail?
+asked-writes-refused = Why aren't writes to { $partition } succeeding?
+asked-last-failure = Why did a send from { NODE($node) } fail?
 asked-replica = Why does broker { $broker } have a replica of { $partition }?
-asked-no-replica = Why does broker { $broker } have no replica of { $partition }?
-asked-negative-lag = Why is the lag of group { $group } in { $partition } negative?
+asked-no-replica = Why doesn't broker { $broker } have a replica of { $partition }?
+asked-negative-lag = Why does group { $group } have a negative lag on { $partition }?
 asked-high-watermark = { $broker ->
     [none] Why is the high watermark { $high_watermark }?
    *[other] Why is broker { $broker }'s high watermark { $high_watermark }?
 }
-asked-no-leader = Why does nobody lead?
-asked-leads = Why does broker { $broker } lead?
-asked-who-leads = Who leads, and why?
+asked-no-leader = Why is there no active leader?
+asked-leads = Why is broker { $broker } the leader?
+asked-who-leads = Which broker is the leader, and why?
 asked-in-isr = Why is broker { $broker } in the ISR?
 asked-joining = Why is broker { $broker } not in the ISR yet?
 asked-leaving = Why is broker { $broker } about to leave the ISR?
 asked-not-in-isr = Why is broker { $broker } not in the ISR?
 asked-fenced = Why is broker { $broker } fenced?
 asked-not-fenced = Why is broker { $broker } not fenced?
-asked-metadata-behind = Why is broker { $broker } behind in the metadata?
+asked-metadata-behind = Why is broker { $broker }'s metadata out of date?

@@ -2,531 +2,747 @@
 
 ## Records. $record is "record G (offset 6)", or "offset 6" where no name is known.
 
-why-record-committed = { CAPITALIZE($record) } is below the high watermark, { $high_watermark }: it is committed, and consumers may read it.
-why-record-not-committed = { CAPITALIZE($record) } is not below the high watermark, { $high_watermark }: it is not committed, and
-    consumers may not read it.
-why-record-not-there = The leader's log does not have { $record }: it ends at { $log_end_offset }.
-why-record-deleted = The log of { $partition } begins at { $log_start_offset }: offset { $offset } was deleted, by retention or on request.
-why-record-not-stable = { $consumer } has isolation.level=read_committed, so it stops at the last stable offset,
-    { $last_stable_offset }. The transaction that begins there is open, or its marker is not committed yet.
-    { CAPITALIZE($record) } waits behind it.
-why-record-undecided = No broker acts as leader of { $partition }, so it is not known whether { $record } is committed,
-    and nobody can read it.
-why-record-not-readable = { $consumer } may not read { $record }: it is not below the high watermark, { $high_watermark }.
-why-record-readable = { CAPITALIZE($record) } is below the high watermark, { $high_watermark }: it may be read. { $position ->
-    [none] { $consumer } has no position yet.
-   *[other] { $consumer } is at { $position }.
+why-record-committed = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it is committed
+    and consumers can read it.
+why-record-not-committed = The high watermark is still { $high_watermark }. Until it moves past { $record }, the record
+    isn't committed and consumers can't read it.
+why-record-not-there = The leader doesn't have { $record }. Its log end offset is { $log_end_offset }.
+why-record-deleted = Offset { $offset } was deleted, either by retention or on request. The log of { $partition } now
+    starts at offset { $log_start_offset }.
+why-record-not-stable = { $consumer } uses isolation.level=read_committed, so it can only read up to the last stable
+    offset, which is { $last_stable_offset }. { CAPITALIZE($record) } is held back by the transaction that starts there,
+    which is either still open or waiting for its marker to be committed.
+why-record-undecided = { $partition } has no active leader, so there is no way to tell whether { $record } is committed,
+    and consumers can't read it.
+why-record-not-readable = { $consumer } can't read { $record } until the high watermark, currently { $high_watermark },
+    moves past it.
+why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it can be read.
+    { $position ->
+    [none] However, { $consumer } doesn't have a position in the partition yet.
+   *[other] So far, { $consumer } has reached offset { $position }.
 }
-why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark, { $high_watermark }, so
+why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark of { $high_watermark }, so
     it is committed.
-why-reads-from-follower = { $consumer } reads { $partition } from broker { $broker }, a follower, which serves only
-    records below its own high watermark, { $high_watermark }.
-why-consumer-has-read = { $consumer } has read offset { $offset }. Its position is { $position }.
-why-consumer-passed-over = { $consumer } has not read offset { $offset }, and will not: its position is { $position }, beyond it.
-why-not-assigned = { $consumer } does not read { $partition }: it is not assigned to it.
+why-reads-from-follower = { $consumer } is reading { $partition } from a follower, broker { $broker }. A follower only
+    serves records below its own high watermark, which is currently { $high_watermark }.
+why-consumer-has-read = { $consumer } has already read offset { $offset }, and its position is now { $position }.
+why-consumer-passed-over = { $consumer } hasn't read offset { $offset } and won't, because its position is already
+    { $position }.
+why-not-assigned = { $consumer } isn't reading { $partition } because that partition isn't assigned to it.
 why-position-came = { $start ->
-    [chosen] { " " }Its application had chosen where to begin.
-    [saved] { " " }It had saved no later position to resume from.
-    [committed] { " " }It began at its group's committed offset, { $committed }.
-    [nothing-committed] { " " }Its group had no committed offset, so auto.offset.reset chose where to begin.
-    [out-of-range] { " " }Its position was not in the leader's log, so auto.offset.reset chose a new one.
-    [beyond-truncation] { " " }The log had been cut below its position without its noticing, and other records were written there.
-    [earlier-topic] { " " }It had kept its position from the deleted topic of that name.
+    [chosen] { " " }The application chose where to start.
+    [saved] { " " }It hadn't saved a later position to resume from.
+    [committed] { " " }It started from the group's committed offset, which was { $committed }.
+    [nothing-committed] { " " }The group had no committed offset, so auto.offset.reset determined where it started.
+    [out-of-range] { " " }Its position was outside the leader's log, so it was reset according to auto.offset.reset.
+    [beyond-truncation] { " " }It didn't notice that the log had been truncated below its position and refilled with
+        other records.
+    [earlier-topic] { " " }It had kept its position from a deleted topic with the same name.
    *[other] { "" }
 }
-why-received-again = { $consumer } received { n-records } of { $partition } again, from offset { $first }
-    on.{ why-position-came }
-why-received-after-another = { $consumer } received { n-records } of { $partition } again, from offset { $first } on, after
-    { $earlier } of the same group.{ why-position-came }
+why-received-again = { $consumer } reread { n-records } from { $partition }, starting at offset
+    { $first }.{ why-position-came }
+why-received-after-another = { $consumer } reread { n-records } from { $partition } that { $earlier }, in the same
+    group, had already received, starting at offset { $first }.{ why-position-came }
 why-skipped = { $count ->
     [1] { $consumer } skipped offset { $first } of { $partition }.
-   *[other] { $consumer } skipped { $count } offsets of { $partition }, from { $first } on.
+   *[other] { $consumer } skipped { $count } offsets of { $partition }, starting at offset { $first }.
 }{ why-position-came }
 
-## What a producer was told, and where its record is
+## The result that a producer got, and where its record is
 
-why-not-told-yet = { $producer } sent it { DURATION($sent_ago) } ago and has no answer yet.
+why-not-told-yet = { $producer } sent the record { $sent_ago ->
+    [0] just now
+   *[other] { DURATION($sent_ago) } ago
+} and is still waiting for the result.
 why-acks-waits = { $acks ->
-    [0] With acks=0 no broker ever answers; it counts as sent when it leaves.
-    [1] acks=1 waits for the leader to write it.
-   *[all] acks=all waits until every in-sync replica has it.
+    [0] With acks=0, the broker never responds, so a record counts as sent as soon as it leaves the producer.
+    [1] With acks=1, a write is acknowledged once the leader has appended it.
+   *[all] With acks=all, a write isn't acknowledged until every in-sync replica has it.
 }
-why-told-failed = { $producer } was told { DURATION($after) } after it sent: { error-explained } { $ever_sent ->
-    [true] Unless every attempt was refused before the append, the record may still be stored.
-   *[false] It never left the client.
+why-told-failed = The send from { $producer } failed { $after ->
+    [0] immediately
+   *[other] after { DURATION($after) }
+} with { error-explained } { $ever_sent ->
+    [true] The record may have been stored anyway, unless every attempt was rejected before the append.
+   *[false] The record never left the client.
 }
-why-gave-up = { $producer } gave up at the limit that { $setting } sets.
-why-refused-before = Before that, broker { $broker } had answered it with { error-explained }
-why-failed-in-all = So far { $records } records of { $producer } have failed. This was the last failure:
+why-gave-up = { $producer } gave up when it reached its { $setting } limit.
+why-refused-before = Before that, broker { $broker } had responded with { error-explained }
+why-failed-in-all = { $producer } has failed to send { $records } records so far. Here is the most recent failure:
 why-acknowledged = { $acks ->
-    [0] { $producer } counts it as sent. With acks=0 no broker ever answers, so it knows neither offset nor error.
-    [1] { why-acknowledged-after }, because the leader wrote it (acks=1).
-   *[all] { why-acknowledged-after }, because every in-sync replica had it (acks=all).
+    [0] { $producer } considers the record sent. With acks=0, the broker never responds, so the producer gets neither an
+        offset nor an error.
+    [1] { why-acknowledged-after }. With acks=1, that means the leader had appended the record.
+   *[all] { why-acknowledged-after }. With acks=all, that means every in-sync replica had the record.
 }
 why-acknowledged-after = { $base_offset ->
-    [none] { $producer } was told that it is stored, { DURATION($after) } after it sent
+    [none] { $producer } received an acknowledgement after { DURATION($after) }
    *[other] { $partition ->
-        [none] { $producer } was told offset { $base_offset } of its partition, { DURATION($after) } after it sent
-       *[other] { $producer } was told offset { $base_offset } of { $partition }, { DURATION($after) } after it sent
+        [none] { $producer } received an acknowledgement for offset { $base_offset } after { DURATION($after) }
+       *[other] { $producer } received an acknowledgement for offset { $base_offset } of { $partition } after
+            { DURATION($after) }
     }
 }
 why-promised = { $acks ->
-    [0] acks=0 promises nothing: the producer never learns whether a broker has it.
-    [1] acks=1 promises that the leader has written it, and no more. acks=all would have waited for every in-sync replica.
-   *[all] acks=all promises that every in-sync replica had it, and that there were at least min.insync.replicas of them.
-        It does not promise that their disks had it.
+    [0] With acks=0 there is no guarantee at all, because the producer never finds out whether a broker received the
+        record.
+    [1] acks=1 only guarantees that the leader has appended the record. With acks=all, the producer would have waited
+        for every in-sync replica.
+   *[all] acks=all guarantees that every in-sync replica had the record, and that there were at least
+        min.insync.replicas of them. It doesn't guarantee that the record was flushed to disk.
 }
-why-stored-by = Broker { $broker } wrote it as leader of { $partition } in epoch { $epoch }, at offset { $offset }, { DURATION($ago) } ago.
+why-stored-by = Broker { $broker } appended the record { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, at offset { $offset } of { $partition }, as the leader in epoch { $epoch }.
 why-stored-again = { $again ->
-    [1] It was sent again and written once more.
-   *[other] It was sent again and written { $again } times more.
+    [1] The producer resent it, and it was appended a second time.
+   *[other] The producer resent it, and it was appended { $again } more times.
 }
-why-lost-by-truncation = Broker { $broker } truncated it from its log { DURATION($ago) } ago, to follow its leader.
-why-lost-by-power-loss = Broker { $broker } lost power { DURATION($ago) } ago, before the record was flushed to disk.
-why-lost-by-disk-loss = Broker { $broker } lost its disk, and with it this record, { DURATION($ago) } ago.
-why-lost = { $committed ->
-    [true] { $cause } It had been committed. That was { DURATION($ago) } ago.
-   *[false] { $cause } That was { DURATION($ago) } ago.
-}
-why-kept-with = { JOIN($settings, separator: " with ") } – { $reason }
+why-lost-by-truncation = Broker { $broker } discarded the record { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, when it truncated its log to match the leader's.
+why-lost-by-power-loss = Broker { $broker } lost power { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, before the record had been flushed to disk.
+why-lost-by-disk-loss = Broker { $broker } lost the disk that held the record { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}.
+why-lost = The record was lost { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}{ $committed ->
+    [true] , even though it had been committed.
+   *[false] { "." }
+} { $cause }
+why-kept-with = With { JOIN($settings, separator: " and ") }, { $reason }
 why-lies-on = { COUNT($brokers) ->
-    [1] It is in the log of broker { $brokers }.
-   *[other] It is in the logs of brokers { $brokers }.
+    [1] The record is in the log on broker { $brokers }.
+   *[other] The record is in the logs on brokers { AND($brokers) }.
 }
-why-flushed-nowhere = No broker has flushed it to disk: Kafka leaves that to the operating system.
-why-flushed-everywhere = Every copy is flushed to disk.
-why-flushed-on = It is flushed to disk on { $flushed }.
-why-lies-nowhere = No replica's log has offset { $offset } of { $partition }.
-why-never-stored = No leader ever wrote it. Only { $producer } may still have a copy.
-why-not-stored-yet = No leader has written it so far. A request with it is still under way, so one may yet do so.
-why-sender-gone = The process of { $producer } that sent it has exited, so nobody is left to receive the answer.
+why-flushed-nowhere = It hasn't been flushed to disk yet, because Kafka leaves flushing to the operating system.
+why-flushed-everywhere = Every replica that has it has flushed it to disk.
+why-flushed-on = It has been flushed to disk only on { $flushed }.
+why-lies-nowhere = No replica of { $partition } has a record at offset { $offset }.
+why-never-stored = The record was never appended by a leader. If a copy still exists, only { $producer } has it.
+why-not-stored-yet = The record hasn't been appended by a leader yet. It still could be, because a request that contains
+    it is in flight.
+why-sender-gone = The { $producer } process that sent the record has exited, so it can't receive the response.
 
 ## The high watermark
 
-why-high-watermark-is-smallest = The high watermark is the smallest position, as the leader knows it, among those it counts
-    ({ $brokers }): { $positions }.
-why-high-watermark-does-not-go-back = The high watermark stays at { $high_watermark }: it does not go back. It advances when
-    the smallest position, as the leader knows it, has passed it ({ $brokers }): { $positions }.
-why-high-watermark-frozen = The high watermark stays at { $high_watermark }: the ISR ({ $isr }) has { n-members },
-    min.insync.replicas asks for { $min_insync_replicas }.
-why-high-watermark-at-log-end = The high watermark, { $high_watermark }, is where the leader's log ends: everything in it is
-    committed. The next record moves both, the log end first.
-why-high-watermark-may-move = Nothing holds it back any more. It moves to { $to } with the next fetch, record or ISR change
-    that reaches the leader.
-why-held-back-by = Broker { $broker } last asked for offset { $log_end_offset }, { DURATION($ago) } ago.
-why-held-back-without-fetch = Broker { $broker } has not fetched from this leader in this epoch yet.
-why-counted-as-joining = Broker { $broker } is about to join the ISR, and counts from now on.
-why-counted-as-leaving = Broker { $broker } is about to leave the ISR, and counts until the controller has agreed.
-why-counted-as-caught-up = Broker { $broker } is not in the ISR, but it caught up recently. The leader counts it so that it can join.
+why-high-watermark-is-smallest = The high watermark is the lowest log end offset among the replicas the leader waits
+    for, currently brokers { AND($brokers) }. As far as the leader knows, their log end offsets are { AND($positions) }.
+why-high-watermark-does-not-go-back = The high watermark doesn't move backwards, so it will stay at { $high_watermark }
+    until brokers { AND($brokers) } have each passed that offset. These are their log end offsets, as far as the leader
+    knows: { $positions }.
+why-high-watermark-frozen = The high watermark is stuck at { $high_watermark } because the ISR contains only
+    { $members ->
+    [1] broker { $isr }
+   *[other] brokers { AND($isr) }
+}, and min.insync.replicas requires { $min_insync_replicas } replicas.
+why-high-watermark-at-log-end = The high watermark has reached the leader's log end offset, { $high_watermark }, so
+    everything in the log is committed. The next record will advance the log end offset first, and then the high
+    watermark.
+why-high-watermark-may-move = Nothing is holding the high watermark back now. It will advance to { $to } as soon as the
+    leader handles another fetch, write or ISR change.
+why-held-back-by = Broker { $broker } { $ago ->
+    [0] has just fetched
+   *[other] last fetched { DURATION($ago) } ago,
+} starting at offset { $log_end_offset }.
+why-held-back-without-fetch = Broker { $broker } hasn't fetched from the leader yet in this epoch.
+why-counted-as-joining = Broker { $broker } is about to join the ISR, so the leader is already waiting for it.
+why-counted-as-leaving = Broker { $broker } is about to leave the ISR, but the leader has to wait for it until the
+    controller approves the change.
+why-counted-as-caught-up = Broker { $broker } isn't in the ISR, but it caught up recently, so the leader waits for it to
+    give it a chance to join.
 why-has-more-than-leader-knows = { $leader_knows ->
-    [-1] Its own log ends at { $log_end_offset } already. The leader does not know its position, and learns it from its next fetch.
-   *[other] Its own log ends at { $log_end_offset } already. The leader has heard of { $leader_knows } and learns the rest by its next fetch.
+    [-1] Its log end offset is { $log_end_offset }, but the leader won't know that until the next fetch arrives.
+   *[other] Its log end offset has since moved from { $leader_knows } to { $log_end_offset }, but the leader won't know
+        that until the next fetch arrives.
 }
-why-follower-high-watermark = Broker { $broker } has a high watermark of { $high_watermark }; its leader, broker { $leader },
-    is at { $leaders }. A follower learns it only from a fetch response.
-why-follower-has-high-watermark = Broker { $broker } knows the high watermark of its leader, { $high_watermark }. It hears of
-    the next one with the answer to its fetch.
-why-told-with-divergence = Broker { $leader } already sent { $high_watermark }, in the response that made broker { $broker }
-    truncate its log, and a follower ignores the rest of such a response. Within a fetch session the leader sends it again only
-    with the next record, or when its high watermark or log start offset moves.
+why-follower-high-watermark = A follower only learns the high watermark from fetch responses. It has advanced to
+    { $leaders } on the leader, broker { $leader }, but is still { $high_watermark } on broker { $broker }.
+why-follower-has-high-watermark = Broker { $broker } is up to date with the leader's high watermark of
+    { $high_watermark }. When that changes, it will get the new value in a fetch response.
+why-told-with-divergence = Broker { $leader } has already sent the new high watermark of { $high_watermark }, but in a
+    response that told broker { $broker } to truncate its log, and a follower ignores everything else in such a
+    response. Within a fetch session, the leader won't send it again until there is a new record, or its high watermark
+    or log start offset changes.
 
 ## Messages and connections
 
-why-request-not-arrived = { $api } from { NODE($from) } to { NODE($to) } was sent { DURATION($ago) } ago and has not arrived.
-why-response-not-arrived = The answer to { $api }, from { NODE($from) } to { NODE($to) }, was sent { DURATION($ago) } ago and has not arrived.
-why-on-its-way = { $api } from { NODE($from) } to { NODE($to) } is on its way and arrives in { DURATION($arrives_in) }.
-why-answer-on-its-way = The answer to { $api }, from { NODE($from) } to { NODE($to) }, is on its way and arrives in
-    { DURATION($arrives_in) }.
-why-being-written = { CAPITAL_NODE($node) } has received the records and is writing them, for another { DURATION($ends_in) }. Its
-    disk is slow: each append takes { DURATION($by) } longer.
-why-asked = { CAPITAL_NODE($from) } sent { $api } to { NODE($to) } { DURATION($ago) } ago. There is no answer yet.
-why-received = { CAPITAL_NODE($to) } read { $api } from { NODE($from) } { DURATION($ago) } ago, and has not answered it
-    yet.
-why-waits-in-socket = { $api } has arrived and waits in the socket of { NODE($node) }, unread.
-why-behind = { $before ->
-    [one] { $api } is queued behind { $before } message on the same connection.
-   *[other] { $api } is queued behind { $before } messages on the same connection.
-} They arrive in order.
-why-answers-one-at-a-time = { CAPITAL_NODE($node) } reads the next request of a connection when it has answered the one
-    before: { $answers_first } first, then { $api }.
-why-answers-in-order = { CAPITAL_NODE($node) } reads { $api } when it has answered the request before it on this connection.
-why-link-slow-by = The connection from { NODE($from) } to { NODE($to) } is slow: { DURATION($by) } are added to each message.
-why-link-slow = The connection from { NODE($from) } to { NODE($to) } is slow.
-why-link-cut = The connection from { NODE($from) } to { NODE($to) } is cut: what is sent waits until it is healed, or until one side gives up.
-why-link-held = The connection from { NODE($from) } to { NODE($to) } is held: nothing arrives until it is released.
-why-connection-closed = The connection from { NODE($from) } to { NODE($to) } has closed, so no answer will come.
-    { CAPITAL_NODE($from) } learns of that in { DURATION($arrives_in) }.
-why-gives-up = { CAPITAL_NODE($node) } gives up in { DURATION($ends_in) } ({ $setting }) and closes the connection.
+why-request-not-arrived = The { $api } request from { NODE($from) } to { NODE($to) } was sent { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} and hasn't arrived.
+why-response-not-arrived = The { $api } response from { NODE($from) } to { NODE($to) } was sent { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} and hasn't arrived.
+why-on-its-way = The { $api } request from { NODE($from) } to { NODE($to) } { $arrives_in ->
+    [0] is about to arrive
+   *[other] is in flight and will arrive in { DURATION($arrives_in) }
+}.
+why-answer-on-its-way = The { $api } response from { NODE($from) } to { NODE($to) } { $arrives_in ->
+    [0] is about to arrive
+   *[other] is in flight and will arrive in { DURATION($arrives_in) }
+}.
+why-being-written = { CAPITAL_NODE($node) } has received the records, but needs another { DURATION($ends_in) } to write
+    them. Its slow disk adds { DURATION($by) } to every append.
+why-asked = { CAPITAL_NODE($from) } is waiting for { NODE($to) } to respond to a { $api } request sent { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}.
+why-received = { CAPITAL_NODE($to) } hasn't yet responded to the { $api } request from { NODE($from) }, which it read
+    { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}.
+why-waits-in-socket = The { $api } message has reached { NODE($node) }, but is sitting unread in the socket buffer.
+why-behind = The { $api } message is queued behind { $before ->
+    [one] another message
+   *[other] { $before } other messages
+} on the same connection, and messages arrive in order.
+why-answers-one-at-a-time = { CAPITAL_NODE($node) } handles one request at a time on each connection, so it won't read
+    the { $api } request until it has responded to the earlier { $answers_first } request.
+why-answers-in-order = { CAPITAL_NODE($node) } won't read the { $api } request until it has responded to the previous
+    request on the same connection.
+why-link-slow-by = The link from { NODE($from) } to { NODE($to) } is slow and delays every message by { DURATION($by) }.
+why-link-slow = The link from { NODE($from) } to { NODE($to) } is slow.
+why-link-cut = The link from { NODE($from) } to { NODE($to) } is cut, so messages are stuck until it is restored or one
+    side gives up.
+why-link-held = Messages from { NODE($from) } to { NODE($to) } are being held, and won't be delivered until they are
+    released.
+why-connection-closed = The connection from { NODE($from) } to { NODE($to) } has closed, so there will be no response.
+    { CAPITAL_NODE($from) } { $arrives_in ->
+    [0] is about to detect this
+   *[other] will detect this in { DURATION($arrives_in) }
+}.
+why-gives-up = { CAPITAL_NODE($node) } will time out and close the connection in { DURATION($ends_in) } ({ $setting }).
 why-tries-again = { $setting ->
-    [none] { CAPITAL_NODE($node) } tries again in { DURATION($ends_in) }.
-   *[other] { CAPITAL_NODE($node) } tries again in { DURATION($ends_in) } ({ $setting }).
+    [none] { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) }.
+   *[other] { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) } ({ $setting }).
 }
-why-backs-off = { CAPITAL_NODE($node) } tries again in { DURATION($ends_in) } ({ $setting }, doubled after each failure up
-    to { $max }).
+why-backs-off = { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) }. The delay starts at { $setting } and
+    doubles after each failure, up to { $max }.
 
 ## Fetching
 
-why-fetch-parked = The fetch of broker { $broker } for { $partition } at { $fetch_offset } is parked on broker { $leader },
-    which had no new records. A new record wakes it, or it is answered in { DURATION($ends_in) }.
-why-fetch-without-it = The current fetch of broker { $broker } from broker { $leader } does not include { $partition }. The
-    next one does.
-why-fetching-stopped = Broker { $broker } has stopped fetching { $partition } after an error. It starts again with a new leader epoch.
-why-replica-held-back = Broker { $broker } is held back in { $partition } by hold-replica. It fetches again when you let the replica catch up.
-why-fetch-waits = There is no record at { $fetch_offset } of { $partition } yet. The first one is sent at once; without one the
-    answer goes out empty in { DURATION($ends_in) }.
+why-fetch-parked = Broker { $broker }'s fetch for { $partition } at offset { $fetch_offset } is parked on broker
+    { $leader }, which has no new records to return. The leader will respond as soon as a record arrives, or in
+    { DURATION($ends_in) } at the latest.
+why-fetch-without-it = Broker { $broker }'s current fetch from broker { $leader } doesn't include { $partition }, but
+    the next one will.
+why-fetching-stopped = Broker { $broker } stopped fetching { $partition } after an error, and won't resume until there
+    is a new leader epoch.
+why-replica-held-back = The hold-replica command is keeping broker { $broker } from fetching { $partition }. It will
+    resume when you let the replica catch up.
+why-fetch-waits = { $partition } has no record at offset { $fetch_offset } yet. The broker will respond as soon as there
+    is one, or send an empty response in { DURATION($ends_in) }.
 why-fetch-waits-for-bytes = { $min_bytes ->
-    [one] Records are available, but less than the { $min_bytes } byte that { NODE($node) } asks for ({ $setting }).
-   *[other] Records are available, but fewer than the { $min_bytes } bytes that { NODE($node) } asks for ({ $setting }).
-} The answer goes out as soon as there is enough, or else in { DURATION($ends_in) }.
+    [one] Some records are available, but { NODE($node) } asked for at least { $min_bytes } byte ({ $setting }).
+   *[other] Some records are available, but { NODE($node) } asked for at least { $min_bytes } bytes ({ $setting }).
+} The broker will respond as soon as there is enough data, or in { DURATION($ends_in) } at the latest.
 
 ## The ISR
 
 why-in-isr = { $caught_up_ago ->
-    [none] Broker { $broker } is in the ISR of { $partition }. Its position is { $log_end_offset }.
-   *[other] Broker { $broker } is in the ISR of { $partition }: the leader last found it caught up { DURATION($caught_up_ago) } ago.
-        Its position is { $log_end_offset }; how many records it lags does not count.
+    [none] Broker { $broker } is still listed in the ISR of { $partition }.{ $log_end_offset ->
+        [-1] { "" }
+       *[other] { " " }Its last known log end offset is { $log_end_offset }.
+    }
+   *[other] Broker { $broker } { $caught_up_ago ->
+        [0] currently counts as caught up with the leader, and is
+       *[other] was last caught up with the leader { DURATION($caught_up_ago) } ago, and is still
+    } in the ISR of { $partition }. { $log_end_offset ->
+        [-1] The leader doesn't know its log end offset yet,
+       *[other] Its last known log end offset is { $log_end_offset },
+    } but membership depends on how recently a follower caught up, not on how many records it is behind.
 }
-why-not-in-isr = Broker { $broker } is not in the ISR of { $partition }.
-why-leader-is-in-isr = Broker { $broker } leads { $partition }. The leader is always in the ISR.
-why-not-a-replica = Broker { $broker } has no replica of { $partition }: it is assigned to { $assigned }.
-why-joining = Broker { $broker } is about to join the ISR of { $partition }. It already counts for the high watermark, but is
-    not a member until the controller confirms it.
+why-not-in-isr = Broker { $broker } isn't in the ISR of { $partition }.
+why-leader-is-in-isr = Broker { $broker } is the leader of { $partition }, and the leader is always in the ISR.
+why-not-a-replica = { $partition } is assigned only to { COUNT($assigned) ->
+    [1] broker { $assigned }
+   *[other] brokers { AND($assigned) }
+}, so broker { $broker } has no replica of it.
+why-joining = Broker { $broker } is about to join the ISR of { $partition }. It already counts towards the high
+    watermark, but it won't be a member until the controller confirms the change.
 why-leaving = { $caught_up_ago ->
-    [none] Broker { $broker } is about to leave the ISR of { $partition }: it has not caught up in this epoch.
-   *[other] Broker { $broker } is about to leave the ISR of { $partition }: it last caught up { DURATION($caught_up_ago) } ago.
+    [none] Broker { $broker } hasn't caught up with the leader in this epoch, so it is being removed from the ISR of
+        { $partition }.
+   *[other] Broker { $broker } hasn't been caught up with the leader for { DURATION($caught_up_ago) }, so it is being
+        removed from the ISR of { $partition }.
 } { $log_end_offset ->
-    [-1] The leader does not know its position.
-   *[other] Its position is { $log_end_offset }.
-} It is a member until the controller confirms the change.
-why-needs-high-watermark = It first has to reach the high watermark, { $high_watermark }. It is at { $log_end_offset }.
-why-needs-epoch-start = It first has to reach { $epoch_start_offset }, where the leader's epoch began. It is at { $log_end_offset }.
-why-never-fetched-in-epoch = Broker { $broker } has not fetched in epoch { $epoch } yet, so the leader does not know its log end offset.
-why-fetched-as-former = The leader's last fetch from broker { $broker } does not count: it is not from the process that the
-    leader knows as registered. That happens around a restart.
-why-joins-with-next-fetch = It meets the conditions for joining. The leader proposes it to the controller at its next fetch.
-why-isr-needs-controller = Nobody leaves or joins the ISR of { $partition } before the controller hears of it from
-    broker { $leader }, the leader.
+    [-1] The leader doesn't know its log end offset.
+   *[other] Its last known log end offset is { $log_end_offset }.
+} It remains a member until the controller confirms the change.
+why-needs-high-watermark = It has to catch up to the high watermark of { $high_watermark } before it can join, but it
+    has only reached offset { $log_end_offset }.
+why-needs-epoch-start = It has to catch up to offset { $epoch_start_offset }, the start of the current leader epoch,
+    before it can join. So far it has only reached offset { $log_end_offset }.
+why-never-fetched-in-epoch = Broker { $broker } hasn't fetched yet in leader epoch { $epoch }, so the leader doesn't
+    know its log end offset.
+why-fetched-as-former = Broker { $broker }'s last fetch doesn't count, because its broker epoch doesn't match the
+    registration in the leader's metadata. This can happen around a restart.
+why-joins-with-next-fetch = It meets the conditions for joining, so the leader will ask the controller to add it when
+    its next fetch arrives.
+why-isr-needs-controller = The ISR of { $partition } can't change until the leader, broker { $leader }, gets through to
+    the controller.
 why-proposal-pending = { $refused ->
-    [none] Broker { $leader }, the leader, has asked the controller for a new ISR of { $partition } and waits for the answer.
-   *[other] The controller answered the ISR that broker { $leader } proposed for { $partition } with { $refused }.
-        Broker { $leader } now waits for a metadata update.
-} Until then it counts the larger set.
-why-leader-has-other-isr = Broker { $leader } uses the ISR { $isr }; the controller has { $on_record }.
-why-acts-in-epoch = Broker { $broker } is in epoch { $epoch } of { $partition }, the leader in epoch { $on_record }.
-    It cannot replicate until both are in the same epoch.
-why-acts-without-role = Broker { $broker } has not been told its role for { $partition } yet. The leader is in epoch { $on_record }.
+    [none] The leader, broker { $leader }, has asked the controller to change the ISR of { $partition } and is waiting
+        for the response.
+   *[other] The controller responded with { $refused } when broker { $leader } asked to change the ISR of
+        { $partition }, so the broker is waiting for a metadata update.
+} In the meantime, it uses the larger of the old and new ISRs.
+why-leader-has-other-isr = Broker { $leader } and the controller disagree about the ISR. The broker's version contains
+    { COUNT($isr) ->
+    [1] only broker { $isr }
+   *[other] brokers { AND($isr) }
+}, while the controller's { COUNT($on_record) ->
+    [0] is empty
+    [1] contains only broker { $on_record }
+   *[other] contains brokers { AND($on_record) }
+}.
+why-acts-in-epoch = Broker { $broker } is on leader epoch { $epoch } for { $partition }, but the leader is on epoch
+    { $on_record }. It can't replicate until the two epochs match.
+why-acts-without-role = Broker { $broker } hasn't yet learned its role for { $partition }, whose leader is on epoch
+    { $on_record }.
 why-may-lag = { $ends_in ->
-    [0] It may go without catching up for { DURATION($limit) } (replica.lag.time.max.ms), and that time has passed.
-   *[other] It may go without catching up for { DURATION($limit) } (replica.lag.time.max.ms): { DURATION($ends_in) } of that are left.
+    [0] A follower has { DURATION($limit) } to catch up (replica.lag.time.max.ms), and this one has run out of time.
+   *[other] A follower has { DURATION($limit) } to catch up (replica.lag.time.max.ms), and this one has
+        { DURATION($ends_in) } left.
 }
-why-at-leaders-end = It has all that the leader has, and stays in sync for as long as nothing is written. After a write it may go
-    { DURATION($limit) } without catching up (replica.lag.time.max.ms).
+why-at-leaders-end = It has every record the leader has, so it will stay in sync as long as nothing new is written.
+    After a write, it has { DURATION($limit) } to catch up (replica.lag.time.max.ms).
 why-will-leave-isr = { $lag_ends_in ->
-    [0] Broker { $broker } has not caught up for longer than replica.lag.time.max.ms.
-   *[other] Unless it catches up, broker { $broker } exceeds replica.lag.time.max.ms in { DURATION($lag_ends_in) }.
-} The leader's check notices that in { DURATION($checked_in) }. { $under_min_isr ->
-    [true] Once the controller agrees it is out of the ISR. Without the followers that lag, that has fewer members than
-        min.insync.replicas asks for, so the high watermark cannot advance.
+    [0] Broker { $broker } has been behind for longer than replica.lag.time.max.ms.
+   *[other] Unless it catches up, broker { $broker } will exceed replica.lag.time.max.ms in { DURATION($lag_ends_in) }.
+} The leader's periodic check will detect this in { DURATION($checked_in) }. { $under_min_isr ->
+    [true] Once the controller approves, the follower will be removed from the ISR. Without the lagging followers, the
+        ISR will be smaller than min.insync.replicas, so the high watermark won't be able to advance.
    *[false] { $to ->
-        [none] Once the controller agrees it is out of the ISR.
-       *[other] Once the controller agrees it is out of the ISR, and the high watermark moves to { $to }.
+        [none] Once the controller approves, the follower will be removed from the ISR.
+       *[other] Once the controller approves, the follower will be removed from the ISR and the high watermark will
+            advance to { $to }.
     }
 }
 
 ## Leadership
 
-why-leads = Broker { $broker } leads { $partition } in epoch { $epoch }. { $preferred ->
-    [true] It is first in the assignment, which makes it the preferred leader.
-   *[false] It is not the preferred leader, which is the first in the assignment.
+why-leads = { $preferred ->
+    [true] Broker { $broker } is both the current leader of { $partition } (epoch { $epoch }) and its preferred leader,
+        the first replica in the assignment.
+   *[false] Broker { $broker } is the current leader of { $partition } (epoch { $epoch }), although it isn't the
+        preferred leader, which is the first replica in the assignment.
 }
 why-elected = { $before ->
-    [none] It was elected in epoch { $epoch }, { DURATION($ago) } ago. { $ground }
-   *[other] It was elected in epoch { $epoch }, { DURATION($ago) } ago, after broker { $before }. { $ground }
+    [none] It was elected { $ago ->
+        [0] just now
+       *[other] { DURATION($ago) } ago
+    }, in epoch { $epoch }. { $ground }
+   *[other] It was elected { $ago ->
+        [0] just now
+       *[other] { DURATION($ago) } ago
+    }, in epoch { $epoch }, to replace broker { $before }. { $ground }
 }
-why-ground-led-already = It was already the leader, and stayed.
-why-ground-preferred = Broker { $broker } was then first in the assignment, and was active.
-why-ground-first-in-isr = Broker { $broker } was the first active ISR member in the order of the assignment. Log length plays no part.
-why-ground-first-in-elr = The ISR was empty, and broker { $broker } was the first active ELR member in the order of the assignment.
-why-ground-last-known-leader = ISR and ELR were empty, and it was the last known leader. It may lack records that were committed.
-why-ground-unclean = The election was unclean: it was neither in the ISR nor in the ELR, and may lack committed records.
-why-ground-without-consent = It was neither in the ISR nor in the ELR, and nobody allowed that: Kafka would not have elected it.
-why-does-not-act-yet = The controller has elected broker { $broker } leader of { $partition } in epoch { $epoch }, but the broker does not act as one.
-why-still-acts = Broker { $broker } still believes that it leads { $partition }, in epoch { $epoch }. It continues until it hears otherwise.
-why-no-leader = Nobody leads { $partition }. ISR: { $isr }. ELR: { $elr }. Only these are known to have every committed record.
+why-ground-led-already = It was already the leader and kept the role.
+why-ground-preferred = The controller chose broker { $broker } because it was the preferred replica at the time and was
+    active.
+why-ground-first-in-isr = The controller chose broker { $broker } because it was the first active in-sync replica in the
+    assignment. Log length isn't taken into account.
+why-ground-first-in-elr = The ISR was empty, so the controller chose broker { $broker }, the first active ELR member in
+    the assignment.
+why-ground-last-known-leader = The ISR and the ELR were both empty, so the controller fell back on the last known
+    leader. It may be missing committed records.
+why-ground-unclean = This was an unclean election. The broker wasn't in the ISR or the ELR, so it may be missing
+    committed records.
+why-ground-without-consent = It wasn't in the ISR or the ELR, and no unclean election had been allowed, so a real Kafka
+    cluster wouldn't have elected it.
+why-does-not-act-yet = The controller lists broker { $broker } as the leader of { $partition } in epoch { $epoch }, but
+    the broker isn't currently acting as leader.
+why-still-acts = Broker { $broker } still believes it is the leader of { $partition } in epoch { $epoch }, and will act
+    as leader until it learns otherwise.
+why-no-leader = { $partition } has no leader. The only replicas known to have every committed record are those in the
+    ISR ({ COUNT($isr) ->
+    [0] currently empty
+    [1] broker { $isr }
+   *[other] brokers { AND($isr) }
+}) and the ELR ({ COUNT($elr) ->
+    [0] currently empty
+    [1] broker { $elr }
+   *[other] brokers { AND($elr) }
+}).
 why-no-candidates = { $last_known ->
-    [none] Nobody leads { $partition }: ISR and ELR are empty, and no last leader is known.
-   *[other] Nobody leads { $partition }: ISR and ELR are empty. Broker { $last_known } led last and may lead again.
+    [none] { $partition } has no leader. Its ISR and ELR are both empty, and there is no last known leader to fall back
+        on.
+   *[other] { $partition } has no leader, and its ISR and ELR are both empty. The controller can fall back on broker
+        { $last_known }, the last known leader.
 }
-why-not-elected-not-registered = Broker { $broker } may not lead: it is not registered with the controller.
-why-not-elected-fenced = Broker { $broker } may not lead while it is fenced.
-why-not-elected-shutting-down = Broker { $broker } may not lead: it is shutting down, and hands over its leaderships.
-why-not-elected-leaving = Broker { $broker } may not lead: it is being fenced, or is stopping.
-why-not-elected-unclean-shutdown = Broker { $broker } may not lead: it did not shut down cleanly, so its disk may lack records
-    that it had acknowledged.
-why-not-elected-directory-lost = Broker { $broker } may not lead: the controller has its replica on a disk that has failed or was
-    replaced, until the broker reports one that works.
-why-not-elected-not-in-isr = Broker { $broker } may not lead: it is not in the ISR, so it may lack committed records. Only an
-    unclean election would choose it.
-why-no-candidate = Broker { $broker } is also in neither the ISR nor the ELR of { $partition }. Even when it is back, only an
-    unclean election would choose it.
-why-not-elected-in-elr = Broker { $broker } is in the ELR: it holds every committed record, but is elected only when no ISR member can lead.
-why-not-elected-last-known = Broker { $broker } led last, and is elected only when ISR and ELR are both empty.
-why-not-elected-eligible = Broker { $broker } could lead as well. But a leader stays until the next election, which goes by
-    the order of the assignment. Log length plays no part.
-why-awaits-election = Broker { $broker } may lead by now, but the controller has held no election since. { $ends_in ->
-    [none] It holds one when somebody asks for one, or when a broker is unfenced.
-   *[other] It holds one with its preferred-leader check in { DURATION($ends_in) }, when somebody asks for one, or when a broker is unfenced.
+why-not-elected-not-registered = Broker { $broker } can't be elected because it isn't registered with the controller.
+why-not-elected-fenced = Broker { $broker } can't be elected while it is fenced.
+why-not-elected-shutting-down = Broker { $broker } can't be elected because it is shutting down and handing over the
+    partitions it leads.
+why-not-elected-leaving = Broker { $broker } can't be elected because it is being fenced or is stopping.
+why-not-elected-unclean-shutdown = Broker { $broker } can't be elected because it didn't shut down cleanly, so its disk
+    may be missing records it had acknowledged.
+why-not-elected-directory-lost = Broker { $broker } can't be elected because, according to the controller, its replica
+    is on a disk that has failed or been replaced. The broker has to report a working disk first.
+why-not-elected-not-in-isr = Broker { $broker } isn't in the ISR and may be missing committed records, so it could only
+    become leader through an unclean election.
+why-no-candidate = Broker { $broker } isn't in the ISR or the ELR of { $partition } either, so even when it is back, it
+    could only become leader through an unclean election.
+why-not-elected-in-elr = Broker { $broker } is in the ELR, so it has every committed record, but it can only be elected
+    if no ISR member is available.
+why-not-elected-last-known = Broker { $broker } is the last known leader, but it can only be elected if the ISR and the
+    ELR are both empty.
+why-not-elected-eligible = Broker { $broker } is also eligible, but leadership only changes in an election. Elections
+    follow the order of the assignment, regardless of log length.
+why-awaits-election = Broker { $broker } has become eligible, but the controller hasn't held an election since.
+    { $ends_in ->
+    [none] It will hold one when an operator requests it or a broker is unfenced.
+   *[other] It will hold one at its next preferred leader check, in { DURATION($ends_in) }, or sooner if an operator
+        requests it or a broker is unfenced.
 }
 why-unclean-election-allowed = { $ends_in ->
-    [none] unclean.leader.election.enable=true: a replica that may lack records can be elected.
-   *[other] unclean.leader.election.enable=true: in { DURATION($ends_in) } the controller elects a replica that may lack records, if one is active.
+    [none] Because unclean.leader.election.enable=true, the controller can elect a replica that may be missing records.
+   *[other] Because unclean.leader.election.enable=true, the controller will elect any active replica in
+        { DURATION($ends_in) }, even though it may be missing records.
 }
-why-unclean-election-disabled = unclean.leader.election.enable=false: a replica that may lack committed records is not elected,
-    unless an operator asks for it.
-why-unclean-election-ignored = unclean.leader.election.enable=true, but the KRaft controller of Kafka 3.6 ignores it: a replica
-    that may lack committed records is elected only if an operator asks for it.
-why-leads-until = Broker { $broker } stays leader as long as the controller hears from it, unless an election or a
-    reassignment replaces it. Its session ends in { DURATION($session_ends_in) }, and each heartbeat renews it.
+why-unclean-election-disabled = Because unclean.leader.election.enable=false, the controller won't elect a replica that
+    may be missing committed records unless an operator triggers an unclean election.
+why-unclean-election-ignored = The KRaft controller in Kafka 3.6 ignores unclean.leader.election.enable=true. It won't
+    elect a replica that may be missing committed records unless an operator triggers an unclean election.
+why-leads-until = Broker { $broker } will remain the leader as long as its heartbeats reach the controller, unless an
+    election or a reassignment replaces it. Every heartbeat renews its session, which { $session_ends_in ->
+    [0] is about to run out
+   *[other] currently has { DURATION($session_ends_in) } left
+}.
 why-preferred-check = { $ends_in ->
-    [none] Leadership does not go back to broker { $broker } by itself: auto.leader.rebalance.enable=false. A manual preferred election would move it.
-   *[other] Broker { $broker } is the preferred leader: the next check for that, in { DURATION($ends_in) }, gives leadership back to it if it can lead then.
+    [none] Leadership won't move back to broker { $broker } automatically, because auto.leader.rebalance.enable=false.
+        You can move it back by triggering a preferred leader election.
+   *[other] Broker { $broker } is the preferred leader. If it is eligible at the controller's next leader balance check,
+        in { DURATION($ends_in) }, leadership will move back to it.
 }
 
 ## Processes and sessions
 
-why-process-starting = { CAPITAL_NODE($node) } is starting and serves nothing yet.
+why-process-starting = { CAPITAL_NODE($node) } is starting up and isn't serving requests yet.
 why-process-running = { CAPITAL_NODE($node) } is running.
 why-process-fenced = { CAPITAL_NODE($node) } is running, but the controller has fenced it.
-why-process-stopping = { CAPITAL_NODE($node) } is in controlled shutdown.
-why-process-paused = { CAPITAL_NODE($node) } is paused, until somebody resumes it.
-why-process-down = { CAPITAL_NODE($node) } is down, until somebody starts it.
-why-process-halted = { CAPITAL_NODE($node) } halted: { halt-cause }.
-why-process-halted-with = { CAPITAL_NODE($node) } runs in one process with { NODE($halted) }, which halted: { halt-cause }.
-why-cannot-start = Broker { $broker } is down, and exits again at each start: replica.fetch.wait.max.ms must not be above { $setting }.
-why-broker-not-registered = Broker { $broker } is not registered with the controller.
-why-registers-once = A process registers only once, and that of broker { $broker } has done so. The controller refuses its
-    heartbeats until it is restarted.
+why-process-stopping = { CAPITAL_NODE($node) } is performing a controlled shutdown.
+why-process-paused = { CAPITAL_NODE($node) } is paused and won't do anything until it is resumed.
+why-process-down = { CAPITAL_NODE($node) } is down and won't restart on its own.
+why-process-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
+why-process-halted-with = { CAPITAL_NODE($node) } runs in the same process as { NODE($halted) }, which halted because
+    { halt-cause }.
+why-cannot-start = Broker { $broker } is down, and exits every time it is started because replica.fetch.wait.max.ms is
+    higher than { $setting }.
+why-broker-not-registered = Broker { $broker } isn't registered with the controller.
+why-registers-once = A broker registers only once after it starts, and broker { $broker } has already done so. The
+    controller will reject its heartbeats until it is restarted.
 why-fenced = The controller has fenced broker { $broker }.
-why-fenced-after-silence = The controller fenced broker { $broker } { DURATION($ago) } ago: it had not heard from it for longer
-    than a session (broker.session.timeout.ms).
-why-fenced-on-shutdown = The controller fenced broker { $broker } { DURATION($ago) } ago, because the broker had asked to
-    shut down.
-why-fenced-since-registration = Broker { $broker } has been fenced since it registered, { DURATION($ago) } ago: every new
-    process begins fenced.
-why-broker-is-unfenced = Broker { $broker } is not fenced: the controller heard from it { DURATION($last_contact_ago) } ago.
-    Its session ends in { DURATION($session_ends_in) } if no heartbeat comes.
-why-broker-is-shutting-down = Broker { $broker } is shutting down, and gives up its leaderships and ISR memberships.
-why-shutdown-waits-as-leader = Broker { $broker } still leads a partition, so it may not exit yet.
+why-fenced-after-silence = Broker { $broker } was fenced { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} because the controller hadn't received a heartbeat from it within broker.session.timeout.ms.
+why-fenced-on-shutdown = Broker { $broker } was fenced { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} because it had asked the controller for permission to shut down.
+why-fenced-since-registration = Every broker starts out fenced, and broker { $broker } hasn't been unfenced since it
+    registered { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}.
+why-broker-is-unfenced = Broker { $broker } isn't fenced, because its session hasn't expired. The controller last heard
+    from it { $last_contact_ago ->
+    [0] just now
+   *[other] { DURATION($last_contact_ago) } ago
+}, and the session { $session_ends_in ->
+    [0] is about to run out
+   *[other] has { DURATION($session_ends_in) } left
+}.
+why-broker-is-shutting-down = Broker { $broker } is shutting down, so it is handing over the partitions it leads and
+    leaving its ISRs.
+why-shutdown-waits-as-leader = Broker { $broker } can't exit yet because it is still the leader of a partition.
 why-shutdown-waits = { COUNT($brokers) ->
-    [0] Broker { $broker } may not exit yet: the controller has not allowed it.
-    [1] Broker { $broker } may not exit yet: { broker-list } has not learnt of its shutdown.
-   *[other] Broker { $broker } may not exit yet: { broker-list } have not learnt of its shutdown.
+    [0] Broker { $broker } can't exit yet because the controller hasn't approved the shutdown.
+    [1] Broker { $broker } can't exit yet because { broker-list } hasn't learned of the shutdown.
+   *[other] Broker { $broker } can't exit yet because { broker-list } haven't learned of the shutdown.
 }
-why-session-ends = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The controller
-    checks every { DURATION($every) }, then fences it and takes it out of its ISRs.
-why-session-ends-at-once = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The
-    controller then fences it and takes it out of its ISRs.
-why-next-heartbeat = Broker { $broker } sends its next heartbeat in { DURATION($ends_in) }.
-why-next-registration = This process of broker { $broker } is not registered, so it sends no heartbeats. It sends
-    BrokerRegistration in { DURATION($ends_in) }.
-why-old-session = The previous process of broker { $broker } is still registered, and its session lasts another
-    { DURATION($ends_in) } (broker.session.timeout.ms). Until then the controller answers the new one with
+why-session-ends = Unless a heartbeat arrives, broker { $broker }'s session will expire in { DURATION($ends_in) }. The
+    controller, which checks sessions every { DURATION($every) }, will then fence the broker and remove it from its
+    ISRs.
+why-session-ends-at-once = Unless a heartbeat arrives, broker { $broker }'s session will expire in
+    { DURATION($ends_in) }. The controller will then fence the broker and remove it from its ISRs.
+why-next-heartbeat = Broker { $broker } will send its next heartbeat in { DURATION($ends_in) }.
+why-next-registration = Broker { $broker }'s current process isn't registered, so it isn't sending heartbeats. It will
+    send a BrokerRegistration request in { DURATION($ends_in) }.
+why-old-session = Broker { $broker }'s previous process is still registered, and its session won't expire for another
+    { DURATION($ends_in) } (broker.session.timeout.ms). Until then, the controller will reject the new process with
     DUPLICATE_BROKER_REGISTRATION.
-why-needs-own-registration = It is unfenced when it has read its own registration, at { $registration_offset } of the metadata
-    log. It is at { $metadata_offset }.
+why-needs-own-registration = It can't be unfenced until it has read its own registration, at offset
+    { $registration_offset } of the metadata log. So far it has reached offset { $metadata_offset }.
 why-metadata-behind = { $records ->
-    [0] Broker { $broker } has read the metadata up to { $newest }, and does not apply it until the controller confirms that it has caught up.
-   *[other] Broker { $broker } has read the metadata up to { $metadata_offset } of { $newest }: { n-records } behind.
+    [0] Broker { $broker } has read the metadata log up to offset { $newest }, but won't apply it until the controller
+        confirms that the broker has caught up.
+   *[other] Broker { $broker } is { n-records } behind on the metadata log. It has reached offset { $metadata_offset },
+        and the log ends at { $newest }.
 }
-why-metadata-up-to-date = Broker { $broker } has applied all metadata, up to { $metadata_offset }.
+why-metadata-up-to-date = Broker { $broker } has applied the whole metadata log, up to offset { $metadata_offset }.
 
 ## Clients
 
-why-producer-has = { $producer } has { $waiting } waiting and { $in_flight } sent without an answer.
-why-requests-behind = { $requests ->
-    [one] One more request of { $producer } waits behind the oldest.
-   *[other] { $requests } more requests of { $producer } wait behind the oldest.
-} Broker { $broker } answers the requests of a connection one at a time, in order.
-why-requests-open = { $requests ->
-    [one] { $node } has { $requests } request without an answer.
-   *[other] { $node } has { $requests } requests without an answer.
-}
-why-consumer-assigned = { $consumer } reads { n-partitions }.
-why-send-waits-for-metadata = { $behind ->
-    [none] A record waits in { $producer } for metadata of { $topic }.
-    [0] send() of { $producer } waits for metadata of { $topic }.
-    [one] send() of { $producer } waits for metadata of { $topic }, and { $behind } call behind it.
-   *[other] send() of { $producer } waits for metadata of { $topic }, and { $behind } calls behind it.
-} It fails in { DURATION($ends_in) } ({ $setting }).
-why-batch-queued = { $attempts ->
-    [0] The producer's queue holds { n-records } for { $partition }.
-    [1] The producer's queue holds { n-records } for { $partition }, requeued once after a failure.
-   *[other] The producer's queue holds { n-records } for { $partition }, requeued { $attempts } times after a failure.
-}
-why-batches-queued = The producer's queue holds { n-records } for { $partition }, in { $batches } batches.
-    { $attempts ->
-    [0] The oldest goes first.
-    [1] The oldest goes first, and was requeued once after a failure.
-   *[other] The oldest goes first, and was requeued { $attempts } times after a failure.
-}
-why-batch-behind-another = { $numbered ->
-    [true] Its sequence number follows that of an earlier batch of { $partition }, which has to complete first.
-   *[false] With one request in flight at a time, the previous batch of { $partition } has to complete first.
-}
-why-lingers = It waits for more records to join the batch: another { DURATION($ends_in) } (linger.ms), or until the batch is full.
-why-records-in-flight-limit = Five or more records of { $partition } have no answer yet. An idempotent librdkafka producer then sends no more to it.
-why-epoch-bump-pending = { $producer } has a gap in its sequence numbers. It sends nothing until all its requests have ended, and then raises its epoch.
-why-producer-has-failed = { $producer } has stopped for good: a leader refused the batch that follows its last acknowledged one. The application must create a new producer.
-why-no-producer-id = { $node } is idempotent and has no producer id yet: without one it sends no records.
-why-in-flight-limit = { $limit ->
-    [one] { $node } has { $limit } request to broker { $broker } without an answer, which is its limit
-   *[other] { $node } has { $limit } requests to broker { $broker } without an answer, which is its limit
-} (max.in.flight.requests.per.connection).
-why-knows-no-leader = The metadata of { $node } names no leader of { $partition }.
-why-metadata-first = { $node } asks for metadata before it sends anything else.
-why-position-unsettled = { $resets ->
-    [true] { $consumer } has no position in { $partition } yet: it asks the leader where the log begins or ends.
-   *[false] { $consumer } asks the new leader of { $partition } whether its position is still in the log.
-}
-why-nothing-waits = { $node } is not waiting for anything.
-why-read-failed = poll() of { $consumer } failed for { $partition }: its application has to choose a new position.
-why-asks-for-metadata = { $node } asks for metadata and tries again. { $leader ->
-    [none] There was no leader at that time.
-   *[other] The controller had broker { $leader } as leader.
-}
-
-## Requests that wait or were refused
-
-why-produce-waits = The leader answers when the high watermark of { $partition } reaches { $required_offset }; it is
-    { $high_watermark }. It gives up in { DURATION($ends_in) }.
-why-refused = { $partition ->
-    [none] Broker { $broker } refused { $api } from { NODE($from) }.
-   *[other] Broker { $broker } refused { $api } from { NODE($from) } for { $partition }.
-} { error-explained }
-why-proposal-refused = The controller refused the ISR that broker { $leader } proposed for { $partition }. { error-explained }
-why-none-refused = No Produce, Fetch or ISR proposal of { NODE($node) } was refused so far.
-why-state-then = That was { DURATION($ago) } ago. This was the state then:
-why-not-enough-replicas = The ISR of { $partition } ({ $isr }) had { n-members }; min.insync.replicas asks for
-    { $min_insync_replicas }. Nothing was written.
-why-does-not-lead = { $leader ->
-    [none] Broker { $broker } did not lead { $partition }, and knew no leader of it.
-   *[other] { $leads ->
-        [true] Broker { $broker } led { $partition } in epoch { $epoch }, but did not accept the request as one for that epoch.
-       *[false] Broker { $broker } did not lead { $partition }. As far as it knew, broker { $leader } did, in epoch { $epoch }.
+why-producer-has = { $waiting ->
+    [none] { $producer } has { $in_flight } in flight, awaiting a response.
+   *[other] { $in_flight ->
+        [none] { $producer } has { $waiting } waiting to be sent.
+       *[other] { $producer } has { $waiting } waiting to be sent, and { $in_flight } in flight.
     }
 }
-why-spoke-of-epoch = { CAPITAL_NODE($node) } sent epoch { $epoch } of { $partition }; broker { $broker } was in epoch { $broker_epoch }.{ $caught_up ->
-    [true] { " " }{ CAPITAL_NODE($node) } learnt of that epoch only after it had sent the request.
+why-requests-behind = { $requests ->
+    [one] One more request from { $producer } is waiting behind the oldest one,
+   *[other] Another { $requests } requests from { $producer } are waiting behind the oldest one,
+} because broker { $broker } handles the requests on a connection one at a time, in order.
+why-requests-open = { $requests ->
+    [one] { $node } has { $requests } outstanding request.
+   *[other] { $node } has { $requests } outstanding requests.
+}
+why-consumer-assigned = { $consumer } is reading from { n-partitions }.
+why-send-waits-for-metadata = { $behind ->
+    [none] { $producer } has a record waiting for metadata about { $topic }. The record
+    [0] { $producer } is blocked in send(), waiting for metadata about { $topic }. The call
+    [one] { $producer } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more call queued
+        behind it. The blocked call
+   *[other] { $producer } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more calls
+        queued behind it. The blocked call
+} will time out in { DURATION($ends_in) } ({ $setting }).
+why-batch-queued = The producer has { n-records } queued for { $partition }.{ $attempts ->
+    [0] { "" }
+    [1] { " " }The batch was requeued after a failed attempt.
+   *[other] { " " }The batch was requeued after { $attempts } failed attempts.
+}
+why-batches-queued = The producer has { n-records } queued for { $partition }, in { $batches } batches. { $attempts ->
+    [0] The oldest batch will be sent first.
+    [1] The oldest batch, which was requeued after a failed attempt, will be sent first.
+   *[other] The oldest batch, which was requeued after { $attempts } failed attempts, will be sent first.
+}
+why-batch-behind-another = { $numbered ->
+    [true] An earlier batch for { $partition } has a lower sequence number and has to complete first.
+   *[false] Only one request can be in flight at a time, so the previous batch for { $partition } has to complete first.
+}
+why-lingers = It is waiting for more records to fill the batch, and will send it in { DURATION($ends_in) } (linger.ms),
+    or sooner if the batch fills up.
+why-records-in-flight-limit = At least five records for { $partition } are still unacknowledged. At that point, an
+    idempotent librdkafka producer stops sending to the partition.
+why-epoch-bump-pending = { $producer } has a gap in its sequence numbers. Before it sends anything else, it will wait
+    for all its outstanding requests to finish and then bump its epoch.
+why-producer-has-failed = { $producer } has stopped permanently because a leader rejected the batch that followed its
+    last acknowledged one. The application must create a new producer.
+why-no-producer-id = { $node } is idempotent, so it can't send any records until it has a producer ID.
+why-in-flight-limit = { $limit ->
+    [one] { $node } already has { $limit } request in flight to broker { $broker },
+   *[other] { $node } already has { $limit } requests in flight to broker { $broker },
+} which is the most that max.in.flight.requests.per.connection allows.
+why-knows-no-leader = { $node } has no leader for { $partition } in its metadata.
+why-metadata-first = { $node } has to refresh its metadata before it sends anything else.
+why-position-unsettled = { $resets ->
+    [true] { $consumer } has no position in { $partition } yet, so it is asking the leader for the earliest or latest
+        offset.
+   *[false] { $consumer } is checking with the new leader of { $partition } that its position is still in the log.
+}
+why-nothing-waits = { $node } isn't waiting for anything.
+why-read-failed = poll() failed for { $partition } in { $consumer }, so the application has to choose a new position.
+why-asks-for-metadata = { $node } had to refresh its metadata and retry. { $leader ->
+    [none] The partition had no leader at the time.
+   *[other] According to the controller, the leader was broker { $leader }.
+}
+
+## Requests that are waiting or were rejected
+
+why-produce-waits = The leader will respond when the high watermark of { $partition } advances from { $high_watermark }
+    to { $required_offset }. Otherwise, the request will time out in { DURATION($ends_in) }.
+why-refused = { $partition ->
+    [none] Broker { $broker } rejected a { $api } request from { NODE($from) }
+   *[other] Broker { $broker } rejected a { $api } request from { NODE($from) } for { $partition }
+} with { error-explained }
+why-proposal-refused = The controller rejected broker { $leader }'s request to change the ISR of { $partition } with
+    { error-explained }
+why-none-refused = So far, no Produce request, Fetch request or ISR change from { NODE($node) } has been rejected.
+why-state-then = That happened { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}. Here is how things stood at the time:
+why-not-enough-replicas = The ISR of { $partition } contained only { $members ->
+    [1] broker { $isr }
+   *[other] brokers { AND($isr) }
+}, and min.insync.replicas requires { $min_insync_replicas } replicas, so nothing was written.
+why-does-not-lead = { $leader ->
+    [none] Broker { $broker } wasn't the leader of { $partition } and didn't know of one.
+   *[other] { $leads ->
+        [true] Broker { $broker } was the leader of { $partition } in epoch { $epoch }, but didn't accept the request as
+            belonging to that epoch.
+       *[false] Broker { $broker } wasn't the leader of { $partition }. According to its metadata, broker { $leader }
+            was the leader in epoch { $epoch }.
+    }
+}
+why-spoke-of-epoch = The request from { NODE($node) } specified leader epoch { $epoch } for { $partition }, but broker
+    { $broker } was on epoch { $broker_epoch }.{ $caught_up ->
+    [true] { " " }{ CAPITAL_NODE($node) } only learned of that epoch after it had sent the request.
    *[false] { "" }
 }
-why-high-watermark-too-late = It was written at offset { $offset }, and the high watermark of { $partition }, { $high_watermark },
-    did not get past it in time. It stays written and may still be committed.
-why-batch = The batch had sequence number { $sequence } in epoch { $epoch } of producer { $producer_id }
-why-batch-not-next = { why-batch }; the leader of { $partition } expected { $expected } next. Nothing was written.
-why-batch-in-new-epoch = { why-batch }; the leader knew epoch { $known }, and a new epoch begins with 0. Nothing was written.
-why-batch-outside-transaction = { why-batch }, outside the transaction that this producer has had open in { $partition } since
-    offset { $since }. Nothing was written.
-why-batch-in-old-epoch = Producer { $producer_id } wrote in epoch { $epoch }; the leader of { $partition } knew a later one,
-    { $known }, or asked for one. Nothing was written.
-why-marker-of-old-coordinator = The marker came from an earlier coordinator than the one that wrote in { $partition } before,
-    of epoch { $known }. Nothing was written.
+why-high-watermark-too-late = The record was appended at offset { $offset }, but the high watermark of { $partition }
+    was still { $high_watermark } when time ran out. The record stays in the log and may still be committed.
+why-batch = The batch had producer ID { $producer_id }, epoch { $epoch } and sequence number { $sequence }
+why-batch-not-next = { why-batch }, but the leader of { $partition } expected sequence number { $expected }. Nothing was
+    written.
+why-batch-in-new-epoch = { why-batch }. The last epoch the leader had seen was { $known }, and a new epoch has to start
+    at sequence number 0, so nothing was written.
+why-batch-outside-transaction = { why-batch }, but it wasn't part of the transaction that the producer had open in
+    { $partition }, starting at offset { $since }. Nothing was written.
+why-batch-in-old-epoch = The batch had producer ID { $producer_id } and epoch { $epoch }, but the leader of
+    { $partition } had already seen epoch { $known } and required a later epoch than the batch's. Nothing was written.
+why-marker-of-old-coordinator = The marker came from an outdated coordinator. A newer one, with epoch { $known }, had
+    already written to { $partition }, so nothing was written.
 
 ## Groups
 
-why-group-lag = Group { $group } has committed offset { $committed } of { $partition }, and the high watermark is
-    { $high_watermark }. The lag is the difference, { $lag }.
-why-group-lag-of-deleted = The log of { $partition } begins at { $log_start_offset }, so the lag counts { n-records }
-    that nobody can read any more. A consumer that resumes goes where auto.offset.reset says.
-why-group-ahead-of-high-watermark = The leader's log of { $partition } ends at { $log_end_offset }, so it reaches that
-    offset. The lag is negative until the high watermark does too.
-why-group-beyond-log-end = The leader's log of { $partition } ends at { $log_end_offset }, before that offset. The
-    coordinator stores any offset that is committed, and does not lower it when a log gets shorter.
+why-group-lag = Group { $group } has a lag of { $lag } on { $partition }. That is the difference between the high
+    watermark ({ $high_watermark }) and the group's committed offset ({ $committed }).
+why-group-lag-of-deleted = The log of { $partition } now starts at offset { $log_start_offset }, so the lag includes
+    { n-records } that can no longer be read. When a consumer resumes, auto.offset.reset determines where it starts.
+why-group-ahead-of-high-watermark = The leader's log end offset for { $partition } is { $log_end_offset }, so the
+    committed offset is within its log. The lag will be negative until the high watermark catches up.
+why-group-beyond-log-end = The leader's log end offset for { $partition } is only { $log_end_offset }, which is below
+    the committed offset. The coordinator stores whatever offset is committed, and doesn't lower it when a log gets
+    shorter.
 why-group-log-shrank = { $by_power_loss ->
-    [true] Broker { $broker } lost power { DURATION($ago) } ago, and with it what was not flushed:
-   *[false] Broker { $broker } lost its disk { DURATION($ago) } ago:
-} its log of { $partition } went back from { $from } to { $to }.
-why-group-shorter-leader = Broker { $broker } was elected leader of { $partition } { DURATION($ago) } ago, from outside
-    the ISR and the ELR. Its log ended at { $start }.
-why-group-lag-without-leader = Group { $group } has committed offset { $committed } of { $partition }. Without a leader its lag is not known.
-why-group-lag-without-offset = Group { $group } has committed no offset of { $partition }, so tools show no lag.
-why-group-only-markers = Only transaction markers lie between the two. No application sees them: a commit of the last record’s
-    offset + 1 stays behind them, a commit of the position does not.
-why-group-pending-in-transaction = A transaction has committed offset { $offset }. That counts once its marker is in
-    __consumer_offsets; until then a new owner is told to wait.
+    [true] Broker { $broker } lost power { $ago ->
+        [0] just now
+       *[other] { DURATION($ago) } ago
+    }, along with everything it hadn't flushed,
+   *[false] Broker { $broker } lost its disk { $ago ->
+        [0] just now
+       *[other] { DURATION($ago) } ago
+    },
+} so its log end offset for { $partition } dropped from { $from } to { $to }.
+why-group-shorter-leader = Broker { $broker } became the leader of { $partition } { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} without being in the ISR or the ELR. Its log ended at offset { $start }.
+why-group-lag-without-leader = Group { $group }'s committed offset for { $partition } is { $committed }, but the lag
+    can't be calculated while the partition has no active leader.
+why-group-lag-without-offset = Group { $group } hasn't committed an offset for { $partition }, so tools don't report a
+    lag.
+why-group-only-markers = The offsets in between contain only transaction markers, which applications never see.
+    Committing the last record's offset + 1 leaves them in the lag, whereas committing the consumer's position doesn't.
+why-group-pending-in-transaction = Offset { $offset } has been committed as part of a transaction. It takes effect when
+    the transaction's marker is written to __consumer_offsets. Until then, a new owner of the partition has to wait.
 why-group-nobody-reads = { $members ->
-    [0] The group has no members, so nobody reads { $partition }.
-   *[other] The group has { n-members }, and { $partition } is assigned to none.
+    [0] The group has no members, so it isn't consuming { $partition }.
+    [1] The group has one member, but { $partition } isn't assigned to it.
+   *[other] The group has { n-members }, but { $partition } isn't assigned to any of them.
 }
 why-group-reads = { $position ->
-    [none] It is assigned to { $consumer }.
-   *[other] It is assigned to { $consumer }, whose position is { $position }.
+    [none] The partition is assigned to { $consumer }.
+   *[other] The partition is assigned to { $consumer }, which is at offset { $position }.
 }
-why-group-not-given-up = The coordinator has assigned { $partition } to no member. { $consumer } has not given it up yet.
+why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { $consumer } hasn't released
+    it yet.
 why-group-next-commit = { $due_in ->
-    [none] { $consumer } commits only when its application says so (enable.auto.commit=false).
-   *[other] { $consumer } commits its positions in { DURATION($due_in) } (auto.commit.interval.ms).
+    [none] { $consumer } has enable.auto.commit=false, so it only commits when the application tells it to.
+   *[other] { $consumer } will commit its offsets in { DURATION($due_in) } (auto.commit.interval.ms).
 }
-why-group-nothing-to-commit = { $consumer } has no partition now, so it has no position to commit.
-why-group-committing = { $consumer } needs its coordinator’s answer to commit.
-why-group-committed = The last commit of { $consumer } succeeded.
-why-group-commit-failed = The last commit of { $consumer } failed with { $exception }. { error-explained }
+why-group-nothing-to-commit = { $consumer } currently has no partitions assigned, so it has no offsets to commit.
+why-group-committing = { $consumer } needs a response from the group coordinator to complete a commit.
+why-group-committed = The last commit from { $consumer } succeeded.
+why-group-commit-failed = The last commit from { $consumer } failed with { $exception }. The underlying error was
+    { error-explained }
 why-group-is = { $state ->
-    [none] No coordinator knows group { $group } at the moment.
-   *[other] Group { $group } is { $state } in epoch { $epoch }, with { n-members }.
+    [none] No coordinator currently has group { $group } loaded.
+   *[other] Group { $group } is in the { $state } state in epoch { $epoch }, and has { $members ->
+        [0] no members
+       *[other] { n-members }
+    }.
 }
-why-group-last-change = Its last change was { DURATION($ago) } ago: { rebalance-cause }.
-why-group-initial-delay = It was empty, so the coordinator waits another { DURATION($ends_in) } for more members
-    (group.initial.rebalance.delay.ms).
+why-group-last-change = The group last changed { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, when { rebalance-cause }.
+why-group-initial-delay = The group was empty, so the coordinator will wait another { DURATION($ends_in) } for more
+    members to join (group.initial.rebalance.delay.ms).
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] The coordinator waits for a { $api } from { $consumer }.
-   *[other] The coordinator waits for { $consumer } to give up { AND($to_give_up) }.
+    [0] The coordinator is waiting for a { $api } request from { $consumer }.
+   *[other] The coordinator is waiting for { $consumer } to release { AND($to_give_up) }.
 }
-why-group-abandoned = The coordinator still counts an earlier membership of { $consumer }, for which nobody sends heartbeats.
-why-group-session-ends = The session of { $consumer } ends in { DURATION($ends_in) }. Then its partitions go to the other members.
-why-group-next-heartbeat = { $consumer } sends its next heartbeat in { DURATION($due_in) }.
+why-group-abandoned = The coordinator still lists an earlier instance of { $consumer } as a member, although it no
+    longer sends heartbeats.
+why-group-session-ends = The session for { $consumer } will expire in { DURATION($ends_in) }, and its partitions will
+    then be reassigned to the other members.
+why-group-next-heartbeat = { $consumer } will send its next heartbeat in { DURATION($due_in) }.
 why-group-not-polling = { $leaves_in ->
-    [none] The application of { $consumer } does not call poll().
-   *[other] The application of { $consumer } does not call poll(). It leaves the group in { DURATION($leaves_in) } (max.poll.interval.ms).
+    [none] The application isn't calling poll() on { $consumer }.
+   *[other] The application isn't calling poll() on { $consumer }, so the consumer will leave the group in
+        { DURATION($leaves_in) } (max.poll.interval.ms).
 }
-why-group-throws = poll() of { $consumer } throws { $exception }.
-why-group-fetches-offsets = { $consumer } asks its coordinator for the committed offsets.
-why-group-joining = { $consumer } is joining its group, and reads nothing meanwhile.
-why-group-spare = { $consumer } has no partition: each goes to one member, and there are not enough for all.
-why-group-lives-in = Group { $group } is stored in { $partition }. Its leader is the coordinator, and answers when all it wrote is replicated.
-why-group-partition-missing = __consumer_offsets lacks the group’s partition. The brokers expect { n-partitions }
-    (offsets.topic.num.partitions).
-why-group-loading = Broker { $broker } has just been elected, and is still loading that log.
-why-group-seeks-coordinator = { $consumer } knows no coordinator, and asks a broker for it.
+why-group-throws = Calls to poll() on { $consumer } throw { $exception }.
+why-group-fetches-offsets = { $consumer } is fetching the group's committed offsets from the coordinator.
+why-group-joining = { $consumer } is joining its group, and won't read anything until it has joined.
+why-group-spare = { $consumer } has no partitions assigned. Each partition goes to a single member, and there aren't
+    enough to go round.
+why-group-lives-in = Group { $group } is stored in { $partition }. That partition's leader is the group coordinator, and
+    it only responds once its writes have been replicated.
+why-group-partition-missing = The group's partition of __consumer_offsets doesn't exist. The brokers expect the topic to
+    have { n-partitions } (offsets.topic.num.partitions).
+why-group-loading = Broker { $broker } has just become the leader and is still loading the partition's log.
+why-group-seeks-coordinator = { $consumer } doesn't know which broker is the coordinator, and is trying to find out.
 
 ## Transactions
 
-why-txn-stable-offset-behind = read_committed consumers stop at { $last_stable_offset }, although the high watermark is { $high_watermark }.
-why-txn-all-decided = The last stable offset is the high watermark, { $high_watermark }: every transaction below it is decided.
-why-txn-at-coordinator = Broker { $coordinator } coordinates { $transactional_id }, and has it as { $state } in producer epoch { $epoch }.
-why-txn-holds = The transaction that begins at offset { $first_offset } belongs to producer id { $producer_id }.
-why-txn-holds-with-id = The transaction that begins at offset { $first_offset } belongs to producer id { $producer_id }
-    (transactional.id { $transactional_id }).
-why-txn-ongoing = Its producer has neither committed nor aborted. transaction.timeout.ms expires in { DURATION($times_out_in) };
-    the coordinator aborts it at its first check after that.
-why-txn-timed-out = transaction.timeout.ms has expired. The coordinator aborts it at its next check, if it can write to __transaction_state.
+why-txn-stable-offset-behind = Although the high watermark is { $high_watermark }, read_committed consumers can only
+    read up to the last stable offset, which is { $last_stable_offset }.
+why-txn-all-decided = The last stable offset has reached the high watermark of { $high_watermark }, because every
+    transaction below it has been committed or aborted.
+why-txn-at-coordinator = According to its coordinator, broker { $coordinator }, transaction { $transactional_id } is in
+    the { $state } state, with producer epoch { $epoch }.
+why-txn-holds = The transaction that starts at offset { $first_offset } belongs to producer ID { $producer_id }.
+why-txn-holds-with-id = The transaction that starts at offset { $first_offset } belongs to producer ID { $producer_id }
+    (transactional.id={ $transactional_id }).
+why-txn-ongoing = The producer hasn't committed or aborted the transaction yet. It will time out in
+    { DURATION($times_out_in) } (transaction.timeout.ms), and the coordinator will abort it at the first check after
+    that.
+why-txn-timed-out = The transaction has exceeded transaction.timeout.ms. The coordinator will abort it at its next
+    check, provided it can write to __transaction_state.
 why-txn-marker-pending = { $commits ->
-    [true] Broker { $coordinator }, the coordinator, has decided to commit.
-   *[false] Broker { $coordinator }, the coordinator, has decided to abort.
-} It sends the marker until { $partition } has it, and no new transaction of this id begins before that.
-why-txn-marker-not-replicated = Its marker is in the leader’s log, and counts once the high watermark has passed it.
-why-txn-hangs = It hangs: no coordinator will send a marker, so no time-out ends it. An operator can:
-    kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }.
+    [true] The coordinator, broker { $coordinator }, has decided to commit.
+   *[false] The coordinator, broker { $coordinator }, has decided to abort.
+} It will keep sending the marker until { $partition } has it, and no new transaction with this ID can start until then.
+why-txn-marker-not-replicated = The transaction's marker is in the leader's log, but won't take effect until the high
+    watermark moves past it.
+why-txn-hangs = This is a hanging transaction. No coordinator will send a marker for it, so it will never time out. An
+    operator can abort it with kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset
+    { $first_offset }.
 why-txn-left-out = { $is_marker ->
-    [true] Offset { $offset } is a transaction’s marker. { $consumer } skipped it; applications never receive markers.
-   *[false] Offset { $offset } belongs to an aborted transaction. { $consumer } fetched it and left it out (isolation.level=read_committed).
+    [true] Offset { $offset } is a transaction marker. Markers are never passed to applications, so { $consumer }
+        skipped it.
+   *[false] Offset { $offset } belongs to an aborted transaction, so { $consumer } fetched it but filtered it out
+        (isolation.level=read_committed).
 }
-why-txn-call-blocks = { $producer } is blocked in { $method }(), for at most another { DURATION($ends_in) } (max.block.ms).
-why-txn-must-repeat = { $method }() of { $producer } has timed out. Its application must call it again before anything else.
+why-txn-call-blocks = { $producer } is blocked in { $method }(), which will time out in { DURATION($ends_in) }
+    (max.block.ms).
+why-txn-must-repeat = { $producer } timed out in { $method }(). The application must retry that call before it does
+    anything else.
 why-txn-in-error = { $is_fatal ->
-    [true] { $producer } can only be closed.
-   *[false] { $producer } can only abort its transaction.
-} { error-explained }
-why-txn-coordinated-in = The coordinator of { $key } is the leader of { $partition }, and must replicate each change there.
+    [true] { $producer } has hit a fatal error and can only be closed.
+   *[false] { $producer } has hit an error and can only abort its transaction.
+} The error was { error-explained }
+why-txn-coordinated-in = The coordinator for { $key } is the leader of { $partition }, and it has to replicate every
+    change in that partition.
 why-txn-no-internal-topic = { $topic } can't be created. It needs { $replication_factor ->
     [one] { $replication_factor } replica
    *[other] { $replication_factor } replicas
@@ -534,11 +750,12 @@ why-txn-no-internal-topic = { $topic } can't be created. It needs { $replication
     [one] { $brokers } broker
    *[other] { $brokers } brokers
 }.
-why-txn-awaits-verification = This is the transaction’s first write to the partition, so broker { $broker } asks the
-    coordinator of { $transactional_id } first.
-why-txn-not-verified = The leader could not confirm that the partition is in the transaction; its ISR is not the cause. { error-explained }
-why-txn-state-not-replicated = Broker { $coordinator } has written { $state } to { $partition }, and answers when the high
-    watermark has passed it.
+why-txn-awaits-verification = This is the transaction's first write to the partition, so broker { $broker } has to
+    verify it with the coordinator for { $transactional_id } before appending it.
+why-txn-not-verified = The leader couldn't verify that the partition is part of the transaction, so this has nothing to
+    do with the partition's ISR. Verification failed with { error-explained }
+why-txn-state-not-replicated = Broker { $coordinator } has written the { $state } state to { $partition }, and will
+    respond once the high watermark moves past it.
 
 ## The controller quorum
 
@@ -546,112 +763,156 @@ n-voters = { $voters ->
     [one] { $voters } voter
    *[other] { $voters } voters
 }
-why-quorum-active = { CAPITAL_NODE($node) } is the active controller, in epoch { $epoch }. It reaches { $reached } of
-    { n-voters }, itself included, and a commit takes { $needed }.
-why-quorum-no-majority = The controllers have no majority: { $reached } of { n-voters } can work together, and it takes
-    { $needed }. Until then no leader is elected, no ISR changes and nothing is created.
-why-quorum-electing = No controller can decide at the moment. A majority of the voters can talk, and has yet to elect one.
+why-quorum-active = { CAPITAL_NODE($node) } is the active controller in epoch { $epoch }. It can reach { $reached } of
+    { n-voters }, including itself, and needs { $needed } to commit a change.
+why-quorum-no-majority = The controller quorum has lost its majority. It needs { $needed } of its { n-voters }, but
+    { $reached ->
+    [0] none is available
+    [1] no two of them can reach each other
+   *[other] only { $reached } can reach each other
+}. Until it recovers, no leaders can be elected, no ISRs can change and nothing can be created.
+why-quorum-electing = No controller is able to commit changes at the moment. A majority of the voters can reach each
+    other, but they haven't elected a leader yet.
 why-quorum-follows = { $is_voter ->
-    [true] { CAPITAL_NODE($node) } follows { NODE($leader) } in epoch { $epoch }.
-   *[false] { CAPITAL_NODE($node) } follows { NODE($leader) } in epoch { $epoch }, as an observer without a vote.
+    [true] { CAPITAL_NODE($node) } is following { NODE($leader) } in epoch { $epoch }.
+   *[false] { CAPITAL_NODE($node) } is following { NODE($leader) } in epoch { $epoch }, as a non-voting observer.
 }
 why-quorum-leads = { $is_active ->
-    [true] { CAPITAL_NODE($node) } won the election of epoch { $epoch } and acts as the controller.
-   *[false] { CAPITAL_NODE($node) } won the election of epoch { $epoch }. It is not active until a majority has its first record.
+    [true] { CAPITAL_NODE($node) } won the election for epoch { $epoch } and is acting as the active controller.
+   *[false] { CAPITAL_NODE($node) } won the election for epoch { $epoch }, but won't become active until a majority has
+        replicated its first record.
 }
 why-quorum-asks-for-votes = { $pre_vote ->
-    [true] { CAPITAL_NODE($node) } asks for pre-votes in epoch { $epoch }.
-   *[false] { CAPITAL_NODE($node) } asks for votes in epoch { $epoch }.
+    [true] { CAPITAL_NODE($node) } is requesting pre-votes in epoch { $epoch }.
+   *[false] { CAPITAL_NODE($node) } is requesting votes in epoch { $epoch }.
 } { $refused ->
-    [one] It has { $granted } of the { $needed } it needs, and { $refused } refusal.
-   *[other] It has { $granted } of the { $needed } it needs, and { $refused } refusals.
+    [0] It has { $granted } of the { $needed } it needs, with no rejections so far.
+    [one] It has { $granted } of the { $needed } it needs, and { $refused } voter has rejected it.
+   *[other] It has { $granted } of the { $needed } it needs, and { $refused } voters have rejected it.
 }
-why-quorum-resigned = { CAPITAL_NODE($node) } led epoch { $epoch } and has resigned.
-why-quorum-knows-no-leader = { CAPITAL_NODE($node) } knows no leader of the quorum, and asks the controllers for one.
-why-quorum-on-another-disk = The voter set names a disk that it no longer has. It has no vote until it is removed and added again.
+why-quorum-resigned = { CAPITAL_NODE($node) } was the leader in epoch { $epoch }, but has resigned.
+why-quorum-knows-no-leader = { CAPITAL_NODE($node) } doesn't know which controller is the quorum leader, and is trying
+    to find out.
+why-quorum-on-another-disk = The voter set lists it with a disk that it no longer has, so it can't vote until it is
+    removed and added again.
 why-quorum-uncommitted = { $records ->
     [one] { CAPITAL_NODE($node) } has { $records } uncommitted record in its metadata log.
    *[other] { CAPITAL_NODE($node) } has { $records } uncommitted records in its metadata log.
 }
 why-quorum-times-out = { $role ->
-    [leader] In { DURATION($ends_in) } { NODE($node) } resigns, unless a majority fetches first.
-    [follower] In { DURATION($ends_in) } { NODE($node) } asks for pre-votes, unless a fetch succeeds first.
-    [unattached] In { DURATION($ends_in) } { NODE($node) } asks for pre-votes, unless it hears of a leader first.
-    [resigned] In { DURATION($ends_in) } { NODE($node) } moves to the next epoch, unless it hears of a successor first.
-   *[other] In { DURATION($ends_in) } { NODE($node) } gives up this round, unless it is decided first.
+    [leader] { CAPITAL_NODE($node) } will resign in { DURATION($ends_in) } unless a majority of the voters fetch from it
+        first.
+    [follower] { CAPITAL_NODE($node) } will request pre-votes in { DURATION($ends_in) } unless a fetch succeeds first.
+    [unattached] { CAPITAL_NODE($node) } will request pre-votes in { DURATION($ends_in) } unless it discovers a leader
+        first.
+    [resigned] { CAPITAL_NODE($node) } will move to the next epoch in { DURATION($ends_in) } unless it discovers a
+        successor first.
+   *[other] { CAPITAL_NODE($node) } will abandon this round in { DURATION($ends_in) } unless the vote is decided first.
 }
-why-quorum-answer-waits = { CAPITAL_NODE($node) } holds its answer to { $api } until the metadata log is committed up to
-    { $offset }. The high watermark is { $high_watermark }.
-why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller.
-    Its fetches of the metadata log have yet to find the new one.
+why-quorum-answer-waits = { CAPITAL_NODE($node) } won't respond to the { $api } request until the metadata log is
+    committed up to offset { $offset }. Its high watermark is currently { $high_watermark }.
+why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller,
+    because its metadata fetches haven't found the new one yet.
 
 ## Duplicates and order
 
-why-duplicated = The leader's log of { $partition } has it at offsets { AND($offsets) }: it was sent again after it had
-    been written.
-why-overtaken = It is at offset { $offset } of { $partition }, behind { $later }, which { $producer } sent later.
-why-in-place = The leader's log of { $partition } has it once, at offset { $offset }, in the order in which it was sent.
-why-attempt-refused = { DURATION($ago) } ago, { $producer } got an error for it from broker { $broker }.
-    { error-explained }
-why-attempt-timed-out = { DURATION($ago) } ago, { $producer } gave up waiting for broker { $broker }
-    ({ $setting }). It could not know whether the record was written.
-why-attempt-broker-down = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker }, which had
-    gone down, before an answer came. It could not know whether the record was written.
-why-attempt-disconnected = { DURATION($ago) } ago, { $producer } lost its connection to broker { $broker } before an
-    answer came. It could not know whether the record was written.
-why-not-idempotent = { $producer } is not idempotent, so a leader cannot tell a retry from a new record.
-    enable.idempotence=true, which needs acks=all, prevents that.
-why-order-not-kept = { $producer } is not idempotent, so a leader writes its batches as they arrive, and it has
-    max.in.flight.requests.per.connection={ $max_in_flight }. enable.idempotence=true, which needs acks=all, keeps the
-    order.
-why-idempotence-can-be-fatal = With that setting, the application of { $producer } must handle a fatal error, by creating a new producer:
-    librdkafka stops for good if a leader has lost its last acknowledged records.
-why-sequence-not-checked = { $producer } is idempotent, but the sequence number did not stop the batch. That takes a new
-    producer epoch, a leader without that producer's state, or a rule that is switched off.
+why-duplicated = The record was resent after it had already been appended, so the leader of { $partition } has it at
+    offsets { AND($offsets) }.
+why-overtaken = The record ended up at offset { $offset } of { $partition }, after { $later }, even though { $producer }
+    sent it first.
+why-in-place = The record appears exactly once in the leader's log of { $partition }, at offset { $offset }, and in the
+    order it was sent.
+why-attempt-refused = An attempt by { $producer } failed { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, when broker { $broker } responded with { error-explained }
+why-attempt-timed-out = An attempt timed out { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} while waiting for broker { $broker } ({ $setting }), so { $producer } couldn't tell whether the record had been
+    written.
+why-attempt-broker-down = Broker { $broker } went down before responding. { $producer } lost the connection { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+} and couldn't tell whether the record had been written.
+why-attempt-disconnected = The connection to broker { $broker } dropped { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}, before the response arrived, so { $producer } couldn't tell whether the record had been written.
+why-not-idempotent = Because { $producer } isn't idempotent, the leader can't tell a retry from a new record. To prevent
+    duplicates, set enable.idempotence=true, which requires acks=all.
+why-order-not-kept = Because { $producer } isn't idempotent, the leader appends its batches in whatever order they
+    arrive, and the producer has max.in.flight.requests.per.connection={ $max_in_flight }. To preserve the order, set
+    enable.idempotence=true, which requires acks=all.
+why-idempotence-can-be-fatal = With idempotence enabled, librdkafka raises a fatal error if a leader has lost the last
+    records it acknowledged. The application has to handle that by replacing { $producer } with a new producer.
+why-sequence-not-checked = { $producer } is idempotent, but the sequence number check didn't catch this batch. That can
+    only happen if the producer epoch has changed, the leader has no state for the producer, or a rule has been switched
+    off.
 
-## Where the time of a write went
+## Where a write spent its time
 
-why-took = { $producer } had its result for { $record } in { $partition } { DURATION($total) } after send().
-why-spent-in-producer = It spent { DURATION($micros) } in the producer, unsent.
+why-took = Writing { $record } to { $partition } took { DURATION($total) }, from the call to send() until { $producer }
+    had the result.
+why-spent-in-producer = The record waited { DURATION($micros) } in the producer before being sent.
 why-spent-until-append = { $attempts ->
-    [1] It spent { DURATION($micros) } sent, but not yet written by a leader.
-   *[other] It spent { DURATION($micros) } in { $attempts } attempts to have it written.
+    [1] Once sent, it waited { DURATION($micros) } for the leader to append it.
+   *[other] Once sent, it waited { DURATION($micros) } for a leader to append it, across { $attempts } attempts.
 }
-why-spent-replicating = It was written, and waited { DURATION($micros) } to be committed (acks=all).
-why-spent-until-answer = From then on, the result took { DURATION($micros) }.
-why-meanwhile = That is the longest part. This was the state { DURATION($after) } after send():
+why-spent-replicating = After the append, it waited { DURATION($micros) } to be committed (acks=all).
+why-spent-until-answer = The result took another { DURATION($micros) } to reach the producer.
+why-meanwhile = That was the main delay. Here is how things stood { $after ->
+    [0] right
+   *[other] { DURATION($after) }
+} after the call to send():
 
-## Refused writes, and where replicas are
+## Rejected writes, and where replicas are
 
-why-writes-accepted = Broker { $broker } accepts writes to { $partition }: its ISR ({ $isr }) has { n-members }, and
-    acks=all needs { $min_insync_replicas }.
-why-writes-refused = Broker { $broker } refuses acks=all with NOT_ENOUGH_REPLICAS: the ISR of { $partition } ({ $isr })
-    has { n-members }, and needs { $min_insync_replicas } (min.insync.replicas). { $commits ->
-    [true] It accepts acks=1 and acks=0, and commits those records.
-   *[false] It accepts acks=1 and acks=0, but commits nothing.
+why-writes-accepted = Broker { $broker } is accepting writes to { $partition }. The ISR contains { $members ->
+    [1] broker { $isr }
+   *[other] brokers { AND($isr) }
+}, and acks=all requires at least { $min_insync_replicas ->
+    [one] { $min_insync_replicas } in-sync replica
+   *[other] { $min_insync_replicas } in-sync replicas
+}.
+why-writes-refused = Broker { $broker } is rejecting acks=all writes with NOT_ENOUGH_REPLICAS because the ISR of
+    { $partition } contains only { $members ->
+    [1] broker { $isr }
+   *[other] brokers { AND($isr) }
+}, and min.insync.replicas requires { $min_insync_replicas } replicas. { $commits ->
+    [true] It still accepts and commits writes with acks=1 or acks=0.
+   *[false] It still accepts writes with acks=1 or acks=0, but can't commit them.
 }
-why-assigned = { $partition } is assigned to { broker-list }.
-why-reassigned = A reassignment named the brokers { DURATION($ago) } ago.
-why-assigned-by-hand = The request that created the partition named its brokers, so the controller did not choose them.
+why-assigned = The replica assignment for { $partition } lists { broker-list }.
+why-reassigned = This assignment comes from a reassignment that was requested { $ago ->
+    [0] just now
+   *[other] { DURATION($ago) } ago
+}.
+why-assigned-by-hand = The assignment was specified when the partition was created, rather than chosen by the
+    controller.
 why-placed-by-controller = { $has_racks ->
-    [true] The controller chose them when it created the partition: it takes the racks in turn, and the brokers of each,
-        from a random start.
-   *[false] The controller chose them when it created the partition: it takes the registered brokers in turn, from a
-        random start.
-} Load and disk space play no part.
-why-assigned-before-run = No request of this run chose them, so it is not known who did.
-why-replicas-stay = Kafka never moves a replica by itself, even when a broker fails or is added. That takes a
-    reassignment.
-why-on-fenced-broker = Broker { $broker } is fenced but still registered. Such a broker keeps its replicas, and gets new
-    ones when there are too few others.
+    [true] The controller chose the assignment when it created the partition. It places replicas round-robin across the
+        racks, and across the brokers in each rack, from a random starting point,
+   *[false] The controller chose the assignment when it created the partition. It places replicas round-robin across the
+        registered brokers from a random starting point,
+} and ignores load and disk space.
+why-assigned-before-run = The assignment wasn't set by any request in this run, so there is no record of who chose it.
+why-replicas-stay = Kafka never moves replicas automatically, even when a broker fails or is added. Moving one requires
+    a reassignment.
+why-on-fenced-broker = Broker { $broker } is fenced but still registered, so it keeps its replicas. It can even be
+    assigned new ones if there aren't enough other brokers.
 why-only-replica = The only replica of { $partition } is on broker { $broker } (replication factor 1), so no other
     broker can take over.
-why-shared-rack = { COUNT($brokers) } of the { $replicas } replicas of { $partition } are in rack { $rack }, on
-    { broker-list }, and fail with it.
-why-min-isr-capped = min.insync.replicas={ $configured } counts as { $replicas } here: it is capped at the number of
-    replicas of { $partition }.
-why-min-isr-out-of-reach = min.insync.replicas={ $configured } is above the replication factor of { $partition },
-    { $replicas }, and this version of Kafka does not lower it. So acks=all is always refused.
+why-shared-rack = Rack { $rack } holds { COUNT($brokers) } of the { $replicas } replicas of { $partition }, on
+    { broker-list }, so losing the rack takes them down together.
+why-min-isr-capped = min.insync.replicas={ $configured } is treated as { $replicas } here, because Kafka caps it at the
+    replication factor of { $partition }.
+why-min-isr-out-of-reach = min.insync.replicas={ $configured } is higher than the replication factor of { $partition },
+    which is { $replicas }. This version of Kafka doesn't cap it, so acks=all writes are always rejected.
 why-no-spare-replica = With min.insync.replicas={ $configured } and a replication factor of { $replicas },
-    { $partition } needs every replica in sync.
-why-as-above = The cause is given above.
+    { $partition } needs every replica to be in sync.
+
+## In place of steps that would repeat earlier ones
+
+why-as-above = The cause is explained above.
+why-same-for = The same applies to { NODE($nodes) }.

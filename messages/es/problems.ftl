@@ -21,16 +21,25 @@ problem-offline = { $count ->
    *[other] { $count } particiones no tienen líder
 }{ problem-because }
 # en: 58cf9be0
-problem-dead-leader = No se puede escribir ni leer en { problem-partitions } hasta que el controlador sustituya a un líder caído{ problem-because }
+problem-dead-leader = No se puede escribir ni leer en { problem-partitions } hasta que el controlador sustituya a un líder caído{ $because ->
+    [none] { "." }
+   *[other] : { $because }.
+}
 # en: 953d58eb
-problem-dead-follower = El controlador aún no ha sacado a un seguidor caído del ISR de { problem-partitions }{ problem-because }
+problem-dead-follower = El controlador aún no ha sacado a un seguidor caído del ISR de { problem-partitions }{ $because ->
+    [none] { "." }
+   *[other] : { $because }.
+}
 # en: e4369728
 problem-blocked = No se pueden confirmar registros nuevos en { problem-partitions }{ problem-because }
 # en: 6e7f05ba
 problem-no-controller = { $has_no_majority ->
     [true] Los controladores no tienen mayoría
    *[false] No hay controlador activo
-}, así que ningún líder ni ISR puede cambiar{ problem-because }
+}, así que ningún líder ni ISR puede cambiar{ $because ->
+    [none] { "." }
+   *[other] : { $because }.
+}
 # en: 7bfb1a49
 problem-under-min-isr = { $count ->
     [1] { $partition } tiene
@@ -87,7 +96,10 @@ problem-still-open = Sigue sin resolver: { JOIN($all, separator: " ") }
 problem-lost = { $records ->
     [1] Se perdió un registro
    *[other] Se perdieron { $records } registros
-}{ problem-because }
+}{ $because ->
+    [none] { "." }
+   *[other] : { $because }.
+}
 # en: 45d8f029
 problem-share = { $records ->
     [1] uno

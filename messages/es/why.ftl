@@ -416,7 +416,13 @@ why-metadata-behind = { $records ->
 # en: c3c0bffd
 why-metadata-up-to-date = El broker { $broker } aplicó todos los metadatos, hasta { $metadata_offset }.
 # en: 48120088
-why-producer-has = { $producer } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
+why-producer-has = { $waiting ->
+    [none] { $producer } tiene { $in_flight } en vuelo, sin respuesta.
+   *[other] { $in_flight ->
+        [none] { $producer } tiene { $waiting } esperando.
+       *[other] { $producer } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
+    }
+}
 # en: 7b7e14f6
 why-requests-behind = { $requests ->
     [one] Otra petición de { $producer } espera detrás de la más antigua.
@@ -823,6 +829,7 @@ why-no-spare-replica = Con min.insync.replicas={ $configured } y un factor de re
     { $partition } necesita todas las réplicas sincronizadas.
 # en: c274e46c
 why-as-above = La causa se indica más arriba.
+why-same-for = Lo mismo ocurre con { NODE($nodes) }.
 # en: 016a8d26
 why-unclean-election-ignored = unclean.leader.election.enable=true, pero el controlador KRaft de Kafka 3.6 lo ignora: una
     réplica a la que pueden faltarle registros confirmados solo se elige si un operador lo pide.

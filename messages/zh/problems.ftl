@@ -21,16 +21,25 @@ problem-offline = { $count ->
    *[other] { $count } 个分区没有 Leader
 }{ problem-because }
 # en: 58cf9be0
-problem-dead-leader = 在控制器替换宕机的 Leader 之前，无法读写 { problem-partitions }{ problem-because }
+problem-dead-leader = 在控制器替换宕机的 Leader 之前，无法读写 { problem-partitions }{ $because ->
+    [none] 。
+   *[other] ：{ $because }。
+}
 # en: 953d58eb
-problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉及 { problem-partitions }{ problem-because }
+problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉及 { problem-partitions }{ $because ->
+    [none] 。
+   *[other] ：{ $because }。
+}
 # en: e4369728
 problem-blocked = 新记录无法提交，涉及 { problem-partitions }{ problem-because }
 # en: 6e7f05ba
 problem-no-controller = { $has_no_majority ->
     [true] 控制器没有形成多数派
    *[false] 没有活跃控制器
-}，所以 Leader 和 ISR 都无法变更{ problem-because }
+}，所以 Leader 和 ISR 都无法变更{ $because ->
+    [none] 。
+   *[other] ：{ $because }。
+}
 # en: 7bfb1a49
 problem-under-min-isr = { $count ->
     [1] { $partition } 的
@@ -81,7 +90,10 @@ problem-waited = { $producer } 的写入最多等待了 { DURATION($wait) }。
 # en: 8cc69858
 problem-still-open = 尚未解决：{ JOIN($all, separator: "") }
 # en: 62c98663
-problem-lost = { $records } 条记录丢失了{ problem-because }
+problem-lost = { $records } 条记录丢失了{ $because ->
+    [none] 。
+   *[other] ：{ $because }。
+}
 # en: 45d8f029
 problem-share = { $records } 条是因为 { $because }
 # en: a957a85a

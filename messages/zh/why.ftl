@@ -398,7 +398,13 @@ why-metadata-behind = { $records ->
 # en: c3c0bffd
 why-metadata-up-to-date = Broker { $broker } 已应用全部元数据，直到 { $metadata_offset }。
 # en: 48120088
-why-producer-has = { $producer } 有 { $waiting } 条在等待，{ $in_flight } 条已发出但没有响应。
+why-producer-has = { $waiting ->
+    [none] { $producer } 有 { $in_flight }已发出但没有响应。
+   *[other] { $in_flight ->
+        [none] { $producer } 有 { $waiting }在等待。
+       *[other] { $producer } 有 { $waiting }在等待，{ $in_flight }已发出但没有响应。
+    }
+}
 # en: 7b7e14f6
 why-requests-behind = { $producer } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
 # en: 156dc84a
@@ -751,6 +757,7 @@ why-min-isr-out-of-reach = min.insync.replicas={ $configured } 大于 { $partiti
 why-no-spare-replica = min.insync.replicas={ $configured } 且副本因子为 { $replicas }，因此 { $partition } 需要每个副本都保持同步。
 # en: c274e46c
 why-as-above = 原因见上文。
+why-same-for = { NODE($nodes) } 的情况相同。
 # en: 016a8d26
 why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3.6 的 KRaft 控制器会忽略它：可能缺少已提交记录的副本，只有在运维人员要求时才会当选。
 # en: b37b1d89

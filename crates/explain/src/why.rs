@@ -1,6 +1,7 @@
 //! The answers to the user's "Why?" questions, as messages. `view::why::read` finds the causes.
 
 mod cause;
+mod condense;
 mod question;
 mod repeats;
 mod summary;
@@ -15,6 +16,7 @@ use view::why::{Cause, Fact, Question};
 
 use crate::{Message, records};
 
+use condense::condense;
 pub use question::{SuggestedQuestion, partition_of, questions_about};
 use repeats::Repeats;
 pub use summary::{Fix, fix};
@@ -41,8 +43,14 @@ pub struct Step {
     pub branches: Vec<Vec<Step>>,
 }
 
-/// Answers at the session's current position. A cause that explains several things is given in full only once.
+/// Answers at the session's current position, without the steps that would tell a reader nothing new.
 pub fn ask(view: &mut SessionView, question: &Question) -> Answer {
+    condense(ask_uncondensed(view, question))
+}
+
+/// Like `ask`, for callers that pick single steps: every process keeps its own. A cause that explains several things is
+/// still given in full only once.
+pub fn ask_uncondensed(view: &mut SessionView, question: &Question) -> Answer {
     let causes = view.why(question);
     let answer = in_full(view, question, &causes);
     Answer { chain: Repeats::default().shorten(answer.chain), ..answer }
@@ -63,7 +71,7 @@ pub fn ask_all(view: &mut SessionView, questions: Vec<Question>) -> Vec<(Questio
         }
         if !summary.is_empty() || !chain.is_empty() && !given.contains(&chain) {
             given.push(chain.clone());
-            answers.push((question, Answer { title, summary, chain: repeats.shorten(chain) }));
+            answers.push((question, condense(Answer { title, summary, chain: repeats.shorten(chain) })));
         }
     }
     answers
@@ -105,7 +113,7 @@ fn in_full(view: &mut SessionView, question: &Question, chain: &[Cause]) -> Answ
 
 /// Phrases a chain of causes without a session, and so with offsets in place of names.
 pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
-    phrase(question, chain, &Records::default())
+    condense(phrase(question, chain, &Records::default()))
 }
 
 fn phrase(question: &Question, chain: &[Cause], records: &Records<'_>) -> Answer {

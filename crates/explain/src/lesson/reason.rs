@@ -126,7 +126,7 @@ pub fn reason(view: &mut SessionView, at: Place, questions_for: &dyn Fn(usize) -
             return Some(Reason { sentences: vec![ReasonSentence::Label(label!("course.nothingSent"))], ..reason });
         };
         view.seek(place.position);
-        let answer = why::ask(view, &question);
+        let answer = why::ask_uncondensed(view, &question);
         let said = summary(&answer.chain, wanted);
         if said.is_empty() {
             continue;

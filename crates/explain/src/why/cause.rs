@@ -23,7 +23,7 @@ pub(super) fn message(fact: &Fact, records: &Records<'_>) -> Message {
 
 fn arg(value: &Value, records: &Records<'_>) -> Arg {
     match value {
-        Value::None => Arg::None,
+        Value::None | Value::Records(0) => Arg::None,
         Value::Bool(flag) => Arg::Bool(*flag),
         Value::Position(..0) => message!("not-known").to_arg(),
         Value::Number(number) | Value::Position(number) => Arg::Number(*number),

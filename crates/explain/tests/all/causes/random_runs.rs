@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use explain::narration::{Audience, narrate};
-use explain::why::{Step, ask, questions_about};
+use explain::why::{Step, ask_uncondensed, questions_about};
 use explain::{Arg, Message};
 use fuzzer::FuzzOptions;
 use replication::base::time::SimTime;
@@ -177,7 +177,7 @@ impl Trial<'_> {
             questions.extend(lost.map(|batch| Question::Loss { producer, n: batch.first.n }));
         }
         for question in questions {
-            let answer = ask(&mut self.view, &question);
+            let answer = ask_uncondensed(&mut self.view, &question);
             self.try_chain(&answer.chain, &question, false);
         }
     }
