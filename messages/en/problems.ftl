@@ -215,7 +215,7 @@ fault-broken-disk = { fault-nodes }{ fault-also } has a failed disk
 fault-held-back = { fault-nodes-are } being kept from fetching
 fault-bandwidth = { fault-nodes }{ fault-also } has limited bandwidth
 
-## Fixes, which follow "Try:" or "To fix it,".
+## Fixes, which follow "Try:" or "To fix this,".
 
 fix-resume = resume { NODE($nodes) }
 fix-start-them = start { COUNT($nodes) ->

@@ -119,13 +119,13 @@ why-lost = The record was lost { $ago ->
     [true] , even though it had been committed.
    *[false] { "." }
 } { $cause }
-why-kept-with = With { JOIN($settings, separator: " and ") }, { $reason }
+why-kept-with = { JOIN($settings, separator: " with ") }, because { $reason }
 why-lies-on = { COUNT($brokers) ->
     [1] The record is in the log on broker { $brokers }.
    *[other] The record is in the logs on brokers { AND($brokers) }.
 }
 why-flushed-nowhere = It hasn't been flushed to disk yet, because Kafka leaves flushing to the operating system.
-why-flushed-everywhere = Every replica that has it has flushed it to disk.
+why-flushed-everywhere = Every copy has been flushed to disk.
 why-flushed-on = It has been flushed to disk only on { $flushed }.
 why-lies-nowhere = No replica of { $partition } has a record at offset { $offset }.
 why-never-stored = The record was never appended by a leader. If a copy still exists, only { $producer } has it.
@@ -335,8 +335,8 @@ why-will-leave-isr = { $lag_ends_in ->
 ## Leadership
 
 why-leads = { $preferred ->
-    [true] Broker { $broker } is both the current leader of { $partition } (epoch { $epoch }) and its preferred leader,
-        the first replica in the assignment.
+    [true] Broker { $broker } comes first in the replica assignment of { $partition }, so it is the preferred leader as
+        well as the current one (epoch { $epoch }).
    *[false] Broker { $broker } is the current leader of { $partition } (epoch { $epoch }), although it isn't the
         preferred leader, which is the first replica in the assignment.
 }
@@ -351,8 +351,7 @@ why-elected = { $before ->
     }, in epoch { $epoch }, to replace broker { $before }. { $ground }
 }
 why-ground-led-already = It was already the leader and kept the role.
-why-ground-preferred = The controller chose broker { $broker } because it was the preferred replica at the time and was
-    active.
+why-ground-preferred = The controller chose broker { $broker } because it was active and was listed first at the time.
 why-ground-first-in-isr = The controller chose broker { $broker } because it was the first active in-sync replica in the
     assignment. Log length isn't taken into account.
 why-ground-first-in-elr = The ISR was empty, so the controller chose broker { $broker }, the first active ELR member in

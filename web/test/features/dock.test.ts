@@ -21,7 +21,7 @@ it('inspects what is selected: a replica, a record, a controller and a broker', 
   await page.send({ kind: 'select', entity: { kind: 'replica', ...replica } });
   expect(page.text('.inspector')).toContain('leader-epoch-checkpoint');
   await page.openTab('Why');
-  expect(page.text('.why h3')).toContain('Why does broker 1 lead');
+  expect(page.text('.why h3')).toContain('Why is broker 1 the leader');
   await page.openTab('Selection');
   await page.press(/Is broker 1 in the ISR/, '.inspector');
   expect(page.text('.why h3')).toContain('Why is broker 1 in the ISR');
@@ -54,7 +54,7 @@ it('answers why a produce was refused, down to a root cause', async () => {
   await goTo(page, 'NOT_ENOUGH_REPLICAS');
   expect(page.buttons('.log')).toContain('Why was this rejected?');
   await page.dispatch(page.all('.log .ask-here').at(-1), ['click']);
-  expect(page.text('.why')).toContain('asks for 2. Nothing was written');
+  expect(page.text('.why')).toContain('requires 2 replicas, so nothing was written');
   expect(page.texts('.why .chain .root').at(-1)).toMatch(/\S/);
 });
 

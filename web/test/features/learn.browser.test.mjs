@@ -147,7 +147,7 @@ test('a move is made on the stage, and a miss is explained, watched slowly and f
     await control(page.locator('.st-popover'), 'Cut broker 3 off from broker 1').click();
     assert.match((await pressInSight(page, ['Let it run'])).verdict, /^None of your moves was wrong/);
     const reason = page.locator('.reason');
-    assert.match((await reason.textContent()) ?? '', /Broker 3 is out of the ISR.*as long as nothing is written/s);
+    assert.match((await reason.textContent()) ?? '', /Broker 3 is out of the ISR.*as long as nothing new is written/s);
     assert.equal(await seriousViolations(page), '');
     await control(page, 'Show all causes').click();
     await page.locator('.why').getByText('Why is broker 3 in the ISR?').waitFor();

@@ -84,7 +84,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
   await page.getByRole('tab', { name: 'Why' }).tap();
   const chain = page.locator('.why');
   await unfoldSteps(chain);
-  await chain.getByText(/Nobody leads orders\.placed-0/).waitFor();
+  await chain.getByText(/orders\.placed-0 has no leader\. The only replicas/).waitFor();
   const scrollers = await page.locator('.side-scroll').evaluate((side) => {
     const within = [side, ...side.querySelectorAll('*')];
     return within.filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY) && one.offsetParent !== null)
@@ -109,13 +109,14 @@ test('beside the stage a long answer is shown from its top, folded between its s
     .first()
     .press('Enter');
   const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) of orders\.placed-0$/ });
-  await inspector.getByRole('button', { name: 'What was its producer told, and why?' }).click();
-  const why = page.getByRole('region', { name: /^Why does the producer have no result for record \S+ yet/ });
+  await inspector.getByRole('button', { name: 'What result did the producer get?' }).click();
+  const why = page.getByRole('region', { name: /^Why doesn't the producer have a result for record \S+ yet/ });
   await unfoldSteps(why);
   // Both wait at the same root; what lies before it is there for who opens it.
-  for (const broker of [2, 3]) await why.getByText(new RegExp(`Broker ${broker} last asked for offset 2`)).waitFor();
+  for (const broker of [2, 3])
+    await why.getByText(new RegExp(`Broker ${broker} last fetched .* at offset 2`)).waitFor();
   assert.equal(await why.locator('.root:visible').count(), 2);
-  const behind = why.getByText(/Broker 1 has read the metadata up to/).first();
+  const behind = why.getByText(/Broker 1 is \d+ records? behind on the metadata log/).first();
   assert.ok(!(await behind.isVisible()));
   const scrollers = await why.evaluate((why) =>
     [...why.querySelectorAll('*')].filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY)).map(String),
@@ -144,7 +145,7 @@ test('Why starts with the cause and a fix, and one press undoes the fault', asyn
   await playUntil(page, headline(page, /are waiting/));
   await control(page, /^Why is it stalled/).click();
   const summary = page.locator('.why-summary');
-  await summary.getByText(/can't fetch: broker 2 is isolated\. To fix it, reconnect broker 2\./).waitFor();
+  await summary.getByText(/can't fetch because broker 2 is isolated\. To fix this, reconnect broker 2\./).waitFor();
   await control(summary, 'Try: reconnect broker 2').waitFor();
   await control(page, /Reconnect: broker 2$/).click();
   await playUntil(page, control(page, /Crash: broker 2$/));

@@ -115,7 +115,7 @@ async function why(site) {
     .getByRole('button', { name: /^Offset 44, / })
     .first()
     .press('Enter');
-  await page.getByRole('button', { name: /committed, and why\?$/ }).click();
+  await page.getByRole('button', { name: /^Is record .* committed\?$/ }).click();
   await page.getByRole('region', { name: /^Why is record ord-1044 \(offset 44\) / }).waitFor();
   await page.getByRole('region', { name: /^Why is record ord-1044 \(offset 44\) / }).scrollIntoViewIfNeeded();
   await settled(page);

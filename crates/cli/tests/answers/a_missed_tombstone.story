@@ -2,7 +2,7 @@
 # ask: explain
 # must: kept the deleted key tea
 # ask: why prices-0 b2 0
-# must: never got that tombstone
+# must: never received the tombstone
 cluster brokers=2 log.cleaner.backoff.ms=1000
 topic prices assignment=2,1 cleanup.policy=compact segment.ms=100 min.cleanable.dirty.ratio=0.01 delete.retention.ms=500
 producer shop

@@ -1,10 +1,10 @@
 # Kafka moves no replica to a new broker. The one that it gets later comes from a reassignment.
 # ask: why b4 --at 4s
-# must: Why does broker 4 have no replica of orders-0
-# must: The controller chose them when it created the partition
+# must: Why doesn't broker 4 have a replica of orders-0
+# must: The controller chose the assignment when it created the partition
 # ask: why orders-0 b4
 # must: Why does broker 4 have a replica of orders-0
-# must: A reassignment named the brokers 5 s ago
+# must: a reassignment that was requested 5 s ago
 cluster brokers=3
 topic orders replication-factor=3
 begin

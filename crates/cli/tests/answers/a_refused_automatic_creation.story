@@ -1,6 +1,6 @@
 # Two brokers cannot hold the default of three replicas. The client sees only a time-out.
 # ask: explain
-# must: automatic creation was refused\s+with\s+INVALID_REPLICATION_FACTOR
+# must: auto-creation was rejected with INVALID_REPLICATION_FACTOR
 cluster brokers=2 auto.create.topics.enable=true default.replication.factor=3
 producer shop max.block.ms=5000
 begin

@@ -1,9 +1,9 @@
 # Once wrong: All three requests were sent 3 s ago. `why` dates the one being served from when the broker read it, and
 # repeats its causes. Right: "shop sent Produce to broker 1 3 s ago".
 # ask: why shop
-# must-not: sent Produce to broker 1 (\d+ ms|[01](\.\d+)? s) ago
-# must: sent Produce to broker 1 (3|2\.99) s ago
-# must-not: (orders-0 reaches 3[\s\S]*){2}
+# must-not: broker 1 to respond to a Produce request sent (\d+ ms|[01](\.\d+)? s) ago
+# must: broker 1 to respond to a Produce request sent (3|2\.99) s ago
+# must-not: (orders-0 advances from \d+ to 3[\s\S]*){2}
 cluster brokers=2
 topic orders assignment=1,2
 producer shop

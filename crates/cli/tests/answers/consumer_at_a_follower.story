@@ -4,8 +4,8 @@
 # ask: why near
 # must: fetch response|parked on broker 1
 # ask: why canary-0 b2 1
-# must: a follower, which serves only records below its own high watermark, 1
-# must-not: it may be read|near may not read
+# must: A follower only serves records below its own high watermark, which is currently 1
+# must-not: it can be read|near can't read
 cluster brokers=2 racks=a,b replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
 topic canary assignment=1,2
 consumer near client.rack=b

@@ -1,7 +1,7 @@
 # Retold from https://github.com/xtdb/xtdb/pull/5452:
 # why does each synchronous send take 5 ms longer since Kafka 4?
 # ask: why log-0 1
-# must: It spent 5 ms in the producer, unsent\.\s+That is the longest part
+# must: waited 5 ms in the producer before being sent\.\s+That was the main delay
 # must: linger\.ms
 cluster brokers=1
 topic log assignment=1

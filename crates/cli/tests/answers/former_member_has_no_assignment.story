@@ -1,7 +1,7 @@
 # From confluent-kafka-python issue 630. The group is empty, although its consumer still holds the partition.
 # ask: why g
-# must: assigned t-0 to no member
-# must-not: It is assigned to a
+# must: hasn't assigned t-0 to any member
+# must-not: The partition is assigned to a
 # ask: explain
 # must: removed a from its group: it got no heartbeat
 # must: a left its group: its application had not called poll

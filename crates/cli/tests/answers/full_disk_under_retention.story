@@ -2,7 +2,7 @@
 # mentions retention. Right: the limit counts for each partition, and neither has reached it.
 # ask: why b1
 # must: retention
-# must: counts for each partition
+# must: applies per partition
 cluster brokers=1
 topic events assignment=1/1 retention.bytes=4000000 segment.bytes=1048576
 capacity b1 5.5MB

@@ -1,8 +1,8 @@
 # Retold from https://github.com/confluentinc/librdkafka/issues/4146:
 # why is acks=all so slow with many requests in flight?
 # ask: why perf-0 20
-# must: not yet written by a leader\.\s+That is the longest part
-# must: reads the next request of a connection when it has answered the one before
+# must: for the leader to append it\.\s+That was the main delay
+# must: handles one request at a time on each connection
 cluster brokers=3
 topic perf assignment=1,2,3
 producer app acks=all enable.idempotence=false linger.ms=0 max.in.flight.requests.per.connection=1000

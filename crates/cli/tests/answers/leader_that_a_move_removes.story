@@ -1,6 +1,6 @@
 # A running move has put broker 2 first in the assignment, and will take the leadership from broker 1.
 # ask: why t-0
-# must: Broker 1 was then first in the assignment
+# must: chose broker 1 because it was active and was listed first at the time
 # must: unless an election or a reassignment replaces it
 cluster brokers=2
 topic t assignment=1

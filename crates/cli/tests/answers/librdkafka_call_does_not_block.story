@@ -1,7 +1,7 @@
 # From Sentry's self-hosted issue 1321. The only broker comes back with another id. rd_kafka_produce() only queues a record.
 # ask: why p
-# must: A record waits in p for metadata of t
-# must-not: send\(\) of p waits
+# must: p has a record waiting for metadata about t
+# must-not: p is blocked in send\(\)
 cluster ids=1001 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1
 topic t assignment=1001
 consumer c group.id=g

@@ -2,7 +2,7 @@
 # capped at the number of replicas; before, the write was refused.
 # ask: why single-0 0
 # must: min\.insync\.replicas
-# must: min\.insync\.replicas=2 counts as 1
+# must: min\.insync\.replicas=2 is treated as 1
 cluster brokers=3
 topic single assignment=1 min.insync.replicas=2
 begin

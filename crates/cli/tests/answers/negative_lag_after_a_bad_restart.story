@@ -1,8 +1,8 @@
 # Retold from https://github.com/birdayz/kaf/issues/303:
 # why is the lag of a group negative?
 # ask: why search
-# must: Why is the lag of group search in joined-0 negative
-# must: lost power .* went back from 5 to 0
+# must: Why does group search have a negative lag on joined-0
+# must: lost power .* dropped from 5 to 0
 cluster brokers=3 offsets.topic.num.partitions=1
 topic joined assignment=1
 consumer app group.id=search auto.offset.reset=earliest

@@ -1,7 +1,7 @@
 # From confluent-kafka-dotnet issue 985. A classic member gives up its partitions to join, and commits nothing meanwhile.
 # ask: why a --at mid
-# must: a has no partition now
-# must-not: commits its positions
+# must: a currently has no partitions assigned
+# must-not: will commit its offsets
 # ask: explain
 # must: b left its group: .*max.poll.interval.ms|removed b from its group: .*max.poll.interval.ms
 cluster brokers=3 offsets.topic.num.partitions=1

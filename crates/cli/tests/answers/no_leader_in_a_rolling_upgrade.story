@@ -2,8 +2,8 @@
 # why has a partition with two copies no leader
 # during a rolling upgrade of three brokers?
 # ask: why test-0
-# must: Broker 1 may not lead while it is fenced
-# must: Broker 2 may not lead: it is shutting down
+# must: Broker 1 can't be elected while it is fenced
+# must: Broker 2 can't be elected because it is shutting down
 cluster brokers=3
 topic test assignment=1,2
 produce test a

@@ -1,7 +1,7 @@
 # From Cruise Control issue 1167. A move has not begun, so its target has no replica.
 # ask: why t-0 b3
-# must: Broker 3 has no replica of t-0
-# must-not: has not been told its role
+# must: t-0 is assigned only to .*, so broker 3 has no replica of it
+# must-not: learned its role
 cluster brokers=3 controllers=3
 topic t assignment=2,1
 begin

@@ -2,7 +2,7 @@
 # why does no other broker take over the partition of a stopped one?
 # ask: why events-0
 # must: The only replica of events-0 is on broker 1
-# must: Kafka never moves a replica by itself
+# must: Kafka never moves replicas automatically
 cluster brokers=3
 topic events assignment=1/2
 begin

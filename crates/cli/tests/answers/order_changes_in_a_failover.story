@@ -5,7 +5,7 @@
 # must: app is not idempotent
 # ask: why app
 # must: Why is record early out of order
-# must: got an error for it from broker 1\. NOT_LEADER_OR_FOLLOWER
+# must: broker 1 responded with NOT_LEADER_OR_FOLLOWER
 cluster brokers=2
 topic mytopic assignment=1,2
 producer app acks=all enable.idempotence=false linger.ms=0 metadata.max.age.ms=5000

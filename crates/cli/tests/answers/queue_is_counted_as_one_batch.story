@@ -1,9 +1,9 @@
-# Once wrong: "15 records waiting", and on the next line "The producer's queue holds 1 record". Right: the queue holds
+# Once wrong: "15 records waiting", and on the next line "The producer's has 1 record queued". Right: the queue holds
 # 15.
 # ask: why shop
-# must-not: queue holds 1 record
-# must: queue holds 15 records
-# must-not: (The leader answers when[\s\S]*){2}
+# must-not: has 1 record queued
+# must: has 15 records queued
+# must-not: (The leader will respond when[\s\S]*){2}
 cluster brokers=2
 topic orders assignment=1,2
 producer shop

@@ -2,7 +2,7 @@
 # Right: the rate applies only to replicas in follower.replication.throttled.replicas, which is empty.
 # ask: why logs-0 b2
 # must: throttled\.replicas
-# must: 1 MB/s, but that does nothing here
+# must: 1 MB/s, but that has no effect here
 cluster brokers=2
 topic logs assignment=1
 produce logs l{n} count=40 size=1MB

@@ -3,7 +3,7 @@
 # DUPLICATE_BROKER_REGISTRATION.
 # ask: why b1
 # must: DUPLICATE_BROKER_REGISTRATION
-# must-not: sends its next heartbeat
+# must-not: will send its next heartbeat
 cluster brokers=3
 topic orders assignment=1,2,3
 begin

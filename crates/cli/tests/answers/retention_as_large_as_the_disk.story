@@ -1,7 +1,7 @@
 # Retold from https://github.com/helm/charts/issues/2648:
 # why does the broker crash, with retention.bytes as large as its disk?
 # ask: why b1
-# must: not above retention\.bytes \(5 MB\)
+# must: within retention\.bytes \(5 MB\)
 cluster brokers=1
 topic logs assignment=1 retention.bytes=5000000
 capacity b1 5MB

@@ -1,7 +1,7 @@
 # Retold from https://github.com/getsentry/self-hosted/issues/3258:
 # why does the disk fill although retention.bytes is set?
 # ask: why b1
-# must: above retention\.bytes \(2 MB\), but
+# must: exceeds retention\.bytes \(2 MB\), but
 # must: every 5 min \(log\.retention\.check\.interval\.ms\)
 cluster brokers=1
 topic replays assignment=1 retention.bytes=2000000 segment.bytes=1048576

@@ -1,8 +1,8 @@
 # From librdkafka issue 1575. A follower is fenced, and then the leader. Only the leader is in the ELR.
 # ask: why t-0
-# must: Broker 2 is also in neither the ISR nor the ELR
-# must-not: Broker 1 is also in neither
-# must: the log end first\.\s+Broker 1 still believes that it leads
+# must: Broker 2 isn't in the ISR or the ELR of t-0 either
+# must-not: Broker 1 isn't in the ISR or the ELR
+# must: and then the high watermark\.\s+Broker 1 still believes it is the leader
 cluster brokers=3
 topic t assignment=1,2
 producer p client=librdkafka

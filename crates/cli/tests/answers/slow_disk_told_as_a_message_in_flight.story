@@ -2,7 +2,7 @@
 # Right: broker 3 has the response and is writing it; its disk adds 800 ms to each append.
 # ask: why shop
 # must: disk
-# must-not: to broker 3, is on its way
+# must-not: to broker 3 is (in flight|about to arrive)
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer shop

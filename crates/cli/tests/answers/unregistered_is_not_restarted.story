@@ -1,7 +1,7 @@
 # From bitnami/containers issue 54066. Broker 1 is out of the ISR because it was unregistered; it never restarted.
 # ask: why b1
-# must: not in the ISR of t-0\.\s+Broker 1 is not registered
-# must: refuses its heartbeats
+# must: not in the ISR\?\s+Broker 1 isn't registered
+# must: will reject its heartbeats
 # must-not: around a restart
 cluster brokers=3 controllers=3 process.roles=broker,controller
 topic t assignment=1,2,3

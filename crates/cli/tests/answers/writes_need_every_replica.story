@@ -1,8 +1,8 @@
 # With min.insync.replicas equal to the replication factor, one stopped broker is enough to refuse acks=all.
 # ask: why orders-0
-# must: refuses acks=all with NOT_ENOUGH_REPLICAS
-# must: With min\.insync\.replicas=3 and a replication factor of 3, orders-0 needs every replica in sync
-# must: Broker 3 is not in the ISR of orders-0\.\s+The cause is given above
+# must: is rejecting acks=all writes with NOT_ENOUGH_REPLICAS
+# must: With min\.insync\.replicas=3 and a replication factor of 3, orders-0 needs every replica to be in sync
+# must: Broker 3 isn't in the ISR of orders-0\.\s+The cause is explained above
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=3
 begin

@@ -380,8 +380,12 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
         (Q::Record { offset, .. }, Some(F::RecordCommitted { .. })) => {
             message!("asked-committed", record = records.at(None, *offset))
         }
-        (Q::Record { offset, .. }, Some(F::RecordNotThere { .. } | F::RecordDeleted { .. }))
-        | (Q::Record { offset, .. }, Some(F::Capacity { fact: CapacityFact::Cleaned { .. } })) => {
+        (
+            Q::Record { offset, .. },
+            Some(
+                F::RecordNotThere { .. } | F::RecordDeleted { .. } | F::Capacity { fact: CapacityFact::Cleaned { .. } },
+            ),
+        ) => {
             message!("asked-where-offset", record = records.at(None, *offset))
         }
         (Q::Record { offset, .. }, Some(F::RecordUndecided { .. })) => {

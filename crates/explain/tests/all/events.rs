@@ -71,7 +71,7 @@ fn a_refusal_explains_its_error_and_names_its_subjects() {
     assert_eq!(
         lines([refused("NOT_ENOUGH_REPLICAS"), refused("UNHEARD_OF")]),
         [
-            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR has fewer members than min.insync.replicas asks for. This attempt wrote nothing.",
+            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
             "Broker 1 refused Produce from shop. UNHEARD_OF.",
         ]
     );
@@ -166,12 +166,13 @@ fn every_command_of_a_menu_has_its_own_sentence() {
 
 #[test]
 fn an_act_on_a_disk_names_its_directory() {
-    for (command, ending) in [("fail", "broke"), ("repair", "works again"), ("replace", "was replaced by an empty one")]
+    for (command, ending) in
+        [("fail", "failed"), ("repair", "was repaired"), ("replace", "was replaced with an empty one")]
     {
         let story = format!("cluster brokers=1 log.dirs=/a,/b\nfail-disk b1 /b\nbegin\n{command}-disk b1 /b");
         let mut session = SessionView::open(&story).unwrap();
         let told = lines(session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event));
-        assert!(told.contains(&format!("The disk of /b on broker 1 {ending}.")), "{told:?}");
+        assert!(told.contains(&format!("The disk for /b on broker 1 {ending}.")), "{told:?}");
     }
 }
 
@@ -228,14 +229,14 @@ fn limits_and_what_follows_from_them_are_in_the_log() {
     for part in [
         "An operator limited the disk of broker 1 and broker 2 to 10 MB/s.",
         "The disk space of broker 2 was set to 1.5 MB.",
-        "producer was given 5 records for t. Each value has 600 KB.",
-        "Broker 2 halted: an append did not fit on its disk, which has 1.2 MB of 1.5 MB in use.",
-        "because the log was larger than retention.bytes.",
-        "Broker 2 began to recover its logs",
-        "Broker 2 emptied its log, which ended at 2,",
-        "An operator asked to move t-0 to the replicas 1, 3. The throttle is 2 MB/s.",
-        "The follower throttle of broker 3 was set to 2 MB/s.",
-        "The leader throttle of broker 1 was cleared.",
+        "producer was given 5 records for t. Each value was 600 KB.",
+        "Broker 2 halted because its disk had no room for an append (1.2 MB of 1.5 MB used).",
+        "because the log exceeded retention.bytes.",
+        "Broker 2 started log recovery",
+        "Broker 2 discarded its log, which ended at offset 2,",
+        "An operator asked to move t-0 to the replicas 1, 3. The throttle was 2 MB/s.",
+        "Broker 3's follower throttle was set to 2 MB/s.",
+        "Broker 1's leader throttle was cleared.",
         "An operator verified the move of t-0.",
         "The network was split: broker 1 and broker 2 on one side, broker 3 on the other.",
     ] {
@@ -264,7 +265,7 @@ fn a_halt_names_its_recorded_cause() {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
     let all = lines(session.events_between(0, end, usize::MAX).into_iter().map(|happened| happened.event));
-    let halt = "Broker 1 halted: the quorum's leader lacks metadata that it knows to be committed.";
+    let halt = "Broker 1 halted because the quorum leader is missing metadata that it knows was committed.";
     assert!(all.iter().any(|line| line == halt), "{all:?}");
 }
 

@@ -6,7 +6,10 @@ use explain::why::{answer, ask, drop_uneventful, questions_about};
 use view::board::viewport::Viewport;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session::SessionView;
-use view::why::{Fact, Question, ReplicaPosition};
+use view::why::capacity::CapacityFact;
+use view::why::{Branch, Cause, Fact, Question, ReplicaPosition};
+
+use crate::stories::flatten;
 
 /// The sentence for one cause. The question does not affect it.
 fn english(fact: Fact) -> String {
@@ -29,11 +32,58 @@ fn the_heading_fits_the_answer() {
 }
 
 #[test]
+fn a_record_that_compaction_removed_is_not_called_uncommitted() {
+    let (partition, why) = ("t-0".to_string(), "replaced".to_string());
+    let question = Question::Record { partition: partition.clone(), offset: 0 };
+    let fact = CapacityFact::Cleaned { broker: 1, partition, offset: 0, why, newer: Some(1) };
+    let title = answer(&question, &[Fact::Capacity { fact }.into()]).title;
+    assert_eq!(Catalog::english().format(&title), "Where is offset 0?");
+}
+
+/// The ids of an answer's messages, in reading order.
+fn step_ids(question: &Question, chain: &[Cause]) -> Vec<String> {
+    let mut messages = Vec::new();
+    flatten(answer(question, chain).chain, &mut messages);
+    messages.iter().map(|message| message.id.to_string()).collect()
+}
+
+#[test]
+fn an_answer_does_not_start_by_repeating_its_question() {
+    let question = Question::Membership { partition: "t-0".into(), broker: 3 };
+    let out = || Cause::from(Fact::NotInIsr { broker: 3, partition: "t-0".into() });
+    let reason = Fact::NeverFetchedInEpoch { broker: 3, epoch: 1 };
+    assert_eq!(step_ids(&question, &[out(), reason.into()]), ["why-never-fetched-in-epoch"]);
+    // A step about another broker would be no answer on its own.
+    let elected = Fact::DoesNotActYet { broker: 2, partition: "t-0".into(), epoch: 1 };
+    assert_eq!(step_ids(&question, &[out(), elected.into()]), ["why-not-in-isr", "why-does-not-act-yet"]);
+}
+
+#[test]
+fn followers_in_the_same_state_are_explained_once() {
+    let follower = |broker, log_end_offset, ago| {
+        let fact = Fact::HeldBackBy { broker, partition: "t-0".into(), log_end_offset, last_fetch_ago: Some(ago) };
+        Branch { chain: vec![fact.into()] }
+    };
+    let ids = |other: Branch| {
+        let fact = Fact::RecordNotCommitted { partition: "t-0".into(), offset: 44, high_watermark: 42 };
+        let branches = vec![follower(2, 42, 445_000), other];
+        step_ids(&Question::Record { partition: "t-0".into(), offset: 44 }, &[Cause { fact, branches }])
+    };
+    assert_eq!(ids(follower(3, 42, 444_000))[1..], ["why-held-back-by", "why-same-for"]);
+    for different in [follower(3, 43, 445_000), follower(3, 42, 9_000_000)] {
+        assert_eq!(ids(different)[1..], ["why-held-back-by", "why-held-back-by"]);
+    }
+}
+
+#[test]
 fn a_position_that_the_leader_does_not_know_is_not_a_number() {
     let counted =
         [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| ReplicaPosition { broker, log_end_offset }).into();
     let said = english(Fact::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
-    assert!(said.ends_with("among those it counts (1, 2, 3): 45, 45, not known."), "{said}");
+    assert!(
+        said.ends_with("brokers 1, 2 and 3. As far as the leader knows, their log end offsets are 45, 45 and unknown."),
+        "{said}"
+    );
 }
 
 #[test]
@@ -41,13 +91,13 @@ fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
     let cause = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(
         english(Fact::Lost { cause, committed: false, ago: 1_000_000 }),
-        "Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it. That was 1 s ago."
+        "The record was lost 1 s ago. Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it."
     );
     // Each way is a list of settings that would have kept the record. `promised`: the producer reported success.
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
         english(Fact::KeptWith { ways, promised: true })
-            .starts_with("This would have changed it: acks=all – the producer")
+            .starts_with("This would have changed it: acks=all, because the producer")
     );
     assert!(english(Fact::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
 }
@@ -65,9 +115,9 @@ fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
             under_min_isr,
         })
     };
-    assert!(leaves(Some(45), false).ends_with("it is out of the ISR, and the high watermark moves to 45."));
-    assert!(leaves(None, false).ends_with("it is out of the ISR."));
-    assert!(leaves(None, true).ends_with("so the high watermark cannot advance."));
+    assert!(leaves(Some(45), false).ends_with("removed from the ISR and the high watermark will advance to 45."));
+    assert!(leaves(None, false).ends_with("will be removed from the ISR."));
+    assert!(leaves(None, true).ends_with("so the high watermark won't be able to advance."));
 }
 
 #[test]
@@ -86,7 +136,7 @@ fn a_record_is_named_as_on_the_stage_and_a_reused_offset_gets_the_new_name() {
         [&said[0], &said[2]],
         ["Why is record old (offset 0) not committed?", "Why is record new (offset 0) committed?"]
     );
-    assert!(said[3].starts_with("Record new (offset 0) is below the high watermark, 1"), "{said:?}");
+    assert!(said[3].starts_with("Record new (offset 0) is below the high watermark of 1"), "{said:?}");
 }
 
 #[test]

@@ -37,7 +37,7 @@ const WORDS_OF_TROUBLE: [&str; 13] = [
     "wait",
     "no leader",
     "Nobody leads",
-    "can't be written",
+    "can't serve",
     "No new",
     "not noticed",
     "rejected",

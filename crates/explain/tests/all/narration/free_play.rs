@@ -266,17 +266,17 @@ fn a_request_without_an_answer_is_told_as_such_once_its_time_is_up() {
 #[test]
 fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
     let mut user = User::new();
-    user.acts("capacity b3 4MB", 0).assert_last_caption("You set the disk space of broker 3 to 4 MB.");
+    user.acts("capacity b3 4MB", 0).assert_last_caption("You set the disk space on broker 3 to 4 MB.");
     user.acts("produce orders value=v size=500KB count=20", 15)
-        .assert_last_caption("Broker 3 has halted: its disk is full.");
-    assert_eq!(user.changes()[0], "Broker 3 halted: its disk was full.");
+        .assert_last_caption("Broker 3 has halted because its disk is full.");
+    assert_eq!(user.changes()[0], "Broker 3 halted because its disk was full.");
     assert_ne!(ENGLISH.format(&user.suggestion().words), "start broker 3 again");
     user.acts("capacity b3 100MB\nbandwidth b3 1MB/s only=disk", 0)
-        .assert_last_caption("You limited the disk of broker 3 to 1 MB/s.");
+        .assert_last_caption("You limited the disk bandwidth of broker 3 to 1 MB/s.");
     user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is in sync again.");
     for words in [
-        "Broker 3 is recovering its logs. Writes to orders-0 are still waiting. | It did not stop cleanly, so it scans 3.5 MB at 1 MB/s.",
-        "Broker 3 is still copying orders-0, limited by the disk of broker 3 (1 MB/s).",
+        "Broker 3 is recovering its logs. Writes to orders-0 are still waiting. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
+        "Broker 3 is still copying orders-0, limited by broker 3's disk (1 MB/s).",
     ] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
@@ -288,13 +288,13 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     let user = || User::of(story);
     let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
     assert!(crashed.starts_with("orders-0: You crashed rack a. No new leader"), "{crashed}");
-    assert!(crashed.contains("1 partition has no replica outside brokers 1 and 2."), "{crashed}");
+    assert!(crashed.contains("1 partition has no replicas except on brokers 1 and 2."), "{crashed}");
     user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power.");
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
     user().acts("split rack=a rack=b,c1", 0).assert_last_caption(
-        "You split the network: rack a on one side, rack b and controller 1 on the other. | Nothing passes between the two \
-         sides. A process that is on neither side reaches both. Brokers 1 and 2 cannot reach controller 1",
+        "You split the network, with rack a on one side and rack b and controller 1 on the other. | No traffic gets through \
+         between the two sides. A process that isn't on either side can still reach both. Brokers 1 and 2 can't reach controller 1",
     );
 }
 
@@ -303,5 +303,5 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
 fn a_throttled_move_away_from_a_dead_broker_is_narrated_as_not_started() {
     let mut user = User::new();
     user.acts("crash b3", 12).acts("reassign orders-0 replicas=1,2 throttle=1MB/s as=move", 0);
-    user.assert_last_caption("The move did not start. | The tool first sets the throttle on every broker of the move, and got no answer from broker 3.");
+    user.assert_last_caption("The reassignment didn't start. | The tool first sets the throttle on every broker involved, and it got no response from broker 3.");
 }

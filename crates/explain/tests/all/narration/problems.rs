@@ -63,7 +63,9 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     user.requests(&Request::AddTopic, 4);
     let why = user.presses_why();
     assert!(
-        why.contains("follower that can't fetch: the link between brokers 1 and 3 is cut. To fix it, heal the link"),
+        why.contains(
+            "follower that can't fetch because the link between brokers 1 and 3 is cut. To fix this, heal the link"
+        ),
         "{why}"
     );
     user.takes_suggestion("heal the link between brokers 1 and 3", 5);
@@ -77,8 +79,8 @@ fn without_a_leader_why_names_the_brokers_that_must_return() {
     // Broker 2 is in the ELR, but drops out of it after its crash. Then the last leader, broker 1, is elected.
     assert_eq!(
         user.presses_why(),
-        "Writes to orders-0 are waiting, because there is no leader: broker 1 and broker 2 are down. To fix it, start \
-         broker 1 and broker 2 again."
+        "Writes to orders-0 are waiting for a leader to be elected because broker 1 and broker 2 are down. To fix this, \
+         start broker 1 and broker 2 again."
     );
     let viewport = Viewport { open_partitions: vec!["orders-0".into()], ..Viewport::default() };
     let stage = serde_json::to_string(&described_board(&mut user.view, user.position, &viewport).stage).unwrap();
@@ -93,10 +95,10 @@ fn why_tells_of_the_records_that_an_isolated_leader_loses() {
     user.assert_last_caption(&format!("Rack c is isolated. {lost} records are lost."));
     let why = user.presses_why();
     assert!(
-        why.starts_with(&format!("{lost} records are lost")) && why.contains("brokers 5 and 6, were cut off"),
+        why.starts_with(&format!("{lost} records were lost")) && why.contains("brokers 5 and 6, were cut off"),
         "{why}"
     );
-    assert!(why.ends_with("use acks=all. To clear the fault behind it, reconnect rack c."), "{why}");
+    assert!(why.ends_with("use acks=all. To clear the underlying fault, reconnect rack c."), "{why}");
 }
 
 #[test]
@@ -106,7 +108,7 @@ fn the_fix_that_why_names_elects_a_leader() {
     let question = Question::Leadership { partition: "orders-0".into() };
     // Broker 1 is in the ELR and broker 5 has led last, so neither is elected without the other.
     assert!(
-        user.asks(&question).ends_with("To fix it, start broker 1 and broker 5 again."),
+        user.asks(&question).ends_with("To fix this, start broker 1 and broker 5 again."),
         "{}",
         user.asks(&question)
     );
@@ -129,8 +131,8 @@ fn one_press_undoes_each_fault_and_leaves_the_usual_delays() {
         ("cut b2-b1\ncut b2-b3", "reconnect", "reconnect broker 2"),
         ("hold b2-producer", "release", "release the messages between producer and broker 2"),
         ("slow b2-producer by=2s", "restore", "remove the delay between producer and broker 2"),
-        ("slow-disk b2 by=2s", "restore", "restore the disk speed of broker 2"),
-        ("bandwidth b2 1MB/s", "restore", "restore the bandwidth of broker 2"),
+        ("slow-disk b2 by=2s", "restore", "restore normal disk speed on broker 2"),
+        ("bandwidth b2 1MB/s", "restore", "remove the bandwidth limit on broker 2"),
         ("hold-replica b2", "release", "let broker 2 fetch again"),
     ] {
         let mut user = User::new();
@@ -215,7 +217,7 @@ fn why_starts_with_every_fault_that_writes_are_waiting_for() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("slow-disk b2 by=3s", 4).acts("cut b1-b2", 4).acts("pause b1", 3);
     let why = user.presses_why();
-    let (cause, _) = why.split_once(". To fix it, ").expect(&why);
+    let (cause, _) = why.split_once(". To fix this, ").expect(&why);
     let faults = ["broker 1 is paused", "the link between brokers 1 and 2 is cut", "broker 2 has a slow disk"];
     assert!(faults.iter().all(|fault| cause.contains(fault)), "{why}");
 }
@@ -226,12 +228,12 @@ fn a_question_about_a_stall_is_not_answered_with_a_loss() {
     user.keeps_sending(Some("1"), 1).acts("cut b2-b3", 0).acts("isolate b1", 15);
     let mut asks = |about| user.asks(&Question::Problem { about, node: None });
     assert!(
-        asks(Concern::Worst).contains("records are lost: the leader, broker 1, was cut off"),
+        asks(Concern::Worst).contains("records were lost because the leader, broker 1, was cut off"),
         "{}",
         asks(Concern::Worst)
     );
     assert!(
-        asks(Concern::Stall).starts_with("New records in 3 partitions can't be committed: the link"),
+        asks(Concern::Stall).starts_with("New records in 3 partitions can't be committed because the link"),
         "{}",
         asks(Concern::Stall)
     );
@@ -243,8 +245,9 @@ fn why_tells_each_way_in_which_records_were_lost() {
     user.acts("produce t a partition=0\nproduce t b{n} count=2 partition=1", 1).acts("lose-disk b1", 1);
     user.acts("power-loss b2", 1);
     let why = user.asks(&Question::Problem { about: Concern::Losses, node: None });
-    let ways = "2 because broker 2 lost power before flushing them; one because the disk of broker 1 was lost.";
-    assert!(why.starts_with(&format!("3 records are lost: {ways}")), "{why}");
+    let ways =
+        "broker 2 lost power before flushing them to disk (2 records), and because broker 1 lost its disk (1 record).";
+    assert!(why.starts_with(&format!("3 records were lost because {ways}")), "{why}");
 }
 
 #[test]
@@ -263,10 +266,7 @@ fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
 fn a_restarted_leader_is_blamed_and_not_the_back_off() {
     let mut user = User::of(CLUSTERS[1]);
     let why = user.keeps_sending(Some("1"), 1).acts("crash b1\nstart b1", 4).presses_why();
-    assert!(
-        why.contains("a leader that has restarted, and can't register until its old session ends. It will"),
-        "{why}"
-    );
+    assert!(why.contains("a restarted leader, which can't register until its old session expires. This will"), "{why}");
 }
 
 #[test]
@@ -280,7 +280,8 @@ fn two_faults_of_one_broker_share_their_subject() {
 #[test]
 fn a_setting_is_named_only_if_the_run_loses_nothing_with_it() {
     let three = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2";
-    let untried = "Using replication.factor=3 should prevent such a loss, but that couldn't be tested on this run.";
+    let untried =
+        "Using replication.factor=3 should prevent this kind of loss, but that couldn't be tested on this run.";
     for (cluster, lines, prevention) in [
         // A request to a dead broker would be sent again.
         (three, "produce t w acks=0\nrun 1s\npause b1\nproduce t a acks=0\nrun 1s\ncrash b1", "use acks=1."),
@@ -302,7 +303,7 @@ fn a_setting_is_named_only_if_the_run_loses_nothing_with_it() {
         (
             "cluster brokers=3\ntopic t assignment=1",
             "produce t a\nrun 1s\nlose-disk b1 b2 b3",
-            "even with replication.factor=3, the same run loses records.",
+            "The same run loses records even with replication.factor=3.",
         ),
     ] {
         let mut user = User::of(&format!("{cluster}\nbegin"));
