@@ -7,14 +7,14 @@ settle
 run 1s
 
 begin
-say start "This is your design." "Record A is acknowledged."
+say start "This is your design." "Record A has been acknowledged."
 focus racks
-design "Keep writing when a zone fails during maintenance." "One broker may be shut down, and one zone may fail. After the write, one disk may be lost." budget=5 presses=4 closing="Count the copies that the worst case leaves. Three in three zones survive a zone or a restart, but for both at once two have to remain."
-option "Zones of the copies" "a b c" assignment=1,3,5 cost=3
-option "Zones of the copies" "a a b c" assignment=1,2,3,5 cost=4
-option "Zones of the copies" "a a b b" assignment=1,2,3,4 cost=4
-option "Zones of the copies" "a a b b c" assignment=1,2,3,4,5 cost=5
-option "Zones of the copies" "a a b b c c" assignment=1,2,3,4,5,6 cost=6
+design "Keep writing when a zone fails during maintenance." "One broker may be shut down, and one zone may fail. After the write, one disk may be lost." budget=5 presses=4 closing="Count the replicas that are left in the worst case. Three replicas in three zones survive a zone failure or a restart, but to survive both at once, two replicas have to remain."
+option "Replica zones" "a b c" assignment=1,3,5 cost=3
+option "Replica zones" "a a b c" assignment=1,2,3,5 cost=4
+option "Replica zones" "a a b b" assignment=1,2,3,4 cost=4
+option "Replica zones" "a a b b c" assignment=1,2,3,4,5 cost=5
+option "Replica zones" "a a b b c c" assignment=1,2,3,4,5,6 cost=6
 option "min.insync.replicas" "1" min.insync.replicas=1
 option "min.insync.replicas" "2" min.insync.replicas=2
 option "min.insync.replicas" "3" min.insync.replicas=3

@@ -7,13 +7,13 @@ settle
 run 1s
 
 begin
-say start "This is your design." "Record A is acknowledged."
+say start "This is your design." "Record A has been acknowledged."
 focus racks
-design "Lose nothing when a site burns down." "A site (a rack in the picture) may be cut off before the fire. Writes may stop then, but must go on while one broker is shut down." budget=4 presses=3 closing="The minimum has to be larger than the copies at any one site, and smaller than all copies. With two sites that takes four."
-option "Sites of the copies" "a a" assignment=1,2 cost=2
-option "Sites of the copies" "a b" assignment=1,3 cost=2
-option "Sites of the copies" "a a b" assignment=1,2,3 cost=3
-option "Sites of the copies" "a a b b" assignment=1,2,3,4 cost=4
+design "Lose nothing when a site burns down." "A site (a rack in the picture) may be cut off before the fire. Writes can stop in that case, but they must continue while a single broker is shut down." budget=4 presses=3 closing="The minimum ISR size has to be larger than the number of replicas at any one site, but smaller than the total. With two sites, that takes four replicas."
+option "Replica sites" "a a" assignment=1,2 cost=2
+option "Replica sites" "a b" assignment=1,3 cost=2
+option "Replica sites" "a a b" assignment=1,2,3 cost=3
+option "Replica sites" "a a b b" assignment=1,2,3,4 cost=4
 option "min.insync.replicas" "1" min.insync.replicas=1
 option "min.insync.replicas" "2" min.insync.replicas=2
 option "min.insync.replicas" "3" min.insync.replicas=3

@@ -1,4 +1,4 @@
-# The controller elects the first live in-sync replica of the assignment. It knows no log lengths; longer logs are cut.
+# The controller elects the first live, in-sync replica in the assignment. It doesn't compare log lengths, and longer logs are truncated.
 # Source: PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse.
 cluster brokers=3
 topic orders assignment=1,2,3
@@ -7,7 +7,7 @@ settle
 run 6s                                  # the high watermark 2 is written down
 expect orders-0 leader=1 epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Three logs of two records, all committed." "Broker 1 leads. Soon the three logs will be of three lengths."
+say start "All three logs have the same two committed records." "Broker 1 is the leader. Soon each of the three logs will have a different length."
 focus orders-0
 run 20ms
 hold b1>b2:fetch                        # broker 2 gets nothing new
@@ -19,7 +19,7 @@ run 600ms
 produce orders value=y{n} first=5 count=5 acks=1
 run until b1.orders-0 leo=10
 run 100ms
-say lengths "The logs end at 10, 2 and 5." "The answers to both followers are held. All three brokers stay in the ISR, which allows 30 s of lag. Only the two records that all have are committed."
+say lengths "The logs now end at offsets 10, 2 and 5." "Fetch responses to both followers are held, but the ISR allows 30 s of lag, so both stay in it. Only the two records that all three brokers have are committed."
 focus orders-0@1
 expect b1.orders-0 leo=10 hw=2
 expect b2.orders-0 leo=2 hw=2
@@ -27,20 +27,20 @@ expect b3.orders-0 leo=5 hw=2
 expect orders-0 isr=1,2,3 hw=2
 crash b1
 release all
-say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. Both are in the ISR. The controller will decide when the session of broker 1 ends."
+say crash "Broker 1 crashes, and one of the other two will take over." "Broker 2 has two records and broker 3 has five, and both are in the ISR. The controller will choose between them when broker 1's session expires."
 focus orders-0@1 b1
-ask next "Who leads next?"
-answer wrong "Broker 3, which has more records" "orders-0 leader=3" "It would if it stood before broker 2 in the assignment. The controller does not compare logs." replace="assignment=1,2,3" with="assignment=1,3,2"
-answer right "Broker 2, which is next in the assignment" "orders-0 leader=2" "Every member of the ISR has all committed records, so the first live one will do."
-answer wrong "Nobody, because both lack records" "orders-0 leader=none" "That would be so if both had dropped out of the ISR before the crash." replace="crash b1" with="run 50s; crash b1"
+ask next "Which broker becomes the leader?"
+answer wrong "Broker 3, which has more records" "orders-0 leader=3" "It would be elected if it came before broker 2 in the assignment. The controller doesn't compare logs." replace="assignment=1,2,3" with="assignment=1,3,2"
+answer right "Broker 2, which is next in the assignment" "orders-0 leader=2" "Every member of the ISR has all the committed records, so the first live one will do."
+answer wrong "Neither, because both are missing records" "orders-0 leader=none" "That would be true if both had dropped out of the ISR before the crash." replace="crash b1" with="run 50s; crash b1"
 run until orders-0 leader=2 max=20s
 reveal
-say elected "Broker 2 leads, with the shortest log." "As an ISR member it has both committed records; the other eight are lost. An election takes the first live ISR member in the assignment."
+say elected "Broker 2 is elected, even though it has the shortest log." "The election picks the first live ISR member in the assignment. Broker 2 has both committed records, but the other eight are lost."
 focus orders-0@1 b2
 show until b2.orders-0 role=leader
 expect orders-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
 run until b3.orders-0 leo=2
-say shorter "Broker 3 had more, and cuts it." "The new leader's log ends at offset 2, so broker 3 fetches from there. C, D and E go, though two brokers had them."
+say shorter "Broker 3 truncates the extra records it had." "The new leader's log ends at offset 2, so broker 3 fetches from there. Records C, D and E are discarded, even though two brokers had them."
 focus orders-0@1 b3
 expect b3.orders-0 leo=2 hw=2 epoch=1
 run until orders-0 hw=2
@@ -49,7 +49,7 @@ run until orders-0 hw=3
 run 1s
 start b1
 run until b1.orders-0 leo=2 max=20s
-say longest "Broker 1 cuts its log back to two records." "The longest log loses eight acks=1 records, and no committed one. Next it copies K, a new record that reuses offset 2."
+say longest "Broker 1 truncates its log to two records." "The longest log loses eight records written with acks=1, none of which was committed. Next, broker 1 copies K, a new record that reuses offset 2."
 focus orders-0@2 b1
 settle
 expect b1.orders-0 leo=3 hw=3 epochs=0@0,1@2

@@ -1,4 +1,4 @@
-# A leader that answers alone takes its newest records with it when it crashes or is cut off.
+# A leader that acknowledges writes on its own loses its newest records if it crashes or is cut off.
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer producer acks=1
@@ -9,18 +9,18 @@ slow b1-b3 by=300ms
 run 6s
 
 begin
-challenge "Make Kafka lose a record that it has acknowledged." "The producer uses acks=1, and the followers are 0.3 seconds away. The time between your moves matters. An isolated broker is reached only by clients." shortest=true
+challenge "Make Kafka lose a record that it has acknowledged." "The producer uses acks=1, and the followers are 0.3 seconds away. The timing of your moves matters. Only clients can reach an isolated broker." shortest=true
 move "produce orders value=new" "Send a record" limit=1
-move "crash b1" "Crash broker 1" limit=1 mistake="The record is at risk only after the leader has answered, and before a follower has it."
+move "crash b1" "Crash broker 1" limit=1 mistake="The record is only at risk after the leader has acknowledged it and before a follower has it."
 move "crash b2" "Crash broker 2" limit=1 mistake="The leader and the other follower still get the record."
-move "isolate b1" "Isolate broker 1" limit=1 mistake="The record is at risk only after the leader has answered, and before a follower has it."
+move "isolate b1" "Isolate broker 1" limit=1 mistake="The record is only at risk after the leader has acknowledged it and before a follower has it."
 move "isolate b2" "Isolate broker 2" limit=1 mistake="The leader and the other follower still get the record."
-goal "The producer is told that a new record is written" "producer acknowledged=2.."
-goal "Another leader goes on without it" "producer lost=1.."
+goal "The producer gets an acknowledgement for a new record" "producer acknowledged=2.."
+goal "Another leader takes over without it" "producer lost=1.."
 goal never "Both followers stay up" "b2 state=down"
-hint "With acks=1 the leader answers before any follower has the record."
-hint "The record needs 0.3 seconds to reach a follower."
-hint "Send, wait 100 ms for the answer, and crash the leader."
+hint "With acks=1, the leader responds before any follower has the record."
+hint "The record takes 0.3 seconds to reach a follower."
+hint "Send, wait 100 ms for the acknowledgement, and crash the leader."
 solution "produce orders value=new; run 100ms; crash b1; run 15s"
 trap "produce orders value=new; run 1s; crash b1"
-closing "With acks=1, a leader that crashes takes its newest records with it, and one that is cut off goes on acknowledging. With acks=all the producer would have waited, and then sent the record to the new leader."
+closing "With acks=1, a leader that crashes takes its newest records with it, and one that is cut off keeps acknowledging writes. With acks=all, the producer would have waited and then sent the record to the new leader."

@@ -1,4 +1,4 @@
-# A leader that comes back finds by leader epochs where its log parts from the new leader's, and cuts it there before it fetches.
+# A returning leader uses leader epochs to find where its log diverges from the new leader's, and truncates it there before fetching more records.
 # Source: ReplicaManager.readFromLog (diverging epoch); AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595. The numbers of recording a_divergent_tail_is_cut_fetch_by_fetch.
 cluster brokers=3
 topic orders assignment=1,2,3
@@ -21,33 +21,33 @@ produce orders value=b{n} first=2 count=4 acks=all
 settle
 expect orders-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=6 hw=6
 begin
-say start "Two histories from offset 2 on." "Broker 1 is down, with C to E, which nobody copied. Broker 2 leads in epoch 1, and has committed F to I in their place."
+say start "The logs have diverged at offset 2." "Broker 1 is down, and its records C to E were never replicated. Broker 2, the leader in epoch 1, has committed F to I in their place."
 focus orders-0@2 b1 b2
-ask merge "Broker 1 is about to start again. What becomes of C to E?"
-answer wrong "They are kept, together with F to I" "b1.orders-0 contains=x2 and b1.orders-0 contains=b2" "Broker 2 would have had to fetch them before it was elected. Kafka never merges two logs."
-answer right "Broker 1 cuts them, and copies F to I" "b1.orders-0 log=a0,a1,b2,b3,b4,b5" "A follower cuts its log where it parts from the leader's."
-answer wrong "They replace F to I, because they came first" "b2.orders-0 contains=x2 and not b2.orders-0 contains=b2" "Broker 1 would have to lead again with its old log, which only an unclean election allows."
+ask merge "Broker 1 is about to restart. What happens to records C to E?"
+answer wrong "They are kept, along with F to I" "b1.orders-0 contains=x2 and b1.orders-0 contains=b2" "Broker 2 would have had to fetch them before it was elected. Kafka never merges two logs."
+answer right "Broker 1 truncates them and copies F to I" "b1.orders-0 log=a0,a1,b2,b3,b4,b5" "A follower truncates its log at the point where it diverges from the leader's."
+answer wrong "They replace F to I, because they came first" "b2.orders-0 contains=x2 and not b2.orders-0 contains=b2" "Broker 1 would have to become the leader again with its old log, which only an unclean election allows."
 expect b1.orders-0 leo=5 epochs=0@0
 expect b2.orders-0 leo=6 hw=6 epochs=0@0,1@2
 run 20ms
 hold b1>b2:fetch                        # each of its fetches waits until we let it through
 start b1
 run until b1.orders-0 role=follower epoch=1
-say return "Broker 1 starts as a follower." "It still has C to E, which the leader lacks. Its high watermark is 2. This story holds its fetches, to show them one by one."
+say return "Broker 1 restarts as a follower." "It still has C to E, which the leader doesn't have, and its high watermark is 2. We'll hold its fetches and release them one at a time."
 focus followers high-watermark
 expect b1.orders-0 leo=5 hw=2 epoch=1
 run 20ms
-say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A follower's fetch names the epoch of its last record, so a leader can compare the logs."
+say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, but the leader is in epoch 1. Each fetch includes the epoch of the follower's last record, so the leader can compare the logs."
 focus b1 b2 epochs
 step b1>b2
 run until b1.orders-0 leo=2
-say compared "Broker 1 cuts at offset 2: C to E are gone." "In the leader's log, epoch 0 ends at 2, where epoch 1 begins. Broker 1 has no new records yet: a leader first says only where the histories part."
+say compared "Broker 1 truncates to offset 2, discarding C to E." "In the leader's log, epoch 0 ends and epoch 1 starts at offset 2. The first response only says where the logs diverge, so it contains no records."
 focus orders-0@2
 expect b1.orders-0 leo=2 hw=2 epochs=0@0
 run 20ms
 step b1>b2
 run until b1.orders-0 leo=6
-say copied "Broker 1 now has F to I, like the leader." "The logs agreed up to offset 2, so it got the records of epoch 1. Its next fetch, at 6, is held: the leader knows only that it had reached 2."
+say copied "Broker 1 now has F to I, just like the leader." "The logs matched up to offset 2, so it received the epoch 1 records. Its next fetch, for offset 6, is held, so the leader thinks it is still at offset 2."
 focus orders-0@2 orders-0@3 orders-0@4 orders-0@5
 expect b1.orders-0 leo=6 hw=6 epochs=0@0,1@2
 expect b1.orders-0@2 value=b2 epoch=1
@@ -56,7 +56,7 @@ run 20ms
 step b1>b2
 run until orders-0 isr=1,2,3
 reveal
-say joined "Broker 1 has everything, and is in the ISR again." "It fetches at 6, the high watermark. That is when a leader asks the controller to let a follower in. The leader epoch stays 1."
+say joined "Broker 1 has caught up and is back in the ISR." "It fetched from offset 6, the high watermark, so the leader asked the controller to add it to the ISR. The leader epoch is still 1."
 show for 10ms
 expect orders-0 leader=2 epoch=1 partition-epoch=2
 release all

@@ -1,4 +1,4 @@
-# Leadership is per partition: the same broker leads one and follows others, and offsets of different partitions have nothing to do with each other.
+# Leadership is per partition. A broker can be the leader of one partition and a follower of others, and each partition has its own offsets.
 # Source: ReplicaManager.applyDelta; Partition.
 cluster brokers=3
 topic orders assignment=1,2,3/2,3,1/3,1,2
@@ -6,7 +6,7 @@ producer producer
 settle
 run 700ms
 begin
-say start "Three partitions, three leaders." "Each broker leads one partition and follows two. Nobody leads the whole cluster. Each partition has its own high watermark, HW for short."
+say start "Each of the three partitions has its own leader." "Each broker leads one partition and follows the other two, so there is no cluster-wide leader. Each partition also has its own high watermark (HW)."
 focus orders
 expect b1.orders-0 role=leader
 expect b1.orders-1 role=follower
@@ -18,12 +18,12 @@ produce orders value=a{n} count=3 partition=0 from=producer
 produce orders value=b{n} count=5 partition=1 from=producer
 produce orders value=c0 partition=2 from=producer
 run until producer acknowledged=9
-say produced "Each partition has its own records and its own offsets." "Each leader took its records, and the others copied them. The logs end at different offsets, so the followers now fetch offsets 3, 5 and 1."
+say produced "Each partition has its own records and its own offsets." "Each leader appended its records, and its followers copied them. The logs have different lengths, so the followers now fetch from offsets 3, 5 and 1."
 expect orders-0 leader=1 leo=3 hw=3
 expect orders-1 leader=2 leo=5 hw=5
 expect orders-2 leader=3 leo=1 hw=1
 settle
-say both "Broker 1 answers fetches and sends its own." "It serves partition 0, and fetches partitions 1 and 2 from brokers 2 and 3."
+say both "Broker 1 both serves fetches and sends its own." "As the leader, it serves partition 0. As a follower, it fetches partitions 1 and 2 from brokers 2 and 3."
 show for 10ms
 expect b1.orders-0 role=leader leo=3 hw=3
 expect b1.orders-1 role=follower leo=5 hw=5

@@ -1,4 +1,4 @@
-# A producer that gives up a batch which it has sent cannot know whether it is stored. An idempotent one begins a new epoch, and numbers from 0 again.
+# A producer that gives up on a batch it has sent can't know whether it was stored. An idempotent producer then bumps its epoch and restarts its sequence at 0.
 # Source: Sender.sendProducerData; TransactionManager.markSequenceUnresolved, maybeResolveSequences, bumpIdempotentProducerEpoch; KIP-360.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,42 +8,42 @@ settle
 run 700ms
 expect order-service acknowledged=1 producer-id=0 producer-epoch=0
 begin
-say start "The producer has written w0, with sequence number 0." "If a record gets no answer, the producer will give up after 5 s (delivery.timeout.ms). The default is two minutes."
+say start "The producer has written w0, with sequence number 0." "If a record isn't acknowledged within 5 s (delivery.timeout.ms), this producer gives up on it. The default is two minutes."
 focus orders.placed-0@0 order-service sequences
 cut b1>order-service
 run 20ms
 label sent
 produce orders.placed k1 from=order-service
 run until orders.placed-0 hw=2
-say stored "k1 is committed, and the answer does not get back." "k1 got through to broker 1, but the way back is cut. The answer is held there, and the producer still waits."
+say stored "Record k1 is committed, but the response can't get back." "The request reached broker 1, but the link is cut in the other direction. The response is stuck there, and the producer is still waiting."
 focus orders.placed-0@1 order-service sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 run until order-service failed=1 max=10s
 expect time since=sent at=5s..5.001s
-say given-up "After 5 s the producer gives up. k1 is there." "The application gets a TimeoutException. It cannot tell whether the record was stored."
+say given-up "The producer gives up after 5 s, although k1 was written." "The application gets a TimeoutException and can't tell whether the record was stored."
 focus orders.placed-0@1 order-service sequences
 expect order-service error=TimeoutException
 expect orders.placed-0 leo=2 hw=2
 expect order-service producer-epoch=1
 heal b1>order-service
 run 200ms
-say new-epoch "k2 is stored, and the producer counts from 0 again." "k2 has #0, not #2. A producer that gives up cannot know whether its number was taken, so it counts afresh in a new producer epoch."
+say new-epoch "Record k2 is stored, and the sequence restarts at 0." "Its sequence number is 0 instead of 2. A producer that gives up can't know whether the last number was used, so it starts over in a new producer epoch."
 focus orders.placed-0@2 order-service sequences
 show until orders.placed-0 hw=3
 produce orders.placed k2 from=order-service
 run until order-service acknowledged=2 max=20s
-say goes-on "k2 is acknowledged, with sequence number 0." "w0 has #0 too, yet both are stored. Numbers count within one producer epoch, and a leader refuses whatever comes with an older one."
+say goes-on "Record k2 is acknowledged with sequence number 0." "Record w0 has the same number, yet both are stored. Sequence numbers only apply within a producer epoch, and the leader rejects batches from older epochs."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=3 max=20s
-say resent "The application sends k1 again, and now it is there twice." "A second send() is a new record: its #1 follows the #0 of k2, in the new count. Only the application could have known that it is the same order."
+say resent "The application resends k1, and now it is in the log twice." "Calling send() again creates a new record, so it gets sequence number 1, following k2's 0. Only the application could have known that it was the same order."
 focus orders.placed-0@1 orders.placed-0@3 sequences
 expect orders.placed-0@3 key=k1 producer-epoch=1 sequence=1
 expect order-service sent=4 acknowledged=3 failed=1
 settle
-say end "The first k1 failed, and was stored all the same." "Idempotence covers the producer's own retries, not those of the application."
+say end "The first attempt at k1 failed, but it was stored anyway." "Idempotence covers the producer's own retries, but not retries by the application."
 focus orders.placed-0@1 order-service
 show for 10ms
 run 20ms

@@ -1,4 +1,4 @@
-# Stopping a broker moves its leaderships, and none of its replicas. To remove it: reassign, stop, unregister.
+# Stopping a broker moves leadership, but none of its replicas. To remove a broker, reassign its replicas, stop it and then unregister it.
 # Source: Kafka's documentation, "Decommissioning brokers"; ReplicationControlManager.unregisterBroker.
 cluster brokers=4
 topic orders assignment=3,1,2
@@ -6,13 +6,13 @@ producer shop
 produce orders ord-{n} first=1 count=3 from=shop
 settle
 begin
-say start "Broker 3 leads orders-0, and is to go for good." "Broker 4 has room for its replica. First see what happens if broker 3 is only stopped."
+say start "Broker 3, the leader of orders-0, is being decommissioned." "Broker 4 has room for its replica. First, let's see what happens if broker 3 is just stopped."
 focus orders-0 b3
 run 200ms
 stop b3
 run until b3 state=down
 run 10s
-say stopped "Broker 1 leads, and the partition is one copy short." "A shutdown hands over leadership, but broker 3 stays in the list of replicas. Kafka waits for it to return, and makes no copy on broker 4."
+say stopped "Broker 1 takes over, and the partition is under-replicated." "A shutdown hands over leadership, but broker 3 stays in the replica list. Kafka waits for it to return instead of creating a replica on broker 4."
 focus orders-0 b3 b4
 expect orders-0 leader=1 replicas=3,1,2 isr=1,2
 expect b1 UnderReplicatedPartitions=1
@@ -21,7 +21,7 @@ run 200ms
 reassign orders-0 replicas=1,2,4
 run until orders-0 replicas=1,2,4 reassigning=false
 settle
-say moved "A reassignment has replaced broker 3 with broker 4." "Broker 4 copied the log from the leader, so broker 3 was not needed. Reassign before you stop a broker, and no partition is ever a copy short."
+say moved "A reassignment has replaced broker 3 with broker 4." "Broker 4 copied the log from the leader, so broker 3 wasn't needed. If you reassign before stopping a broker, no partition is ever a replica short."
 focus orders-0 b4
 expect orders-0 leader=1 isr=1,2,4
 expect b4.orders-0 leo=3
@@ -30,7 +30,7 @@ run 200ms
 unregister b3 as=removal
 run until removal error=NONE
 settle
-say unregistered "Broker 3 is unregistered: the controller has forgotten it." "Until now it counted as a fenced broker, which can be given replicas of new topics. kafka-cluster unregister ends that, and moves no replica itself."
+say unregistered "Broker 3 is unregistered, and the controller no longer tracks it." "Until now it was a fenced broker, which can still be assigned replicas of new topics. Running kafka-cluster unregister stops that, but doesn't move any replicas."
 focus b3 controller
 expect c1 FencedBrokerCount=0 ActiveBrokerCount=3
 describe orders

@@ -1,4 +1,4 @@
-# A client that still asks for a deleted topic creates it again, empty and with the defaults.
+# A client that is still using a deleted topic recreates it, empty and with the default settings.
 # Source: KafkaApis.getTopicMetadata; ConsumerMetadata.newMetadataRequestBuilder.
 cluster brokers=1 auto.create.topics.enable=true
 topic orders assignment=1
@@ -11,13 +11,13 @@ settle
 close shop
 settle
 begin
-say start "orders is about to be deleted, but billing still reads it." "The broker has auto.create.topics.enable=true, which is Kafka's default."
+say start "The orders topic is about to be deleted while billing reads it." "The broker has auto.create.topics.enable=true, which is Kafka's default."
 focus orders-0 billing
 expect billing received=2
 run 20ms
 delete-topic orders
 run 4s
-say back "The topic is back, without its records." "The deletion worked. Then billing's fetch failed, it asked where orders is, and that question created a new topic with the default settings."
+say back "The topic is back, but without its records." "The deletion succeeded. But when billing's next fetch failed, it requested metadata for orders, which recreated the topic with the default settings."
 focus orders-0 billing
 expect b1.orders-0 leo=0
 run 20ms
@@ -25,7 +25,7 @@ close billing
 settle
 delete-topic orders
 run 4s
-say gone "With its last client closed, the topic stays deleted." "Stop every client first, or switch automatic creation off. A consumer can also set allow.auto.create.topics=false."
+say gone "Once its last client is closed, the topic stays deleted." "Stop all clients before deleting a topic, or turn off automatic topic creation. Consumers can also set allow.auto.create.topics=false."
 focus b1
 expect c1 GlobalTopicCount=1
 run 20ms

@@ -1,4 +1,4 @@
-# A transaction's marker takes an offset. An application that commits "last record + 1" stays one behind for ever; one that commits its position does not.
+# A transaction marker takes up an offset. An application that commits "last record + 1" always shows a lag of 1, but one that commits its position doesn't.
 # Source: CompletedFetch.nextFetchedRecord; FetchCollector.fetchRecords; ConsumerRecords.nextOffsets; ConsumerGroupCommand; KIP-98, KIP-1094.
 cluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1
 topic __consumer_offsets assignment=3,1,2
@@ -10,27 +10,27 @@ subscribe orders by=app
 run until app.orders-0 position=0 max=30s
 settle
 begin
-say start "The shop is about to write its orders in a transaction." "app reads them for the group billing. Like many frameworks, it commits (saves) the offset of the last record it has processed, plus 1."
+say start "The shop is about to write its orders in a transaction." "The app consumer reads them for the billing group. Like many frameworks, it commits (saves) the offset of the last record it processed, plus 1."
 focus orders-0 shop app
 run 20ms
 transaction begin shop
 produce orders o{n} count=3 first=1 from=shop
 run until shop acknowledged=3
-say written "o1 to o3 take offsets 0, 1 and 2." "Their transaction is still open, so app has read none of them. The shop is about to commit it."
+say written "Records o1 to o3 are written at offsets 0, 1 and 2." "Their transaction is still open, so app hasn't read any of them. The shop is about to commit it."
 run 20ms
 transaction commit shop
 run until orders-0 hw=4
-say marker "The commit takes an offset too." "Offset 3 is a marker: a record of how the transaction ended. Three orders and the marker are on their way to app, so its lag is 4."
+say marker "The commit takes up an offset too." "Offset 3 holds a marker, which records how the transaction ended. The three orders and the marker are still on their way to app, so its lag is 4."
 expect orders-0 log=o1,o2,o3,commit
 run until app.orders-0 position=4
-say read "The application is given three records, and never the marker." "Its consumer steps over the marker, to position 4. The application saw o3 last, at offset 2, so it is about to commit 3."
+say read "The application receives three records, but never the marker." "Its consumer skips the marker and moves to position 4. The last record the application saw was o3, at offset 2, so it is about to commit offset 3."
 focus orders-0 app
 show for 10ms
 expect app received=3
 run 20ms
 commit orders-0 offset=3 by=app
 run until app commit=ok
-say stuck "The lag is 1, and nothing is left to read." "Lag is the log's end, 4, minus the saved offset, 3. It counts offsets, and this one is the marker."
+say stuck "The lag is 1, but there is nothing left to read." "Lag is the log end offset (4) minus the group's saved offset (3). It counts offsets rather than records, and the remaining offset is the marker."
 expect billing.orders-0 saved=3 lag=1
 groups describe billing
 run 20ms
@@ -40,12 +40,12 @@ transaction commit shop
 run until app.orders-0 position=6
 commit orders-0 offset=5 by=app
 run until app commit=ok
-say again "One more transaction, and the lag is 1 again." "The log always ends in a marker. No record is late or lost."
+say again "After another transaction, the lag is 1 again." "That's because the log always ends with a marker. No record is delayed or lost."
 expect billing.orders-0 saved=5 lag=1
 run 20ms
 commit by=app
 run until app commit=ok
-say position "Committing the position brings the lag to 0." "The position, 6, is past the marker. Auto-commit, commitSync() without arguments and records.nextOffsets() all use it."
+say position "Committing the position brings the lag to 0." "The position, 6, is past the marker. Auto-commit, commitSync() with no arguments and records.nextOffsets() all use the position."
 expect billing.orders-0 saved=6 lag=0
 run 20ms
 ---

@@ -1,4 +1,4 @@
-# Compaction removes the older records of a key, and the others keep their offsets. Each replica does so on its own.
+# Compaction removes the older records for each key, and the remaining records keep their offsets. Each replica compacts its log independently.
 # Source: LogCleanerManager.cleanableOffsets; Cleaner.doClean.
 cluster brokers=2 log.cleaner.backoff.ms=1000
 topic prices assignment=1,2 segment.ms=100
@@ -14,24 +14,24 @@ run 1s
 produce prices jam value=7 from=shop
 settle
 begin
-say start "Five records give prices for two keys." "Only the newest price of a key matters. Each record here has a file of its own, called a segment."
+say start "Five records hold the prices for two keys." "Only the latest price for each key matters. Here, each record is in its own log file, called a segment."
 focus prices-0
 expect b1.prices-0 offsets=0,1,2,3,4
 run 20ms
 config topic prices cleanup.policy=compact
 run 2s
-say compacted "Compaction has removed the two older prices of tea." "With cleanup.policy=compact, each broker's cleaner does this to its own log. The other records keep their offsets, so 0 and 2 are now gaps."
+say compacted "Compaction has removed the two older prices for tea." "With cleanup.policy=compact, each broker's log cleaner does this independently. The remaining records keep their offsets, leaving gaps at 0 and 2."
 focus prices-0
 expect b1.prices-0 offsets=1,3,4
 expect b2.prices-0 offsets=1,3,4
 run 20ms
-say active "The old price of jam is still there." "Its new price is in the newest segment, which the cleaner never reads. So a compacted log can have a key more than once."
+say active "The old price for jam is still there." "The new price is in the active segment, which the log cleaner never reads. That's why a key can appear more than once in a compacted log."
 focus prices-0@1 prices-0@4
 run 20ms
 consumer till
 consume prices-0 by=till
 run until till received=3
-say read "A consumer gets offsets 1, 3 and 4." "A fetch at a gap returns the next record. Nothing is lost, and the end offset, 5, is no longer the number of records."
+say read "A consumer receives offsets 1, 3 and 4." "Fetching from a gap returns the next available record. Nothing is lost, but the log end offset, 5, no longer equals the number of records."
 focus prices-0 till
 expect till received=3
 expect b1.prices-0 leo=5 values=jam:7,tea:6

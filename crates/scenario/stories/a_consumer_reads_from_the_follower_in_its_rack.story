@@ -1,4 +1,4 @@
-# A consumer that names its rack reads from the replica there, up to the high watermark that this follower knows.
+# A consumer that specifies its rack reads from the replica in that rack, up to that follower's own high watermark.
 # Source: KIP-392; RackAwareReplicaSelector; ReplicaManager.findPreferredReadReplica.
 cluster brokers=3 racks=a,b,c replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
 topic orders.placed assignment=1,2,3
@@ -12,22 +12,22 @@ consume orders.placed-0 from=0 by=in-rack-c
 run 1s
 slow b1-b3 by=10ms
 begin
-say start "Three brokers in three racks. Both consumers have read k0." "One reads from the leader, the default. in-rack-c reads from broker 3, in its own rack. That takes client.rack, and replica.selector.class on brokers."
+say start "Each broker is in its own rack. Both consumers have read k0." "One reads from the leader, as usual, while in-rack-c reads from broker 3 in its own rack. That requires client.rack, plus replica.selector.class on the brokers."
 focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark. Broker 3's still stands before k1, so in-rack-c has read only k0."
+say copied "Broker 3 has k1, but won't serve it yet." "A follower only serves records below its own high watermark. Broker 3's hasn't passed k1, so in-rack-c has only read k0."
 focus orders.placed-0@1 b3 in-rack-c followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer at the leader reads k1 before rack c does." "k1 is committed, and the producer's answer is on its way. Broker 3's high watermark has not moved: a follower learns it by fetching."
+say leader-first "The consumer that reads from the leader gets k1 first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until its next fetch response."
 focus orders.placed-0@1 anywhere followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until in-rack-c.orders.placed-0 position=2
-say follower-later "The consumer in rack c reads it a little later." "That delay is the price of reads that stay within the rack."
+say follower-later "The consumer in rack c gets the record a little later." "That delay is the price of keeping reads within the rack."
 expect b3.orders.placed-0 hw=2
 run 20ms
 ---

@@ -1,4 +1,4 @@
-# A controller returns with a longer log than the leader's. Its extra records were never committed, and it cuts them off.
+# A controller comes back with a longer log than the leader's. Its extra records were never committed, so it truncates them.
 # Source: KafkaRaftClient.handleFetchResponse, RaftLog.validateOffsetAndEpoch; KIP-595.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -9,25 +9,25 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Three controllers run, and two are about to crash." "Just after that a topic will be created. An active controller that loses its majority still accepts requests for 3 seconds."
+say start "Three controllers are running, and two are about to crash." "A topic will be created right afterwards. An active controller that loses its majority keeps accepting requests for 3 seconds."
 run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
-say written "The topic drafts is in one log of three." "Its records are not committed: that takes two of three. Until then, nobody can be told that the topic exists."
+say written "The drafts topic is in only one of the three logs." "Its records aren't committed until two of the three logs have them. Until then, no client or broker can learn that the topic exists."
 show for 10ms
 run 100s
-say swap "Controller 1 has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
+say swap "Controller 1 has stepped down, but its log still has the topic." "Next, it crashes and the other two start. They form a majority, and neither knows about the topic."
 crash old
 start second third
 run until quorum state=active
 settle
-say returns "The new leader's log goes on without the topic." "Controller 1 is about to return with 13 records that were never committed, drafts among them. No other log has that topic."
+say returns "The new leader's log continues without the topic." "Controller 1 is about to return with 13 uncommitted records, including those for drafts. No other log has that topic."
 expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none
 settle
-say cut "Controller 1 follows, and no log has the new topic." "The new leader's record has replaced the topic's: the later epoch wins, whatever the length. A topic that was never committed never existed."
+say cut "Controller 1 is a follower, and the new topic is gone." "The new leader's record has replaced the topic's records, because the later epoch wins regardless of log length. An uncommitted topic never really existed."
 expect old role=follower
 expect quorum topics=orders
 run 1s

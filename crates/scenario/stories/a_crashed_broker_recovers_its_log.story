@@ -1,4 +1,4 @@
-# After an unclean stop a broker reads back all that it had not flushed before it serves again. After a clean stop it skips that.
+# After an unclean shutdown, a broker rereads everything it hadn't flushed before it serves requests again. After a clean shutdown, it skips that step.
 # Source: LogLoader.recoverLog; LogManager.loadLogs; BrokerLifecycleManager (RECOVERY); CleanShutdownFileHandler.
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -8,26 +8,26 @@ settle
 bandwidth b2 b3 400KB/s only=disk
 run 6s
 begin
-say start "Brokers 2 and 3 each hold eight records on a slow disk." "That is 8 MB, on a disk that reads 400 KB a second. Both will be restarted, broker 2 after a clean shutdown and broker 3 after a crash."
+say start "Brokers 2 and 3 each hold eight records on a slow disk." "That is 8 MB, on a disk that reads 400 KB per second. Both will be restarted, broker 2 after a clean shutdown and broker 3 after a crash."
 focus orders-0 b2 b3
 expect b3 disk-used=8MB..8.001MB
 run 20ms
 stop b2
 run until b2 state=down
-say stopped "Broker 2 has shut down, with its whole log flushed." "That is a clean shutdown. Its next start can trust the log."
+say stopped "Broker 2 has flushed its whole log and shut down." "This is a clean shutdown, so the broker can trust its log the next time it starts."
 focus orders-0 b2 disks
 expect b2.orders-0 flushed=8
 run 10s
 label clean
 start b2
 run until orders-0 isr=1,2,3
-say quick "Broker 2 is back in sync." "After a clean shutdown it need not read its log, so this took only seconds."
+say quick "Broker 2 is back in sync." "After a clean shutdown, it doesn't need to reread its log, so the restart took only seconds."
 focus orders-0 b2
 show until b1.orders-0 isr=1,2,3
 expect time since=clean at=0s..3s
 run 1s
 crash b3
-say crashed "Broker 3 crashes, with none of its log flushed." "It is out of the ISR, though the leader has not heard yet. A crash can cut a write off halfway, so broker 3 cannot know which records are whole."
+say crashed "Broker 3 crashes without having flushed any of its log." "It is out of the ISR, though the leader doesn't know yet. A crash can interrupt a write halfway, so broker 3 can't be sure which records are intact."
 focus orders-0 b3 disks
 show until orders-0 isr=1,2
 expect b3.orders-0 leo=8 flushed=0
@@ -35,16 +35,16 @@ run 11s
 label unclean
 start b3
 run until b3 disk=recovering
-say recovering "Broker 3 is starting, and must read its log back first." "This is log recovery. It reads every log file that was not completely flushed. Of its 8 MB, 6 MB are still to be read."
+say recovering "Broker 3 is starting, but has to recover its log first." "Log recovery rereads every log file that wasn't completely flushed. Broker 3 still has 6 MB of its 8 MB to read."
 focus orders-0 b3
 show for 5s
 run 12s
-say waiting "Broker 3 is still recovering, and serves nobody." "It stays fenced, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
+say waiting "Broker 3 is still recovering and can't serve requests." "It stays fenced, so the partition is one in-sync replica short. If it crashed again now, recovery would have to start over."
 focus orders-0 b3 isr
 expect b3 disk=recovering state=fenced
 expect orders-0 isr=1,2
 run until orders-0 isr=1,2,3
-say end "Broker 3 has read its log, and is back in sync." "That took 9 more seconds: at 400 KB/s, 8 MB need 20 in all. A real broker may read up to 1 GB per partition, so give a shutdown time to finish."
+say end "Broker 3 has recovered its log and is back in sync." "That took 9 more seconds, or 20 in total for 8 MB at 400 KB/s. A real broker may have to read up to 1 GB per partition, so give shutdowns time to finish."
 focus orders-0 b3
 show until b1.orders-0 isr=1,2,3
 expect time since=unclean at=20s..24s

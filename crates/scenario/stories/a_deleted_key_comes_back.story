@@ -1,4 +1,4 @@
-# A replica that is away for longer than delete.retention.ms can miss a tombstone, and keep the value before it.
+# A replica that is down for longer than delete.retention.ms can miss a tombstone and keep the deleted value.
 # Source: Cleaner.shouldRetainRecord; UnifiedLog.appendAsFollower; observed on 4.3.1.
 cluster brokers=2 log.cleaner.backoff.ms=1000
 topic prices assignment=2,1 cleanup.policy=compact segment.ms=100 min.cleanable.dirty.ratio=0.01 delete.retention.ms=500
@@ -6,7 +6,7 @@ producer shop
 produce prices tea value=3 from=shop
 settle
 begin
-say start "Both replicas have a price for tea." "The topic is compacted. It keeps a deletion for half a second here, where Kafka's default is a day."
+say start "Both replicas have a price for tea." "This compacted topic keeps a record of each deletion for only half a second. Kafka's default is one day."
 focus prices-0
 expect b2.prices-0 values=tea:3
 run 20ms
@@ -15,25 +15,25 @@ settle
 run 1s
 produce prices tea tombstone=true from=shop
 run 1s
-say tombstone "While broker 2 is down, tea is deleted." "The deletion is a record with a null value, called a tombstone. Only broker 1 has it."
+say tombstone "The key “tea” is deleted while broker 2 is down." "A deletion is a record with a null value, called a tombstone. Only broker 1 has this one."
 focus prices-0@1 b2
 expect b1.prices-0 leo=2
 run 20ms
 produce prices jam value=5 from=shop
 run 2s
-say replaced "Broker 1's cleaner removes the price." "The tombstone stays for delete.retention.ms, so that others can still learn of the deletion."
+say replaced "Broker 1's log cleaner removes the old price." "The tombstone is kept for delete.retention.ms, so that followers and consumers can still see the deletion."
 focus prices-0@0 b1
 expect b1.prices-0 offsets=1,2
 run 20ms
 produce prices oil value=9 from=shop
 run 2s
-say expired "A later pass removes the tombstone too." "The cleaner does not ask whether every replica has copied it."
+say expired "A later compaction pass removes the tombstone too." "The log cleaner doesn't check whether every replica has copied it."
 focus prices-0@1 b1
 expect b1.prices-0 offsets=2,3
 run 20ms
 start b2
 settle
-say missed "Broker 2 is back in sync, and still has tea." "It asked for offset 1 and got offset 2. Gaps are normal in a compacted log, so nothing tells it what it has missed."
+say missed "Broker 2 is back in sync, but still has the deleted key." "It fetched from offset 1 and received offset 2. Gaps are normal in a compacted log, so it can't tell that it missed the tombstone for tea."
 focus prices-0@0 b2
 expect prices-0 isr=1,2
 expect b1.prices-0 values=jam:5,oil:9
@@ -44,7 +44,7 @@ settle
 consumer till
 consume prices-0 by=till
 run until till received=3
-say back "After a clean election, a consumer reads tea again." "Keep delete.retention.ms longer than any outage. A broker that was away for longer should start with an empty disk, and copy everything."
+say back "After a clean election, a consumer reads the deleted key “tea”." "Keep delete.retention.ms longer than any outage. If a broker has been down for longer than that, start it with an empty disk so that it copies everything."
 focus prices-0@0 b2 till
 expect prices-0 leader=2
 expect till received=3

@@ -1,4 +1,4 @@
-# A topic is deleted while a broker is down, and created again. The broker returns with the old log and sets it aside.
+# A topic is deleted and recreated while a broker is down. The broker returns with the old log and sets it aside.
 # Source: ReplicationControlManager.deleteTopic; LogManager.asyncDelete, isStrayReplica; KIP-516.
 cluster brokers=3
 topic orders assignment=1,2,3
@@ -6,33 +6,33 @@ producer shop
 produce orders old-{n} count=3 from=shop
 settle
 begin
-say start "Three brokers hold three records." "Broker 3 is about to stop."
+say start "All three brokers have the same three records." "Broker 3 is about to be stopped."
 run 1s
 stop b3
 run until b3 state=down
 settle
-say down "Broker 3 is down, with its copy on disk." "Next, somebody will delete the topic."
+say down "Broker 3 is down, with its replica still on disk." "Next, an operator deletes the topic."
 run 1s
 delete-topic orders as=deletion
 settle
 print deletion
-say deleted "The cluster has no topic now, though broker 3 is down." "The three records are lost, on purpose. A deletion waits for no broker: files that stay on a stopped one belong to no topic any more."
+say deleted "The topic is deleted, even though broker 3 is down." "The three records are gone, as intended. Deletion doesn't wait for stopped brokers, so any files left on them no longer belong to a topic."
 expect b1 renamed-logs=orders-0-delete
 expect b2 renamed-logs=orders-0-delete
 expect b3 renamed-logs=none
 run 1s
 topic orders assignment=1,2,3
 settle
-say again "A new topic has the same name, and is empty." "Its offsets begin at 0 again. Kafka tells topics of the same name apart by their topic id."
+say again "The topic is recreated with the same name, and it is empty." "Its offsets start from 0 again. Kafka uses topic IDs to distinguish between topics with the same name."
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 is still down, and has nothing of the new topic. It starts next: watch whether it brings back the three records that the shop has lost."
+say returns "The new topic has one record, new-0." "Broker 3 is still down and has none of the new topic's data. It is about to start, so watch whether it brings back the shop's three deleted records."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3
 settle
-say stray "Broker 3 is back, and has only new-0." "No old record came back. A broker sets aside any log with an old topic id, as a stray directory for an operator to remove."
+say stray "Broker 3 is back, and it only has new-0." "None of the old records came back. When a broker finds a log with an old topic ID, it sets it aside as a stray directory for an operator to remove."
 focus orders-0@0 b3
 expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1

@@ -1,4 +1,4 @@
-# A broker whose disk is full halts with its records intact. The other replicas hold the same records, so they follow.
+# A broker whose disk is full halts with its records intact. The other replicas hold the same data, so their disks fill up next.
 # Source: LogDirFailureChannel; LogManager.handleLogDirFailure; UnifiedLog.deleteRetentionSizeBreachedSegments.
 cluster brokers=3 log.retention.check.interval.ms=10000 log.segment.delete.delay.ms=5000
 topic orders assignment=1,2,3 segment.bytes=1048576
@@ -8,28 +8,28 @@ produce orders o{n} count=5 size=1MB from=shop
 settle
 run 6s
 begin
-say start "Each disk holds 5.5 MB, and 5 MB are used." "Each record is 1 MB. By default Kafka keeps records for a week, however full the disk is."
+say start "Each disk holds 5.5 MB, of which 5 MB is used." "Each record is 1 MB. By default, Kafka keeps records for a week, no matter how full the disk is."
 focus orders-0
 expect b1 disk-used=5MB..5.001MB
 run 20ms
 produce orders o5 size=1MB from=shop
 run until b1 disk=full
-say halted "o5 does not fit, and broker 1 halts." "A broker halts when a write fails on its only disk. The five records are intact, and broker 1 is still named leader until its session ends."
+say halted "Record o5 doesn't fit, so broker 1 halts." "A broker halts when a write to its only disk fails. The five records are intact, and broker 1 stays listed as the leader until its session expires."
 focus orders-0 b1 shop
 show for 10ms
 expect b1 state=down
 expect b1.orders-0 leo=5
 run until b2.orders-0 role=leader
-say elected "Broker 2 takes over, as after any crash." "The producer is still trying to send o5. Broker 2 has the same records, on a disk of the same size."
+say elected "Broker 2 takes over, as it would after any crash." "The producer is still retrying o5. But broker 2 holds the same records, on a disk of the same size."
 focus orders-0 b2 shop
 expect shop acknowledged=5 failed=0
 run until b2 disk=full
-say second "Broker 2 halts on the same record." "Replication does not help here: copies fill their disks at the same rate."
+say second "Broker 2 halts on the same record." "Replication doesn't help here, because all the replicas fill their disks at the same rate."
 focus orders-0 b2
 show for 10ms
 run until b3 disk=full
 run until orders-0 leader=none
-say offline "Broker 3 has halted too, and the partition is offline." "Only starting them would not help, because a broker does not start on a full disk. So they will get larger disks first."
+say offline "Broker 3 has halted too, and the partition is offline." "Restarting the brokers wouldn't help, because a broker can't start with a full disk. They need larger disks first."
 focus orders-0 b3
 expect b3.orders-0 leo=5
 run 1s
@@ -37,7 +37,7 @@ capacity b1 b2 b3 8MB
 start b1 b2 b3
 run until shop acknowledged=6
 settle
-say back "With larger disks the brokers return, and o5 is written." "No record was lost. But the log keeps growing, so these disks will fill up too."
+say back "The brokers restart with larger disks, and o5 is written." "No records were lost. But the log keeps growing, so these disks will eventually fill up too."
 focus orders-0@5 shop
 expect orders-0 isr=1,2,3 log=o0,o1,o2,o3,o4,o5
 expect shop lost=0 failed=0
@@ -49,7 +49,7 @@ run until b3.orders-0 log-start=3
 run until b1 disk-used=0..3.001MB
 run until b2 disk-used=0..3.001MB
 run until b3 disk-used=0..3.001MB
-say retention "The oldest records are deleted, and only 3 MB are used." "Setting retention.bytes limits a log's size. Kafka deletes whole files, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
+say retention "The oldest records are deleted, leaving only 3 MB in use." "Setting retention.bytes limits the size of a log. Kafka deletes whole files and by default checks every five minutes, so leave room for what arrives in between."
 focus orders-0
 expect orders-0 log=o3,o4,o5
 run 20ms

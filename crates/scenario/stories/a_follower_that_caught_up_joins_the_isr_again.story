@@ -1,4 +1,4 @@
-# A follower outside the ISR is let in again once it has asked for the high watermark.
+# An out-of-sync follower rejoins the ISR once its fetch offset reaches the high watermark.
 # Source: Partition.maybeExpandIsr, isFollowerInSync; AlterPartition.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -11,23 +11,23 @@ run 5s
 expect orders.placed-0 leo=6 hw=6 isr=1,2 partition-epoch=1
 expect b3.orders.placed-0 leo=1
 begin
-say start "Broker 3 is outside the ISR and five records behind." "The high watermark does not wait for it. It still tries to fetch, over a connection that is cut."
+say start "Broker 3 is out of the ISR and five records behind." "The high watermark no longer waits for it. Broker 3 keeps trying to fetch, but its connection to the leader is cut."
 focus orders.placed-0 b3
 run 500ms
 label healed
-say healed "The connection is mended, and the fetch gets through." "Broker 3 asks for offset 1, where its own log ends."
+say healed "The connection is restored, and the fetch gets through." "Broker 3 fetches from offset 1, which is its log end offset."
 focus orders.placed-0 b3
 show for 1us
 heal b3-b1
 run until b3.orders.placed-0 leo=6 max=60s
-say copied "Broker 3 has everything, and is not yet in the ISR." "The leader knows only that it asked for 1. Its next fetch, at 6, shows that it has reached the high watermark."
+say copied "Broker 3 has every record, but isn't in the ISR yet." "The leader has only seen its fetch from offset 1. The next fetch, from offset 6, will show that it has reached the high watermark."
 expect b3.orders.placed-0 leo=6 hw=6
 expect orders.placed-0 isr=1,2 partition-epoch=1
 run until b3.orders.placed-0 leader-knows=6
-say asked "Broker 3 asked for 6: the leader proposes it for the ISR." "The proposal is on its way to the controller. From now on the high watermark waits for broker 3 too."
+say asked "Broker 3 has caught up, so the leader proposes a larger ISR." "Its fetch from offset 6 has arrived, and the proposal is on its way to the controller. From now on, the high watermark waits for broker 3 too."
 expect b1.orders.placed-0 isr=1,2
 run until orders.placed-0 isr=1,2,3
-say written "The controller has written ISR 1, 2, 3." "Broker 3 is in sync again. The leader epoch is still 0, because broker 1 still leads."
+say written "The controller has updated the ISR to 1, 2, 3." "Broker 3 is back in sync. The leader epoch is still 0, because broker 1 is still the leader."
 focus orders.placed-0 b3
 show for 10ms
 expect orders.placed-0 isr=1,2,3 leader=1 epoch=0 partition-epoch=2

@@ -1,18 +1,18 @@
-# A leader takes the batches of a producer only in the order of their numbers; a batch after a gap, or from a past epoch, is refused before anything is written.
+# A leader accepts a producer's batches only in sequence order. It rejects a batch that follows a gap or has an old epoch, without writing anything.
 # Source: ProducerAppendInfo.checkProducerEpoch, checkSequence; ProducerStateEntry.findDuplicateBatch; KIP-98.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 run 1s
 expect orders.placed-0 leader=1 isr=1,2,3 leo=0
 begin
-say start "The log is empty: no producer has written yet." "This story sends bare requests to broker 1. Each has a producer id, a producer epoch and a sequence number."
+say start "The log is empty, as no producer has written to it yet." "This story sends raw produce requests to broker 1. Each one has a producer ID, a producer epoch and a sequence number."
 focus orders.placed-0 sequences
 run 20ms
 request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
 run until first error=NONE
 request produce b1 orders.placed-0 value=s1 acks=1 producer-id=7 sequence=1 as=second
 run until second error=NONE
-say in-order "Records A and B are taken, with numbers 0 and 1." "Outside transactions, a leader takes any first number from a producer that it does not know yet. After that, each number has to follow the last."
+say in-order "Records A and B are accepted as sequence numbers 0 and 1." "Outside a transaction, the leader accepts any starting number from a producer it hasn't seen before. After that, the numbers must be consecutive."
 focus orders.placed-0@0 orders.placed-0@1 sequences
 show for 10ms
 expect orders.placed-0 leo=2
@@ -20,7 +20,7 @@ expect orders.placed-0@1 sequence=1 producer-id=7 producer-epoch=0
 run 300ms
 request produce b1 orders.placed-0 value=s3 acks=1 producer-id=7 sequence=3 as=gap
 run until gap error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say gap "C is refused as out of order." "It has number 3, and 2 is missing (OUT_OF_ORDER_SEQUENCE_NUMBER). The missing record may still come, and has to stand first."
+say gap "Record C is rejected as out of order." "It has sequence number 3, but 2 is missing (OUT_OF_ORDER_SEQUENCE_NUMBER). The missing record could still arrive, and it must be written first."
 focus orders.placed-0 sequences
 expect gap base-offset=-1
 expect orders.placed-0 leo=2
@@ -30,14 +30,14 @@ run until three error=NONE
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=copy
 run until copy error=NONE
-say copy "G to I are acknowledged, and are in no log." "They have the same numbers as D to F, 2 to 4. The leader takes them for a retry, and answers as it did then."
+say copy "Records G to I are acknowledged, but not written." "They have the same sequence numbers as D to F (2 to 4). The leader treats them as a retry and repeats its original response."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect copy base-offset=2
 expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say part "J and K are refused as out of order." "They repeat #3 and #4, like E and F, but not the #2 of D. Only a whole batch counts as a retry: here, all three outlined records, D to F."
+say part "Records J and K are rejected as out of order." "They repeat the sequence numbers of E and F (3 and 4), but not D's (2). A retry has to match a whole batch, in this case the outlined records D to F."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms
@@ -45,12 +45,12 @@ request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=
 run until new-epoch error=NONE
 request produce b1 orders.placed-0 value=s5 acks=1 producer-id=7 sequence=5 as=old-epoch
 run until old-epoch error=INVALID_PRODUCER_EPOCH
-say epochs "L counts from 0 again, and M is refused." "L has #0, which may follow #4 only in a new producer epoch. M goes on with #5, but a leader refuses an older epoch (INVALID_PRODUCER_EPOCH)."
+say epochs "Record L restarts the sequence at 0, and M is rejected." "The sequence can drop from 4 to 0 only in a new producer epoch. M continues the old epoch with number 5, so it fails with INVALID_PRODUCER_EPOCH."
 focus orders.placed-0@5 sequences
 expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
-say end "Six records: numbers 0 to 4, then 0 again." "L has #0, because each producer epoch counts afresh. The refused records and the retry, G to I, have left no trace in the log."
+say end "The log has six records, numbered 0 to 4 and then 0." "L has sequence number 0 because each producer epoch starts a new sequence. The rejected records and the retry (G to I) left no trace in the log."
 focus orders.placed-0@0 orders.placed-0@5 sequences
 show for 10ms
 run 20ms

@@ -1,4 +1,4 @@
-# Reading and committing go to different partitions. When only the commits fail, nobody notices until a member restarts.
+# Fetches and offset commits go to different partitions. If only the commits fail, the problem goes unnoticed until a member restarts.
 # Source: CoordinatorRuntime; ConsumerCoordinator.maybeAutoCommitOffsetsAsync, initWithCommittedOffsetsIfNeeded.
 cluster brokers=3 offsets.topic.num.partitions=1
 topic orders assignment=1,2
@@ -12,42 +12,42 @@ settle
 run until billing.orders-0 saved=0
 settle
 begin
-say start "Two members share one partition, so one of them reads." "app-1 has orders-0 and app-2 stands by. Their group, billing, saves one number for the partition: its committed offset, now 0."
+say start "Two members share one partition, so only one of them reads." "The billing group has assigned orders-0 to app-1, and app-2 is idle. The group saves one number per partition, the committed offset, which is currently 0."
 focus orders-0
 produce orders o{n} count=2 from=shop
 run until app-1 received=2
-say read "app-1 has read o0 and o1. The group has saved 0." "Its position, 2, lives only in its memory. By default a consumer commits its position for the group every 5 seconds."
+say read "Consumer app-1 has read o0 and o1." "Its position, 2, exists only in memory, and the group's saved offset is still 0. By default, a consumer commits its position every 5 seconds."
 focus orders-0 app-1
 expect billing.orders-0 saved=0
 run until billing.orders-0 saved=2
-say committed "A commit is a record in another topic." "It went to __consumer_offsets, whose leader, broker 3, is the group's coordinator. In this cluster that topic has one copy."
+say committed "An offset commit is a record in another topic." "It was written to __consumer_offsets, whose leader, broker 3, is the group's coordinator. In this cluster, that topic has only one replica."
 focus orders-0 __consumer_offsets-0
 run 200ms
 crash b3
 run 200ms
-say down "The coordinator is gone, and no other broker has its log." "The group asks who coordinates now. orders-0 lives on brokers 1 and 2, so writing and reading can go on."
+say down "The coordinator is down, and no other broker has its log." "The group is looking for a new coordinator. The replicas of orders-0 are on brokers 1 and 2, so producing and consuming can continue."
 focus orders-0 __consumer_offsets-0
 produce orders o{n} first=2 count=3 from=shop
 run until app-1 received=5
 run 10s
-say unnoticed "app-1 has read all five. The committed offset is still 2." "There is nobody to commit to. Automatic commits throw no exception, so the application sees nothing wrong."
+say unnoticed "Consumer app-1 has read five records, but committed only two." "With no coordinator, the committed offset is stuck at 2. Failed auto-commits don't throw an exception, so the application doesn't notice anything wrong."
 focus orders-0
 expect app-1.orders-0 position=5 saved=2
 crash app-1
 run 500ms
-say crashed "app-1 has crashed, and its position is gone with it." "Nobody takes its partition yet: only a coordinator can remove a member."
+say crashed "Consumer app-1 has crashed and lost its position." "Its partition isn't reassigned yet, because only a coordinator can remove a member from the group."
 start b3
 run until billing state=Stable
-say back "Broker 3 is back, and coordinates the group again." "It finds the group and offset 2 in its log. app-1 is down, but holds orders-0 until a whole session has passed without a heartbeat."
+say back "Broker 3 is back as the group's coordinator." "It loads the group and offset 2 from its log. Although app-1 is down, it keeps orders-0 until a full session timeout passes without a heartbeat."
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
-say moved "app-2 gets the partition, and asks where to begin." "It asks broker 3, the coordinator, what is saved. The answer will be the committed offset, 2."
+say moved "Consumer app-2 gets the partition and asks where to start." "It asks the coordinator, broker 3, for the group's committed offset. The response will be offset 2."
 focus orders-0 __consumer_offsets-0 app-2 consumer
 run until app-2 received=3
-say again "app-2 reads o2 to o4, which app-1 had read already." "Everything since the last commit is processed twice. Had broker 3 lost its disk, all five would have come again."
+say again "Consumer app-2 reads o2 to o4, which app-1 had already read." "Everything since the last commit is processed twice. If broker 3 had lost its disk, all five records would have been redelivered."
 focus orders-0@2 orders-0@3 orders-0@4 app-2
 run until billing.orders-0 saved=5
-say lesson "The group has saved 5, again on one broker only." "With three copies of __consumer_offsets, another broker would take over within seconds, and few records would come twice. Some always can."
+say lesson "The group has saved offset 5, again on only one broker." "With three replicas of __consumer_offsets, another broker would take over within seconds. That limits redelivery to a few records, but can't rule it out."
 run 20ms
 ---
    0.000000    -- Two members share one partition, so one of them reads.

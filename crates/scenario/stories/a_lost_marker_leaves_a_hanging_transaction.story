@@ -1,4 +1,4 @@
-# An unclean election loses a transaction's marker. The coordinator has finished with it, so it hangs until an operator aborts it.
+# An unclean election loses a transaction's marker. The coordinator considers the transaction complete, so it hangs until an operator aborts it.
 # Source: TransactionsCommand.FindHangingTransactionsCommand, AbortTransactionCommand; KIP-664.
 cluster brokers=3 transaction.state.log.num.partitions=1
 topic __transaction_state assignment=3,2,1
@@ -12,12 +12,12 @@ settle
 stop b2
 settle
 begin
-say start "Both replicas have p1. Its transaction is open." "Broker 2 has just been stopped, so it will miss what comes next."
+say start "Both replicas have p1, whose transaction is still open." "Broker 2 has just been stopped, so it will miss what happens next."
 focus orders-0 pay
 run 20ms
 transaction commit pay
 run until pay transaction-state=CompleteCommit
-say committed "The transaction commits. Only broker 1 has the marker." "With min.insync.replicas=1 that is enough, and pay has no transaction now. A coordinator never sends an acknowledged marker again."
+say committed "The transaction commits, but only broker 1 has the marker." "With min.insync.replicas=1 that is enough, so pay's transaction is complete. The coordinator never resends a marker once it has been acknowledged."
 run 20ms
 stop b1
 settle
@@ -28,16 +28,16 @@ settle
 consume orders-0 by=app
 produce orders o1 from=shop
 run until shop acknowledged=1
-say reopened "Broker 2 leads now, and its log has no marker." "Broker 1's marker will be cut, because the election was unclean. For the new leader the transaction is open, and read_committed stops at offset 0."
+say reopened "Broker 2 is now the leader, and its log has no marker." "The election was unclean, so broker 1's marker will be truncated. The new leader sees an open transaction, and read_committed consumers stop at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
-say hanging "The transaction hangs, and app is stuck at offset 0." "pay has no transaction, and a coordinator times out only those that it knows to be open. kafka-transactions find-hanging finds such cases."
+say hanging "The transaction hangs, and app is stuck at offset 0." "The coordinator only times out transactions it knows are open, and it has none for pay. You can detect this with kafka-transactions find-hanging."
 expect app.orders-0 position=0
 kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 run 20ms
 kafka-transactions abort orders-0 start-offset=0
 run until app.orders-0 position=3
-say aborted "An abort marker ends the transaction, and app goes on." "An operator's tool can only abort. So app gets o1 but never p1, although pay had committed it: broker 1 still has that marker."
+say aborted "An abort marker ends the transaction, unblocking app." "The admin tool can only abort, so app gets o1 but never p1, even though pay committed it. Broker 1 still has the original commit marker."
 expect orders-0 log=p1,o1,abort read-committed=o1
 run 20ms
 ---

@@ -1,4 +1,4 @@
-# Kafka moves no replica to a broker that joins. It gets replicas from a reassignment, or from new partitions.
+# Kafka doesn't move replicas to a broker that joins the cluster. The broker only gets replicas from a reassignment or from new partitions.
 # Source: Kafka's documentation, "Expanding your cluster"; ReplicationControlManager.maybeBalancePartitionLeaders.
 cluster brokers=2
 topic orders assignment=1,2/2,1
@@ -7,19 +7,19 @@ produce orders a{n} count=2 partition=0 from=shop
 produce orders b{n} count=2 partition=1 from=shop
 settle
 begin
-say start "Two brokers hold all replicas, and a third is coming." "Each leads one partition of orders, and follows the other."
+say start "Two brokers hold all the replicas, and a third is joining." "Each broker is the leader of one partition of orders and a follower of the other."
 focus orders-0 orders-1
 run 200ms
 add-broker b3
 run until b3 state=running
 settle
-say joined "Broker 3 runs, and has no replica." "The controller chooses brokers only when it creates a partition. It never moves an existing replica by itself."
+say joined "Broker 3 is running, but it has no replicas." "The controller only places replicas when it creates a partition. It never moves existing replicas on its own."
 focus b3
 expect b3 PartitionCount=0
 expect c1 ActiveBrokerCount=3
 # leader.imbalance.check.interval.seconds is 300
 run 310s
-say later "Five minutes later, broker 3 is still empty." "The controller's periodic check of leaders has run, but it only hands leadership back to preferred replicas. Broker 3 is in no partition's list of replicas."
+say later "Five minutes later, broker 3 is still empty." "The controller's periodic leader check has run, but it only moves leadership back to preferred replicas. Broker 3 isn't in any partition's replica list."
 focus b3
 expect b3 PartitionCount=0 LeaderCount=0
 expect orders-0 replicas=1,2
@@ -28,7 +28,7 @@ run 200ms
 reassign orders-1 replicas=3,1
 run until orders-1 replicas=3,1 reassigning=false
 settle
-say moved "After a reassignment, broker 3 leads orders-1." "An operator asked for the replicas 3 and 1, and broker 3 copied the log. kafka-reassign-partitions --generate can propose such a plan."
+say moved "After a reassignment, broker 3 is the leader of orders-1." "An operator assigned the partition to brokers 3 and 1, and broker 3 copied the log. You can get a suggested plan from kafka-reassign-partitions --generate."
 focus orders-1 b3
 expect orders-1 leader=3 isr=1,3
 expect b3.orders-1 leo=2

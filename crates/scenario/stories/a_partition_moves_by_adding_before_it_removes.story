@@ -1,4 +1,4 @@
-# A reassignment first adds the new replica, and lets the old one go only when the new one is in sync. Then the leader itself moves away.
+# A reassignment adds the new replica first, and removes the old one only once the new one is in sync. Later, the leader itself is moved.
 # Source: ReplicationControlManager.alterPartitionReassignment; PartitionReassignmentReplicas.maybeCompleteReassignment; KIP-455.
 # Related: the completion test of 4.3 (KAFKA-19975).
 cluster brokers=4
@@ -8,27 +8,27 @@ produce orders.placed key=ord-{n} first=1 count=20 from=order-service
 settle
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=20 hw=20
 begin
-say start "Broker 3 has a replica, and broker 4 has none." "An operator is about to move it, by asking the controller for the replicas 1, 2 and 4."
+say start "Broker 3 has a replica, and broker 4 doesn't." "An operator is about to move that replica by asking the controller to reassign the partition to brokers 1, 2 and 4."
 focus orders.placed-0
 run 20ms
 reassign orders.placed-0 replicas=1,2,4
 run until orders.placed-0 partition-epoch=1
-say adding "For a while there are four replicas." "Broker 4 is added first, and fetches like any follower. Broker 3 stays in the ISR meanwhile."
+say adding "For a while, the partition has four replicas." "Broker 4 is added first and fetches like any other follower. In the meantime, broker 3 stays in the ISR."
 focus orders.placed-0 b4
 show until b4.orders.placed-0 role=follower
 describe orders.placed
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until b4.orders.placed-0 leo=20 max=5s
-say copied "Broker 4 has copied the whole log." "It is not in the ISR yet, because its fetch at offset 20 is still on the way. A leader proposes a follower only when a fetch shows it has caught up."
+say copied "Broker 4 has copied the whole log." "It isn't in the ISR yet, because its fetch from offset 20 is still in flight. The leader only adds a follower once a fetch shows that it has caught up."
 run until orders.placed-0 isr=1,2,4
-say moved "Broker 4 is in the ISR, and broker 3 has no replica." "The controller does both in one change. Broker 1 still leads, but in epoch 1. Broker 2 has not heard yet, and is in epoch 0."
+say moved "Broker 4 joins the ISR, and broker 3's replica is removed." "The controller does both in a single change. Broker 1 is still the leader, now in epoch 1. Broker 2 hasn't received the update and is still in epoch 0."
 focus orders.placed-0 b3 b4
 show until b1.orders.placed-0 epoch=1
 expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "Broker 4 is now the preferred leader, but broker 1 leads." "A second reassignment was enough, because Kafka prefers whichever replica is named first. Handing over the lead takes an election, which comes next."
+say order "Broker 4 is the preferred leader, but broker 1 still leads." "A second reassignment put it first in the replica list, which makes it the preferred leader. Moving leadership takes an election, which comes next."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1
@@ -37,7 +37,7 @@ expect orders.placed-0 leader=1 epoch=1 isr=1,2,4
 elect preferred orders.placed-0
 run until orders.placed-0 leader=4
 expect orders.placed-0 epoch=2 partition-epoch=4
-say away "After the election, broker 4 leads." "Brokers 1 and 2 have not heard yet, so broker 1 believes it leads. A third reassignment will remove broker 4: a move can remove even the leader."
+say away "After the election, broker 4 is the leader." "Brokers 1 and 2 don't know yet, so broker 1 thinks it is still the leader. A third reassignment will remove broker 4, since even a leader can be removed."
 focus orders.placed-0 b4
 show until b4.orders.placed-0 role=leader
 reassign orders.placed-0 replicas=2,1
@@ -45,7 +45,7 @@ run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A move to broker 3 is stuck: that broker is down." "Broker 2 took over from broker 4, because the last move named it first and it is in sync. Broker 3 cannot copy, so this move would wait for ever."
+say cancel "A reassignment is stuck, because broker 3 is down." "Broker 2 took over from broker 4, as it was listed first and in sync. The new replica on broker 3 can't copy the log, so this reassignment would wait forever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3
@@ -56,7 +56,7 @@ run 1s
 expect orders.placed-0 leader=2 epoch=3 isr=1,2
 reassign cancel orders.placed-0
 run until orders.placed-0 partition-epoch=7
-say cancelled "The move is cancelled: only brokers 1 and 2 have replicas." "Cancelling restores the old replicas, and removing a replica raises the leader epoch. Brokers 1 and 2 have not heard yet, and are still in epoch 3."
+say cancelled "The reassignment is cancelled, leaving only brokers 1 and 2." "Cancelling restores the previous replicas, and removing a replica bumps the leader epoch. Brokers 1 and 2 don't know yet and are still in epoch 3."
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---

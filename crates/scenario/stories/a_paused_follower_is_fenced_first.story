@@ -1,4 +1,4 @@
-# A follower that stops altogether is fenced after 9 s, long before the 30 s after which its leader would drop it from the ISR.
+# A follower that freezes completely is fenced after 9 s, well before the 30 s of lag that would get it removed from the ISR.
 # Source: ReplicationControlManager.handleBrokerFenced; BrokerHeartbeatTracker; Partition.maybeShrinkIsr.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -11,7 +11,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "All three are in sync. Broker 3 is about to freeze." "In a long garbage collection a process keeps its memory and connections. It neither fetches nor sends heartbeats."
+say start "Broker 3 is in sync, like the others, but about to freeze." "During a long garbage collection pause, a process keeps its memory and connections, but it stops fetching and sending heartbeats."
 focus orders.placed-0 b3
 run 20ms
 label paused
@@ -19,7 +19,7 @@ pause b3
 run 20ms
 produce orders.placed k1 from=order-service
 run until b2.orders.placed-0 leader-knows=3
-say waiting "Broker 2 has k1. Broker 3 is paused." "acks=all waits for both, because both are in the ISR. Broker 3's session ends in 9 s, while a leader allows a follower 30 s of lag."
+say waiting "Broker 2 has k1, but broker 3 is paused." "Both are in the ISR, so acks=all waits for both. Broker 3's session will expire in 9 s, well before the leader's 30 s limit on follower lag."
 focus orders.placed-0@2 b3
 show for 10ms
 expect orders.placed-0 hw=2 isr=1,2,3
@@ -27,20 +27,20 @@ expect b3.orders.placed-0 leo=2 leader-knows=2
 expect order-service acknowledged=1
 run until orders.placed-0 isr=1,2 max=20s
 expect time since=paused at=7s..10.2s
-say fenced "The controller fences broker 3, and takes it out of the ISR." "It had no heartbeat for 9 s. k1 still waits, because the leader did not ask for this change and has not heard of it yet."
+say fenced "The controller fences broker 3 and removes it from the ISR." "Broker 3 sent no heartbeat for 9 s. Record k1 is still waiting, because the leader didn't request this change and doesn't know about it yet."
 focus orders.placed-0 b3
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 run until order-service acknowledged=2
-say told "Broker 1 hears of it, and k1 is committed." "Both members of the ISR have it, so the high watermark is 3. A follower that lives but cannot fetch would have held k1 up for 30 to 45 s."
+say told "Broker 1 learns of the change, and k1 is committed." "Both remaining ISR members have k1, so the high watermark is 3. A follower that was alive but unable to fetch would have delayed it by 30 to 45 s."
 focus orders.placed-0@2 order-service
 expect orders.placed-0 leo=3 hw=3
 run 2s
 resume b3
 run until b3.orders.placed-0 leo=3
-say resumed "Broker 3 runs again, and copies k1." "It is still fenced and outside the ISR, but that does not stop it from fetching. Its next heartbeat will tell the controller that it is there."
+say resumed "Broker 3 resumes and copies k1." "It is still fenced and out of the ISR, but that doesn't stop it from fetching. Its next heartbeat will tell the controller that it is back."
 focus orders.placed-0@2 b3
 run until orders.placed-0 isr=1,2,3 max=20s
-say joined "Broker 3 is back in the ISR." "It is no longer fenced, and fetches at 3, the high watermark. Heartbeats alone put nobody into an ISR: a leader proposes only those who caught up."
+say joined "Broker 3 is back in the ISR." "It is unfenced and fetching from offset 3, the high watermark. Heartbeats alone aren't enough, because the leader only adds followers that have caught up."
 focus orders.placed-0 b3
 show for 10ms
 settle

@@ -1,4 +1,4 @@
-# The replication factor is the length of each partition's list of replicas, so only a reassignment changes it.
+# The replication factor is the length of each partition's replica list, so only a reassignment can change it.
 # Source: ReplicationControlManager.changePartitionReassignment; PartitionReassignmentReplicas; TopicCommand.checkArgs.
 cluster brokers=3
 topic orders assignment=1
@@ -6,19 +6,19 @@ producer shop
 produce orders ord-{n} first=1 count=4 from=shop
 settle
 begin
-say start "orders has one replica, and should have three." "The replication factor is no setting of a topic: it is the length of each partition's list of replicas. kafka-topics --alter cannot change it."
+say start "The orders topic has one replica, but it should have three." "The replication factor isn't a topic setting, so kafka-topics --alter can't change it. It is just the length of each partition's replica list."
 focus orders-0
 expect orders-0 replicas=1 isr=1 hw=4
 run 20ms
 reassign orders-0 replicas=1,2,3
 run until orders-0 adding=2,3
-say adding "A reassignment adds brokers 2 and 3 to the list." "The plan names every replica, also the one that stays. The new ones are outside the ISR until they have copied the log."
+say adding "A reassignment adds brokers 2 and 3 to the replica list." "The plan lists every replica, including the existing one. The new replicas stay out of the ISR until they have copied the log."
 focus orders-0 b2 b3
 show until b2.orders-0 role=follower
 expect orders-0 leader=1 isr=1 reassigning=true
 run until orders-0 reassigning=false
 settle
-say three "All three are in sync: the replication factor is 3." "Broker 1 led throughout. min.insync.replicas is still 1, because that is a setting, and needs a change of its own."
+say three "All three replicas are in sync, and the replication factor is 3." "Broker 1 was the leader throughout. Note that min.insync.replicas is still 1, because it is a setting that you have to change separately."
 focus orders-0 isr
 expect orders-0 leader=1 replicas=1,2,3 isr=1,2,3
 expect b2.orders-0 leo=4
@@ -28,7 +28,7 @@ run 500ms
 reassign orders-0 replicas=1,2
 run until orders-0 replicas=1,2
 settle
-say two "A shorter list lowers the replication factor to 2." "Nothing has to be copied, so the controller removes broker 3 at once. Each partition has its own list, so a plan must name them all."
+say two "A shorter replica list lowers the replication factor to 2." "There is nothing to copy, so the controller removes broker 3 immediately. Each partition has its own list, so a plan must cover every partition."
 focus orders-0
 expect orders-0 leader=1 isr=1,2 reassigning=false
 expect b3 PartitionCount=0

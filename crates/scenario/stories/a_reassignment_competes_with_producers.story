@@ -1,4 +1,4 @@
-# A reassignment copies a whole log through the network that producers need too, and acks=all waits behind it.
+# A reassignment copies a whole log over the same network that producers depend on, so writes with acks=all queue up behind it.
 # Source: ReplicaManager.readFromLog; ReplicaFetcherThread (one fetcher per leader); KIP-73.
 cluster brokers=2
 topic orders assignment=1,2 min.insync.replicas=2
@@ -9,19 +9,19 @@ settle
 bandwidth b1 1MB/s only=network
 run 1s
 begin
-say start "Broker 1 can send 1 MB a second." "It leads orders, which broker 2 copies. It also has the only copy of archive: six records of 1 MB each."
+say start "Broker 1 can send 1 MB per second." "It is the leader of orders, which broker 2 replicates. It also has the only replica of archive, which holds six records of 1 MB each."
 focus b1 orders-0 archive-0
 expect archive-0 size=6MB..6.001MB replicas=1
 run 20ms
 produce orders o1 from=shop
 run until shop acknowledged=7
-say quick "o1 is acknowledged in a few milliseconds." "With acks=all the producer waits until broker 2 has the record. o1 is small, and the network is idle."
+say quick "Record o1 is acknowledged within a few milliseconds." "With acks=all, the producer waits until broker 2 has the record. That doesn't take long, because o1 is small and the network is idle."
 focus orders-0@0 archive-0 shop
 expect shop latency=0ms..5ms
 run 100ms
 reassign archive-0 replicas=1,2
 run until b2.archive-0 leo=1
-say moving "A reassignment gives broker 2 a copy of archive." "Broker 2 fetches it as fast as the network allows. Each answer carries 1 MB and takes a second."
+say moving "A reassignment adds a replica of archive on broker 2." "Broker 2 fetches it as fast as the network allows. Each response carries 1 MB and takes a second."
 focus archive-0 orders-0 b2
 show for 300ms
 expect archive-0 reassigning=true
@@ -29,31 +29,31 @@ expect b2.archive-0 backlog=5MB..5.001MB
 run 400ms
 produce orders o2 from=shop
 run until b1.orders-0 leo=2
-say waiting "Broker 1 has o2, and the producer waits." "a1 fills the network. By default a follower asks a leader for all topics in the same fetch, so o2 must wait for the next megabyte."
+say waiting "Broker 1 has o2, but the producer is still waiting." "Record a1 is saturating the network. By default, a follower fetches all topics from a leader in one request, so o2 has to wait for the next megabyte."
 focus orders-0@1 archive-0 shop
 show for 400ms
 expect orders-0 hw=1 isr=1,2
 run until shop acknowledged=8
-say slow "o2 took more than a second." "Nothing has failed, and orders is not being moved. It only shares a network with the copying."
+say slow "Writing o2 took more than a second." "Nothing has failed, and the orders topic isn't being moved. It just shares a network with the reassignment."
 focus orders-0@1 archive-0 shop
 expect shop latency=1s..2.2s
 expect orders-0 isr=1,2 reassigning=false
 run 20ms
 reassign archive-0 replicas=1,2 throttle=200KB/s
-say throttled "A throttle limits the move to 200 KB a second." "After each megabyte the copying pauses, until its average is below the limit again."
+say throttled "A throttle limits the reassignment to 200 KB per second." "After each megabyte, copying pauses until the average rate drops back below the limit."
 focus archive-0 orders-0 b2
 show for 3s
 expect b1 leader-throttle=200KB
 run 5s
 produce orders o3 from=shop
 run until shop acknowledged=9
-say quick-again "o3 is sent during a pause, and is quick again." "A write that meets a megabyte on its way still waits for it. The throttle makes that the exception."
+say quick-again "Record o3 is sent during a pause, so latency is low again." "A write that gets stuck behind a 1 MB response still has to wait for it, but the throttle makes that the exception."
 focus orders-0@2 archive-0 shop
 expect shop latency=0ms..5ms
 expect archive-0 reassigning=true
 label throttled
 run until archive-0 reassigning=false
-say end "The move is complete: broker 2 has all of archive." "A throttle trades the speed of a move for the latency of everything else. It stays set until you verify the move."
+say end "The reassignment is complete, and broker 2 has all of archive." "A throttle slows down the reassignment in exchange for lower latency everywhere else. It stays in place until you verify the reassignment."
 focus archive-0 orders-0
 show until b1.archive-0 isr=1,2
 expect time since=throttled at=5s..

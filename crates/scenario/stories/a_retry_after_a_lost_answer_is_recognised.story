@@ -1,4 +1,4 @@
-# When the answer to a produce is lost, an idempotent producer sends the batch again, and the leader knows it: one copy, at the first offset.
+# When a produce response is lost, an idempotent producer resends the batch. The leader recognises the retry and keeps one copy, at the original offset.
 # Source: UnifiedLog.analyzeAndValidateProducerState; Sender.canRetry; KIP-98. The twin of response_lost_record_kept.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -9,20 +9,20 @@ run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=1 hw=1
 expect order-service producer-id=0 producer-epoch=0
 begin
-say start "An idempotent producer numbers its records: w0 has number 0." "That is the #0 below the key. By default the Java producer counts like this: from 0 in each partition, under a producer id from a broker."
+say start "An idempotent producer gives each record a sequence number." "The #0 below w0 is its sequence number. By default, the Java producer counts from 0 in each partition, under a producer ID that it gets from a broker."
 focus orders.placed-0@0 order-service sequences
 run 20ms
 produce orders.placed k1 from=order-service
 run until b1.orders.placed-0 leo=2
-say numbered "k1 carries sequence number 1." "The #1 below the key is the producer's own count. The 1 above the log is the offset, which the leader gives."
+say numbered "Record k1 has sequence number 1." "The #1 below the key is assigned by the producer. The 1 above the log is the offset, which is assigned by the leader."
 focus orders.placed-0@1 sequences
 expect orders.placed-0@1 key=k1 producer-id=0 producer-epoch=0 sequence=1
 lose b1>order-service
 run until orders.placed-0 hw=2
-say committed "k1 is committed, and the answer sets out." "That answer will be lost. The leader remembers the numbers and offsets of each producer's last five batches."
+say committed "Record k1 is committed, and the response is on its way." "That response will be lost. However, the leader remembers the sequence numbers and offsets of each producer's last five batches."
 focus orders.placed-0@1 sequences
 run until order-service acknowledged=2
-say recognised "k1 is acknowledged, and stored once." "The producer sent it again, and got its answer on try 2. The leader already had #1 in its log, so it wrote nothing new."
+say recognised "Record k1 is acknowledged and stored only once." "The producer retried and got a response on the second attempt. The leader already had sequence number 1 in its log, so it didn't write k1 again."
 focus orders.placed-0@1 order-service sequences
 expect orders.placed-0 leo=2 hw=2
 expect order-service sent=2 acknowledged=2 failed=0 producer-epoch=0
@@ -31,23 +31,23 @@ settle
 run 600ms
 produce orders.placed k2 from=order-service
 run until b1.orders.placed-0 leo=3
-say again "k2 has number 2." "Its answer will be lost too, and broker 1 will crash before the retry."
+say again "Record k2 has sequence number 2." "Its response will be lost too, and this time broker 1 will crash before the retry."
 focus orders.placed-0@2 sequences
 lose b1>order-service
 run until orders.placed-0 hw=3
 crash b1
 run until orders.placed-0 leader=2 max=20s
-say elected "Broker 2 leads. It has copied k2, and with it the number." "The numbers are stored with the records, so every replica knows them."
+say elected "The new leader, broker 2, has k2 and its sequence number." "Sequence numbers are stored with the records, so every replica has them."
 focus orders.placed-0@2 b2 sequences
 show for 5ms
 run until order-service acknowledged=3 max=20s
-say still-once "Broker 2 acknowledges k2, and has it once." "Try 2 succeeded while broker 1 is still down. Broker 2 had #2 in its own log, and a leader recognises a retry of a recent batch by its number."
+say still-once "Broker 2 acknowledges k2 without storing a duplicate." "The retry succeeded even though broker 1 is still down. Broker 2 already had sequence number 2 in its log, so it recognised the batch as a retry."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 sequence=2 epoch=0
 expect orders.placed-0 leo=3 hw=3
 expect order-service sent=3 acknowledged=3 failed=0 producer-epoch=0
 run 20ms
-say end "k1 and k2 are stored once each." "Both were sent twice. A second send() by the application would get a new number, and be a new record."
+say end "Records k1 and k2 are each stored once." "Both were sent twice. If the application called send() again, though, that would be a new record with a new sequence number."
 focus orders.placed-0@1 orders.placed-0@2
 ---
    0.000000    -- An idempotent producer numbers its records: w0 has number 0.

@@ -1,4 +1,4 @@
-# A follower whose appends are slow asks late, is behind, and makes acks=all slow; it stays in the ISR as long as it keeps catching up.
+# A follower with a slow disk fetches late, falls behind and slows down acks=all. It stays in the ISR as long as it keeps catching up.
 # Source: Partition.maybeShrinkIsr, Replica.updateFetchStateOrThrow.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "Broker 3 has a slow disk." "Each append takes it half a second. It has to write what it got before it fetches again."
+say start "Broker 3 has a slow disk." "Each append takes half a second, and the broker has to finish writing what it received before it can fetch again."
 show for 10ms
 focus orders.placed-0 b3
 slow-disk b3 by=500ms
@@ -16,7 +16,7 @@ run 20ms
 label sent
 produce orders.placed o1 from=order-service
 run until b2.orders.placed-0 leader-knows=2
-say quick "Broker 2 has o1 already. Broker 3 is one record behind." "Broker 3 has o1 only when its slow disk has written it. The high watermark waits for that, and so does the producer."
+say quick "Broker 2 already has o1, but broker 3 is one record behind." "Broker 3 won't have o1 until its slow disk finishes the write. Both the high watermark and the producer are waiting for that."
 focus orders.placed-0@1 b3
 show for 300ms
 expect b3.orders.placed-0 leo=1 leader-knows=1
@@ -24,7 +24,7 @@ expect orders.placed-0 hw=1
 run until order-service acknowledged=2
 # there 0.25 to 0.5 ms, to broker 3 200 to 400 us and 500 ms, its next fetch 0.25 to 0.5 ms, back 0.2 to 0.4 ms
 expect time since=sent at=500.9ms..501.8ms
-say slow "o1 is acknowledged when broker 3 has it too." "Broker 3 needs 500 ms per write, and acks=all is as slow as the slowest in-sync replica."
+say slow "Record o1 is acknowledged once broker 3 has it too." "Broker 3 takes 500 ms per write, and acks=all is only as fast as the slowest in-sync replica."
 focus orders.placed-0@1 b3 order-service
 show for 10ms
 run 600ms
@@ -35,12 +35,12 @@ produce orders.placed o3 acks=1 from=order-service
 run 100ms
 produce orders.placed o4 acks=1 from=order-service
 run 100ms
-say behind "Broker 3 is three records behind, and still in the ISR." "While it writes one batch, others arrive. replica.lag.time.max.ms counts the time since it was caught up, not the records."
+say behind "Broker 3 is three records behind, but still in the ISR." "More batches arrive while it is writing. The lag limit, replica.lag.time.max.ms, applies to the time since it last caught up, not to the number of records."
 focus orders.placed-0 b3
 expect b1.orders.placed-0 leo=5 hw=2 isr=1,2,3
 expect b3.orders.placed-0 leo=2
 run until orders.placed-0 hw=5
-say caught-up "Broker 3 has caught up." "It has o2 to o4, so the leader's high watermark has passed them. A slow follower can catch up because one fetch and one append take many batches."
+say caught-up "Broker 3 has caught up." "It now has o2 to o4, so the leader's high watermark has moved past them. A slow follower can catch up because each fetch and append can cover many batches."
 focus orders.placed-0 b3
 expect b3.orders.placed-0 leo=5
 slow-disk b3 by=0ms

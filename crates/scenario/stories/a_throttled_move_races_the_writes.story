@@ -1,4 +1,4 @@
-# A throttle limits all that a new replica copies, new records too. If producers write more than that, the move never ends.
+# A throttle applies to everything a new replica copies, including new records. If producers write faster than that, the reassignment never finishes.
 # Source: ReplicaManager.shouldLeaderThrottle; ReplicaFetcherThread.shouldFollowerThrottle; ReassignPartitionsCommand; KIP-73.
 cluster brokers=2
 topic clicks assignment=1
@@ -7,42 +7,42 @@ produce clicks c{n} count=2 size=1MB from=web
 settle
 bandwidth b2 4MB/s only=network
 begin
-say start "Broker 1 has two records, and broker 2 has no copy." "The partition is about to move to broker 2, whose network carries 4 MB a second. The producer will write about 1 MB a second."
+say start "Broker 1 has two records, and broker 2 has no replica yet." "The partition is about to move to broker 2, whose network can carry 4 MB per second. The producer will write about 1 MB per second."
 focus clicks-0 b2 web
 run 20ms
 reassign clicks-0 replicas=2 throttle=500KB/s
 produce clicks c{n} first=2 count=40 size=1MB rate=1 from=web
-say moving "The move begins, with a throttle of 500 KB a second." "Broker 2 takes over once it has caught up. Watch the distance between the two logs."
+say moving "The reassignment starts, throttled to 500 KB per second." "Broker 2 will take over once it has caught up. Watch the gap between the two logs."
 focus clicks-0 b2
 show until b2.clicks-0 leo=1
 expect clicks-0 reassigning=true adding=2
 expect b2 follower-throttle=500KB
 run 3500ms
-say behind "Broker 2 has copied c1, and yet it falls further behind." "The leader got three records meanwhile, so broker 2 is now four behind. The throttle makes it pause, and counts the new records too."
+say behind "Broker 2 has copied c1, but it is falling further behind." "The leader received three more records meanwhile, so broker 2 is now four behind. The throttle forces it to pause, and it applies to new records too."
 focus clicks-0 b2
 expect b2.clicks-0 leo=2 backlog=4MB..4.1MB
 run 4s
 reassign verify clicks-0=2 preserve-throttles=true
-say never "At this rate the move never ends." "Nothing fails, but broker 2 has copied only four records and is now six behind. The throttle has to be above the rate of writes."
+say never "At this rate, the reassignment will never finish." "Nothing has failed, but broker 2 has copied only four records and is now six behind. The throttle must be higher than the write rate."
 focus clicks-0@3 b2
 expect printed-line "Reassignment of partition clicks-0 is still in progress."
 expect b2.clicks-0 leo=4 backlog=6MB..6.1MB
 run 20ms
 reassign clicks-0 replicas=2 throttle=3MB/s
-say raised "The throttle is raised to 3 MB a second." "Broker 2 is now only four behind. A throttle limits the average, so a burst can fill the network. To change one, submit the reassignment again."
+say raised "The throttle is raised to 3 MB per second." "Broker 2 is now only four records behind. A throttle limits the average rate, so bursts can still fill the network. To change it, resubmit the reassignment."
 focus clicks-0 b2
 show for 1750ms
 expect b2 follower-throttle=3MB
 run until clicks-0 leader=2 max=15s
 rate web 0
-say done "Broker 2 has caught up, and leads." "The move is complete, but the throttle is still set. It would also slow the next replica that has to catch up."
+say done "Broker 2 has caught up and is now the leader." "The reassignment is complete, but the throttle is still in place. It would also slow down the next replica that needs to catch up."
 focus clicks-0 b2
 show until b2.clicks-0 role=leader
 expect clicks-0 replicas=2 reassigning=false
 expect b2 follower-throttle=3MB
 run 1s
 reassign verify clicks-0=2
-say cleared "Neither broker is throttled any more." "Verifying a finished move, with kafka-reassign-partitions --verify, removes its throttle. Kafka never does that by itself."
+say cleared "The throttle has been removed from both brokers." "Running kafka-reassign-partitions --verify on a finished reassignment removes its throttle. Kafka never does that automatically."
 focus clicks-0 b2
 show for 10ms
 expect b1 leader-throttle=none

@@ -1,4 +1,4 @@
-# A topic that a client brings into being gets default.replication.factor, which is 1.
+# A topic that a client creates automatically gets default.replication.factor, which is 1.
 # Source: KafkaApis.getTopicMetadata; DefaultAutoTopicCreationManager.creatableTopic.
 cluster brokers=3 auto.create.topics.enable=true
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -6,13 +6,13 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "orders was created with care, and has three replicas." "The producer will now write to refunds, which nobody has created."
+say start "The orders topic was created explicitly, with three replicas." "The producer is about to write to refunds, a topic that doesn't exist yet."
 focus orders-0 shop
 run 20ms
 produce refunds r0 from=shop
 run until shop acknowledged=2
 settle
-say created "Asking for refunds has created it, with one replica." "auto.create.topics.enable is on by default, and default.replication.factor is 1. The producer uses acks=all, but all of one replica is one."
+say created "Asking for the refunds topic has created it, with one replica." "By default, auto.create.topics.enable is true and default.replication.factor is 1. The producer uses acks=all, but here that means just one replica."
 focus refunds-0 shop
 expect refunds-0 log=r0
 run 20ms
@@ -20,7 +20,7 @@ reassign refunds-0 replicas=1,2,3
 settle
 config topic refunds min.insync.replicas=2
 settle
-say repaired "A reassignment gives it three replicas." "A higher default would not have changed an existing topic. For future ones, raise default.replication.factor or switch automatic creation off."
+say repaired "A reassignment gives the topic three replicas." "Raising the default doesn't affect existing topics. For future ones, raise default.replication.factor or turn off automatic topic creation."
 focus refunds-0
 expect refunds-0 isr=1,2,3
 run 20ms

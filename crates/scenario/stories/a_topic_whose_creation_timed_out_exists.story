@@ -1,4 +1,4 @@
-# A topic is created while the majority is gone. The tool times out, and the topic appears when a second voter returns.
+# A topic is created while the quorum has no majority. The tool times out, but the topic appears when a second voter returns.
 # Source: LeaderState.maybeUpdateHighWatermark, KafkaRaftClient.handleVoteRequest; observed on 4.3.1.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -9,23 +9,23 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Three controllers run, and two are about to crash." "Just after that a topic is created. The active controller will not know at once that it is alone."
+say start "Three controllers are running, and two are about to crash." "A topic will be created right afterwards, before the active controller notices that it is on its own."
 run 1s
 crash second third
 topic refunds assignment=2,3 as=creation
 run until old uncommitted-topics=refunds
-say written "The topic refunds is written, and not committed." "Only controller 1 has it. Until a second one does, no answer can be given and no broker creates the topic."
+say written "The refunds topic is in the metadata log, but not committed." "Only controller 1 has it. Until a second controller does, the request gets no response and no broker creates the topic."
 show for 10ms
 run 100s
 print creation
-say timed-out "Controller 1 keeps refunds in its log, without a majority." "After 100 seconds it is still not committed, and no broker has the topic. Admin tools time out sooner, but a time-out undoes nothing."
+say timed-out "Controller 1 has no majority, but keeps refunds in its log." "After 100 seconds, the topic still isn't committed, and no broker has it. Admin tools time out sooner than that, but a timeout doesn't undo anything."
 expect quorum state=no-majority topics=orders
 run 1s
 start second
-say returns "Controller 2 returns, with a shorter log." "It lacks refunds, and first tries to fetch from its old leader. No controller votes for a log that is behind its own, so only controller 1 can win."
+say returns "Controller 2 comes back with a shorter log." "It doesn't have refunds, and first tries to fetch from its old leader. A controller never votes for a log that is behind its own, so only controller 1 can win."
 run until quorum state=active
 settle
-say exists "The topic refunds exists." "Controller 1 was elected again, and its whole log is committed. A time-out says that the outcome is unknown."
+say exists "The refunds topic exists after all." "Controller 1 was re-elected, and its whole log is now committed. A timeout only means that the outcome is unknown."
 show for 500ms
 focus refunds-0
 expect old role=leader uncommitted-topics=none

@@ -1,4 +1,4 @@
-# acks=0 waits for nothing, acks=1 for the leader's append, acks=all for every in-sync replica. None waits for a disk.
+# acks=0 doesn't wait at all, acks=1 waits for the leader, and acks=all waits for every in-sync replica. None of them waits for a disk.
 # Source: ReplicaManager.appendRecords; DelayedProduce.tryComplete; Sender.sendProduceRequest.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
@@ -13,11 +13,11 @@ settle
 run 700ms
 expect orders.placed-0 leo=3 hw=3
 begin
-say start "Three producers: acks=0, acks=1 and acks=all." "Each has sent one record to the same leader, and will send another. They differ only in what they wait for."
+say start "Three producers use acks=0, acks=1 and acks=all." "Each has sent one record to the same leader and is about to send another. The only difference between them is what they wait for."
 focus orders.placed-0
 run 20ms
 label none
-say acks-0 "acks=0: done when it is sent." "k0 is still on its way, and the broker will not answer. The producer cannot know whether it was written."
+say acks-0 "With acks=0, a write is complete once it is sent." "Record k0 is still in flight, and the broker won't send a response. The producer has no way of knowing whether it was written."
 focus orders.placed-0 fire-and-forget
 show for 5120us
 produce orders.placed k0 from=fire-and-forget
@@ -27,7 +27,7 @@ expect time since=none at=5ms
 expect orders.placed-0 leo=3 hw=3
 run 600ms
 label one
-say acks-1 "acks=1: done when the leader has it." "The leader answered without waiting for a follower: broker 2 still lacks k1. A crash before any follower had it would have lost k1."
+say acks-1 "With acks=1, a write is complete once the leader has it." "The leader responded without waiting for its followers, and broker 2 doesn't have k1 yet. Had the leader crashed before either had it, k1 would have been lost."
 focus orders.placed-0@4 leader-only
 show until leader-only acknowledged=2
 produce orders.placed k1 from=leader-only
@@ -37,7 +37,7 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders.placed-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "acks=all: done when every in-sync replica has it." "Both followers have k2 and ask for the next record. Only now does the high watermark pass it. The tick is the answer, leaving for the producer."
+say acks-all "With acks=all, a write waits for every in-sync replica." "The high watermark passes k2 only now that both followers have it and have fetched again. The tick is the acknowledgement on its way to the producer."
 focus orders.placed-0@5 every-replica
 show until orders.placed-0 hw=6
 produce orders.placed k2 from=every-replica
@@ -45,7 +45,7 @@ run until every-replica acknowledged=2
 # as acks=1, and for the slower follower: answer 0.2 to 0.4 ms, next fetch 0.25 to 0.5 ms
 expect time since=all at=5.9ms..6.8ms
 expect b1.orders.placed-0 leo=6 hw=6
-say end "k2 is acknowledged, and no broker has flushed it." "To flush is to force to disk. acks=all waits for copies, not for disks. That costs one more round trip than acks=1, and a slow follower makes it longer."
+say end "Record k2 is acknowledged, but no broker has flushed it." "With acks=all, the leader waits for replication, not for a flush to disk. That takes one more round trip than acks=1, and longer if a follower is slow."
 focus orders.placed-0@5 every-replica disks
 expect b1.orders.placed-0 flushed=0
 expect b2.orders.placed-0 flushed=0 leo=6

@@ -1,4 +1,4 @@
-# An acks=0 producer gets no answer, so it learns of nothing: not of success, not of a refused record.
+# With acks=0, the producer gets no response, so it never finds out whether a record was written or rejected.
 # Source: KafkaApis.sendNoOpResponse and closeConnection for acks=0; Sender.handleProduceResponse (acks=0).
 cluster brokers=3
 # Broker 1 is away while the topic is created, so broker 2 leads what broker 1 is the preferred leader of.
@@ -13,7 +13,7 @@ settle
 expect metrics-0 leader=2 epoch=0 isr=1,2,3 leo=1 hw=1
 run 700ms
 begin
-say start "acks=0: the producer asks for no answer." "Broker 2 leads. The producer counts a record as done once it has sent it."
+say start "With acks=0, the producer doesn't ask for a response." "Broker 2 is the leader. The producer treats a write as complete as soon as it has sent the record."
 focus metrics-0 sensor
 run 20ms
 label sent
@@ -21,12 +21,12 @@ produce metrics r1 from=sensor
 run until sensor acknowledged=2
 # linger 5 ms, and the socket takes it
 expect time since=sent at=5ms..5.1ms
-say fast "r1 counts as done before any broker has it." "It is still on its way to broker 2, and the producer already lists it as sent. The producer will never know its offset."
+say fast "The write of r1 is complete before any broker has it." "The record is still on its way to broker 2, but the producer already lists it as sent. The producer will never learn its offset."
 focus metrics-0 sensor
 show for 150us
 expect metrics-0 leo=1
 run until metrics-0 leo=2
-say arrived "r1 has arrived." "Broker 2 appended it at offset 1, and the followers copied it. The producer gets no answer: its list still says only sent."
+say arrived "Record r1 has arrived." "Broker 2 appended it at offset 1, and the followers copied it. The producer gets no response, so it still lists r1 only as sent."
 focus metrics-0@1
 show for 10ms
 expect metrics-0@1 key=r1
@@ -34,18 +34,18 @@ run 600ms
 elect preferred metrics-0
 run until b2.metrics-0 role=follower
 run until b1.metrics-0 role=leader
-say moved "Broker 1 leads now." "After a preferred election, broker 2 is a follower. Nobody tells a producer, so its next record will still go to broker 2."
+say moved "Broker 1 is now the leader." "A preferred election has made broker 2 a follower. Producers aren't notified of leader changes, so the next record will still go to broker 2."
 focus metrics-0
 show for 10ms
 expect metrics-0 leader=1 epoch=1
 run 20ms
 produce metrics r2 from=sensor
 run until sensor acknowledged=3
-say sent-wrong "r2 counts as done, and is on its way to a follower." "Its dotted path ends at broker 2, which will neither write it nor pass it on. With acks=0 there is no answer to carry the error."
+say sent-wrong "Record r2 counts as sent, but it is heading for a follower." "Its dotted path ends at broker 2, which will neither write it nor forward it. With acks=0, there is no response to report the error."
 focus metrics-0 sensor
 show for 220us
 run 20ms
-say closed "No log has r2, and the producer takes it for sent." "Three records were sent, and two exist. You can see the loss, but the producer cannot: with acks=0 a broker can only close the connection."
+say closed "Record r2 is lost, but the producer still lists it as sent." "Three records were sent, and only two were written. The producer can't see the loss, because with acks=0 all a broker can do is close the connection."
 focus metrics-0 sensor
 expect metrics-0 leo=2
 expect b2.metrics-0 leo=2
@@ -53,7 +53,7 @@ expect sensor sent=3 acknowledged=3 failed=0
 run 300ms
 produce metrics r3 from=sensor
 run until metrics-0 leo=3
-say next "r3 finds broker 1, and follows r1 in the log." "A producer that loses its connection asks who leads. r3 has offset 2: none is missing, so no consumer can notice that r2 is lost."
+say next "Record r3 reaches broker 1 and is appended right after r1." "A producer that loses its connection looks up the leader again. Since r3 gets offset 2, there is no gap to show a consumer that r2 was lost."
 focus metrics-0@2
 show for 10ms
 expect metrics-0@2 key=r3 epoch=1

@@ -1,4 +1,4 @@
-# With acks=1 a record is acknowledged when one broker has it. If that broker dies first, the record is gone.
+# With acks=1, a record is acknowledged as soon as the leader has it. If the leader dies before a follower fetches it, the record is lost.
 # Source: ReplicaManager.appendRecords (acks=1); PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -11,10 +11,10 @@ consume orders.placed-0 from=0 by=reporting
 run 6s                                  # replica.high.watermark.checkpoint.interval.ms: broker 1 has written down 1
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Three copies, and a producer that waits for one." "acks=1: broker 1 answers as soon as its own log has the record. The followers fetch it a moment later, as a rule."
+say start "There are three replicas, but the producer waits for only one." "With acks=1, broker 1 responds as soon as the record is in its own log. The followers normally fetch it a moment later."
 focus orders.placed-0 order-service
 run 20ms
-say slow-network "The network between broker 1 and its followers stalls." "Only its answers to their fetches are held. Nobody has noticed yet: broker 1 still leads, and all three count as in sync."
+say slow-network "The network between broker 1 and its followers stalls." "Only its fetch responses are held up. The cluster hasn't noticed yet, so broker 1 is still the leader and all three replicas count as in sync."
 show for 550ms
 hold b1>b2:fetch
 hold b1>b3:fetch
@@ -24,7 +24,7 @@ produce orders.placed m1 from=order-service
 run until order-service acknowledged=2
 # linger 5 ms, there 0.25 to 0.5 ms, back 0.2 to 0.4 ms
 expect time since=sent at=5.45ms..5.9ms
-say told "The producer is told that m1 is written." "Only broker 1 has it. The high watermark is still 1, so no consumer has seen it."
+say told "The producer gets an acknowledgement for m1." "Only broker 1 has the record. The high watermark is still 1, so no consumer has seen it."
 focus orders.placed-0@1 order-service
 expect b1.orders.placed-0 leo=2 hw=1
 expect b2.orders.placed-0 leo=1
@@ -34,12 +34,12 @@ run 100ms
 label crashed
 crash b1
 release all
-say crash "Nobody knows yet that broker 1 is gone." "The bar counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
+say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in its session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
 focus b1
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "It has every committed record. m1 was not committed, and is not in its log: the red mark only shows where it is missing."
+say elected "Broker 2 is the new leader, in epoch 1." "It has every committed record, but m1 was never committed and isn't in its log. The red mark only shows where m1 would have been."
 focus orders.placed-0
 show for 5ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -49,7 +49,7 @@ run until b3.orders.placed-0 role=follower epoch=1
 run 1s
 produce orders.placed m2 from=careful
 run until careful acknowledged=1
-say reused "Offset 1 is another record now: m2." "Only you see the red mark for m1: the logs of brokers 2 and 3 have no gap. The consumer reads m2 and never sees m1."
+say reused "Offset 1 now holds a different record, m2." "The red mark for m1 is only there for you, since the logs on brokers 2 and 3 have no gap. The consumer reads m2 and never sees m1."
 focus orders.placed-0@1
 show for 10ms
 expect orders.placed-0@1 key=m2 epoch=1 producer=careful
@@ -57,12 +57,12 @@ expect orders.placed-0 leo=2 hw=2
 run until reporting.orders.placed-0 position=2
 run 1s
 start b1
-say return "Broker 1 comes back with m1 in its log." "It follows now, and fetches from offset 2. But at offset 1 the leader has m2, from a newer epoch: the two logs disagree."
+say return "Broker 1 comes back with m1 in its log." "It is now a follower and fetches from offset 2. But the logs have diverged, because at offset 1 the leader has m2, from a newer epoch."
 focus orders.placed-0@1 b1
 show until b1.orders.placed-0 role=follower
 expect b1.orders.placed-0@1 key=m1 epoch=0
 run until b1.orders.placed-0 leo=1
-say truncated "Broker 1 cuts m1: the last copy is gone." "In broker 2's log epoch 0 ends at offset 1, where epoch 1 begins. Broker 1 cuts its log there, and fetches from 1 to get m2."
+say truncated "Broker 1 truncates its log, removing the last copy of m1." "In broker 2's log, epoch 0 ends and epoch 1 starts at offset 1. Broker 1 truncates to that offset and fetches from there to get m2."
 expect b1.orders.placed-0 hw=1 epoch=1 role=follower
 run until orders.placed-0 isr=1,2,3
 settle
@@ -72,7 +72,7 @@ expect b2.orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=2 hw=2
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 expect order-service acknowledged=2 failed=0
-say end "The producer was told that m1 is written. It is lost." "You can see the loss, but the producer only ever heard that m1 was written. With acks=all it would have waited until the followers had the record."
+say end "The producer was told that m1 was written, but it's lost." "You can see the loss here, but the producer never finds out. With acks=all, it would have waited until the followers had the record."
 focus order-service orders.placed-0
 run 20ms
 ---

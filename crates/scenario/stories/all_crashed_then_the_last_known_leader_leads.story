@@ -1,4 +1,4 @@
-# When every replica has crashed, no ELR is left: the last known leader leads again, though unclean election is not allowed.
+# When every replica has crashed, the ELR ends up empty. The last known leader is then re-elected, even with unclean election disabled.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; ReplicationControlManager.handleBrokerShutdown; KIP-966. The numbers of recording all_killed_and_the_last_known_leader_leads.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,7 +7,7 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Three in sync. They will crash one after the other." "A crash leaves the files, but no mark that says they are complete."
+say start "Three in-sync replicas are about to crash one by one." "A crash leaves the logs on disk, but no clean shutdown file to show that they are complete."
 focus orders.placed-0
 run 20ms
 crash b3
@@ -17,24 +17,24 @@ run until orders.placed-0 isr=1 elr=2 max=20s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2
 produce orders.placed c2 acks=1
 run until b1.orders.placed-0 leo=3
-say one "Broker 1 is alone, and only it has c2." "That record came with acks=1. Too few are in sync, so the high watermark stays at 2."
+say one "Only broker 1 is left, and it alone has c2." "That record was written with acks=1. There are too few in-sync replicas to commit it, so the high watermark stays at 2."
 focus orders.placed-0@2
 show for 10ms
 expect orders.placed-0 hw=2
 run 6s
 crash b1
 run until orders.placed-0 leader=none max=20s
-say offline "Nobody is up. Brokers 1 and 2 are eligible to lead." "They are in the ELR. The controller also remembers that broker 1 led last."
+say offline "All brokers are down, and brokers 1 and 2 are eligible leaders." "Both are in the ELR. The controller also remembers that broker 1 was the last leader."
 expect orders.placed-0 epoch=1 partition-epoch=3 isr= elr=1,2 last-known-elr=1
 describe orders.placed
 run 1s
 start b3
 run until b3 state=running
-say three "Broker 3 is starting, but is not eligible to lead." "It was neither in the ISR nor in the ELR."
+say three "Broker 3 is starting, but it isn't eligible for election." "It was in neither the ISR nor the ELR."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 elr=1
-say two "Broker 2 is back, and is no longer eligible." "A broker that returns from a crash leaves the ELR, because its disk may have lost records. Only broker 1 is left in the ELR."
+say two "Broker 2 is back, but it is no longer eligible." "A broker that restarts after a crash is removed from the ELR, because it may have lost records. That leaves only broker 1 in the ELR."
 show for 500ms
 expect orders.placed-0 leader=none epoch=1 partition-epoch=4 last-known-elr=1
 run until b2 state=running
@@ -43,14 +43,14 @@ expect orders.placed-0 leader=none partition-epoch=4
 describe orders.placed
 start b1
 run until orders.placed-0 elr=
-say one-back "Broker 1 is starting, and is not eligible either." "It has just registered, and no replica is known to be complete. The controller compares no logs: it only remembers who led last."
+say one-back "Broker 1 is starting, and it isn't eligible either." "It has just registered, so now no replica is known to be complete. The controller doesn't compare logs, and only remembers the last leader."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=5 last-known-elr=1
 run until orders.placed-0 leader=1
-say last-known "Broker 1, the last known leader, leads in epoch 2." "When no replica is eligible, Kafka falls back on the one that led last, even if unclean.leader.election.enable is false."
+say last-known "Broker 1, the last known leader, is elected in epoch 2." "When no replica is eligible, Kafka falls back on the last known leader, even if unclean.leader.election.enable is false."
 show until b1.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 partition-epoch=6 isr=1 elr= last-known-elr=
 settle
-say end "Every record is there, even c2." "That was luck. Had broker 1 lost records in its crash, the others would have cut them too."
+say end "Every record has survived, even c2." "That was down to luck. If broker 1 had lost records in its crash, the other brokers would have truncated them too."
 focus orders.placed-0@2
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=8 isr=1,2,3 leo=3 hw=3
 expect b2.orders.placed-0@2 key=c2 epoch=0

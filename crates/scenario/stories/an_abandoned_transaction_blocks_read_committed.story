@@ -1,4 +1,4 @@
-# A producer dies in a transaction. read_committed consumers wait, also for other producers' records, until the coordinator aborts it.
+# A producer dies in the middle of a transaction. Until the coordinator aborts it, read_committed consumers can't read past it, even to other producers' records.
 # Source: UnifiedLog.lastStableOffset; TransactionCoordinator.abortTimedOutTransactions; CompletedFetch.nextFetchedRecord; KIP-98.
 cluster brokers=3 transaction.state.log.num.partitions=1
 topic __transaction_state assignment=2,3,1 min.insync.replicas=2
@@ -11,30 +11,30 @@ produce orders o1 from=shop
 run until app.orders-0 position=1
 settle
 begin
-say start "Two producers share a partition. pay has not begun its transaction yet." "app reads with isolation.level=read_committed: it is given a record only when every transaction up to it is decided."
+say start "The pay producer shares a partition with another producer." "It hasn't started its transaction yet. The app consumer uses isolation.level=read_committed, so it can't read past a transaction that is still open."
 focus orders-0 pay app
 run 20ms
 transaction begin pay
 produce orders p1 from=pay
 run until pay acknowledged=1
-say open "pay has a transaction open at offset 1." "That is now the last stable offset, where read_committed stops. p1 is below the high watermark, but app is not given it."
+say open "The pay producer has an open transaction at offset 1." "That is now the last stable offset, where read_committed consumers stop. Record p1 is below the high watermark, but app doesn't receive it."
 expect orders-0 hw=2 last-stable-offset=1
 expect pay coordinator=2 transaction-state=Ongoing
 run 20ms
 crash pay
 produce orders o{n} count=2 first=2 from=shop
 run until shop acknowledged=3
-say blocked "pay has crashed, and the shop's records wait behind it." "o2 and o3 are on every replica and in no transaction. But a log is read in order, and offset 1 is undecided."
+say blocked "The pay producer has crashed, blocking the shop's records." "Records o2 and o3 are fully replicated and aren't part of a transaction. But a log is read in order, and the transaction at offset 1 is still open."
 expect orders-0 hw=4 last-stable-offset=1
 expect app.orders-0 position=1
 run 2s
-say waiting "pay is gone, and its transaction stays open." "__transaction_state still says open. A lost connection does not end a transaction, but transaction.timeout.ms does (60 s by default)."
+say waiting "The pay producer is gone, but its transaction stays open." "It is still listed as open in __transaction_state. A lost connection doesn't end a transaction, but transaction.timeout.ms (60 s by default) does."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
-say timed-out "__transaction_state says abort, and a marker is on its way." "A coordinator aborts what outlasts its timeout, which a producer can shorten. Broker 2 has replicated the abort, and now sends orders-0 the marker."
+say timed-out "The abort is recorded in __transaction_state." "A transaction is aborted once it exceeds its timeout, which producers can lower. Broker 2, the coordinator, replicated the abort and is sending the marker to orders-0."
 expect time at=15s..26s
 run until app.orders-0 position=5
-say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p1 stays in the log, and the consumer leaves it out."
+say freed "The marker is replicated, and app resumes reading." "It receives o2 and o3. The aborted record, p1, stays in the log, but the consumer skips it."
 focus orders-0 app
 show for 10ms
 expect orders-0 log=o1,p1,o2,o3,abort read-committed=o1,o2,o3 last-stable-offset=5

@@ -1,4 +1,4 @@
-# The active controller is cut off from everybody. The majority elects another, and the isolated one resigns by itself.
+# The active controller is cut off from the rest of the cluster. The majority elects a new one, and the isolated controller resigns on its own.
 # Source: LeaderState.timeUntilCheckQuorumExpires, KafkaRaftClient.pollResigned; KIP-595, KIP-996.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -7,26 +7,26 @@ produce orders a from=shop
 alias old active
 settle
 begin
-say start "Controller 1 is active, and about to be cut off." "Its process keeps running, and nobody tells it."
+say start "Controller 1 is active, but it is about to be cut off." "Its process will keep running, with no warning that it has been isolated."
 run 1s
 isolate old
 label cut
 run 1s
-say alone "Controller 1 still takes itself for the leader." "An idle leader keeps writing empty records, and it has two new ones. No other controller can fetch them, so neither is committed."
+say alone "Controller 1 still thinks it is the leader." "An idle leader keeps writing empty records, and it has written two more. No other controller can fetch them, so neither is committed."
 run until quorum state=active
-say two "The other two have elected a leader of their own." "For a moment two controllers believe that they lead. Only the one with a majority can commit anything."
+say two "The other two have elected a new leader." "For a moment, two controllers both think they are the leader. Only the one with a majority can commit anything."
 run until old role=prospective
 expect time at=3.5s..5.5s since=cut
-say resigned "Controller 1 has stepped down." "No majority fetched from it for 3 seconds, so it gave up epoch 1. Cut off, it seeks votes in vain: a poll that it must win before a real election."
+say resigned "Controller 1 has stepped down." "It gave up epoch 1 after 3 seconds without fetches from a majority. It must win a pre-vote before it can call an election, and it can't while it is cut off."
 settle
 alias successor active
 produce orders b from=shop
 run until shop acknowledged=2
-say heals "Controller 1 has six records that nobody else has." "They are empty, and not committed. The partition is unaffected: record b was written meanwhile. The network is about to heal."
+say heals "Controller 1 has six records that the others don't." "They are empty and uncommitted. The partition is unaffected, and record b was written in the meantime. The network is about to be restored."
 heal all
 run until old role=follower
 settle
-say follows "Controller 1 follows, with the same log as the others." "The new leader's record stands where its six empty ones were. Its return caused no election: controller 2 is still active, in epoch 2."
+say follows "Controller 1 is now a follower, and its log matches the others." "The new leader's record has replaced its six empty ones. Its return didn't trigger an election, so controller 2 is still active in epoch 2."
 show for 10ms
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2

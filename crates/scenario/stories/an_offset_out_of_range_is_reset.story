@@ -1,4 +1,4 @@
-# Retention does not wait for consumers. One whose offset was deleted goes where auto.offset.reset says.
+# Retention doesn't wait for consumers. If a consumer's offset has been deleted, auto.offset.reset determines where it resumes.
 # Source: UnifiedLog.deleteOldSegments; LocalLog.read; FetchCollector.handleInitializeErrors.
 cluster brokers=2 offsets.topic.num.partitions=1 log.retention.check.interval.ms=1000 log.initial.task.delay.ms=1000
 topic orders assignment=1,2 retention.ms=30000
@@ -16,28 +16,28 @@ crash report
 produce orders b{n} count=2 from=shop
 settle
 begin
-say start "Two consumers are down, and both have committed offset 2." "They have not read b0 and b1. This topic keeps records for 30 seconds, whether or not anyone has read them."
+say start "Two consumers are down, and both have committed offset 2." "They haven't read b0 and b1 yet. This topic keeps records for 30 seconds, whether or not anyone has read them."
 focus orders-0 saved-offsets
 expect orders-0 log-start=0 hw=4
 run until orders-0 log-start=4
 run 2s
 produce orders c{n} count=2 from=shop
 settle
-say deleted "The log starts at offset 4, and offset 2 is gone." "Retention has deleted the first four records. Two new ones have arrived since, and the committed offsets still say 2."
+say deleted "The log now starts at offset 4, so offset 2 is gone." "Retention has deleted the first four records, and two new ones have arrived since. Both committed offsets are still 2."
 focus orders-0 saved-offsets
 expect orders-0 log-start=4 hw=6
 expect billing.orders-0 saved=2
 run 200ms
 start report
 run until report.orders-0 position=6
-say earliest "report resets to the log start, and reads c0 and c1." "Its fetch at offset 2 got OFFSET_OUT_OF_RANGE. With auto.offset.reset=earliest it misses only what was deleted."
+say earliest "The report consumer resets to the start of the log." "Its fetch from offset 2 failed with OFFSET_OUT_OF_RANGE. With auto.offset.reset=earliest, it reads c0 and c1 and misses only the deleted records."
 focus orders-0 report
 expect report received=4
 run 200ms
 start app
 run until app.orders-0 position=6
 run 200ms
-say latest "app jumps to the end, and never sees c0 and c1." "The default, auto.offset.reset=latest, also skips records that still exist, and throws nothing. With none, poll() would throw OffsetOutOfRangeException."
+say latest "The app consumer jumps to the end, skipping c0 and c1." "The default, auto.offset.reset=latest, silently skips even records that still exist. If it were set to none, poll() would throw OffsetOutOfRangeException."
 focus orders-0 app
 expect app received=2
 run 20ms

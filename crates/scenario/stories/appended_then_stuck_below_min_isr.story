@@ -1,4 +1,4 @@
-# An acks=all record that is appended before the ISR falls below min ISR is not refused: it waits, times out, and stays in the log.
+# An acks=all record appended before the ISR drops below min ISR isn't rejected. The request waits and times out, but the record stays in the log.
 # Source: Partition.maybeIncrementLeaderHW; DelayedProduce.onExpiration; KIP-966. Recording acks_all_waits_while_the_isr_falls_below_min.
 # By default the time-out (30 s) comes before the shrink (30 to 45 s); here replica.lag.time.max.ms is 3 s and the time-out 10 s.
 cluster brokers=3 replica.lag.time.max.ms=3000
@@ -7,7 +7,7 @@ produce orders.placed warm-up acks=1
 settle
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "Both followers lose their connection, and are still in the ISR." "min.insync.replicas is 2. The fetch that still waits arrived before the cut. A leader drops a follower only when it has lagged for too long."
+say start "Both followers are cut off, but they are still in the ISR." "The topic has min.insync.replicas=2. The leader still has a parked fetch from before the cut, and it only removes a follower that has lagged for too long."
 show for 10ms
 focus orders.placed-0
 cut b2-b1
@@ -16,27 +16,27 @@ run 20ms
 label sent
 request produce b1 orders.placed-0 value=v1 acks=all timeout=10s
 run until b1.orders.placed-0 leo=2
-say appended "Record A is appended: the ISR still has three members." "That was enough for acks=all. Now the record waits for followers that cannot fetch it."
+say appended "Record A is appended, because the ISR still has three members." "That is enough to accept a write with acks=all. The request is now waiting for followers that can't fetch the record."
 focus orders.placed-0@1
 expect orders.placed-0 hw=1 isr=1,2,3
 expect answer error=waiting
 run until b1.orders.placed-0 isr=1 max=10s
 # Lag limit 3 s, checked every 1.5 s; last caught up is up to 0.5 s before the cut.
 expect time since=sent at=2.4s..4.5s
-say shrunk "The leader is alone in the ISR. The high watermark stands still." "With fewer in sync than min.insync.replicas it does not move. Record A is neither refused nor committed."
+say shrunk "The ISR shrinks to the leader, and the high watermark is stuck." "It can't advance while the ISR is smaller than min.insync.replicas, so record A is neither rejected nor committed."
 focus orders.placed-0@1
 expect orders.placed-0 hw=1 isr=1 elr=2,3
 expect answer error=waiting
 run until answer error=REQUEST_TIMED_OUT max=20s
 # Parked for 10 s from the append; there 0.25 to 0.5 ms, back 0.2 to 0.4 ms.
 expect time since=sent at=10.00045s..10.0009s
-say timed-out "The request times out, but the record is there." "You can see that record A is stored, but its sender, admin, was told only REQUEST_TIMED_OUT. The record may be committed later."
+say timed-out "The request times out, but the record is in the log." "You can see that record A is stored, but the admin client that sent it only got REQUEST_TIMED_OUT. The record could still be committed later."
 focus orders.placed-0@1
 expect answer base-offset=1
 expect b1.orders.placed-0 leo=2 hw=1
 heal all
 run until orders.placed-0 hw=2 max=60s
-say later "Record A is committed after all." "With two in sync again, the high watermark moved past it. A producer that had sent it again would have stored it twice."
+say later "Record A is committed after all." "Once two replicas were in sync again, the high watermark moved past it. If the client had resent the record, it would have been stored twice."
 focus orders.placed-0@1
 expect b1.orders.placed-0 leo=2
 settle

@@ -1,4 +1,4 @@
-# Up to Kafka 3.6 the high watermark moved below min.insync.replicas: the producer got an error, and consumers got the record.
+# Up to Kafka 3.6, the high watermark advanced even below min.insync.replicas, so the producer got an error while consumers got the record.
 # Source: Partition.checkEnoughReplicasReachOffset (NOT_ENOUGH_REPLICAS_AFTER_APPEND); KAFKA-15583.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -10,18 +10,18 @@ settle
 consume orders.placed-0 from=0 by=reporting
 run 1s
 begin
-say start "Three replicas are in sync, and the producer uses acks=all." "That needs at least two in sync (min.insync.replicas). This cluster moves its high watermark as Kafka did up to 3.6."
+say start "Three replicas are in sync, and the producer uses acks=all." "Its writes need at least two in-sync replicas (min.insync.replicas). This cluster advances the high watermark the way Kafka did up to version 3.6."
 focus orders.placed-0 order-service
 run 20ms
 cut b1-b2
 cut b1-b3
 produce orders.placed k1 from=order-service
 run until orders.placed-0 leo=2
-say appended "k1 is only in the leader's log. Both links are cut." "No follower can fetch it. The ISR still has three members, so the leader had no reason to refuse."
+say appended "Both links are cut, so only the leader has k1." "Neither follower can fetch it. The ISR still has three members, so the leader had no reason to reject the write."
 focus orders.placed-0@1
 run until order-service failed=1
 run until reporting.orders.placed-0 position=2
-say error "The producer gets an error. The consumer gets k1." "The leader, alone in the ISR, committed it and answered NOT_ENOUGH_REPLICAS_AFTER_APPEND. Since 3.7 it commits nothing alone."
+say error "The producer gets an error, but the consumer receives k1." "Once alone in the ISR, the leader committed k1 and returned NOT_ENOUGH_REPLICAS_AFTER_APPEND. Since Kafka 3.7, it wouldn't commit the record."
 focus orders.placed-0@1 order-service reporting
 expect order-service error=NOT_ENOUGH_REPLICAS_AFTER_APPEND
 expect orders.placed-0 isr=1 hw=2

@@ -1,4 +1,4 @@
-# Two of three controllers die. Brokers keep serving, but nothing can be decided: one dead follower then stops acks=all.
+# Two of three controllers die. Brokers keep serving clients, but the metadata can't change, so one dead follower is enough to block acks=all.
 # Source: LeaderState.timeUntilCheckQuorumExpires, Partition.maybeIncrementLeaderHW; observed on 4.3.1.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -9,31 +9,31 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Three controllers run, and two are about to crash." "One of three is no majority."
+say start "Three controllers are running, and two are about to crash." "The remaining controller won't have a majority on its own."
 run 1s
 crash second third
 run until old role=prospective
-say none "No controller is active." "An active controller steps down after 3 seconds without a majority. Alone, controller 1 can neither win votes nor commit its six empty records."
+say none "There is no active controller." "The active controller steps down after 3 seconds without a majority. On its own, controller 1 can't win an election or commit its six empty records."
 expect quorum state=no-majority
 produce orders b from=shop
 run until shop acknowledged=2
-say served "The brokers go on with what they know: record b is written." "Leader and ISR are unchanged, so acks=all succeeds. Now a follower crashes too."
+say served "Record b is still written, using the brokers' cached metadata." "The leader and the ISR haven't changed, so acks=all succeeds. Next, a follower crashes too."
 focus orders-0@1 shop
 run 1s
 crash b3
 request produce b1 orders-0 value=c acks=all timeout=5s as=waiting
 run 12s
-say stuck "Broker 3 is dead, and stays in the ISR." "Only a controller can take it out. The high watermark waits for it, and so does any acks=all write. Record A is stored, but has timed out."
+say stuck "Broker 3 is down, but it stays in the ISR." "Only a controller can remove it, so the high watermark and every acks=all write wait for it. Record A is stored, but its request has timed out."
 expect waiting error=REQUEST_TIMED_OUT base-offset=2
 expect orders-0 leader=1 isr=1,2,3 leo=3 hw=2
 run 1s
 start second
 run until quorum state=active
-say back "A second controller makes a majority again." "Controller 1 is active again. A newly elected controller gives every unfenced broker a fresh session: that of dead broker 3 ends in 9 seconds."
+say back "A second controller restores the majority." "Controller 1 is active again. A newly elected controller gives every unfenced broker a fresh session, so broker 3's won't expire for another 9 seconds."
 show for 10ms
 run until orders-0 isr=1,2
 settle
-say shrunk "Broker 3 is out of the ISR, and record A is committed." "Its request had timed out, but it had been written."
+say shrunk "Broker 3 is out of the ISR, and record A is committed." "The produce request timed out, but the record had already been written."
 focus orders-0@2
 show for 10ms
 expect orders-0 leader=1 isr=1,2 hw=3

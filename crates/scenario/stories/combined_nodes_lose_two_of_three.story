@@ -1,4 +1,4 @@
-# Three nodes are broker and controller at once. When two die, the third has every record and still cannot take over.
+# Three nodes each act as both broker and controller. When two die, the third has every record, but it still can't take over.
 # Source: KafkaRaftServer, LeaderState.timeUntilCheckQuorumExpires; KIP-631.
 cluster brokers=3 controllers=3 process.roles=broker,controller
 topic orders assignment=1,3,2
@@ -6,12 +6,12 @@ producer shop
 produce orders a from=shop
 settle
 begin
-say start "Each node is a broker and a controller." "With three replicas and min.insync.replicas=1, one node looks like enough."
+say start "Each node is both a broker and a controller." "With three replicas and min.insync.replicas=1, you might expect one surviving node to be enough."
 run 1s
 crash b1 b2
-say crashed "Two nodes are gone, and two votes with them." "Broker 3 is in the ISR. Watch whether it is elected."
+say crashed "Two nodes have crashed, taking two votes with them." "Broker 3 is in the ISR. Watch whether it is elected."
 run 15s
-say stuck "The dead broker is still the leader." "Only an active controller could elect broker 3, and one controller of three is no majority."
+say stuck "The dead broker is still the leader." "Only an active controller could elect broker 3, and one controller out of three isn't a majority."
 focus b1 c3
 expect quorum state=no-majority
 expect orders-0 leader=1 epoch=0 isr=1,2,3
@@ -20,12 +20,12 @@ run 1s
 expect refused error=NOT_LEADER_OR_FOLLOWER
 start b2
 run until quorum state=active
-say majority "Node 2 is starting, and the quorum is already back." "Dead broker 1 gets a fresh session, and stays the leader for 9 more seconds. Record A failed, because no running broker leads."
+say majority "Node 2 is still starting, but the quorum is already back." "Broker 1 is down, but it gets a fresh session and stays the leader for 9 more seconds. Record A was rejected because no running broker is the leader."
 show for 10ms
 run until orders-0 leader=3
 run until b2 state=running
 settle
-say elected "Now broker 3 leads." "Three combined nodes survive the loss of one, whatever the replication factor."
+say elected "Broker 3 is now the leader." "A cluster of three combined nodes can survive losing only one of them, whatever the replication factor."
 expect orders-0 leader=3 isr=2,3 log=a
 run 1s
 ---

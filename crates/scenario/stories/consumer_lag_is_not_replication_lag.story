@@ -1,4 +1,4 @@
-# A consumer far behind the high watermark and a follower far behind the leader are two lags; each moves without the other.
+# Consumer lag is how far a consumer is behind the high watermark, and replication lag is how far a follower is behind the leader. The two are independent.
 # Source: SubscriptionState.partitionLag; Partition.maybeIncrementLeaderHW.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
@@ -8,7 +8,7 @@ settle
 slow reporting-b1 by=100ms
 run 600ms
 begin
-say start "One consumer, on a slow connection to the leader." "reporting will read over its slow link to broker 1, one batch per fetch. The three replicas are in sync."
+say start "A consumer has a slow connection to the leader." "The reporting consumer will read from broker 1 over that link, one batch per fetch. All three replicas are in sync."
 focus orders.placed-0 reporting
 consume orders.placed-0 from=earliest by=reporting
 produce orders.placed o1 from=order-service
@@ -22,25 +22,25 @@ run 1ms
 produce orders.placed o5 from=order-service
 run until orders.placed-0 hw=5
 run until reporting.orders.placed-0 position=2
-say consumer-lag "Consumer lag 3, replication lag 0." "All replicas are at 5, and so is the high watermark. The consumer is at 2: it will get there, batch by batch."
+say consumer-lag "Consumer lag is 3, but replication lag is 0." "All the replicas are at offset 5, and so is the high watermark. The consumer is at offset 2 and is catching up one batch at a time."
 expect reporting.orders.placed-0 lag=3
 expect b2.orders.placed-0 leo=5 leader-knows=5
 expect b3.orders.placed-0 leo=5 leader-knows=5
 run until reporting.orders.placed-0 position=5
 run 300ms
-say none "No lag of either kind." "The consumer has read up to the high watermark, 5."
+say none "There is now no lag of either kind." "The consumer has read up to the high watermark, which is 5."
 expect reporting.orders.placed-0 lag=0
 cut b3-b1
 run 20ms
 produce orders.placed o6 from=order-service
 run 1s
-say replication-lag "Replication lag 1, consumer lag 0." "Broker 3 cannot fetch. It is in the ISR, so the high watermark stays at 5. The consumer's next offset is 5 too, so there is nothing to read."
+say replication-lag "Replication lag is 1, but consumer lag is 0." "Broker 3 can't fetch but is still in the ISR, so the high watermark stays at 5. The consumer is already at offset 5, so it has nothing to read."
 expect b1.orders.placed-0 leo=6 hw=5
 expect b3.orders.placed-0 leo=5
 expect reporting.orders.placed-0 position=5 lag=0
 heal b3-b1
 run until reporting.orders.placed-0 position=6 max=60s
-say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that watches consumer lag alone would have been green during that outage."
+say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that only tracks consumer lag would have stayed green throughout this outage."
 focus orders.placed-0@5 reporting
 settle
 expect orders.placed-0 leo=6 hw=6 isr=1,2,3

@@ -1,4 +1,4 @@
-# A broker that is stopped in order hands its leaderships over before it ends: nobody waits for a session to expire.
+# In a controlled shutdown, a broker hands over leadership before it exits, so there is no wait for its session to expire.
 # Source: BrokerLifecycleManager; BrokerHeartbeatManager.calculateNextBrokerState; KIP-966. Recording a_leader_stops_in_good_order.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Broker 1 leads, and is about to be stopped." "It will get SIGTERM, as from any restart script. Before it ends, it tells the controller."
+say start "The leader, broker 1, is about to be stopped." "It will receive SIGTERM, as it would from any restart script. Before it exits, it notifies the controller."
 focus orders.placed-0 b1
 run 20ms
 label stopped
@@ -16,17 +16,17 @@ stop b1
 run until orders.placed-0 leader=2
 # One heartbeat there: 0.25 to 0.5 ms.
 expect time since=stopped at=0.2ms..1ms
-say moved "Broker 1 is shutting down, and broker 2 already leads." "A broker that is stopped asks the controller first. So broker 1 is already out of the ISR, and broker 2 leads in epoch 1."
+say moved "Broker 1 is shutting down, and broker 2 has already taken over." "In a controlled shutdown, the broker contacts the controller first. That's why broker 1 is already out of the ISR and broker 2 is the leader in epoch 1."
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping
 run until b2.orders.placed-0 role=leader
 produce orders.placed b1 from=order-service
-say meanwhile "Broker 1 is still up, but only as a follower." "The producer has a new record, b1, waiting. Broker 1 ends once all brokers know the new leader. Until then it can tell clients where to go."
+say meanwhile "Broker 1 is still up, but only as a follower." "The producer has a new record, b1, waiting. Broker 1 will exit once all brokers know the new leader, and until then it can redirect clients."
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s
-say ended "Broker 1 is down, and writes have gone on." "Broker 2 took b1 on the second try. A clean shutdown leaves a mark on the broker's disk, and a crash leaves none."
+say ended "Broker 1 is down, and writes have continued." "Broker 2 accepted record b1 on the second attempt. Unlike a crash, a controlled shutdown leaves a clean shutdown file on the broker's disk."
 run until order-service acknowledged=2
 expect orders.placed-0 leader=2 leo=2 hw=2
 expect orders.placed-0@1 key=b1 epoch=1
@@ -35,7 +35,7 @@ label started
 run until orders.placed-0 isr=1,2,3 max=20s
 # Refused as long as the old session may be alive: 9 s after its last heartbeat.
 expect time since=started at=0s..11.2s
-say back "Broker 1 is back, as a follower." "It has copied b1 and is in the ISR again. That took 10 s, because a restarted broker is let in only when its old session is over."
+say back "Broker 1 is back as a follower." "It has copied record b1 and rejoined the ISR. That took 10 s, because a restarted broker can't register until its old session has expired."
 show for 10ms
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2

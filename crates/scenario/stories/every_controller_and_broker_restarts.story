@@ -1,4 +1,4 @@
-# Every controller and broker is killed. Brokers cannot register until a majority of the controllers is back.
+# Every controller and broker is killed. The brokers can't register until a majority of the controllers is back.
 # Source: QuorumState.initialize, ClusterControlManager.activate, BrokerLifecycleManager; KIP-595, KIP-631.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -9,19 +9,19 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Three brokers and three controllers run. All will be killed." "Their disks stay as they are."
+say start "All three brokers and all three controllers are about to be killed." "Their disks won't be affected."
 run 1s
 crash old second third b1 b2 b3
 run 1s
-say down "Everything is down." "With no controller to change them, leader and ISR stay as they were. Next the brokers and one controller start."
+say down "Everything is down." "With no controller to change them, the leader and the ISR stay as they were. Next, the brokers and one controller start up."
 start old b1 b2 b3
 run until old role=prospective
-say one "One controller is not enough." "It led before, but must seek votes again. The brokers are stuck starting. A broker that cannot register exits after 60 seconds."
+say one "One controller is not enough." "It was the leader before the crash, but it has to be re-elected. The brokers are stuck in startup, and a broker that can't register exits after 60 seconds."
 expect quorum state=no-majority
 run 2s
 start second
 run until quorum state=active
-say majority "A controller is active again. The brokers are still starting." "Broker 1 is still named leader, and all three are still in the ISR. A restarted broker cannot register until its old session has run out."
+say majority "A controller is active again, but the brokers are still starting." "Broker 1 is still listed as the leader, and all three are still in the ISR. A restarted broker can't register until its old session has expired."
 show for 10ms
 expect quorum topics=orders
 start third
@@ -30,7 +30,7 @@ run until b2 state=running
 run until b3 state=running
 run until orders-0 isr=1,2,3
 settle
-say back "The partition is back, with its record." "Broker 3 leads now, and all three have record a. After a restart, brokers read their records from disk, and controllers the metadata."
+say back "The partition is back online, with its record intact." "Broker 3 is now the leader, and all three brokers have record a. After a restart, brokers load their records from disk, and controllers load the metadata."
 expect orders-0 isr=1,2,3 log=a hw=1
 expect third role=follower
 run 1s

@@ -1,4 +1,4 @@
-# With every replica stopped a partition is offline. Whoever was in the ISR or the ELR may lead it again, nobody else.
+# When every replica is stopped, the partition is offline. Only a replica from the ISR or the ELR can become its leader again.
 # Source: PartitionChangeBuilder.electLeader, populateTargetElr; KIP-966. Recording stopped_one_by_one_and_started_again.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,17 +7,17 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Three are in sync. They will be stopped one after the other." "A broker that shuts down cleanly leaves a mark on its disk, which says that nothing is missing."
+say start "Three in-sync replicas are about to be stopped one by one." "A broker that shuts down cleanly leaves a file on its disk to show that no data is missing."
 focus orders.placed-0
 run 20ms
 stop b3
 run until b3 state=down
-say two "Broker 3 is out of the ISR." "It has only just stopped, and the leader is still unaware. Two members are left, as many as min.insync.replicas asks for."
+say two "Broker 3 is out of the ISR." "It has only just stopped, and the leader doesn't know yet. The two remaining members are just enough to satisfy min.insync.replicas."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=
 run 20ms
 stop b2
 run until b2 state=down
-say one "Broker 2 is out of the ISR, but may still lead." "It is an eligible leader replica (ELR). With too few in sync nothing more is committed, so its log stays complete."
+say one "Broker 2 has left the ISR, but can still be elected." "It is now an eligible leader replica (ELR). Nothing more can be committed while the ISR is too small, so it will have every committed record."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 isr=1 elr=2
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
@@ -26,24 +26,24 @@ request produce b1 orders.placed-0 value=c2 acks=1 as=one
 run until one error=NONE
 expect one base-offset=2
 expect orders.placed-0 leo=3 hw=2
-say frozen "Record A (acks=all) is refused. B (acks=1) is not committed." "Broker 1 is all of the ISR and has B. But with too few in sync the high watermark stays at 2."
+say frozen "Record A (acks=all) is rejected, and B (acks=1) isn't committed." "Broker 1 is the only member of the ISR, and it has B. But with too few in-sync replicas, the high watermark stays at 2."
 focus orders.placed-0@2 high-watermark
 describe orders.placed
 run 6s
 stop b1
 run until b1 state=down
-say offline "Nobody leads." "The ISR is empty. Brokers 1 and 2 are eligible, and the controller remembers who led last."
+say offline "The partition has no leader." "The ISR is empty. Brokers 1 and 2 are eligible for election, and the controller remembers which broker was the last leader."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3 isr= elr=1,2 last-known-elr=1
 describe orders.placed
 run 10s                                 # the old sessions end, so that the brokers can register at once
 start b3
 run until b3 state=running
 run 1s
-say three "Broker 3 is up, and may not lead." "It is neither in sync nor eligible. It lacks only B, which was never committed, but the controller cannot know that."
+say three "Broker 3 is up, but it can't be elected." "It is neither in sync nor eligible. It is only missing B, which was never committed, but the controller has no way of knowing that."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 leader=2
-say leads "Broker 2 leads: it was eligible." "It shut down cleanly, so it has everything that is committed. B was never committed, and is lost."
+say leads "Broker 2 is eligible, so it becomes the leader." "It shut down cleanly, so it has every committed record. Record B was never committed and is now lost."
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 elr=1 last-known-elr=
 run until orders.placed-0 isr=2,3
@@ -54,7 +54,7 @@ describe orders.placed
 run 20ms
 start b1
 run until b1.orders.placed-0 leo=2
-say cut "Broker 1 returns, and cuts B." "That acks=1 record was only in its log. Had broker 1 been started first, it would lead and keep B."
+say cut "Broker 1 comes back and truncates B." "That record was written with acks=1 and existed only in its log. If broker 1 had been started first, it would have become the leader and kept B."
 run until orders.placed-0 isr=1,2,3
 settle
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=6 elr= leo=2 hw=2

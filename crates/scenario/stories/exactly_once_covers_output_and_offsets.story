@@ -1,4 +1,4 @@
-# An application crashes between reading and committing. It processes a record twice, and read_committed sees the result once.
+# An application crashes between reading a record and committing. It processes the record twice, but read_committed consumers see the result only once.
 # Source: KafkaProducer.sendOffsetsToTransaction; TransactionCoordinator.handleInitProducerId; OffsetMetadataManager.replayEndTransactionMarker; KIP-98, KIP-447.
 cluster brokers=3 offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1 group.initial.rebalance.delay.ms=0
 topic __consumer_offsets assignment=3,1,2
@@ -12,39 +12,39 @@ subscribe orders by=reader
 run until reader received=1 max=30s
 settle
 begin
-say start "The order o1 has been read. There is no invoice yet." "reader has o1, and writer has no transaction yet. Their application must write the invoice and commit offset 1: both or neither."
+say start "Order o1 has been read, but there is no invoice yet." "The reader has o1, and the writer hasn't started a transaction. The application must write the invoice and commit offset 1 atomically."
 focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices
 run until writer acknowledged=1
-say both "The invoice is written, and offset 1 is pending." "The invoice is the o1 in invoices-0. It and the offset are in one open transaction, so nothing is saved yet. Each needs a commit marker to count."
+say both "The invoice is written, and offset 1 is pending." "The invoice (o1 in invoices-0) and the offset are part of the same open transaction. Neither counts as saved until it has a commit marker."
 focus invoices-0 orders-0
 expect writer transaction-partitions=__consumer_offsets-0,invoices-0
 expect billing.orders-0 saved=-1 pending=1
 run 20ms
 crash writer reader
-say crashed "The application crashes before it commits." "The invoice is on all three brokers, and nothing will remove it."
+say crashed "The application crashes before it commits." "The invoice is already on all three brokers, and nothing will remove it from their logs."
 focus invoices-0 orders-0
 run 500ms
 start writer reader
 run until writer transaction=ready
-say fenced "Its restart aborts the old transaction." "The invoice is struck out, and the pending offset is gone. A coordinator aborts what an earlier producer with the same transactional.id left open."
+say fenced "Restarting the application aborts the old transaction." "The invoice is struck out, and the pending offset is discarded. The coordinator aborts anything left open by a producer with the same transactional.id."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort
 expect billing.orders-0 saved=-1 pending=-1
 run until reader received=2 max=30s
-say twice "With nothing saved, o1 is read a second time." "Exactly-once does not prevent that. Whatever else an application does with a record, such as an email or a database write, happens twice."
+say twice "No offset was saved, so o1 is read a second time." "Exactly-once semantics don't prevent that. Any other side effect of processing the record, such as an email or a database write, happens twice."
 focus orders-0 invoices-0
 run 20ms
 transaction copy writer of=reader to=invoices
 transaction commit writer
 run until writer transaction-state=CompleteCommit
-say once "The log has the invoice twice. One copy counts." "The copy at offset 0 is aborted, and the one at 2 is committed. read_committed skips aborted records; read_uncommitted, the default, does not."
+say once "The invoice is in the log twice, but only one copy counts." "The copy at offset 0 is aborted, and the one at offset 2 is committed. Consumers skip aborted records with read_committed, but not with the default, read_uncommitted."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1
 run 20ms
-say covers "The invoice and the offset each have a commit marker." "They were committed together. Exactly-once covers writes to this Kafka cluster. It needs read_committed downstream, and partitions that lose nothing."
+say covers "The invoice and the offset each have a commit marker." "They were committed together. Exactly-once covers writes to this Kafka cluster, provided that consumers use read_committed and no partition loses data."
 focus invoices-0 __consumer_offsets-0
 run 20ms
 ---

@@ -1,4 +1,4 @@
-# Five batches are in flight and the first is refused. One is missing before the others, so they are refused too, and all come again in order.
+# Five batches are in flight when the first is rejected. That leaves a gap in the sequence, so the other four are rejected too, and all five are retried in order.
 # Source: ProducerAppendInfo.checkSequence; RecordAccumulator.shouldStopDrainBatchesForPartition; KIP-98.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -12,7 +12,7 @@ request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 expect orders.placed-0 leo=2 hw=1
 begin
-say start "Broker 1 is alone in the ISR, one too few." "The followers cannot reach it, and lack the earlier record A. With min.insync.replicas=2, a lone leader refuses whatever comes with acks=all."
+say start "Broker 1 is alone in the ISR, which is one replica short." "The followers can't reach it and are missing an earlier record, A. With min.insync.replicas=2, a leader on its own rejects all writes with acks=all."
 focus orders.placed-0 order-service
 hold order-service>b1
 run 20ms
@@ -23,25 +23,25 @@ produce orders.placed p4 from=order-service
 produce orders.placed p5 from=order-service
 produce orders.placed p6 from=order-service
 run 20ms
-say sent "p1 to p5 are sent, and none is in the log." "They are held on their way, in order, with p1 in front. p6 has to wait: max.in.flight.requests.per.connection is 5."
+say sent "Records p1 to p5 are in flight, and none is written yet." "They are being held in order, with p1 at the front. Record p6 has to wait, because max.in.flight.requests.per.connection is 5."
 focus orders.placed-0 order-service
 step order-service>b1
 run 20ms
-say refused "p1 has to be sent again. p2 to p5 are still held." "p1 has left the queue, but is not in the log: with too few in sync, a leader refuses acks=all. Its retry will travel behind the other four."
+say refused "Record p1 needs a retry, while p2 to p5 are still held." "The leader rejected p1, because it has too few in-sync replicas for acks=all. The retry will queue up behind the other four records."
 focus orders.placed-0 order-service
 expect orders.placed-0 leo=2
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
-say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 joined last, and the leader has yet to hear. p1 to p5 are held. Without sequence numbers, p1's retry would be written last."
+say healed "The controller has expanded the ISR to brokers 1, 2 and 3." "Broker 2 joined last, which the leader doesn't know yet. Records p1 to p5 are still held. Without sequence numbers, the retry of p1 would be written last."
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first. p2 to p5 are not written." "They were refused because they came before p1, when #1 was still missing. p2 is marked to try again. The three crosses are the other refusals."
+say gap "Broker 1 writes p1 first, after rejecting p2 to p5." "They arrived before p1, while sequence number 1 was still missing. Record p2 is marked for retry, and the three crosses are the other rejections."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s
-say in-turn "p2 to p6 follow, in the order of their numbers." "A batch is sent again only when it has the lowest number that is left."
+say in-turn "Records p2 to p6 follow in sequence order." "A batch is retried only when it has the lowest outstanding sequence number."
 focus orders.placed-0@7 sequences
 expect orders.placed-0@3 key=p2 sequence=2
 expect orders.placed-0@4 key=p3 sequence=3
@@ -51,7 +51,7 @@ expect orders.placed-0@7 key=p6 sequence=6
 expect orders.placed-0 leo=8
 expect order-service sent=7 acknowledged=7 failed=0 producer-epoch=0
 settle
-say end "All six are stored once, in the order they were sent." "The application saw no error. Five in flight are allowed because a leader remembers five batches of each producer."
+say end "All six records are stored once, in the order they were sent." "The application saw no errors. The limit is five requests in flight because the leader remembers each producer's last five batches."
 focus orders.placed-0 order-service
 show for 10ms
 run 20ms

@@ -1,4 +1,4 @@
-# A follower's high watermark is the one in the last answer it got, and that is the one from before its own fetch did anything.
+# A follower learns the high watermark from fetch responses. An immediate response carries the value from before that fetch, so the follower is a step behind.
 # Source: Partition.fetchRecords, updateFollowerFetchState; DelayedFetch.onComplete; AbstractFetcherThread. Recording every_fetch_moves_something.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
@@ -9,7 +9,7 @@ hold b3>b1:fetch
 # The fetches parked before the hold end after 500 ms; the next ones wait at the leader's door.
 run 600ms
 begin
-say start "Fetching is paused for both followers." "A pause mark on an arrow stops every fetch there. They will be let through one by one, to show what each fetch and each answer carries."
+say start "Fetching is paused for both followers." "The pause symbol on an arrow means that fetches are held there. We'll release them one at a time to show what each request and response carries."
 focus orders.placed-0 followers high-watermark
 produce orders.placed a0 from=order-service
 produce orders.placed a1 from=order-service
@@ -17,12 +17,12 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
-say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still has broker 2 at 0, because its next fetch, for offset 2, is held on its way. Broker 3's fetch is held too, so its log is empty."
+say first "Broker 2 has a0 and a1, but every high watermark is 0." "The leader thinks broker 2 is still at offset 0, because its next fetch, for offset 2, is being held. Broker 3's fetch is held too, so its log is empty."
 focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
-say second "Broker 2 asks for offset 2, and its fetch waits." "It is parked at the leader; the pause mark will stop the next one. Broker 3's fetch is held on the long arrow, and the high watermark stays at 0."
+say second "Broker 2's fetch for offset 2 is parked at the leader." "The pause symbol will stop its next one. Broker 3's fetch is still held on the long arrow, so the high watermark stays at 0."
 focus followers high-watermark
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0
@@ -31,13 +31,13 @@ run 5ms
 expect b3.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b3>b1:fetch
 run 5ms
-say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. The dots are their parked fetches. Only an answer can bring them the new value."
+say third "The leader's high watermark is 2, but the followers' is 0." "Both fetched from offset 2, which advanced the leader's high watermark. Their fetches (the dots) are parked, and only a response can give them the new value."
 focus followers high-watermark
 expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "Now the high watermark is 2 at both followers too." "Half a second later no fetch is parked, and the next two are held. The answer to a parked fetch carries the latest high watermark, even when empty."
+say parked "Both followers now have a high watermark of 2 as well." "After half a second, the parked fetches returned, and the next two are being held. The response to a parked fetch has the latest high watermark, even if it's empty."
 focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
@@ -60,7 +60,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The leader knows broker 3 at 4 and broker 2 at 3. Broker 3 got b4 but not the new value: an answer sent at once carries the one from before its fetch."
+say before-itself "The leader's high watermark is 3, but broker 3's is still 2." "The leader sees broker 3 at offset 4 and broker 2 at offset 3. Broker 3 got b4 immediately, and an immediate response carries the previous high watermark."
 focus followers high-watermark
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
@@ -70,7 +70,7 @@ run until b1.orders.placed-0 hw=5
 settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
-say end "Nothing is held any more, and all three agree." "All three high watermarks stand after b4. A follower learns the high watermark late, from its leader's answers. If elected, it begins with the last it heard."
+say end "With the fetches released, all three replicas agree." "All three high watermarks are past b4. A follower learns the value late, from fetch responses, and if it is elected it starts from the last one it received."
 focus followers high-watermark
 show for 10ms
 run 20ms

@@ -1,4 +1,4 @@
-# A leader cut off from the cluster still takes records, but it cannot commit one: it is a zombie until it learns the new epoch.
+# A leader that is cut off from the cluster still accepts records, but can't commit them. It is a zombie until it learns of the new epoch.
 # Source: Partition.maybeIncrementLeaderHW; BrokerHeartbeatManager; Partition.checkCurrentLeaderEpoch; KIP-101, KIP-320; the numbers of recording a_leader_cut_from_the_controller_is_a_zombie.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,14 +7,14 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 1 leads, and is about to be cut off." "Clients will still reach it. The other brokers and the controller will not."
+say start "The leader, broker 1, is about to be cut off." "Clients will still be able to reach it, but the other brokers and the controller won't."
 focus orders.placed-0 b1
 run 20ms
 label cut
 isolate b1
 run until orders.placed-0 leader=2 max=20s
 expect time since=cut at=7s..10.2s
-say elected "Two brokers believe that they lead." "The controller heard nothing from broker 1 for 9 s, and elected broker 2 in epoch 1. Broker 1 cannot hear of that: it is a zombie."
+say elected "Two brokers now think they are the leader." "After 9 s without a heartbeat from broker 1, the controller elected broker 2 in epoch 1. Broker 1 can't find that out, so it is now a zombie leader."
 show for 10ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
 expect b1.orders.placed-0 role=leader epoch=0 isr=1,2,3
@@ -23,14 +23,14 @@ run until b3.orders.placed-0 epoch=1
 run 500ms
 request produce b1 orders.placed-0 value=z2 acks=1 as=z2
 run until z2 error=NONE
-say zombie-1 "With acks=1 the zombie acknowledges record A." "It is at offset 2 of its log, and in no other. It is already marked as lost, because only the log of the real leader counts."
+say zombie-1 "With acks=1, the zombie leader acknowledges record A." "The record is at offset 2 in the zombie's log and nowhere else. It is already marked as lost, because only the real leader's log counts."
 focus orders.placed-0@2 b1 epochs
 expect z2 base-offset=2
 expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "C is committed at broker 2. B waits at broker 1." "acks=all waits for a commit, and broker 1 cannot commit without followers. A and B stay above its high watermark, where no consumer may read."
+say real "Broker 2 has committed C, while B waits on broker 1." "With acks=all, B has to be committed, which broker 1 can't do without followers. A and B stay above its high watermark, where consumers can't read them."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3
@@ -41,27 +41,27 @@ request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3
 run until old-at-2 error=FENCED_LEADER_EPOCH
 run until old-at-3 error=FENCED_LEADER_EPOCH
 run until old-at-1 error=NONE
-say fenced "Only broker 1 is still in epoch 0." "A broker in epoch 1, like 2 and 3, refuses fetches of epoch 0 (FENCED_LEADER_EPOCH). The zombie can still serve a0 and a1, below its high watermark."
+say fenced "Only broker 1 is still in epoch 0." "Brokers 2 and 3 are in epoch 1, so they reject epoch 0 fetches with FENCED_LEADER_EPOCH. The zombie still serves a0 and a1, below its high watermark."
 focus orders.placed-0 b1 epochs
 expect old-at-1 hw=2 records=2
 run until z3 error=REQUEST_TIMED_OUT max=10s
-say timed-out "The write of B times out." "No follower fetches from the zombie, so its high watermark stays at 2. A leader cannot drop followers from its ISR without the controller."
+say timed-out "The request to write B times out." "No follower is fetching from the zombie, so its high watermark stays at 2. It can't shrink its ISR either, because that requires the controller."
 focus orders.placed-0@3 b1
 expect z3 base-offset=3
 expect b1.orders.placed-0 role=leader epoch=0 leo=4 hw=2
 heal b1
 label healed
 run until b1.orders.placed-0 role=follower
-say learns "Broker 1 is connected again, learns of epoch 1, and follows." "Nobody tells a zombie to resign: brokers learn of elections from the metadata. Its log still ends in epoch 0, with A and B."
+say learns "Broker 1 reconnects, learns of epoch 1 and becomes a follower." "A zombie is never told to resign. Like any broker, it learns about the election from the metadata. Its log still ends with A and B, from epoch 0."
 expect b1.orders.placed-0 epoch=1
 run until b1.orders.placed-0 leo=2
-say truncated "Broker 1 cuts records A and B." "They are of epoch 0. In the log of broker 2 that epoch ends at offset 2, where epoch 1 begins. Broker 1 now fetches from there."
+say truncated "Broker 1 truncates records A and B." "They were written in epoch 0, which ends at offset 2 in broker 2's log. Broker 1 now fetches from that offset, where epoch 1 starts."
 run until orders.placed-0 isr=1,2,3
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2
 expect b1.orders.placed-0@2 value=b2 epoch=1
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=3 hw=3
-say end "One history again, without record A." "It was acknowledged with acks=1, and is lost. C was acknowledged with acks=all, and is in every log."
+say end "The logs match again, but record A is gone." "It was acknowledged with acks=1 and then lost. Record C was acknowledged with acks=all and is in every log."
 run 20ms
 ---
    0.000000    -- Broker 1 leads, and is about to be cut off.

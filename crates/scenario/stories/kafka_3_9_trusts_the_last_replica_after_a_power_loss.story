@@ -1,4 +1,4 @@
-# In Kafka 3.9 the last member of the ISR leads again even if it has lost records. With the eligible leader replicas of 4.x it does not.
+# In Kafka 3.9, the last member of the ISR is re-elected even if it has lost records. The eligible leader replicas of 4.x prevent that.
 # Source: PartitionChangeBuilder.build and ReplicationControlManager.handleBrokerUnfenced of 3.9; KIP-966.
 cluster brokers=3 kafka=3.9
 topic orders assignment=1,2,3 min.insync.replicas=2 flush.messages=2
@@ -9,7 +9,7 @@ produce orders m2 from=shop
 settle
 run 6s
 begin
-say start "Kafka 3.9, and three acknowledged records on three brokers." "Each broker has flushed m0 and m1 to disk. m2 is only in memory."
+say start "This Kafka 3.9 cluster has three acknowledged records." "All three brokers have flushed m0 and m1 to disk, but m2 is only in memory."
 focus orders-0@2
 expect b1.orders-0 leo=3 flushed=2
 expect shop acknowledged=3
@@ -18,12 +18,12 @@ isolate b2
 run until orders-0 isr=1,3 max=20s
 isolate b3
 run until orders-0 isr=1 max=20s
-say alone "Brokers 2 and 3 are cut off, and out of the ISR." "Broker 3 still has every committed record. Kafka 4.x can remember that in the ELR; 3.9 cannot."
+say alone "Brokers 2 and 3 are cut off and have left the ISR." "Broker 3 still has every committed record. Kafka 4.x can track that in the ELR, but 3.9 can't."
 focus orders-0
 expect orders-0 leader=1 elr=
 run 1s
 power-loss b1
-say dark "Broker 1 loses power, and its copy of m2." "It stays in the ISR as its last member, so only it may lead next."
+say dark "Broker 1 loses power, and its copy of m2 is gone." "As the last member of the ISR, it isn't removed, so it is the only broker that can be elected next."
 focus orders-0@2 b1
 expect b1.orders-0 leo=2
 run until orders-0 leader=none max=20s
@@ -32,13 +32,13 @@ run 1s
 start b1
 run until orders-0 leader=1 max=20s
 run until b1.orders-0 role=leader
-say leads "Broker 1 leads again, without m2." "The controller of 3.9 does not act on an unclean shutdown. With the ELR it would wait for broker 3."
+say leads "Broker 1 is the leader again, but it no longer has m2." "In Kafka 3.9, the controller ignores the unclean shutdown. With the ELR, it would have waited for broker 3."
 focus orders-0@2 b1
 run 1s
 heal b2
 heal b3
 run until orders-0 isr=1,2,3 max=40s
-say end "The others have cut m2. The ELR would have kept it." "Clusters created with 4.1 or later have the ELR. After an upgrade, set the feature eligible.leader.replicas.version to 1."
+say end "The other brokers truncate m2, which the ELR would have kept." "Clusters created with 4.1 or later have the ELR enabled. After an upgrade, enable it by setting the eligible.leader.replicas.version feature to 1."
 focus orders-0@2 shop
 expect shop lost=1
 expect orders-0 leo=2

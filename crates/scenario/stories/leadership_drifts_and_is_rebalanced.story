@@ -1,4 +1,4 @@
-# Each restart moves leaderships away from a broker. Every five minutes the controller gives them back to the preferred replicas.
+# Each restart moves leadership away from a broker. Every five minutes, the controller moves it back to the preferred replicas.
 # Source: QuorumController.maybeBalancePartitionLeaders; ReplicationControlManager.maybeBalancePartitionLeaders.
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1/3,1,2 min.insync.replicas=2
@@ -8,21 +8,21 @@ expect orders.placed-0 leader=1 epoch=0
 expect orders.placed-1 leader=2 epoch=0
 expect orders.placed-2 leader=3 epoch=0
 begin
-say start "Three partitions, three leaders, one each." "Each broker is the preferred leader of one partition. A rolling restart begins."
+say start "Each of the three brokers leads one partition." "Each is also the preferred leader of that partition. A rolling restart is about to start."
 focus orders.placed preferred
 pace steady per-second=5s
 run 20ms
 roll b1
-say one "After its restart, broker 1 is in sync but leads nothing." "Partition 0 went to broker 2, which now leads two. A leader that stops hands over to the first other replica of the assignment that is in sync."
+say one "After its restart, broker 1 is in sync but leads no partitions." "Partition 0 moved to broker 2, which now leads two. When a leader shuts down, the first remaining in-sync replica in the assignment takes over."
 expect orders.placed-0 leader=2 epoch=1 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0
 roll b2
-say two "Now broker 2 leads nothing, and broker 3 leads two." "Partition 0 is back at broker 1, and partition 1 went to broker 3. The controller is telling broker 3 that broker 2 has joined an ISR, as a follower."
+say two "Now broker 2 leads no partitions, and broker 3 leads two." "Partition 0 is back on broker 1, and partition 1 moved to broker 3. The controller is telling broker 3 that broker 2 has rejoined an ISR as a follower."
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=3 epoch=1
 expect orders.placed-2 leader=3 epoch=0
 roll b3
-say three "After the last restart broker 1 leads two, broker 3 none." "Nothing is lost and all are in sync, but the work is uneven. The broker that is restarted last leads nothing."
+say three "Broker 1 ends up leading two partitions, and broker 3 none." "No data was lost and every replica is in sync, but the load is uneven. Whichever broker restarts last is left leading no partitions."
 show for 10ms
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=2 isr=1,2,3
@@ -30,7 +30,7 @@ expect orders.placed-2 leader=1 epoch=1 isr=1,2,3
 describe orders.placed
 pace steady per-second=30s
 run until orders.placed-2 leader=3 max=400s
-say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds) it hands partitions back to their preferred leaders, if those are in sync."
+say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds), it moves leadership back to the preferred leaders, as long as they are in sync."
 focus orders.placed-2 b3 preferred controller
 show for 10ms
 # The check runs every 300 s since the controller started, a few seconds before begin.

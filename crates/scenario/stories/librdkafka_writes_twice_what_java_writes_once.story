@@ -1,4 +1,4 @@
-# librdkafka's producer is not idempotent by default. A failover that is harmless to Java's producer makes it write a record twice.
+# The librdkafka producer isn't idempotent by default, so a failover that is harmless to the Java producer makes it write a record twice.
 # Source: rd_kafka_handle_Produce_error and CONFIGURATION.md of librdkafka; UnifiedLog.analyzeAndValidateProducerState.
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -10,7 +10,7 @@ produce orders p0 from=python-app
 settle
 run 700ms
 begin
-say start "Two producers, each with its default settings." "python-app uses librdkafka, as many Python, .NET and Go clients do. Both wait for acks=all, but only Java's numbers its records."
+say start "Two producers are running with their default settings." "Like many Python, .NET and Go clients, python-app is built on librdkafka. Both producers use acks=all, but only the Java one adds sequence numbers."
 focus orders-0 sequences
 expect java-app producer-id=0
 run 20ms
@@ -19,26 +19,26 @@ produce orders j1 from=java-app
 run 2ms
 produce orders p1 from=python-app
 run until b2.orders-0 leo=4
-say copied "Broker 2 has j1 and p1. Both producers still wait." "Broker 3 has not got them yet, so broker 1 cannot answer."
+say copied "Broker 2 has j1 and p1, but both producers are still waiting." "Broker 3 hasn't received the records yet, so broker 1 can't acknowledge them."
 focus orders-0@2 orders-0@3
 expect java-app acknowledged=1
 expect python-app acknowledged=1
 run 20ms
 crash b1
 release all
-say crash "Broker 1 crashes without an answer." "Neither producer knows whether its record was stored. Both will send it again, to the next leader."
+say crash "Broker 1 crashes before it can respond." "Neither producer knows whether its record was stored, so both will retry with the next leader."
 focus b1
 run until orders-0 leader=2 max=20s
 run until java-app acknowledged=2
 run until python-app acknowledged=2
-say twice "j1 is in the log once, and p1 twice." "Broker 2 recognised j1 by its sequence number. p1 has none, so its retry became a new record."
+say twice "The log has one copy of j1, but two of p1." "Broker 2 recognised j1 by its sequence number. Since p1 doesn't have one, its retry was appended as a new record."
 focus orders-0@3 orders-0@4 sequences
 expect orders-0@3 key=p1
 expect orders-0@4 key=p1
 expect java-app duplicated=0 failed=0
 expect python-app duplicated=1 failed=0
 run 600ms
-say end "Neither application saw an error." "With enable.idempotence=true, p1 is stored once. But python-app must then replace its producer after a fatal error."
+say end "Neither application saw an error." "With enable.idempotence=true, p1 would have been stored only once. The catch is that python-app must then recreate its producer after a fatal error."
 focus orders-0@4 python-app
 run 20ms
 ---

@@ -1,4 +1,4 @@
-# Three replicas fail one after the other, and each failure raises a more serious metric.
+# Three replicas fail one after another, and each failure shows up in a more serious metric.
 # Source: ReplicaManager (UnderReplicatedPartitions, UnderMinIsrPartitionCount); ControllerMetadataMetrics.
 cluster brokers=3 replica.lag.time.max.ms=10000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -6,14 +6,14 @@ producer order-service
 produce orders.placed k0 from=order-service
 settle
 begin
-say start "All three are in sync, and nothing is worth an alert." "Inspect › Metrics draws the brokers' metrics over the whole of this story."
+say start "All three replicas are in sync, so there's nothing to alert on." "Open Inspect › Metrics to see the brokers' metrics over the course of this story."
 expect b1 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0 IsrShrinksPerSec=0
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=0
 run 1s
 cut b3-b1:fetch
 produce orders.placed k1 from=order-service
 run until b1 UnderReplicatedPartitions=1
-say under-replicated "Broker 3 cannot fetch, and is out of sync." "UnderReplicatedPartitions counts partitions like this one. A follower's own MaxLag can stay at 0, because only an answer from the leader updates it."
+say under-replicated "Broker 3 can't fetch and has fallen out of sync." "The partition now counts towards UnderReplicatedPartitions. The follower's own MaxLag can stay at 0, because it is only updated by fetch responses."
 focus orders.placed-0 b3
 show for 10ms
 expect b3 MaxLag=0
@@ -21,12 +21,12 @@ run 5s
 expect b1 IsrShrinksPerSec=1
 stop b2
 run until b2 state=down
-say under-min-isr "Broker 2 is stopped too: too few are in sync." "UnderMinIsrPartitionCount counts partitions like this one. They refuse acks=all, but consumers can still read what was committed."
+say under-min-isr "Broker 2 stops too, leaving too few replicas in sync." "The partition now counts towards UnderMinIsrPartitionCount. It rejects writes with acks=all, but consumers can still read committed records."
 expect b1 UnderMinIsrPartitionCount=1
 run 5s
 stop b1
 run until b1 state=down
-say offline "Broker 1 is stopped as well, and nobody leads." "OfflinePartitionsCount counts partitions without a leader. The other two metrics miss them, because only leaders report those."
+say offline "Broker 1 stops as well, and the partition has no leader." "It now counts towards OfflinePartitionsCount. The other two metrics miss offline partitions, because only leaders report them."
 expect c1 OfflinePartitionsCount=1
 expect b3 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0
 run 5s
@@ -37,7 +37,7 @@ run 3s
 start b1
 run until orders.placed-0 isr=1,2,3
 settle
-say imbalance "All are back, but the preferred leader follows." "PreferredReplicaImbalanceCount counts partitions like this one, until a preferred election."
+say imbalance "All brokers are back, but the preferred leader is a follower." "The partition counts towards PreferredReplicaImbalanceCount until the next preferred election."
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=1
 expect b2 UnderReplicatedPartitions=0
 run 3s

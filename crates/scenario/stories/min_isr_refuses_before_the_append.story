@@ -1,4 +1,4 @@
-# With fewer in-sync replicas than min.insync.replicas, acks=all is refused and nothing is written; acks=1 is written and stays invisible.
+# When the ISR is smaller than min.insync.replicas, acks=all writes are rejected before the append. Writes with acks=1 succeed, but stay invisible to consumers.
 # Source: Partition.appendRecordsToLeader, maybeIncrementLeaderHW; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -11,13 +11,13 @@ produce orders.placed k1 acks=1
 run until b1.orders.placed-0 isr=1 max=60s
 run 1s
 begin
-say start "The ISR is down to the leader." "min.insync.replicas is 2, but both followers are cut off and were dropped. They lack nothing that is committed, so they may still lead (ELR)."
+say start "The ISR has shrunk to just the leader." "Both followers were cut off, leaving the ISR below min.insync.replicas (2). They still have every committed record, so they are eligible leader replicas (ELR)."
 focus orders.placed-0
 expect orders.placed-0 leo=2 hw=1 isr=1 elr=2,3 leader=1 epoch=0
 run 20ms
 produce orders.placed k2 from=careful
 run until careful failed=1
-say refused "k2 with acks=all is refused, and nothing was written." "The leader counts its ISR before the append, and answers NOT_ENOUGH_REPLICAS. k2 is in no log, so a retry would be safe."
+say refused "With acks=all, k2 is rejected and nothing is written." "The leader checks the ISR size before appending and responds with NOT_ENOUGH_REPLICAS. Since k2 isn't in any log, it is safe to retry."
 focus orders.placed-0 careful
 expect careful error=NOT_ENOUGH_REPLICAS acknowledged=1
 expect b1.orders.placed-0 leo=2
@@ -28,14 +28,14 @@ expect b1.orders.placed-0 leo=2
 run 20ms
 produce orders.placed k3 acks=1
 run until producer acknowledged=2
-say accepted "k3 with acks=1 is acknowledged, but not committed." "Only acks=all is refused, like k2 and A, which the tool admin sent. With too few in sync the high watermark stays at 1, and consumers read only below it."
+say accepted "With acks=1, k3 is acknowledged but not committed." "Only acks=all writes are rejected, such as k2 and A (from the admin tool). With the ISR too small, the high watermark stays at 1, so consumers can't read k3."
 focus orders.placed-0@2 producer
 expect b1.orders.placed-0 leo=3 hw=1
 run 20ms
 heal all
 run until orders.placed-0 isr=1,2,3 max=60s
 settle
-say back "The ISR is complete again: the high watermark moves." "k1 and k3 are committed now, in the order in which they were written."
+say back "The ISR is back to full size, and the high watermark advances." "Records k1 and k3 are now committed, in the order they were written."
 focus orders.placed-0@1 orders.placed-0@2
 show for 10ms
 expect orders.placed-0 leo=3 hw=3 isr=1,2,3 elr=

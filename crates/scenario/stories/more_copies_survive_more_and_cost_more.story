@@ -1,17 +1,17 @@
-# Three copies take writes after one failure, five after more; each copy is sent and stored once more.
+# Three replicas keep accepting writes after one failure, and five survive more. Each extra replica adds network traffic and storage.
 # Source: Partition.appendRecordsToLeader (min.insync.replicas); PartitionChangeBuilder.
 cluster brokers=5
 topic three assignment=1,2,3 min.insync.replicas=2
 topic five assignment=1,2,3,4,5 min.insync.replicas=2
 producer order-service enable.idempotence=false retries=0
 begin
-say start "One topic has three copies, the other five." "Both have min.insync.replicas=2, and the producer asks for acks=all."
+say start "One topic has three replicas, and the other has five." "Both have min.insync.replicas=2, and the producer uses acks=all."
 focus three-0 five-0
 run 20ms
 produce three k0 from=order-service
 produce five k0 from=order-service
 settle
-say cost "One topic stores k0 three times, the other five times." "Every further copy crosses the network and fills a disk once more. Inspect › Ledger › Costs counts the bytes."
+say cost "Record k0 has three copies in one topic, five in the other." "Each extra replica costs another network transfer and more disk space. You can see the byte counts under Inspect › Ledger › Costs."
 focus three-0@0 five-0@0
 show for 10ms
 expect order-service acknowledged=2
@@ -21,7 +21,7 @@ run until b3 state=down
 produce three k1 from=order-service
 produce five k1 from=order-service
 settle
-say one-down "With one broker down, both topics take k1." "The topic with three copies has two left in sync. With min.insync.replicas=2 it has none to spare."
+say one-down "With one broker down, both topics accept k1." "The topic with three replicas has two left in sync. With min.insync.replicas=2, it can't afford to lose another."
 focus three-0@1 five-0@1
 show for 10ms
 expect order-service acknowledged=4
@@ -31,7 +31,7 @@ run until b2 state=down
 produce three k2 from=order-service
 produce five k2 from=order-service
 run 1s
-say two-down "With two down, only the topic with five copies takes k2." "The other has too few replicas in sync, so its k2 failed (NOT_ENOUGH_REPLICAS). It keeps k0 and k1, and committed records stay readable."
+say two-down "With two brokers down, only the five-replica topic accepts k2." "The other topic has too few in-sync replicas, so the write failed with NOT_ENOUGH_REPLICAS. Its committed records, k0 and k1, are still readable."
 focus five-0@2 three-0
 expect order-service acknowledged=5 failed=1
 expect three-0 isr=1 leo=2 hw=2

@@ -1,4 +1,4 @@
-# A group depends on its partition of __consumer_offsets. With one replica of that, it stops with one broker.
+# A group depends on its partition of __consumer_offsets. If that partition has a single replica, one broker failure stops the group.
 # Source: KafkaApis.getCoordinator; ConsumerCoordinator.poll; AbstractCoordinator.ensureCoordinatorReady.
 cluster brokers=3 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1
 topic orders assignment=1,2,3
@@ -10,7 +10,7 @@ produce orders a{n} count=2 from=shop
 run until billing.orders-0 saved=2
 settle
 begin
-say start "orders has three replicas, and __consumer_offsets has one." "The group billing keeps its offsets there, and that partition's leader is its coordinator: broker 3. The topic was created with offsets.topic.replication.factor=1."
+say start "While orders has three replicas, __consumer_offsets has one." "It was created with offsets.topic.replication.factor=1. The billing group stores its offsets there, so its leader, broker 3, is the group's coordinator."
 focus orders-0 __consumer_offsets-0
 expect billing coordinator=3
 run 200ms
@@ -19,28 +19,28 @@ run until __consumer_offsets-0 leader=none max=20s
 produce orders b{n} count=2 from=shop
 run until shop acknowledged=4
 run 1s
-say gone "Producers go on, but the group has no coordinator." "orders-0 still has its leader and two replicas. No other broker has the offsets, so nobody can commit or join."
+say gone "Producers keep writing, but the group has no coordinator." "Partition orders-0 still has its leader and two replicas. No other broker has the group's offsets, so consumers can't commit or join."
 focus orders-0 b3
 expect orders-0 leader=1 isr=1,2 hw=4
 expect billing coordinator=none
 crash app
 start app
 run 15s
-say stuck "app has restarted, and reads nothing." "It must join its group and get its offset first. Every broker answers its search for the coordinator with COORDINATOR_NOT_AVAILABLE."
+say stuck "After a restart, the app consumer can't read anything." "It first has to join its group and fetch its offset. But every broker responds to its coordinator lookup with COORDINATOR_NOT_AVAILABLE."
 focus app
 expect app assigned=none
 start b3
 run until app assigned=orders-0 max=90s
 run until billing.orders-0 saved=4
 settle
-say back "Broker 3 is back, and app reads on from its last commit." "Raising offsets.topic.replication.factor now would change nothing. Kafka reads it only when it creates the topic."
+say back "Broker 3 is back, and app resumes from its last commit." "Raising offsets.topic.replication.factor now would have no effect, because Kafka only reads it when it creates the topic."
 focus app __consumer_offsets-0
 expect billing coordinator=3
 run 200ms
 reassign __consumer_offsets-0 replicas=3,1,2
 run until __consumer_offsets-0 isr=1,2,3
 settle
-say cured "A reassignment gives __consumer_offsets three replicas." "Now broker 1 or 2 can take over as coordinator. By default the topic has 50 partitions, and the plan must name them all."
+say cured "A reassignment gives __consumer_offsets three replicas." "Broker 1 or 2 can now take over as coordinator. By default the topic has 50 partitions, and the reassignment plan must list all of them."
 focus __consumer_offsets-0
 expect __consumer_offsets-0 replicas=3,1,2 reassigning=false
 run 20ms

@@ -1,4 +1,4 @@
-# With several log directories, a broken disk takes only its own replicas offline.
+# When a broker has several log directories, a failed disk only takes its own replicas offline.
 # Source: ReplicaManager.handleLogDirFailure; ReplicationControlManager.handleDirectoriesOffline; KIP-858.
 cluster brokers=2 log.dirs=/data/1,/data/2
 topic clicks assignment=1,2
@@ -7,18 +7,18 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "Broker 1 has two disks, and leads a partition on each." "Each replica is in one of its broker's log.dirs. That of orders is in /data/2."
+say start "Broker 1 has two disks and leads a partition on each." "Each replica is stored in one of its broker's log.dirs. The replica of orders is in /data/2."
 focus orders-0 b1
 expect b1.clicks-0 dir=/data/1
 expect b1.orders-0 dir=/data/2
 run 20ms
 fail-disk b1 /data/2
 settle
-say failed "/data/2 has broken, and broker 2 now leads orders." "Broker 1 noticed when a write failed, and told the controller in a heartbeat. Nobody had to wait for a session to end."
+say failed "The /data/2 disk has failed, and broker 2 now leads orders." "Broker 1 noticed when a write failed and reported it to the controller in a heartbeat. There was no need to wait for a session to expire."
 focus orders-0 b1 b2
 expect orders-0 leader=2 isr=2
 run 20ms
-say alive "Broker 1 is still up, and still leads clicks." "It would halt if its last disk failed, or the one with its metadata log. Kafka does not rebuild the offline replica on the other disk."
+say alive "Broker 1 is still up, and still the leader of clicks." "It would halt if its last disk failed, or the disk with its metadata log. Kafka doesn't rebuild the offline replica on the remaining disk."
 focus clicks-0 b1
 expect clicks-0 leader=1 isr=1,2
 run 20ms
@@ -27,7 +27,7 @@ settle
 replace-disk b1 /data/2
 start b1
 settle
-say replaced "With a new disk and a restart, the replica is back." "Broker 1 created an empty log, and copied orders from broker 2. Until then orders had one copy, although every broker was up."
+say replaced "After a disk replacement and a restart, the replica is back." "Broker 1 created an empty log and copied orders from broker 2. Until then, the topic had only one working replica, even though every broker was up."
 focus orders-0 b1
 expect orders-0 isr=1,2
 expect b1.orders-0 log=o0 dir=/data/2

@@ -1,4 +1,4 @@
-# Two topics have three replicas each. When a zone fails, the one with a replica in every zone goes on, and the other refuses writes.
+# Two topics have three replicas each. When a zone fails, the topic with a replica in every zone keeps accepting writes, and the other rejects them.
 # Source: StripedReplicaPlacer; Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); KIP-36.
 cluster brokers=4 racks=a,a,b,c
 topic orders assignment=2,3,4 min.insync.replicas=2
@@ -10,30 +10,30 @@ produce payments p0 from=till
 settle
 run 6s
 begin
-say start "Four brokers are in three zones, which Kafka calls racks." "Both topics have three replicas, all in sync. The topic orders has one in each zone, while payments has two in zone a."
+say start "Four brokers span three zones, which Kafka calls racks." "Both topics have three replicas, all in sync. The orders topic has one in each zone, while payments has two in zone a."
 focus orders-0 payments-0 racks
 run 20ms
 crash rack=a
-say failed "Zone a is down, with brokers 1 and 2." "Both leaders were there. They are replaced only when their sessions end."
+say failed "Zone a goes down, taking brokers 1 and 2 with it." "Both leaders were in that zone. They won't be replaced until their sessions expire."
 focus orders-0 payments-0 rack=a
 expect b1 state=down
 expect b2 state=down
 run until orders-0 leader=3 isr=3,4
 run until payments-0 leader=3 isr=3
 run until b3.payments-0 role=leader isr=3
-say elected "Broker 3 leads both partitions, and no record is lost." "Two replicas of orders are left in sync, but only one of payments."
+say elected "Broker 3 now leads both partitions, with no data lost." "The orders topic still has two in-sync replicas, but payments has only one."
 focus orders-0 payments-0 b3 racks isr
 expect orders-0 log=o0
 expect payments-0 log=p0
 run 1s
 produce orders o1 from=shop
 run until shop acknowledged=2
-say written "The topic orders accepts o1." "Brokers 3 and 4 both have it, in two different zones."
+say written "The orders topic accepts o1." "The record is on brokers 3 and 4, which are in different zones."
 focus orders-0@1 payments-0 shop racks
 run 100ms
 produce payments p1 from=till
 run 2s
-say refused "p1 cannot be written to payments, and its producer tries again." "One replica in sync is fewer than min.insync.replicas asks for. Two of its three copies failed together."
+say refused "The payments topic rejects p1, and its producer keeps retrying." "One in-sync replica isn't enough to satisfy min.insync.replicas. Two of the topic's three replicas failed together."
 focus payments-0 orders-0 till racks
 expect payments-0 leo=1
 expect till acknowledged=1 failed=0
@@ -41,7 +41,7 @@ run 20ms
 start rack=a
 run until till acknowledged=2
 settle
-say end "Zone a is back, and p1 is written." "With broker.rack set, Kafka spreads a new topic over the zones by itself. It does not check replicas that you assign, or move existing ones."
+say end "Zone a is back, and p1 is written." "If broker.rack is set, Kafka spreads new topics across zones automatically. It doesn't check manual assignments or move existing replicas."
 focus payments-0@1 orders-0 racks
 expect orders-0 isr=2,3,4
 expect payments-0 isr=1,2,3 log=p0,p1

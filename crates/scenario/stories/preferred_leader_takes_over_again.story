@@ -1,4 +1,4 @@
-# The preferred leader is the first replica of the assignment. After a failure it leads again only by an election, and only from within the ISR.
+# The preferred leader is the first replica in the assignment. After a failure, it regains leadership only through an election, and only if it is in the ISR.
 # Source: ReplicationControlManager.electLeaders; PartitionChangeBuilder.electPreferredLeader; the numbers of recording a_crashed_leader_returns_and_is_preferred and recording a_leader_stops_in_good_order.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -12,24 +12,24 @@ produce orders.placed b1 from=order-service
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=2 hw=2
 begin
-say start "Broker 2 leads since broker 1 crashed." "Broker 1 is still the preferred leader. Kafka always prefers the first replica of an assignment, up or down."
+say start "Broker 2 has been the leader since broker 1 crashed." "Broker 1 is still the preferred leader. That is always the first replica in the assignment, whether it is up or down."
 focus orders.placed-0
 describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run 1s
-say not-available "Broker 2 still leads: the preferred leader is not in sync." "Asking for a preferred election does not help then. Such a request is refused with PREFERRED_LEADER_NOT_AVAILABLE."
+say not-available "The preferred leader isn't in sync, so broker 2 remains leader." "Requesting a preferred election doesn't help at this point. The request fails with PREFERRED_LEADER_NOT_AVAILABLE."
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1
 start b1
 run until orders.placed-0 isr=1,2,3 max=20s
-say follower "Broker 1 is back, and follows." "Coming back does not make a broker lead. Three are in sync, and the leader is still broker 2."
+say follower "Broker 1 is back as a follower." "A broker doesn't regain leadership just by coming back. All three replicas are in sync, but broker 2 is still the leader."
 show until b2.orders.placed-0 isr=1,2,3
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 settle
 describe orders.placed
 elect preferred orders.placed-0
 run until orders.placed-0 leader=1
-say elected "Broker 1 leads again, in epoch 2." "This time the preferred election succeeds. Broker 1 is in the ISR, so it has everything that is committed."
+say elected "Broker 1 is the leader again, in epoch 2." "This time the preferred election succeeds. Broker 1 is in the ISR, so it has every committed record."
 focus orders.placed-0 b1 epochs preferred
 show until b2.orders.placed-0 role=follower
 expect orders.placed-0 epoch=2 partition-epoch=3 isr=1,2,3
@@ -39,14 +39,14 @@ expect b1.orders.placed-0 epochs=0@0,1@1,2@2
 label sent
 produce orders.placed c2 from=order-service
 run until order-service acknowledged=3
-say found "c2 is written at broker 1." "It took two tries. A former leader refuses a write and names the new leader (NOT_LEADER_OR_FOLLOWER), which costs a few milliseconds."
+say found "Record c2 is written to broker 1." "It took two attempts. The former leader rejected the first with NOT_LEADER_OR_FOLLOWER and pointed to the new leader, which cost a few milliseconds."
 focus orders.placed-0@2 order-service
 expect time since=sent at=5ms..20ms
 expect orders.placed-0@2 key=c2 epoch=2
 elect preferred orders.placed-0
 run 1s
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3
-say again "The preferred leader leads, and the epoch stays 2." "Asking for another preferred election does no harm. Such a request changes nothing, and is answered with ELECTION_NOT_NEEDED."
+say again "The preferred leader already leads, so the epoch stays at 2." "Requesting another preferred election is harmless. It changes nothing and returns ELECTION_NOT_NEEDED."
 focus orders.placed-0 epochs preferred
 settle
 describe orders.placed

@@ -1,4 +1,4 @@
-# Only the leader takes records. A follower refuses and names the leader; the Java producer goes there.
+# Only the leader accepts writes. A follower rejects them and says which broker is the leader, and the Java producer retries there.
 # Source: Partition.appendRecordsToLeader; KafkaApis.handleProduceRequest; Metadata.updatePartitionLeadership; KIP-951.
 cluster brokers=3
 # Broker 1 is away while the topic is created, so broker 2 leads what broker 1 is the preferred leader of.
@@ -13,11 +13,11 @@ settle
 expect orders.placed-0 leader=2 epoch=0 isr=1,2,3 leo=1 hw=1
 run 700ms
 begin
-say start "Broker 2 leads. Brokers 1 and 3 follow." "A producer asks who leads, and sends its records there. Broker 1 is marked as the preferred leader, but it follows for now."
+say start "Broker 2 is the leader, and brokers 1 and 3 follow it." "A producer looks up the leader and sends its records there. Broker 1 is marked as the preferred leader, but for now it is a follower."
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "Record A is refused, and is in no log." "The client admin got NOT_LEADER_OR_FOLLOWER. That is how a follower such as broker 3 answers a write: only broker 2, the leader, takes records."
+say refused "Record A is rejected and isn't written anywhere." "The admin client sent it to broker 3, a follower, and got NOT_LEADER_OR_FOLLOWER. Only the leader, broker 2, accepts writes."
 focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1
@@ -25,7 +25,7 @@ expect b3.orders.placed-0 leo=1
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say moved "Broker 1 leads now, in epoch 1." "After a preferred election, both followers fetch from broker 1. Nobody tells a producer: it learns when it asks, or when it is refused."
+say moved "Broker 1 is now the leader, in epoch 1." "After a preferred election, both followers fetch from broker 1. Producers aren't notified, and only find out when they refresh metadata or a write is rejected."
 focus orders.placed-0
 show until b2.orders.placed-0 role=follower
 expect orders.placed-0 leader=1 epoch=1
@@ -33,7 +33,7 @@ run until b2.orders.placed-0 role=follower
 label sent
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=2
-say found "k1 is written at broker 1, on the second try." "Only the leader takes records. A broker that no longer leads refuses and names the new leader, so a producer can try again at once."
+say found "Record k1 reaches broker 1 on the second attempt." "Only the leader accepts writes. When a former leader rejects one, it says who the new leader is, so the producer can retry immediately."
 focus orders.placed-0@1 order-service
 show for 10ms
 # linger 5 ms; to broker 2 and back 0.45 to 0.9 ms, to broker 1 and back 0.45 to 0.9 ms: no back-off of 100 ms.

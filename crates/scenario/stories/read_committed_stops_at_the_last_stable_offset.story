@@ -1,4 +1,4 @@
-# A read-committed consumer reads up to the last stable offset: where the first transaction began that is open, or whose end is not committed yet.
+# A read_committed consumer reads up to the last stable offset, the start of the first transaction that is still open or whose marker isn't committed yet.
 # Source: UnifiedLog.lastStableOffset; ProducerStateManager.firstUnstableOffset; CompletedFetch.nextFetchedRecord; KIP-98. Batches and markers are written by hand: there is no transaction coordinator here.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -13,7 +13,7 @@ run 700ms
 expect careful.orders.placed-0 position=1
 expect eager.orders.placed-0 position=1
 begin
-say start "Two consumers, at the end of the log." "careful has isolation.level=read_committed. eager sets nothing, and the default is read_uncommitted. So far both have read m0."
+say start "Two consumers have reached the end of the log." "The careful consumer sets isolation.level=read_committed, while the eager one uses the default, read_uncommitted. Both have read m0."
 focus orders.placed-0 careful eager
 run 20ms
 request produce b1 orders.placed-0 value=t{n} first=1 count=2 acks=all producer-id=900 transactional=true as=opened
@@ -21,7 +21,7 @@ run until opened error=NONE
 produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
-say open "Four records are committed. careful has read only the first." "A and B, marked open, are in producer 900's open transaction. read_committed stops at its start: the last stable offset. m3 waits behind it."
+say open "The careful consumer has read 1 of 4 committed records." "A and B belong to producer 900's open transaction. A read_committed consumer stops where that starts, at the last stable offset, so m3 has to wait too."
 focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1
@@ -32,14 +32,14 @@ run 600ms
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
 run until b1.orders.placed-0 leo=5
 run 100ms
-say marker "Fetches are held, so only the leader has the marker." "The end of a transaction is a record too, and this one says: committed. Until it is replicated, the last stable offset stays, and careful waits."
+say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until it is replicated, the last stable offset can't advance, and the careful consumer waits."
 expect orders.placed-0@4 control=commit producer-id=900
 expect orders.placed-0 hw=4 last-stable-offset=1
 expect ended error=waiting
 release b2>b1:fetch
 release b3>b1:fetch
 run until careful.orders.placed-0 position=5 max=5s
-say visible "The marker is committed, and careful reads on." "No open transaction holds the last stable offset back now. careful gets A, B and m3 at once, and steps over the marker."
+say visible "The marker is committed, so the careful consumer resumes." "No open transaction is holding back the last stable offset now. The consumer receives A, B and m3 together and skips the marker."
 focus orders.placed-0 careful
 expect orders.placed-0 hw=5 last-stable-offset=5
 expect ended error=NONE
@@ -49,7 +49,7 @@ run until second error=NONE
 run until eager.orders.placed-0 position=6
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=2 result=abort as=aborted
 run until careful.orders.placed-0 position=7 max=5s
-say aborted "A second transaction is aborted. Its record C stays in the log." "Offset 6 holds the abort marker. careful leaves C out, but eager had read it before."
+say aborted "A second transaction aborts, but record C stays in the log." "The abort marker is at offset 6. The careful consumer skips C, but the eager one has already read it."
 focus orders.placed-0@5
 expect orders.placed-0@5 value=u5 producer-id=900 producer-epoch=1 sequence=0
 expect orders.placed-0@6 control=abort
@@ -58,7 +58,7 @@ run until looked error=NONE
 expect looked records=2 aborted=1 last-stable-offset=7
 settle
 expect orders.placed-0 leo=7 hw=7 last-stable-offset=7
-say end "Offsets 4, 5 and 6 hold nothing for careful to read." "They are two markers and an aborted record. Such gaps in the offsets are no losses."
+say end "The careful consumer gets nothing for offsets 4, 5 and 6." "Those offsets hold two markers and an aborted record. Gaps like these don't mean that data was lost."
 focus orders.placed-0@4 orders.placed-0@5 orders.placed-0@6
 show for 10ms
 run 20ms

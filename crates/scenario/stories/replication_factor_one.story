@@ -1,4 +1,4 @@
-# With one replica every write is committed at once, and gone from reach with its broker.
+# With a single replica, every write is committed immediately, but the data is unavailable whenever that broker is down.
 # Source: Partition.maybeIncrementLeaderHW; PartitionChangeBuilder; KIP-966.
 cluster brokers=3
 topic notes assignment=1
@@ -9,7 +9,7 @@ produce orders.placed warm-up from=order-service
 settle
 run 700ms
 begin
-say start "notes has one copy, orders.placed has three." "Both are led by broker 1. The producer asks for acks=all in both cases."
+say start "The notes topic has one replica, and orders.placed has three." "Broker 1 is the leader of both, and the producer uses acks=all for both."
 focus notes-0 orders.placed-0
 run 20ms
 label sent
@@ -17,7 +17,7 @@ produce notes n1 from=order-service
 run until order-service acknowledged=3
 # linger 5 ms, there 0.25 to 0.5 ms, back 0.2 to 0.4 ms: as with acks=1
 expect time since=sent at=5.45ms..5.9ms
-say at-once "With one replica, acks=all is done when the leader has n1." "The ISR is broker 1 alone, so the append itself moves the high watermark."
+say at-once "With one replica, acks=all only waits for the leader." "Broker 1 is the only member of the ISR, so the high watermark advances as soon as it appends n1."
 focus notes-0@1 order-service
 expect notes-0 leo=2 hw=2 isr=1
 run 500ms
@@ -31,7 +31,7 @@ crash b1
 run until notes-0 leader=none max=20s
 # broker.session.timeout.ms 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say gone "notes is offline. orders.placed goes on under broker 2." "Only broker 1 has a copy of notes, so only it may lead. Kafka makes no new copy by itself: the controller can only wait."
+say gone "The notes topic is offline. Broker 2 takes over orders.placed." "Broker 1 has the only replica of notes, so no other broker can lead it. Kafka doesn't create a replacement replica, so the controller has to wait."
 focus notes-0 orders.placed-0
 show for 5ms
 expect notes-0 isr= elr=1
@@ -40,7 +40,7 @@ run 1s
 start b1
 run until notes-0 leader=1 max=20s
 settle
-say back "Broker 1 is back, and so is notes." "A crash of the process leaves its files. Had the disk been lost, notes would be empty."
+say back "Broker 1 is back, and the notes topic is online again." "Only the process crashed, so its files are intact. If the disk had been lost, the topic would now be empty."
 focus notes-0
 expect notes-0 leo=2 hw=2 isr=1 leader=1
 expect orders.placed-0 leader=2 isr=1,2,3

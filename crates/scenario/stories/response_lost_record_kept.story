@@ -1,4 +1,4 @@
-# When the answer to a produce is lost, the record is kept, and the producer cannot know that. What it sends again is stored again.
+# When a produce response is lost, the record stays in the log, but the producer can't know that. If it sends the record again, it is stored twice.
 # Source: Sender.handleProduceResponse (disconnect); NetworkException. Without idempotence, which would recognise the repetition.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -11,19 +11,19 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=2 hw=2
 begin
-say start "Two producers with acks=all have each written a record." "Each will lose an answer, without idempotence. The one called once will give up (retries=0); the one called again will retry, as by default."
+say start "Two producers with acks=all have each written a record." "Neither is idempotent, and each will lose a response. The one named “once” will give up (retries=0), and the one named “again” will retry, which is the default."
 focus orders.placed-0 once again
 run 20ms
 produce orders.placed k1 from=once
 run until b1.orders.placed-0 leo=3
 lose b1>once
-say appended "k1 is in the leader's log, and the producer waits." "The followers fetch it as usual. The leader's answer will be lost."
+say appended "The leader has appended k1, and the producer is waiting." "The followers fetch the record as usual, but the leader's response is going to be lost."
 focus orders.placed-0@2 once
 run until orders.placed-0 hw=3
-say committed "k1 is committed, and the answer sets out." "The connection will break before it arrives."
+say committed "Record k1 is committed, and the response is on its way." "The connection will drop before the response arrives."
 focus orders.placed-0@2 once
 run until once failed=1
-say failed "The producer reports failure. The record is there." "The connection broke before the answer came (NETWORK_EXCEPTION). The producer cannot tell that from a request that never arrived."
+say failed "The producer reports a failure, but the record was written." "The connection dropped before the response arrived (NETWORK_EXCEPTION). To the producer, that looks the same as a request that never reached the broker."
 focus orders.placed-0@2 once
 show for 100ms
 expect once acknowledged=1 failed=1 error=NETWORK_EXCEPTION
@@ -32,7 +32,7 @@ expect orders.placed-0 leo=3 hw=3
 run 600ms
 produce orders.placed k1 from=once
 run until once acknowledged=2
-say sent-again "The application sends k1 again, and it is stored again." "A second send() is another record, with or without idempotence."
+say sent-again "The application resends k1, and it is stored a second time." "Calling send() again always creates a new record, with or without idempotence."
 focus orders.placed-0@2 orders.placed-0@3 once producer
 expect orders.placed-0@3 key=k1
 settle
@@ -41,10 +41,10 @@ produce orders.placed k2 from=again
 run until b1.orders.placed-0 leo=5
 lose b1>again
 run until orders.placed-0 hw=5
-say lost-too "The other producer's k2 is committed at offset 4." "Its answer sets out, and will be lost as well."
+say lost-too "The other producer's record, k2, is committed at offset 4." "The response is on its way, but it will be lost as well."
 focus orders.placed-0@4 again
 run until again acknowledged=2
-say retried "It retries by itself, and k2 is stored twice." "Idempotence is off, so the leader cannot recognise the retry. The application sees no error. Both copies are committed, so consumers will read both."
+say retried "The client retries automatically, and k2 is stored twice." "Idempotence is off, so the leader can't recognise the retry. The application sees no error, and consumers will read both copies, since both are committed."
 focus orders.placed-0@4 orders.placed-0@5 again
 expect orders.placed-0@4 key=k2
 expect orders.placed-0@5 key=k2
@@ -52,7 +52,7 @@ expect again acknowledged=2 failed=0
 settle
 expect orders.placed-0 leo=6 hw=6
 expect b3.orders.placed-0@5 key=k2
-say end "The log has k1 at two offsets, and k2 twice." "Each duplicate follows a lost answer. With idempotence, the default, the leader would have recognised the retry of k2, but not the second send() of k1."
+say end "The log now has two copies each of k1 and k2." "Both duplicates came from lost responses. With idempotence (the default), the leader would have caught the retry of k2, but not the second send() of k1."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 show for 10ms
 run 20ms

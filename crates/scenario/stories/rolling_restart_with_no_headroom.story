@@ -1,4 +1,4 @@
-# A rolling restart that looks at processes, not at replicas, takes one in-sync replica too many, and writes stop.
+# A rolling restart that checks processes instead of replicas takes down one in-sync replica too many, and writes stop.
 # Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); BrokerHeartbeatManager (unfenced is not in sync).
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "All three brokers are up and in sync." "min.insync.replicas is 2, so one may be away. A rolling restart uses up exactly that margin, and broker 3 is first."
+say start "All three brokers are up and in sync." "With min.insync.replicas=2, one broker can be down. A rolling restart uses up all of that headroom, starting with broker 3."
 focus orders.placed-0 order-service
 pace steady per-second=2s
 run 20ms
@@ -16,12 +16,12 @@ stop b3
 run until b3 state=down max=20s
 produce orders.placed m1 from=order-service
 run until order-service acknowledged=2
-say headroom "Broker 3 is down, and m1 is written all the same." "The ISR is 1, 2, as many as min.insync.replicas asks for."
+say headroom "Broker 3 is down, but m1 is still written." "Brokers 1 and 2 are in the ISR, which is just enough to satisfy min.insync.replicas."
 expect orders.placed-0 isr=1,2 partition-epoch=1 elr= hw=2
 cut b3-b1:fetch                         # a firewall rule forgotten: it will register, but not fetch
 start b3
 run until b3 state=running max=20s
-say healthy "Broker 3 is up again, but not in sync." "Its process runs, so to a script all is well. But it cannot fetch from broker 1, and still lacks m1."
+say healthy "Broker 3 is up again, but not in sync." "Its process is running, so a restart script thinks all is well. But it can't fetch from broker 1 and is still missing m1."
 focus orders.placed-0 b3
 show for 500ms
 run 1s
@@ -31,25 +31,25 @@ describe orders.placed
 stop b2
 run until b2 state=down max=20s
 label down
-say too-early "Broker 2 is stopped, too early." "The ISR is broker 1 alone, which is too few. There was no headroom left: broker 3 is running, but only replicas in sync count."
+say too-early "Broker 2 is stopped too early." "That leaves only broker 1 in the ISR, which isn't enough. There was no headroom, because broker 3 is running but only in-sync replicas count."
 expect orders.placed-0 leader=1 isr=1 elr=2 partition-epoch=2
 request produce b1 orders.placed-0 value=refused acks=all
 run until answer error=NOT_ENOUGH_REPLICAS
 produce orders.placed m2 from=order-service
 start b2
 run 2s
-say stopped "m2 waits while broker 2 is restarted." "Too few are in sync, so a write by admin failed. A broker is let in again when its old session is over, up to 9 s after its last heartbeat."
+say stopped "Record m2 has to wait while broker 2 restarts." "The ISR is too small, so a write from the admin client failed. A broker can't rejoin until its old session expires, up to 9 s after its last heartbeat."
 focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
 run until order-service acknowledged=3 max=30s
-say resumed "Broker 2 is in sync again, and m2 is written." "m2 took many tries and several seconds; admin's error is old. Had broker 1 stopped while broker 2 was away, the partition would have been offline."
+say resumed "Broker 2 is back in sync, and m2 is written." "It took many retries and several seconds (the admin error is from earlier). Had broker 1 also stopped in that time, the partition would have gone offline."
 focus orders.placed-0@2 b2
 expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3
 heal b3-b1:fetch
 run until orders.placed-0 isr=1,2,3 max=60s
-say gate "All three are in sync: only now does broker 2 shut down." "Broker 3 has caught up; admin's error is old. Between restarts, wait until no partition is under-replicated. A running process is not enough."
+say gate "Now that all three are in sync, broker 2 can shut down." "Broker 3 has caught up (the admin error is from earlier). A running process isn't enough, so between restarts, wait until no partition is under-replicated."
 focus orders.placed-0 isr
 show until b1.orders.placed-0 isr=1,2,3
 roll b2                                 # this one waits for the ISR

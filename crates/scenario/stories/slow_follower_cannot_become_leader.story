@@ -1,4 +1,4 @@
-# A follower that fell out of the ISR is passed over in elections, however early it stands in the assignment.
+# A follower that has dropped out of the ISR is skipped in elections, even if it is next in the replica assignment.
 # Source: Partition.maybeShrinkIsr; PartitionChangeBuilder.electLeader, isValidNewLeader.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -12,7 +12,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2 is in sync, but has a slow disk." "Each write takes it 25 s, starting with k1, which waits at the producer. Broker 2 is alive and in the ISR, so it could lead if broker 1 failed now."
+say start "Broker 2 is in sync, but it has a slow disk." "Each write will take it 25 s, starting with k1, which is still at the producer. Broker 2 is alive and in the ISR, so it could take over if broker 1 failed now."
 show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s
@@ -21,7 +21,7 @@ label slow
 slow-disk b2 by=25s
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leader-knows=3
-say behind "Broker 3 has k1. Broker 2 is one record behind." "k1 is on its way into broker 2's log, which takes 25 s per write. acks=all waits for broker 2 as long as it is in the ISR."
+say behind "Broker 3 has k1, but broker 2 is one record behind." "Broker 2 is still appending k1, since each write takes it 25 s. As long as it is in the ISR, writes with acks=all have to wait for it."
 focus orders.placed-0@2 b2
 show for 5s
 expect orders.placed-0 isr=1,2,3 hw=2
@@ -30,7 +30,7 @@ run 10s
 produce orders.placed k2 from=billing
 run until b2.orders.placed-0 leo=3
 run until orders.placed-0 hw=3
-say slowly "k1 is committed. k2 still waits." "Broker 2 has k1 at last, and needs another 25 s for k2. It has not caught up since its disk slowed down, and its lag limit is near."
+say slowly "Record k1 is committed, but k2 is still waiting." "Broker 2 finally has k1 and needs another 25 s for k2. It hasn't caught up since its disk slowed down, so it is close to the lag limit."
 focus orders.placed-0@2 orders.placed-0@3 b2
 show for 2s
 expect b2.orders.placed-0 leo=3 leader-knows=3
@@ -38,7 +38,7 @@ expect orders.placed-0 leo=4 isr=1,2,3
 run until orders.placed-0 isr=1,3 max=60s
 # Last caught up when its parked fetch came in, up to 0.5 s before; lag limit 30 s, checked every 15 s.
 expect time since=slow at=29.5s..45s
-say out "Broker 2 is out of the ISR." "It is alive, but may no longer be elected, because it lagged for over 30 s. k2 is committed without it, and the answer is on its way to billing."
+say out "Broker 2 is out of the ISR." "It is alive, but it lagged for over 30 s and can no longer be elected. Record k2 is committed without it, and the acknowledgement is on its way to billing."
 focus orders.placed-0 b2
 show until orders.placed-0 hw=4
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
@@ -48,7 +48,7 @@ expect order-service acknowledged=2
 expect orders.placed-0 hw=4
 crash b1
 run until orders.placed-0 leader=3 max=20s
-say elected "Broker 3 leads. Broker 2 lacks k2, and is not in sync." "Only ISR members count, so broker 2 was passed over. billing was told that k2 is written, but broker 3's high watermark has not passed it yet."
+say elected "Broker 2 isn't in sync, so broker 3 is elected." "Only ISR members qualify, and broker 2 is missing k2. The billing producer has an acknowledgement for k2, but broker 3's high watermark hasn't passed it yet."
 focus orders.placed-0@3 b2 b3
 show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=2 isr=3 elr=1
@@ -56,7 +56,7 @@ expect b2.orders.placed-0 leo=3
 run until b3.orders.placed-0 role=leader
 stop b3
 run until b3 state=down max=20s
-say offline "Broker 3 is stopped too. Broker 2 is up, and nobody leads." "Kafka waits rather than elect a replica that may be incomplete. Brokers 1 and 3 stay eligible, in the ELR."
+say offline "Broker 3 stops too. Broker 2 is up, but there's no leader." "Kafka would rather wait than elect a replica that might be missing records. Brokers 1 and 3 are in the ELR, so they remain eligible."
 expect orders.placed-0 leader=none epoch=2 partition-epoch=3 isr= elr=1,3 last-known-elr=3
 expect b2 state=running
 slow-disk b2 by=0ms
@@ -64,13 +64,13 @@ run 1s
 expect orders.placed-0 leader=none
 start b3
 run until orders.placed-0 leader=3 max=20s
-say leads "Broker 3 is back, and leads in epoch 3." "It stayed eligible because it shut down cleanly. Meanwhile broker 2's disk is healthy again, and broker 1 is starting."
+say leads "Broker 3 is back and becomes the leader in epoch 3." "It stayed eligible because it shut down cleanly. Meanwhile, broker 2's disk has recovered, and broker 1 is starting up."
 show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=3 partition-epoch=4 isr=3 elr=1
 pace event
 start b1
 settle
-say end "With a healthy disk, broker 2 is in sync again." "It fetched k2 and may be elected again. So may broker 1."
+say end "With a healthy disk, broker 2 is back in sync." "It has fetched k2 and can be elected again, as can broker 1."
 focus orders.placed-0@3 b2
 expect orders.placed-0 leader=3 epoch=3 isr=1,2,3 elr= leo=4 hw=4
 expect b2.orders.placed-0@3 key=k2

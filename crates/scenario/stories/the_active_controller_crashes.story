@@ -1,4 +1,4 @@
-# The active controller is killed. The other two elect a successor within seconds, and writes go on meanwhile.
+# The active controller is killed. The other two elect a successor within seconds, and writes continue in the meantime.
 # Source: KafkaRaftClient, QuorumController.claim; KIP-595, KIP-996; observed on 4.3.1.
 cluster brokers=3 controllers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
@@ -7,28 +7,28 @@ produce orders a from=shop
 alias old active
 settle
 begin
-say start "Three controllers, and one of them is active." "The other two copy its metadata log. A decision counts once two of the three have it."
+say start "One of the three controllers is active." "The other two replicate its metadata log. A change is committed once two of the three have it."
 expect quorum state=active
 run 1s
 crash old
 label crash
-say crashed "The active controller is gone." "The other two still follow it. An election comes only after controller.quorum.fetch.timeout.ms, 2 seconds. Watch the producer meanwhile."
+say crashed "The active controller has crashed." "The other two keep following it until controller.quorum.fetch.timeout.ms (2 seconds) triggers an election. In the meantime, watch the producer."
 produce orders b from=shop
 run until shop acknowledged=2
-say served "Record b is written without an active controller." "Broker 1 leads and its ISR is complete, so acks=all succeeds. Next the two standbys ask each other for votes."
+say served "Record b is written without an active controller." "Broker 1 is still the leader and its ISR is intact, so acks=all succeeds. Next, the two standbys ask each other for votes."
 focus orders-0@1 shop
 run until quorum state=active
 expect time at=1.5s..4.1s since=crash
-say elected "Controller 2 is elected: two of three are a majority." "It is active in epoch 2, and controller 3 follows it. It already had the metadata log, so there is nothing to load."
+say elected "Controller 2 is elected with a majority of two out of three." "It is the active controller in epoch 2, and controller 3 follows it. It already had the metadata log, so there is nothing to load."
 settle
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 describe-quorum status
 run 1s
-say returns "The quorum goes on without the old controller." "Controller 1 is still in epoch 1, in which it led. The others are in epoch 2. Next it starts again."
+say returns "The quorum carries on without the old controller." "Controller 1 is still in epoch 1, when it was the leader, while the others are in epoch 2. It is about to restart."
 start old
 run until old role=follower
 settle
-say follows "Controller 1 is back, and follows the new leader." "Controller 2 stays active: leadership of the quorum does not move back. Broker 1 has led the partition all along."
+say follows "Controller 1 is back and follows the new leader." "Controller 2 stays active, because quorum leadership doesn't move back. Broker 1 has been the partition's leader throughout."
 expect old role=follower uncommitted-topics=none
 expect orders-0 leader=1 epoch=0 partition-epoch=0
 run 1s

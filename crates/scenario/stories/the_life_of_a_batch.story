@@ -1,4 +1,4 @@
-# Three records in one batch: appended, pulled by two followers, committed, acknowledged, read.
+# A batch of three records is appended, fetched by two followers, committed, acknowledged and read.
 # Source: Partition.appendRecordsToLeader, maybeIncrementLeaderHW; DelayedProduce.tryComplete; DelayedFetch.tryComplete; KIP-951.
 # The order service chooses partition 0 itself: the keys alone would spread them.
 cluster brokers=3 racks=a,b,c seed=10      # a seed in which broker 2 is nearer to broker 1 than broker 3 is
@@ -13,14 +13,14 @@ run 900ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=42 hw=42
 expect orders.placed-1 leader=2 epoch=0 isr=1,2,3 leo=0 hw=0
 begin
-say start "Three copies, one leader." "Broker 1 leads partition 0 of orders.placed. Brokers 2 and 3 follow: they copy its log, in its order, with its offsets. Partition 1 has its own leader, broker 2."
+say start "Three replicas, one leader." "Broker 1 leads partition 0 of orders.placed. Its followers, brokers 2 and 3, copy its log in the same order, at the same offsets. Broker 2 leads partition 1."
 focus orders.placed-0
 run 20ms
-say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Each leader parks two requests, the dots, for up to half a second. Those on broker 1 ask for 42."
+say waiting "Two fetches are already waiting." "Followers fetch even when there is no new data. Each leader parks two requests (the dots) for up to half a second. The two on broker 1 ask for offset 42."
 expect b2.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 expect b3.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 run 20ms
-say sending "The order service sends three records in one batch." "It chose partition 0 for ord-1042 to ord-1044. With acks=all it will be told when every in-sync replica has them."
+say sending "The order service sends three records in one batch." "It chose partition 0 for ord-1042 to ord-1044. With acks=all, it will get an acknowledgement once every in-sync replica has them."
 focus orders.placed-0 order-service
 show for 5250us
 label sent
@@ -30,7 +30,7 @@ produce orders.placed key=ord-1044 value="OrderPlaced evt-7003" headers=source:o
 run until b1.orders.placed-0 leo=45
 # linger.ms 5, one way 0.2 to 0.4 ms, service 0.05 to 0.1 ms
 expect time since=sent at=5.25ms..5.5ms
-say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42 to 44; copies leave for both followers. Its log now ends after 44, but consumers stop at the high watermark, 42."
+say appended "The leader has the records, but they can't be read yet." "Broker 1 appended them at offsets 42 to 44, and they are on their way to both followers. Consumers stop at the high watermark, which is still 42."
 focus orders.placed-0@42 orders.placed-0@43 orders.placed-0@44
 expect b1.orders.placed-0 leo=45 hw=42 epochs=0@0
 expect orders.placed-0@42 key=ord-1042 value="OrderPlaced evt-7001" producer=order-service epoch=0 batch=42
@@ -38,34 +38,34 @@ expect orders.placed-0@44 key=ord-1044 batch=42
 expect order-service sent=45 acknowledged=42
 expect reporting.orders.placed-0 position=42 saved=30
 run until b2.orders.placed-0 leo=45
-say pulled "Broker 2 has copied them, but broker 1 cannot know that yet." "A follower reports its progress only by what it asks for next. Its next fetch, at 45, is the news."
+say pulled "Broker 2 has the batch, but broker 1 doesn't know yet." "A follower reports its progress only through its next fetch request. Broker 1 will find out when broker 2 fetches from offset 45."
 expect b2.orders.placed-0 leo=45 hw=42 leader-knows=42
 run until b2.orders.placed-0 leader-knows=45
-say one-of-two "One follower is not enough." "acks=all waits for every replica in the ISR. Broker 3 is in it and stands, as far as the leader knows, at 42."
+say one-of-two "One follower is not enough." "With acks=all, the leader waits for every replica in the ISR. That includes broker 3, which is still at offset 42 as far as the leader knows."
 expect b3.orders.placed-0 leader-knows=42
 expect orders.placed-0 hw=42 isr=1,2,3
 run until orders.placed-0 hw=45
-say committed "Now all three are committed." "Broker 3 asked for 45. The smallest position in the ISR is 45, so the high watermark is 45: exclusive, records up to 44 are readable."
+say committed "All three records are now committed." "Broker 3 fetched from offset 45. That is now the lowest position in the ISR, so the high watermark moves to 45 and consumers can read up to offset 44."
 expect b3.orders.placed-0 leader-knows=45
 expect order-service acknowledged=42
 run until order-service acknowledged=45
-say acknowledged "The producer is told." "Not because a disk was forced, nor because anyone has read the records: because every in-sync replica has them."
+say acknowledged "The producer gets its acknowledgement." "This means that every in-sync replica has the records. It doesn't mean that they have been written to disk, or that anyone has read them."
 expect b1.orders.placed-0 flushed=0
 expect b2.orders.placed-0 flushed=0 hw=42
 run until reporting.orders.placed-0 position=45
-say read "The reporting consumer reads up to the high watermark." "It is at 45 now. Its saved offset is still 30: what it has read and what it will go on from after a restart are two numbers."
+say read "The reporting consumer reads up to the high watermark." "Its position is now 45, but its saved (committed) offset is still 30. That is where it would resume after a restart."
 expect reporting.orders.placed-0 position=45 saved=30 lag=0
 focus orders.placed-0 reporting
 expect b2.orders.placed-0 hw=42
 expect b3.orders.placed-0 hw=42
 run 10ms
-say late "The followers hear of it last." "The new high watermark travels in the answer to their next fetch. Until then broker 2 believes 42."
+say late "The followers are the last to find out." "They get the new high watermark in their next fetch response. Until then, broker 2's high watermark stays at 42."
 focus followers high-watermark
 run until b2.orders.placed-0 hw=45 max=1s
 run until b3.orders.placed-0 hw=45 max=1s
 # Both parked for replica.fetch.wait.max.ms = 500 ms: nothing woke them.
 expect time since=sent at=505ms..510ms
-say one-history "Three logs, one history." "Same records, same offsets, same high watermark. Partition 1 was not touched: its offsets are its own."
+say one-history "All three logs are now identical." "They have the same records, offsets and high watermark. Partition 1 is unaffected, because each partition has its own offsets."
 expect b1.orders.placed-0 leo=45 hw=45
 expect b2.orders.placed-0 leo=45 hw=45
 expect b3.orders.placed-0 leo=45 hw=45
@@ -73,19 +73,19 @@ expect orders.placed-1 leo=0 hw=0
 run 100ms
 label crashed
 crash b1
-say crash "Nobody knows yet that broker 1 is gone." "The bar counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
+say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in its session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
 focus b1 orders.placed-0
 run 1s
 produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
 run 1s
-say waits "An order comes in, and waits." "Broker 1 is down but still named leader, so ord-1045 is in no log. The order service keeps it until there is a leader that answers."
+say waits "A new order arrives and has to wait." "Broker 1 is down but still listed as the leader, so ord-1045 can't be written yet. The order service buffers it until a leader responds."
 focus orders.placed-0 order-service
 expect order-service sent=46 acknowledged=45 failed=0
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "Each election begins a new epoch. Kafka picks the first live in-sync broker of the partition's list. Broker 2 has every committed record in its log."
+say elected "Broker 2 is the new leader, in epoch 1." "Every election starts a new epoch. Kafka picks the first live, in-sync broker in the partition's replica list. Broker 2 has every committed record."
 show for 5ms
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -93,50 +93,50 @@ expect orders.placed-1 leader=2 epoch=0 partition-epoch=1 isr=2,3
 run until b2.orders.placed-0 role=leader
 expect b2.orders.placed-0 leo=45 hw=45 epochs=0@0,1@45
 run until order-service acknowledged=46 max=5s
-say goes-on "Writing goes on at 45." "The order service found broker 2 and sent ord-1045 there. Offsets go on where they were; the band below them shows the new epoch."
+say goes-on "Writes resume at offset 45." "The order service found broker 2 and sent ord-1045 there. The offsets continue where they left off, and the band below them shows the new epoch."
 focus orders.placed-0@45 order-service
 expect orders.placed-0@45 key=ord-1045 epoch=1 batch=45
 expect orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 epochs=0@0,1@45
 expect order-service sent=46 acknowledged=46 failed=0
 run until reporting.orders.placed-0 position=46 max=5s
-say read-on "The consumer reads on, from broker 2." "It got ord-1045 at its position, 45. Nothing was read twice, and nothing left out."
+say read-on "The consumer continues reading from broker 2." "It resumed at offset 45 and received ord-1045. No record was skipped or read twice."
 focus reporting orders.placed-0
 expect reporting.orders.placed-0 saved=30
 run 1s
 start b1
 run until b1.orders.placed-0 role=follower
-say return "The old leader comes back as a follower." "It learns of epoch 1 and fetches from 45, where its log ends. In the leader's log epoch 0 ends there too."
+say return "The old leader comes back as a follower." "It learns about epoch 1 and fetches from offset 45, the end of its log. That is also where epoch 0 ends in the new leader's log."
 focus orders.placed-0 b1
 expect b1.orders.placed-0 epoch=1 leo=45 epochs=0@0
 run until b1.orders.placed-0 leo=46
-say caught-up "Broker 1 has ord-1045, the record it missed." "It keeps all that it had before, because that was committed before it crashed."
+say caught-up "Broker 1 has ord-1045, the record it missed." "It keeps all of its earlier records, because they were committed before it crashed."
 focus orders.placed-0@45
 expect b1.orders.placed-0 leo=46 epochs=0@0,1@45
 run until orders.placed-0 isr=1,2,3 max=5s
 run until orders.placed-1 isr=1,2,3 max=5s
 settle
-say rejoined "Three in sync. The leader is still broker 2." "Broker 1 is the preferred leader, because it is first in the partition's list. Coming back does not make it lead."
+say rejoined "All three replicas are in sync, and broker 2 remains leader." "Broker 1 is the preferred leader, because it is first in the replica list. However, it doesn't regain leadership just by coming back."
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=46 hw=46
 describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say preferred "A preferred election: broker 1 leads again, in epoch 2." "Broker 2 still believes it leads, and broker 3 follows it. Operators can order such an election; the controller checks every five minutes."
+say preferred "A preferred election makes broker 1 the leader in epoch 2." "Broker 2 still thinks it is the leader, and broker 3 still follows it. Operators can trigger this election, and the controller checks every five minutes."
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "In epoch 2, the old leader refuses the requests that waited." "The crosses are broker 2's answers to brokers 1 and 3 and the consumer: FENCED_LEADER_EPOCH. New fetches for partition 0 go to broker 1."
+say fenced "In epoch 2, the old leader rejects its pending requests." "The crosses are broker 2's FENCED_LEADER_EPOCH responses to brokers 1 and 3 and the consumer. New fetches for partition 0 go to broker 1."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
 expect order-service acknowledged=46 failed=0
 describe orders.placed
 run 100ms
-say end "One leader, three copies, and 46 records as they were sent." "After one crash and two elections, all three logs end with ord-1045. No record is lost, and the consumer has read none twice."
+say end "All three replicas have the 46 records that were sent." "After one crash and two elections, all three logs end with ord-1045. No record was lost, and the consumer didn't read any twice."
 ---
    0.000000    -- Three copies, one leader.
    0.020000    -- Two fetches are already waiting.

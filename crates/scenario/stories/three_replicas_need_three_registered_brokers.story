@@ -1,15 +1,15 @@
-# A broker holds at most one replica of a partition. The controller counts registered brokers, also those that are down.
+# A broker holds at most one replica of a partition. The controller counts all registered brokers, including those that are down.
 # Source: StripedReplicaPlacer.throwInvalidReplicationFactorIfTooFewBrokers; ReplicationControlManager.createTopic.
 cluster brokers=2
 topic orders assignment=1,2
 begin
-say start "Two brokers run, and a new topic asks for three replicas." "A broker holds at most one replica of a partition, as it does of orders-0."
+say start "A new topic asks for three replicas on a two-broker cluster." "A broker can hold at most one replica of each partition, as you can see with orders-0."
 focus orders-0
 run 200ms
 topic payments replication-factor=3 as=first
 run until first error=INVALID_REPLICATION_FACTOR
 print first
-say refused "The controller refuses with INVALID_REPLICATION_FACTOR." "Only 2 brokers are registered, so no topic is created. Older versions word it as: replication factor larger than available brokers."
+say refused "The controller returns INVALID_REPLICATION_FACTOR." "Only two brokers are registered, so the topic isn't created. Older versions report that the replication factor is “larger than available brokers”."
 focus controller
 expect first message="Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 2 broker(s) are registered or some brokers have all their log directories cordoned."
 expect c1 GlobalTopicCount=1
@@ -18,7 +18,7 @@ add-broker b3
 run until b3 state=running
 topic payments replication-factor=3 as=second
 settle
-say created "With a third broker, the same request succeeds." "The other way out is a lower replication factor. Kafka's internal topics ask for 3 by default, so groups fail in the same way on a smaller cluster."
+say created "With a third broker, the same request succeeds." "The alternative is a lower replication factor. Kafka's internal topics default to 3, so consumer groups fail in the same way on a smaller cluster."
 focus payments-0
 expect second error=NONE
 expect payments-0 isr=1,2,3
@@ -27,7 +27,7 @@ stop b3
 run until b3 state=down
 topic refunds replication-factor=3 as=third
 settle
-say down "Broker 3 is down, and still gets a replica of refunds." "It is registered, so it counts. The new partition starts with two replicas in its ISR, and waits for the third."
+say down "Broker 3 is down, but it still gets a replica of refunds." "It counts because it is still registered. The new partition starts with two replicas in its ISR and waits for the third."
 focus refunds-0 b3
 expect third error=NONE
 expect refunds-0 isr=1,2

@@ -1,4 +1,4 @@
-# Java's producer hashes a key with murmur2, and librdkafka with CRC-32. Records of one key can then be in two partitions.
+# The Java producer hashes keys with murmur2, while librdkafka uses CRC-32, so records with the same key can end up in different partitions.
 # Source: BuiltInPartitioner.partitionForKey; rd_kafka_msg_partitioner_consistent_random of librdkafka.
 cluster brokers=2
 topic orders assignment=1,2/2,1
@@ -7,24 +7,24 @@ producer python-app client=librdkafka
 producer python-fixed client=librdkafka partitioner=murmur2_random
 settle
 begin
-say start "The producer chooses the partition, from a hash of the key." "The topic has two partitions. Each producer will send one record with the key ann."
+say start "The producer chooses a partition by hashing the key." "This topic has two partitions. Each producer will send one record with the key “ann”."
 focus orders-0
 run 20ms
 produce orders key=ann value=ordered from=java-app
 run until java-app acknowledged=1
-say java "Java's producer puts ann into partition 0." "It hashes the key with murmur2."
+say java "The Java producer puts the key “ann” in partition 0." "It uses murmur2 to hash the key."
 focus orders-0@0 java-app
 expect orders-0@0 key=ann producer=java-app
 run 20ms
 produce orders key=ann value=paid from=python-app
 run until python-app acknowledged=1
-say apart "librdkafka puts ann into partition 1." "Its default hash is CRC-32. Kafka keeps order only within a partition, so a consumer may read this record before the first."
+say apart "The librdkafka client puts the key “ann” in partition 1." "It uses CRC-32 by default. Kafka only guarantees order within a partition, so a consumer might read this record before the earlier one."
 focus orders-1@0 python-app
 expect orders-1@0 key=ann producer=python-app
 run 20ms
 produce orders key=ann value=shipped from=python-fixed
 run until python-fixed acknowledged=1
-say end "With partitioner=murmur2_random, librdkafka agrees with Java." "python-fixed has that setting, and chose partition 0. Records that are already written stay where they are."
+say end "With partitioner=murmur2_random, librdkafka matches Java." "The python-fixed producer has that setting, and it chose partition 0. Records that have already been written stay where they are."
 focus orders-0@1 python-fixed
 expect orders-0@1 key=ann producer=python-fixed
 run 20ms

@@ -1,4 +1,4 @@
-# With two sites, one of them has the majority of the controllers. The cluster survives the loss of the other site, but not of that one.
+# With two sites, one of them always has the majority of the controllers. The cluster survives losing the other site, but not that one.
 # Source: LeaderState.timeUntilCheckQuorumExpires; ReplicationControlManager.handleBrokerFenced; KIP-595.
 cluster brokers=4 racks=east,east,west,west controllers=3
 topic orders assignment=1,2,3,4 min.insync.replicas=2
@@ -6,17 +6,17 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "Each of two sites has two replicas." "There are also three controllers, of which two must agree. If the link between the sites fails, only one side can have that majority."
+say start "Each of the two sites has two replicas." "There are also three controllers, two of which must agree. If the link between the sites fails, only one side can have that majority."
 focus orders-0 racks quorum
 run 1s
 split rack=east,c1,c2 rack=west,c3
-say split "The link between the sites fails." "Every process still runs, but the fetches of brokers 3 and 4 and of controller 3 no longer arrive. A dead link looks just like a dead site."
+say split "The link between the sites fails." "Every process is still running, but fetches from brokers 3 and 4 and controller 3 no longer get through. A dead link looks exactly like a dead site."
 focus orders-0 racks quorum
 show for 1s
 run until b1.orders-0 isr=1,2
 produce orders o1 from=shop
 run until shop acknowledged=2
-say east "The east goes on alone, and accepts o1." "Its controllers, 1 and 2, are a majority. They have fenced brokers 3 and 4 and taken them out of the ISR."
+say east "The east site continues on its own and accepts o1." "Its two controllers, 1 and 2, form a majority. They have fenced brokers 3 and 4 and removed them from the ISR."
 focus orders-0@1 racks quorum
 expect quorum state=active
 expect b3.orders-0 leo=1
@@ -25,17 +25,17 @@ run 1s
 heal
 run until orders-0 isr=1,2,3,4
 settle
-say healed "The link is back, and the west has caught up." "So the cluster can do without the west. Now the east fails instead."
+say healed "The link is restored, and the west site has caught up." "The cluster has survived losing the west site. Next, the east site fails instead."
 focus orders-0@1 racks quorum
 expect b3.orders-0 log=o0,o1
 run 1s
 crash rack=east c1 c2
-say east-down "The east loses two brokers and two controllers." "Brokers 3 and 4 are in sync and have every record. Watch whether one of them is elected."
+say east-down "The east site loses two brokers and two controllers." "Brokers 3 and 4 are in sync and have every record. Watch whether either of them is elected."
 focus orders-0 rack=east quorum
 run 1s
 produce orders o2 from=shop
 run 15s
-say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader, and controller 3 is alone. So dead broker 1 is still named leader."
+say stuck "No leader is elected, and nothing can be written." "Electing a leader takes a majority of the controllers, and only controller 3 is left. Broker 1 is still listed as the leader, even though it is down."
 focus orders-0 c3 shop racks quorum
 expect quorum state=no-majority
 expect orders-0 leader=1
@@ -43,7 +43,7 @@ expect shop acknowledged=2
 run 20ms
 start c2
 run until shop acknowledged=3
-say end "With a second controller running, the west takes over." "Here controller 2 came back. In a third site it would not have failed with the east, and then any one site may fail."
+say end "With a second controller running, the west site takes over." "Here, controller 2 came back. If it were in a third site, it wouldn't have failed with the east, and the cluster could survive losing any one site."
 focus orders-0@2 c2 racks quorum
 expect orders-0 leader=3 isr=3,4 log=o0,o1,o2
 expect b1 state=down

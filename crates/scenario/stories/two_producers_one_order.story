@@ -1,4 +1,4 @@
-# Two producers write to one partition: the leader's log decides the order, not the clocks of the senders.
+# When two producers write to one partition, the leader's log determines the order, regardless of the producers' clocks.
 # Source: UnifiedLog.append.
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1
@@ -14,7 +14,7 @@ run 700ms
 expect orders.placed-0 leo=2 hw=2
 expect orders.placed-1 leo=2 hw=2
 begin
-say start "Two producers write to the same two partitions." "The way from web to broker 1 is 20 ms longer. Its way to broker 2 is not."
+say start "Two producers write to the same two partitions." "Requests from the web producer take an extra 20 ms to reach broker 1. Its requests to broker 2 aren't delayed."
 focus orders.placed
 run 20ms
 produce orders.placed web-first partition=0 from=web
@@ -23,13 +23,13 @@ run 5ms
 produce orders.placed app-second partition=0 from=app
 produce orders.placed app-second partition=1 from=app
 run until app acknowledged=4
-say app-in "app's record is in both partitions, web's only in partition 1." "web sent first, but its record for partition 0 is still on its way."
+say app-in "Both partitions have app's record, but only one has web's." "The web producer sent first, and its record is in partition 1. Its record for partition 0 is still in flight."
 focus orders.placed-0@2 orders.placed-1@2
 expect orders.placed-0@2 key=app-second
 expect orders.placed-1@2 key=web-first
 expect orders.placed-1@3 key=app-second
 run until web acknowledged=4
-say order "Partition 0: app, web. Partition 1: web, app." "The order in which records reach the leader is the order for every reader. Between partitions there is none."
+say order "Partition 0 has app's record first, and partition 1 has web's." "Every consumer sees a partition's records in the order they reached the leader. There is no ordering across partitions."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-1@2 orders.placed-1@3
 expect orders.placed-0@3 key=web-first
 settle

@@ -1,4 +1,4 @@
-# An unclean election makes a replica leader that lacks committed records. They are lost when the old leader returns.
+# An unclean election picks a leader that is missing committed records. They are lost for good when the old leader returns.
 # Source: PartitionChangeBuilder.electLeader (UNCLEAN); ReplicationControlManager.electLeaders. The numbers of recording an_unclean_election_by_command.
 cluster brokers=3
 topic orders.placed assignment=1,2,3    # min.insync.replicas=1, Kafka's default
@@ -14,14 +14,14 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 isr=1 elr= leo=1 hw=1
 begin
-say start "Brokers 2 and 3 are stopped. Broker 1 goes on alone." "min.insync.replicas is 1, Kafka's default: for acks=all an ISR of one is enough."
+say start "Brokers 2 and 3 are stopped, leaving only broker 1." "With Kafka's default of min.insync.replicas=1, a single in-sync replica is enough for acks=all."
 focus orders.placed-0 order-service
 run 20ms
 produce orders.placed b1 from=order-service
 produce orders.placed b2 from=order-service
 run until order-service acknowledged=3
 run until reporting.orders.placed-0 position=3
-say committed "Records b1 and b2 are committed, acknowledged and read." "Every in-sync replica has them. That is broker 1 alone."
+say committed "Records b1 and b2 are committed, acknowledged and read." "Every in-sync replica has them, but the only in-sync replica is broker 1."
 focus orders.placed-0@1 orders.placed-0@2
 expect orders.placed-0 leo=3 hw=3
 run 6s
@@ -31,13 +31,13 @@ expect orders.placed-0 epoch=1 partition-epoch=3 isr= elr=1 last-known-elr=1
 start b2
 run until b2 state=running max=20s
 run 1s
-say waits "Broker 2 is up. The partition stays offline." "Broker 1 has crashed with the only copy of b1 and b2. Broker 2 is not in sync, so by default Kafka waits for broker 1."
+say waits "Broker 2 is up, but the partition stays offline." "Broker 1 has crashed, and it has the only copies of records b1 and b2. Broker 2 isn't in sync, so by default Kafka waits for broker 1."
 expect orders.placed-0 leader=none partition-epoch=3
 expect b2.orders.placed-0 leo=1
 describe orders.placed
 elect unclean orders.placed-0
 run until orders.placed-0 leader=2
-say unclean "Broker 2 leads, though it lacks two committed records." "An operator who will not wait can force this with kafka-leader-election: an unclean election. Now the log of broker 2 counts, without b1 and b2."
+say unclean "Broker 2 becomes leader despite missing two committed records." "An operator who can't wait can force an unclean election with kafka-leader-election. Broker 2's log, without b1 and b2, is now the source of truth."
 focus orders.placed-0 b2
 show for 10ms
 expect orders.placed-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
@@ -46,25 +46,25 @@ expect b2.orders.placed-0 leo=1 hw=1 epochs=0@0,2@1
 run 1s
 produce orders.placed c1 from=order-service
 run until order-service producer-epoch=1
-say hint "The producer has to send c1 again." "Broker 2 lacks b1 and b2, and a leader refuses a gap in the sequence numbers. The producer will count afresh, and its application will hear nothing."
+say hint "The producer has to send c1 again." "Broker 2 is missing records b1 and b2, so it sees a gap in the sequence numbers and rejects c1. The producer resets its sequence without telling the application."
 focus orders.placed-0 order-service
 run until order-service acknowledged=4
 run until reporting.orders.placed-0 position=2
-say reused "c1 is at offset 1, where b1 was." "The consumer has read b1 and b2, and now c1 too. After such a loss, a consumer goes back to where the histories part."
+say reused "Record c1 is at offset 1, where b1 used to be." "The consumer has read b1 and b2, and now c1 as well. After a loss like this, a consumer rewinds to the offset where the logs diverged."
 focus orders.placed-0@1
 expect orders.placed-0@1 key=c1 epoch=2
 expect orders.placed-0 leo=2 hw=2
 run 1s
 start b1
 run until b1.orders.placed-0 leo=1 max=20s
-say lost "Broker 1 returns and cuts b1 and b2." "They were committed with acks=all, and this was the last copy. They were lost when the election was ordered."
+say lost "Broker 1 comes back and truncates records b1 and b2." "They were committed with acks=all, and these were the last copies. In effect, they were lost as soon as the unclean election was triggered."
 run until orders.placed-0 isr=1,2
 run 1s
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=5 leo=2 hw=2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0,2@1
 expect b1.orders.placed-0@1 key=c1 epoch=2
 expect order-service sent=4 acknowledged=4 failed=0
-say end "Four records were acknowledged, and two are left." "With min.insync.replicas=2 broker 1 alone would have refused b1 and b2."
+say end "Four records were acknowledged, but only two are left." "With min.insync.replicas=2, broker 1 would have rejected records b1 and b2 while it was the only in-sync replica."
 run 20ms
 ---
    0.000000    -- Brokers 2 and 3 are stopped. Broker 1 goes on alone.

@@ -1,4 +1,4 @@
-# What if a follower went on fetching in the old epoch when the same leader begins a new one?
+# What if a follower kept fetching with the old epoch when the same leader started a new one?
 # Source: ReplicaManager.makeFollowers, AbstractFetcherManager.addFetcherForPartitions; KIP-320.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Three replicas are in sync, in epoch 0." "Broker 3 will miss two elections: first of broker 2, then of broker 1 again."
+say start "Three replicas are in sync, in epoch 0." "Broker 3 is going to miss two elections. Broker 2 will win the first, and broker 1 will take over again in the second."
 focus orders.placed-0 b3 epochs
 cut b3-c1:metadata
 crash b1
@@ -16,16 +16,16 @@ start b1
 run until orders.placed-0 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say again "Broker 1 leads in epoch 2; broker 3 knows of epoch 0." "Cut off from the controller's news, broker 3 missed that its old leader has a new epoch. Broker 2 believes for a moment more that it leads."
+say again "Broker 1 leads in epoch 2, but broker 3 doesn't know." "It is cut off from the controller's updates, so it thinks its old leader is still in epoch 0. For a moment, broker 2 also thinks it is still the leader."
 expect b3.orders.placed-0 epoch=0
 heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s
 produce orders.placed k1 acks=1
 run 60s
-say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2, yet a minute later it still lacks k1. The reason: without a fresh start, fetches keep their old epoch, and leaders refuse those."
+say out "Broker 3 is up and connected, but out of the ISR." "It knows about epoch 2, yet a minute later it still doesn't have k1. Its fetcher wasn't restarted, so it keeps sending the old epoch, which the leader rejects."
 expect orders.placed-0 isr=1,2
 run 120s
-say for-ever "Two minutes later it is still out." "It would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."
+say for-ever "Two minutes later, the follower still hasn't rejoined." "It would stay that way forever. A real follower restarts its fetcher in each new epoch and would be back within a second."
 expect orders.placed-0 isr=1,2
 expect b3.orders.placed-0 leo=1
 run 20ms

@@ -1,4 +1,4 @@
-# What if a leader took INVALID_UPDATE_VERSION for a yes?
+# What if a leader treated INVALID_UPDATE_VERSION as a success?
 # Source: Partition.handleAlterPartitionError; KIP-497.
 cluster brokers=4
 topic orders.placed assignment=1,3,2,4 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Four replicas are in sync." "Broker 4 will crash and broker 3 will lag. What the controller writes will not reach the leader."
+say start "Four replicas are in sync." "Broker 4 will crash, and broker 3 will fall behind. The controller's metadata updates won't reach the leader."
 focus orders.placed-0 b1
 hold b3>b1:fetch                        # broker 3 begins to lag
 hold c1>b1:metadata
@@ -17,11 +17,11 @@ run 20s
 expect orders.placed-0 isr=1,2,3 partition-epoch=1
 produce orders.placed k1 from=app
 run 25s
-say refused "k1 is committed without broker 3, which is in the ISR." "Its fetch is held, and the leader no longer waits for it. Without this rule, a leader takes a refused ISR change (INVALID_UPDATE_VERSION) for a yes."
+say refused "Record k1 is committed without broker 3, which is in the ISR." "Broker 3's fetch is held, and the leader has stopped waiting for it. In this story, the leader treats a rejected ISR change (INVALID_UPDATE_VERSION) as a success."
 focus orders.placed-0@1 b3
 produce orders.placed k2 from=app
 run 1s
-say believes "k2 is acknowledged too. Broker 3 has neither k1 nor k2." "Broker 3 is still in the ISR, but the leader no longer waits for it. The high watermark has moved on to 3."
+say believes "Record k2 is acknowledged too, and broker 3 has neither record." "Broker 3 is still in the ISR, but the leader committed k1 and k2 without waiting for it. The high watermark has advanced to 3."
 focus orders.placed-0 b3 isr
 expect orders.placed-0 isr=1,2,3 hw=3
 expect b3.orders.placed-0 leo=1
@@ -30,7 +30,7 @@ expect finding I-11 I-10 I-13 I-14
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1 and k2." "Both were acknowledged, and broker 2 cuts them. After INVALID_UPDATE_VERSION a real leader waits for all members until the metadata settles the ISR."
+say lost "Broker 3 becomes the leader without k1 and k2." "Both were acknowledged, but broker 2 truncates them. After INVALID_UPDATE_VERSION, a real leader waits for all members until it gets new metadata."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

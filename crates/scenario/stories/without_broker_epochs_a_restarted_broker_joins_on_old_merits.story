@@ -1,4 +1,4 @@
-# What if leader and controller did not ask which life of a broker had fetched, as before 3.5?
+# What if the leader and the controller didn't check which incarnation of a broker had fetched, as was the case before 3.5?
 # Source: ReplicationControlManager.ineligibleReplicasForIsr, Partition.isReplicaIsrEligible, Replica.updateFetchStateOrThrow; KIP-903.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
@@ -10,7 +10,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Broker 3 will lag, leave the ISR and catch up. The leader's proposal to take it back will be delayed."
+say start "Three replicas are in sync." "Broker 3 will fall behind, leave the ISR and catch up. The leader's proposal to add it back will be delayed."
 focus orders.placed-0 b3
 hold b3>b1:fetch
 run 25s
@@ -22,22 +22,22 @@ release b3>b1:fetch
 run until b3.orders.placed-0 leo=2 max=20s
 run 1s
 power-loss b3
-say power-loss "Broker 3 had caught up, and loses its log with the power." "The leader's proposal to take it back into the ISR is still on its way."
+say power-loss "After catching up, broker 3 loses its log in a power cut." "The leader's proposal to add it back to the ISR is still in flight."
 run 10s
 hold b3>b1:fetch                        # it does not fetch yet
 start b3
 run until b3 state=running max=30s
 expect b3.orders.placed-0 leo=0
-say back "Broker 3 starts again, with an empty log." "The leader still believes it has two records, and the proposal is still held. A restart brings a new broker epoch, which should void that proposal."
+say back "Broker 3 restarts with an empty log." "The leader still thinks it has two records, and the proposal is still being held. A restart gives it a new broker epoch, which should invalidate that proposal."
 focus orders.placed-0 b3 controller
 release b1>c1:alter-partition
 run 100ms
-say joined "The controller takes it: broker 3 is in the ISR, and empty." "Its fetch is held, so it still lacks k0 and k1. A real controller sees that the proposal is from before the restart of broker 3, and refuses."
+say joined "The controller adds broker 3 to the ISR despite its empty log." "Its fetch is held, so it is still missing k0 and k1. A real controller would see that the proposal predates broker 3's restart and reject it."
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1
 run 5s
-say lost "Broker 1 hands over to broker 3: k0 and k1 are lost." "Broker 3 was in the ISR, so it could be elected without a single record. Broker 2 follows it, and is now empty too."
+say lost "Broker 1 hands over to broker 3, losing k0 and k1." "Broker 3 was in the ISR, so it could be elected without having a single record. Broker 2 follows it, so its log is now empty too."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -1,4 +1,4 @@
-# What if a follower took an answer that was asked for in an earlier leader epoch, as before 4.0?
+# What if a follower accepted a response to a fetch from an earlier leader epoch, as it did before 4.0?
 # Source: AbstractFetcherThread.processFetchRequest; KAFKA-18723.
 cluster brokers=3
 topic orders.placed assignment=3,1,2/1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app partition=0
 settle
 run 700ms
 begin
-say start "Broker 3 leads partition 0, in epoch 0." "It will give one record to broker 2 only, and crash. Broker 1 will lead without that record."
+say start "Broker 3 is the leader of partition 0, in epoch 0." "It will crash after only broker 2 has fetched its latest record. Broker 1 will then become the leader without that record."
 focus orders.placed-0 b2
 hold b3>b1:fetch
 produce orders.placed k1 acks=1 partition=0
@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 3 has crashed, and broker 1 leads partition 0 in epoch 1, without k1. Its answer will tell broker 2 to cut its log at offset 1."
+say answer "Broker 2 still has k1, and the leader's response is being held." "Broker 3 has crashed, and broker 1 now leads partition 0 in epoch 1, without k1. Its response will tell broker 2 to truncate to offset 1."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
@@ -27,25 +27,25 @@ run until orders.placed-1 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run until b2.orders.placed-0 leo=1 max=10s
-say third "Broker 3 leads again, in epoch 2, and broker 2 cuts k1." "Broker 2 matches the new leader of partition 0, which no longer has k1. Broker 1's answer to its earlier fetch is still held."
+say third "Broker 3 leads again in epoch 2, and broker 2 truncates k1." "Broker 2 now matches the new leader of partition 0, which no longer has k1. Broker 1's response to its earlier fetch is still being held."
 expect b2.orders.placed-0 leo=1
 produce orders.placed k2 from=app partition=0
 run 2s
 expect app acknowledged=2
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
-say fits "k2 is committed, and broker 1 leads once more." "Broker 3 is shutting down. k2 has the offset of the lost k1, so broker 2 asks for offset 2 again, now in epoch 3. The old answer is still held."
+say fits "Record k2 is committed, and broker 1 is the leader again." "Broker 3 is shutting down. Since k2 reuses the offset of the lost k1, broker 2 requests offset 2 again, now in epoch 3. The stale response is still held."
 expect b2.orders.placed-0 leo=2
 step b1>b2:fetch
 run 10ms
-say cut "Broker 2 cuts k2, which is committed." "Its log ends at 1, because it obeyed the old answer, which was meant for k1. A new answer would bring k2 back, but is held."
+say cut "Broker 2 truncates k2, even though it is committed." "It acted on the stale response, which was meant for k1, so its log now ends at offset 1. A new response would restore k2, but it is being held."
 expect b2.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2 leo=2 hw=2
 expect finding I-10 I-09 I-11 I-13
 crash b1
 run until orders.placed-0 epoch=4 max=20s
 run 100ms
-say lost "Broker 2 leads, without k2." "k2 was acknowledged with acks=all, and is lost. Brokers 1 and 3 still have it, but neither is in the ISR."
+say lost "Broker 2 becomes the leader without k2." "That record was acknowledged with acks=all, and now it is lost. Brokers 1 and 3 still have it, but neither is in the ISR."
 expect orders.placed-0 leader=2
 expect finding I-12 I-16 I-20
 release all

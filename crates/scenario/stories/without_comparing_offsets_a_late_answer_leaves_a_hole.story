@@ -1,4 +1,4 @@
-# What if a follower took an answer without a look at the offset that it had asked for?
+# What if a follower accepted a fetch response without checking which offset it had requested?
 # Source: AbstractFetcherThread.processFetchRequest. Since 4.0 the leader epoch is compared as well, and would save it; that rule is off too.
 cluster brokers=3
 topic orders.placed assignment=3,1,2/1,2,3
@@ -14,7 +14,7 @@ run until orders.placed-0 isr=1,2,3 max=20s
 run until orders.placed-1 isr=1,2,3 max=20s
 run 700ms
 begin
-say start "Broker 1 leads partition 0, in epoch 1." "Its answers to both followers will be late, also for the empty partition 1. Broker 3 is the preferred leader of partition 0."
+say start "Broker 1 is the leader of partition 0, in epoch 1." "Its responses to both followers will be delayed, including those for the empty partition 1. Broker 3 is the preferred leader of partition 0."
 focus orders.placed-0 b2
 hold b1>b3:fetch
 run 600ms
@@ -24,18 +24,18 @@ hold b1>b2:fetch
 run 10ms
 produce orders.placed k2 acks=1 partition=0
 run 100ms
-say answer "Broker 2 asked for offset 2. The answer, k2, is held." "k1 and k2 are acknowledged with acks=1. Broker 3 has neither, because answers to it are held too."
+say answer "Broker 2 requested offset 2, but the response with k2 is held." "Records k1 and k2 were acknowledged with acks=1. Broker 3 has neither, because its responses are being held too."
 expect b1.orders.placed-0 leo=3
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run 100ms
-say cut "Broker 3 now leads partition 0, and broker 2 has cut k1." "The new leader lacks k1 and k2, so they count as lost, and broker 2 ends at 1. Broker 1's answer to its earlier fetch, with k2, is still held."
+say cut "Broker 3 now leads partition 0, and broker 2 has truncated k1." "The new leader has neither k1 nor k2, so both are lost, and broker 2's log ends at offset 1. Broker 1's earlier response, with k2, is still being held."
 expect b2.orders.placed-0 leo=1
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
 step b1>b2:fetch
 run 10ms
-say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 3 shuts down, so broker 1 leads and k1 is back. Broker 2 has a hole there. A real follower drops an answer that does not fit its log's end."
+say hole "The stale response puts k2 at offset 2, leaving offset 1 empty." "Broker 3 shuts down, so broker 1 takes over and k1 is back, but broker 2 has a hole there. A real follower discards a response that doesn't match its log end offset."
 expect b2.orders.placed-0@2 key=k2
 expect finding I-01 I-07 I-09 I-10
 release all

@@ -1,4 +1,4 @@
-# What if the controller elected whoever is alive, and asked nobody?
+# What if the controller elected any live replica, even with unclean election disabled?
 # Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic; KIP-106.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
@@ -8,19 +8,19 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Both followers will lag and leave the ISR. min.insync.replicas is 1, so acks=all goes on with the leader alone."
+say start "Three replicas are in sync." "Both followers will fall behind and leave the ISR. Since min.insync.replicas is 1, writes with acks=all will continue with just the leader."
 focus orders.placed-0
 hold b2>b1:fetch
 hold b3>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say alone "k1 is acknowledged by broker 1 alone." "The fetches of both followers are held, so it is the only one in sync. If it goes down, Kafka by default lets no other broker lead."
+say alone "Record k1 is acknowledged, but only broker 1 has it." "Both followers' fetches are being held, so broker 1 is the only in-sync replica. If it goes down, Kafka by default won't elect another broker."
 expect orders.placed-0 isr=1 leo=2 hw=2
 crash b1
 release all
 run 12s
-say lost "Broker 2 leads all the same, without k1." "Elected from outside the ISR, it forms a new one. The acknowledged k1 is lost. By default (unclean.leader.election.enable) Kafka waits for broker 1."
+say lost "Broker 2 is elected anyway, even though it doesn't have k1." "It was outside the ISR and now forms a new one, so the acknowledged k1 is lost. By default (unclean.leader.election.enable=false), Kafka waits for broker 1."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-12 I-13 I-16 I-20

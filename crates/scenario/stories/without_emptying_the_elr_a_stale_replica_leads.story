@@ -1,4 +1,4 @@
-# What if the ELR kept its members when the ISR has min.insync.replicas members again?
+# What if the ELR kept its members after the ISR grew back to min.insync.replicas?
 # Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Brokers 3 and 2 will stop, and broker 3 will come back. Broker 2 should then stay eligible to lead only while too few are in sync."
+say start "Three replicas are in sync." "Brokers 3 and 2 will stop, and broker 3 will come back. Broker 2 should stay eligible for election only while there are too few in-sync replicas."
 focus orders.placed-0
 stop b3
 run until b3 state=down max=20s
@@ -17,7 +17,7 @@ run until b2 state=down max=20s
 expect orders.placed-0 isr=1 elr=2
 start b3
 run until orders.placed-0 isr=1,3 max=20s
-say full "Two are in sync again, and broker 2 is still eligible." "From now on records are committed without it. The first will be k1, which still waits at the producer."
+say full "Two replicas are in sync again, but broker 2 is still eligible." "From now on, records are committed without broker 2. The first will be k1, which is still waiting at the producer."
 show for 2ms
 expect orders.placed-0 elr=2
 expect finding I-03
@@ -31,7 +31,7 @@ crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 leads, without k1." "The controller took it for complete, as it had been once. Both others have the record."
+say lost "Broker 2 becomes the leader without k1." "The controller assumed that it still had every committed record. Both of the other brokers have k1."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16 I-20

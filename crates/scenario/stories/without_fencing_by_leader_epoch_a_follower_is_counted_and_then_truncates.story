@@ -1,4 +1,4 @@
-# What if a leader took a fetch of any leader epoch, as before 2.1?
+# What if a leader accepted fetches from any leader epoch, as it did before 2.1?
 # Source: Partition.checkCurrentLeaderEpoch; KIP-320. Since 4.0 broker 3 would not append records of an epoch it does not know either; that rule is off too.
 cluster brokers=3 replica.lag.time.max.ms=600 replica.fetch.backoff.ms=100
 topic orders.placed assignment=1,2,3
@@ -8,7 +8,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Three replicas are in sync, in epoch 0." "Broker 3 will hear nothing of the next two elections. Here no leader checks the epoch of a fetch."
+say start "Three replicas are in sync, in epoch 0." "In this story, leaders don't check the epoch of a fetch. Broker 3 is going to miss the next two elections."
 focus orders.placed-0 b3
 run 20ms
 cut b1-c1
@@ -21,25 +21,25 @@ run 10ms
 hold c1>b2:metadata                     # nor will broker 2 hear of the next election
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say three "Broker 1 leads in epoch 2. Each broker knows another epoch." "The news is held on its way to brokers 2 and 3. So broker 2 believes it still leads, in epoch 1, and broker 3 is still in epoch 0."
+say three "Broker 1 leads in epoch 2, but each broker's epoch is different." "The metadata updates for brokers 2 and 3 are being held. Broker 2 thinks it is still the leader in epoch 1, and broker 3 is still in epoch 0."
 expect b2.orders.placed-0 role=leader epoch=1
 expect b3.orders.placed-0 epoch=0
 run 950ms
-say counted "Broker 3 fetches, and stays in the ISR; broker 2 has left." "Broker 3 is still in epoch 0, yet its fetch counts for the leader of epoch 2. Broker 2 believes it leads, so it does not fetch."
+say counted "Broker 3 fetches and stays in the ISR, unlike broker 2." "Broker 3 is still in epoch 0, yet the epoch 2 leader counts its fetches. Broker 2 thinks it is the leader, so it doesn't fetch and has dropped out."
 produce orders.placed k1 acks=all
 run 150ms
 expect orders.placed-0 isr=1,3 leo=2 hw=2
 expect b3.orders.placed-0 leo=2
 step c1>b3:metadata
 run 100ms
-say truncated "Broker 3 hears of epoch 1, and cuts k1." "It matched its log to that of broker 2, a leader of the past. It is still in the ISR of epoch 2."
+say truncated "Broker 3 learns of epoch 1 and truncates k1." "It matched its log to that of broker 2, which is no longer the leader. Yet it is still in the ISR in epoch 2."
 expect b3.orders.placed-0 leo=1
 expect finding I-10 I-09 I-11 I-13
 crash b1
 run 12s
 release all
 run 1s
-say lost "Broker 3 leads, without k1." "k1 was acknowledged with acks=all, and is lost. The controller is not to blame: it may elect any member of the ISR."
+say lost "Broker 3 becomes the leader without k1." "That record was acknowledged with acks=all, and now it is lost. The controller did nothing wrong, since it can elect any member of the ISR."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 run 20ms

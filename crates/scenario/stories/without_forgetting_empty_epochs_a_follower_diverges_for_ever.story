@@ -1,4 +1,4 @@
-# What if a truncation that removes no record left the leader epochs as they are, as before 2.2?
+# What if a truncation that removed no records left the leader epoch cache unchanged, as it did before 2.2?
 # Source: UnifiedLog.truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush; KAFKA-7747.
 cluster brokers=3 replica.lag.time.max.ms=4000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Three replicas are in sync, in epoch 0." "Broker 2 will lead for a moment and append nothing. A leader notes its epoch all the same."
+say start "Three replicas are in sync, in epoch 0." "Broker 2 will briefly be the leader without appending anything. Even so, it will record its epoch, as every leader does."
 focus orders.placed-0 b2
 stop b1
 run until b2.orders.placed-0 role=leader
@@ -17,16 +17,16 @@ run until orders.placed-0 isr=1,2,3 max=20s
 expect b2.orders.placed-0 epochs=0@0,1@1
 elect preferred orders.placed-0
 run until b2.orders.placed-0 role=follower
-say again "Broker 1 leads again, in epoch 2." "Broker 2's log ends in epoch 1, in which it wrote nothing. Broker 1 will answer its fetch that epoch 0 ends at 1."
+say again "Broker 1 is the leader again, in epoch 2." "Broker 2's log ends in epoch 1, in which it wrote nothing. When it fetches, broker 1 will respond that epoch 0 ends at offset 1."
 show for 50ms
 run 100ms
 produce orders.placed k1 acks=1
 run 7s
-say out "Broker 2 keeps fetching, and is out of the ISR." "Its log still ends in the empty epoch 1, so it asks for offset 1 in vain. Leaders send a diverging log no records, only the offset at which to cut."
+say out "Broker 2 keeps fetching, but has dropped out of the ISR." "Its log still ends in the empty epoch 1, so fetching from offset 1 gets it nowhere. A follower that has diverged gets only a truncation offset, never records."
 expect orders.placed-0 isr=1,3
 expect b2.orders.placed-0 leo=1 epochs=0@0,1@1
 run 7s
-say for-ever "Broker 2 still lacks k1, and stays out of the ISR." "Its log still ends in epoch 1, so it would ask for offset 1 for ever. A real follower forgets the empty epoch when it truncates, and then gets k1."
+say for-ever "Broker 2 is still missing k1 and stays out of the ISR." "Its log still ends in epoch 1, so it would request offset 1 forever. A real follower drops the empty epoch when it truncates, and then receives k1."
 expect orders.placed-0 isr=1,3
 run 20ms
 ---

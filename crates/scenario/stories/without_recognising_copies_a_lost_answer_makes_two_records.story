@@ -1,4 +1,4 @@
-# What if a leader did not compare the numbers of a batch with the last ones? A batch whose answer was lost would be stored again.
+# What if a leader didn't compare a batch's sequence numbers with recent ones? A batch whose response was lost would be stored twice.
 # Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98. The counterpart is a_retry_after_a_lost_answer_is_recognised.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,23 +8,23 @@ produce orders.placed w0 from=app
 settle
 run 700ms
 begin
-say start "An idempotent producer has written w0, with number 0." "Here the leader does not check whether it has a sequence number already."
+say start "An idempotent producer has written w0." "That record has sequence number 0. In this story, the leader doesn't check whether it has already seen a sequence number."
 focus orders.placed-0@0 app sequences
 run 20ms
 produce orders.placed k1 from=app
 run until b1.orders.placed-0 leo=2
 lose b1>app
-say lost "k1 is at offset 1, and the producer is waiting." "The answer will be lost. The producer is idempotent: it will send the same number again."
+say lost "Record k1 is at offset 1, and the producer is waiting." "The response will be lost. Since the producer is idempotent, it will retry with the same sequence number."
 focus orders.placed-0@1 sequences
 run until app acknowledged=2 max=20s
-say twice "k1 stands in the log twice, with the same number." "Offsets 1 and 2 both carry sequence number 1. A consumer would read k1 two times."
+say twice "Record k1 is in the log twice, with the same sequence number." "Offsets 1 and 2 both have sequence number 1, so a consumer would read k1 twice."
 focus orders.placed-0@1 orders.placed-0@2 sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 expect orders.placed-0@2 key=k1 producer-epoch=0 sequence=1
 settle
 expect orders.placed-0 leo=3 hw=3
 expect finding I-23
-say end "k1 is written twice, on all three brokers." "One record has become two, at offsets 1 and 2. A real leader answers the retry with offset 1, and does not write it."
+say end "All three brokers now have k1 twice." "One record has become two, at offsets 1 and 2. A real leader would acknowledge the retry with offset 1, without writing it again."
 focus orders.placed-0 app
 show for 10ms
 run 20ms

@@ -1,4 +1,4 @@
-# What if a leader took batches in any order of their numbers? One that is tried again would stand behind those that were sent after it.
+# What if a leader accepted batches in any sequence order? A retried batch would end up behind batches that were sent after it.
 # Source: ProducerAppendInfo.checkSequence; KIP-98. The counterpart is five_in_flight_stay_in_order_after_the_first_failed.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -12,7 +12,7 @@ cut b3-b1
 request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 begin
-say start "Broker 1 is alone in the ISR, too few for acks=all." "Both followers are cut off from it, and lack A, an earlier record. Here the leader takes sequence numbers in any order."
+say start "Broker 1 is alone in the ISR, which isn't enough for acks=all." "Both followers are cut off from it and are missing an earlier record, A. In this story, the leader accepts sequence numbers in any order."
 focus orders.placed-0 app
 hold app>b1
 run 20ms
@@ -21,19 +21,19 @@ produce orders.placed p2 from=app
 run 20ms
 step app>b1
 run 20ms
-say refused "p1 has to be sent again. p2 is still on its way." "Only broker 1 is in sync, and two copies are needed. Leaders refuse writes with acks=all then, so p1 is not in the log and the producer tries again."
+say refused "Record p1 needs a retry, while p2 is still in flight." "Writes with acks=all need two in-sync replicas, and broker 1 is the only one. It rejected p1 without writing it, so the producer will try again."
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
 release app>b1
 run until app acknowledged=3 max=20s
-say reordered "p2 is at offset 2, p1 behind it." "The followers are back in sync, so writes go through. The log shows that broker 1 took number 2 first, and number 1 after it."
+say reordered "Record p2 is at offset 2, ahead of p1." "The followers are back in sync, so writes succeed again. The log shows that broker 1 accepted sequence number 2 before sequence number 1."
 focus orders.placed-0@2 orders.placed-0@3 sequences
 expect orders.placed-0@2 key=p2 sequence=2
 expect orders.placed-0@3 key=p1 sequence=1
 settle
 expect finding I-23 I-24
-say end "No error and no loss, but the wrong order." "A real leader refuses p2 until it has p1."
+say end "Nothing failed and nothing was lost, but the order is wrong." "A real leader would reject p2 until it had p1."
 show for 10ms
 run 20ms
 ---

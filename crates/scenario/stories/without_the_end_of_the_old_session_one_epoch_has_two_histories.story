@@ -1,4 +1,4 @@
-# What if a restarted leader were taken for the process it was, and went on in its epoch?
+# What if a restarted leader were treated as the same process and continued in its old epoch?
 # Source: ClusterControlManager.registerBroker, ReplicationControlManager.handleBrokerShutdown; KIP-631, KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -9,7 +9,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 1 leads in epoch 0. It will lose its power." "And it will be back before its session ends."
+say start "Broker 1, the leader in epoch 0, is about to lose power." "It will be back before its session expires."
 focus orders.placed-0 b1
 power-loss b1
 run 1s
@@ -17,12 +17,12 @@ hold b2>b1:fetch
 hold b3>b1:fetch
 start b1
 run 500ms
-say goes-on "It goes on as leader, in epoch 0, with an empty log." "Here the controller leaves a restarted broker in its place, so k0 is lost. The followers have not cut it, as their fetches are held."
+say goes-on "The leader continues in epoch 0 with an empty log." "In this story, the controller lets a restarted broker keep its role, so k0 is lost. The followers haven't truncated it, because their fetches are being held."
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 expect b1.orders.placed-0 leo=0
 produce orders.placed k1 acks=1
 run 5s
-say two "Offset 0 is k1 at broker 1, but k0 at the others." "Both are of epoch 0, so epochs cannot tell the logs apart. Kafka would refuse the new process until the old session ends, then begin a new epoch."
+say two "Offset 0 holds k1 on broker 1, but k0 on the others." "Both are from epoch 0, so epochs can't tell the logs apart. Real Kafka would reject the new process until the old session expired, then start a new epoch."
 focus orders.placed-0@0
 expect b1.orders.placed-0@0 key=k1 epoch=0
 expect b2.orders.placed-0@0 key=k0 epoch=0

@@ -1,4 +1,4 @@
-# What if a leader that does not know the follower's last epoch named only an offset, as before 2.0?
+# What if a leader that doesn't know the follower's last epoch responded with only an offset, as it did before 2.0?
 # Source: LeaderEpochFileCache.endOffsetFor; KIP-279.
 cluster brokers=2
 topic orders.placed assignment=1,2 unclean.leader.election.enable=true
@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 6s
 begin
-say start "Two replicas are in sync, in epoch 0." "Here a leader tells a follower where an epoch ended, but not which epoch it means. Two failures in a row show the flaw."
+say start "Two replicas are in sync, in epoch 0." "In this story, the leader tells a follower where an epoch ended, but not which epoch it means. Two failures in a row will expose the flaw."
 focus orders.placed-0
 run 20ms
 hold b1>b2:fetch
@@ -21,18 +21,18 @@ run until b2.orders.placed-0 role=leader max=20s
 produce orders.placed k2 acks=1
 run until b2.orders.placed-0 leo=2 max=20s
 run 1s
-say fork "Two histories: k1 at broker 1, k2 at broker 2." "Both are at offset 1. Broker 1 crashed before k1 was copied, and broker 2 wrote k2 as the leader of epoch 1."
+say fork "Broker 1 has k1 where broker 2 has k2." "The logs diverge at offset 1. Broker 1 crashed before k1 was replicated, and broker 2 wrote k2 as the leader in epoch 1."
 crash b2
 run 10s
 start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 leads again, and writes k3." "It was not in sync, so the election was unclean. k1 is back at offset 1, and the committed k2 is lost. Broker 2, which has k2, is starting too late."
+say unclean "Broker 1 becomes the leader again and writes k3." "It wasn't in sync, so the election was unclean. Offset 1 holds k1 again, and the committed record k2 is lost. Broker 2 has k2, but is starting too late."
 show for 10ms
 start b2
 run 5s
-say kept "The logs differ at offset 1: k1 against k2." "Broker 2 has cut nothing, and copied k3 after the lost k2. An answer that names no epoch can hide such a fork, and then it stays for ever."
+say kept "At offset 1, one log has k1 and the other has k2." "Broker 2 truncated nothing and appended k3 after the lost k2. A response without an epoch can hide a divergence like this, which then stays forever."
 focus orders.placed-0@1
 expect b1.orders.placed-0@1 key=k1
 expect b2.orders.placed-0@1 key=k2

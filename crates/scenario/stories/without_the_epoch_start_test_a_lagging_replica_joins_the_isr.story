@@ -1,4 +1,4 @@
-# What if a follower could join the ISR below the offset at which its leader's epoch began, as before 2.0?
+# What if a follower could join the ISR before reaching the start of its leader's epoch, as it could before 2.0?
 # Source: Partition.isFollowerInSync; KAFKA-7128.
 cluster brokers=4
 topic orders.placed assignment=1,2,4,3 min.insync.replicas=2
@@ -8,13 +8,13 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Four replicas are in sync." "Broker 4 will lag and leave the ISR. Here it may join again as soon as it reaches the high watermark."
+say start "Four replicas are in sync." "Broker 4 will fall behind and leave the ISR. In this story, it can rejoin as soon as it reaches the high watermark."
 focus orders.placed-0 b4
 hold b4>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Broker 4's fetch is held, so only the other three have k1. To brokers 2 and 3 the high watermark is still 1."
+say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Broker 4's fetch is being held, so only the other three brokers have k1. The high watermark on brokers 2 and 3 is still 1."
 expect orders.placed-0 isr=1,2,3
 expect b2.orders.placed-0 leo=2 hw=1
 expect b4.orders.placed-0 leo=1
@@ -23,14 +23,14 @@ hold b3>b2:fetch                        # broker 3 does not tell its new leader 
 hold b2>b4:fetch                        # broker 4 asks, and gets nothing
 run until b2.orders.placed-0 role=leader max=20s
 run 600ms
-say joined "Broker 4 is in the ISR, without k1." "The answer with k1 is held. Broker 3's held fetch keeps the high watermark at 1, so offset 1 is enough. Kafka would require 2: epoch 1 began after k1."
+say joined "Broker 4 rejoins the ISR without k1." "The response with k1 is held. So is broker 3's fetch, which keeps the high watermark at 1, so offset 1 is enough. Real Kafka requires 2, where epoch 1 starts."
 expect b4.orders.placed-0 leo=1
 expect orders.placed-0 isr=2,3,4
 expect finding I-13 I-17
 crash b2
 run until orders.placed-0 epoch=2 max=20s
 run 100ms
-say lost "Broker 4 leads, without k1." "Any member of the ISR may be elected. Broker 3 cuts k1 to match its new leader, and an acknowledged record is lost."
+say lost "Broker 4 becomes the leader without k1." "Any member of the ISR can be elected. Broker 3 truncates k1 to match its new leader, and an acknowledged record is lost."
 expect orders.placed-0 leader=4
 expect finding I-12 I-16 I-20
 release all

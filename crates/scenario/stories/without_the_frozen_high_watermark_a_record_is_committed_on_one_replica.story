@@ -1,4 +1,4 @@
-# What if the high watermark moved while the ISR is below min.insync.replicas, as before 3.7?
+# What if the high watermark advanced while the ISR was below min.insync.replicas, as it did before 3.7?
 # Source: Partition.isUnderMinIsr, maybeIncrementLeaderHW; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Brokers 3 and 2 will shut down cleanly. Broker 2 will stay eligible to lead, as it has all that is committed."
+say start "Three replicas are in sync." "Brokers 3 and 2 will shut down cleanly, in that order. Broker 2 will stay eligible for election, because it has every committed record."
 focus orders.placed-0
 stop b3
 run until b3 state=down max=20s
@@ -16,14 +16,14 @@ run until b2 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=2
 produce orders.placed k1 acks=1
 run 1s
-say committed "k1 is committed, and on one replica only." "The high watermark has passed it, although too few are in sync. Broker 2 is stopped and lacks k1, yet still counts as eligible to lead."
+say committed "Record k1 is committed, but it is on only one replica." "The high watermark has passed it, despite too few in-sync replicas. Broker 2 is stopped and doesn't have k1, yet it is still eligible for election."
 expect orders.placed-0 leo=2 hw=2
 expect finding I-15 I-11
 crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 leads, and k1 is lost." "Once an ISR is empty, an ELR member may be elected. With the high watermark frozen, k1 would not have been committed, and no consumer could read it."
+say lost "Broker 2 becomes the leader, and k1 is lost." "Once the ISR is empty, an ELR member can be elected. Had the high watermark been frozen, k1 wouldn't have been committed or visible to consumers."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16

@@ -1,4 +1,4 @@
-# What if consumers could read up to the log end, and not up to the high watermark?
+# What if consumers could read to the end of the log, instead of stopping at the high watermark?
 # Source: Partition.fetchRecords, ReplicaManager.fetchMessages.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -9,21 +9,21 @@ consume orders.placed-0 by=reporting from=earliest
 settle
 run 700ms
 begin
-say start "A consumer has read everything that the leader has." "Here it will also be given records that are not committed yet."
+say start "A consumer has read everything the leader has." "In this story, it will also receive records that aren't committed yet."
 focus orders.placed-0 reporting
 hold b1>b2:fetch
 hold b1>b3:fetch
 run 600ms
 produce orders.placed k1 acks=1
 run 1s
-say read "The consumer has read k1. The high watermark is 1." "The leader's answers to both followers are held. So neither has k1, and it is not committed."
+say read "The consumer has read k1, but the high watermark is still 1." "The leader's responses to both followers are being held, so neither has k1 and it isn't committed."
 expect b1.orders.placed-0 leo=2 hw=1
 crash b1
 release all
 run until b2.orders.placed-0 role=leader max=20s
 produce orders.placed k2 acks=1
 run 5s
-say gone "k1 is lost, and k2 has its offset." "The consumer has seen an order that no longer exists. Below the high watermark, what is read stays."
+say gone "Record k1 is lost, and k2 has taken its offset." "The consumer has seen an order that no longer exists. Stopping at the high watermark prevents that, because committed records stay in the log."
 expect orders.placed-0@1 key=k2
 expect finding I-25
 run 20ms

@@ -1,4 +1,4 @@
-# What if a follower could join the ISR below the high watermark?
+# What if a follower could join the ISR before reaching the high watermark?
 # Source: Partition.isFollowerInSync; KIP-16.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Broker 3 will lag and leave the ISR, and three records will be committed without it."
+say start "Three replicas are in sync." "Broker 3 will fall behind and leave the ISR, and three records will be committed without it."
 focus orders.placed-0 b3
 hold b3>b1:fetch
 run 25s
@@ -18,14 +18,14 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Broker 3 is in the ISR again, three records behind." "It is over the lag limit, yet its fetch at offset 1 let it in, although the high watermark is 4. The answer with k1 to k3 is held."
+say joined "Broker 3 is back in the ISR, but three records behind." "It is over the lag limit, yet a fetch from offset 1 was enough to rejoin, even with the high watermark at 4. The response with k1 to k3 is being held."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, and k1 to k3 are lost." "They were acknowledged with acks=all. Broker 2 cuts them to match its new leader."
+say lost "Broker 3 becomes the leader, and k1 to k3 are lost." "They were acknowledged with acks=all, but broker 2 truncates them to match its new leader."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -1,4 +1,4 @@
-# What if a leader waited for a follower that joins the ISR only after it has heard that it joined?
+# What if a leader didn't wait for a follower that is joining the ISR until the change was confirmed?
 # Source: PendingExpandIsr.maximalIsr; KIP-497.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Broker 3 will lag, leave the ISR and catch up. The leader will then propose it again."
+say start "Three replicas are in sync." "Broker 3 will fall behind, leave the ISR and catch up. The leader will then propose adding it back."
 focus orders.placed-0
 hold b3>b1:fetch
 run 25s
@@ -20,11 +20,11 @@ hold c1>b1:metadata                     # nor does the news
 release b3>b1:fetch
 run until orders.placed-0 isr=1,2,3 max=20s
 hold b1>b3:fetch                        # broker 3 gets nothing new
-say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller accepted the proposal, but its answer is held on the link to broker 1. From now on, the leader's answers to broker 3 are held too."
+say joined "Broker 3 is in the ISR, but the leader doesn't know." "The controller accepted the proposal, but its response to broker 1 is being held. From now on, the leader's responses to broker 3 are held too."
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
-say early "k2 is acknowledged, though broker 3 is in the ISR without it." "The answer that carries k2 to broker 3 is held. The leader is still unaware that broker 3 has joined, and does not wait for it."
+say early "Broker 3 is in the ISR, but k2 is acknowledged without it." "The response carrying k2 to broker 3 is being held. The leader still doesn't know that broker 3 has rejoined, so it doesn't wait for it."
 expect b3.orders.placed-0 leo=2
 expect orders.placed-0 leo=3 hw=3
 expect app acknowledged=3
@@ -32,7 +32,7 @@ expect finding I-11 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k2." "k2 was acknowledged, and broker 2 now cuts it. A real leader waits for a follower from the moment it proposes it."
+say lost "Broker 3 becomes the leader without k2." "That record was acknowledged, but broker 2 now truncates it. A real leader waits for a follower from the moment it proposes adding it to the ISR."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -1,4 +1,4 @@
-# What if a leader stopped waiting for a follower as soon as it proposes to drop it from the ISR?
+# What if a leader stopped waiting for a follower as soon as it proposed removing it from the ISR?
 # Source: PendingShrinkIsr.maximalIsr; KIP-497.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Broker 3 will lag, and the leader will ask to drop it. That request will not reach the controller."
+say start "Three replicas are in sync." "Broker 3 will fall behind, and the leader will ask to remove it from the ISR. That request won't reach the controller."
 focus orders.placed-0
 hold b3>b1:fetch
 hold b1>c1:alter-partition
@@ -17,7 +17,7 @@ produce orders.placed k1 from=app
 run 20s
 produce orders.placed k2 acks=1
 run 1s
-say early "k1 and k2 are acknowledged; broker 3, in the ISR, lacks both." "Its fetch is held, and the leader commits without it. But the request to change the ISR is held too, so the controller has not agreed."
+say early "Broker 3 is in the ISR, but missing two acknowledged records." "Its fetch is held, and the leader committed k1 and k2 without it. But the request to shrink the ISR is held too, so the controller hasn't approved it."
 expect orders.placed-0 isr=1,2,3 leo=3 hw=3
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
@@ -25,7 +25,7 @@ expect finding I-11 I-09 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, and k1 and k2 are lost." "For the controller it never left the ISR. A real leader waits for a follower until its leaving is confirmed."
+say lost "Broker 3 becomes the leader, and k1 and k2 are lost." "As far as the controller knows, it never left the ISR. A real leader keeps waiting for a follower until its removal is confirmed."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -1,4 +1,4 @@
-# What if the last known leader were elected while it is still fenced, as before 4.1?
+# What if the last known leader could be elected while still fenced, as it could before 4.1?
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KAFKA-19522.
 cluster brokers=2
 topic orders.placed assignment=1,2 min.insync.replicas=2
@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Two replicas are in sync." "Both will crash, broker 2 first. The controller will remember that broker 1 led last."
+say start "Two replicas are in sync." "Both will crash, starting with broker 2. The controller will remember that broker 1 was the last leader."
 focus orders.placed-0
 crash b2
 run until orders.placed-0 isr=1 max=20s
@@ -18,11 +18,11 @@ start b2
 run 100ms
 start b1
 run until orders.placed-0 elr= max=20s
-say fenced "Broker 1 is named leader while it is still starting." "It is fenced, because it has not said yet that it is ready. A client would be sent to a leader that does not answer."
+say fenced "Broker 1 is elected leader while it is still starting." "It is still fenced, because it hasn't reported that it is ready. Clients would be directed to a leader that doesn't respond."
 expect orders.placed-0 leader=1
 expect finding I-05 I-17
 run 1s
-say end "A moment later broker 1 is ready, and leads." "Before Kafka 4.1 the check for this existed, but had no effect."
+say end "A moment later, broker 1 is ready and acting as leader." "Before Kafka 4.1, there was a check against electing a fenced broker here, but it had no effect."
 run 20ms
 ---
    0.000000    -- Two replicas are in sync.

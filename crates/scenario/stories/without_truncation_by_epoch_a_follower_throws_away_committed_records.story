@@ -1,4 +1,4 @@
-# What if a follower cut its log to its own high watermark whenever a leader is elected, as before 0.11?
+# What if a follower truncated its log to its own high watermark after every election, as it did before 0.11?
 # Source: AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,12 +8,12 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync, in epoch 0." "Here a follower cuts its log to its own high watermark at every election. It hears of that mark one fetch late."
+say start "Three replicas are in sync, in epoch 0." "In this story, a follower truncates its log to its own high watermark after every election. That value is always one fetch behind the leader's."
 focus orders.placed-0
 run 20ms
 produce orders.placed k1 from=app
 run until app acknowledged=2
-say acknowledged "k1 is on three brokers and acknowledged." "The followers do not know yet that it is committed: to them the high watermark is 1."
+say acknowledged "Record k1 is on all three brokers and has been acknowledged." "The followers don't know yet that it is committed, because their high watermark is still 1."
 focus followers high-watermark
 expect orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=2 hw=1
@@ -21,7 +21,7 @@ isolate b1                              # its clients still reach it
 hold b3>b2:fetch                        # broker 3 does not reach its new leader yet
 run until b3.orders.placed-0 epoch=1 max=20s
 run 10ms
-say cut "Broker 3 cuts k1, and is still in the ISR." "Broker 2 now leads; broker 1, cut off, only believes it does. Comparing leader epochs would have saved k1. The fetch to get it back is held."
+say cut "Broker 3 truncates k1, but it is still in the ISR." "Broker 2 has replaced broker 1, which is cut off and doesn't know it. Comparing leader epochs would have saved k1. The fetch that would restore it is held."
 focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 leader=2 isr=2,3
@@ -29,7 +29,7 @@ expect finding I-10 I-09 I-11 I-13
 crash b2
 run until orders.placed-0 leader=3 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1." "k1 was acknowledged with acks=all. Broker 2 has crashed, and broker 1, cut off, only believes that it leads. Both will cut k1 when they return."
+say lost "Broker 3 becomes the leader without k1." "That record was acknowledged with acks=all. Broker 2 has crashed, and broker 1 is cut off and only thinks it's the leader. Both will truncate k1 on their return."
 expect b3.orders.placed-0 role=leader leo=1
 expect finding I-12 I-16 I-20
 release all

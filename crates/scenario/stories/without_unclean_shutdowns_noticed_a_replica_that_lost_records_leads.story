@@ -1,4 +1,4 @@
-# What if a broker stayed in the ELR although it comes back from an unclean shutdown?
+# What if a broker stayed in the ELR after coming back from an unclean shutdown?
 # Source: ReplicationControlManager.handleBrokerUncleanShutdown; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k{n} first=0 count=3 from=app
 settle
 run 700ms
 begin
-say start "Three records on three brokers, all acknowledged." "Brokers 2 and 3 will stop in an orderly way. Broker 1 will lose its power."
+say start "All three brokers have three acknowledged records." "Brokers 2 and 3 will shut down cleanly, and then broker 1 will lose power."
 focus orders.placed-0
 stop b2
 run until b2 state=down max=20s
@@ -17,11 +17,11 @@ run until b3 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=3
 power-loss b1
 run until orders.placed-0 leader=none max=20s
-say offline "Nobody is up. Brokers 1 and 3 are eligible to lead." "Each had everything when it was last heard of. Broker 1 has lost it with the power."
+say offline "All brokers are down, and brokers 1 and 3 are eligible leaders." "Both had every record when they were last heard from, but broker 1 has since lost its log in the power cut."
 expect orders.placed-0 elr=1,3
 start b1
 run 5s
-say lost "Broker 1 is back and leads, with an empty log." "A power loss is an unclean shutdown, so real Kafka would take broker 1 out of the ELR. It would wait for broker 3, which has all three records."
+say lost "Broker 1 comes back and is elected with an empty log." "A power loss is an unclean shutdown, so real Kafka would remove broker 1 from the ELR. It would wait for broker 3, which has all three records."
 expect orders.placed-0 leader=1
 expect b1.orders.placed-0 leo=0
 expect finding I-12 I-13 I-16 I-20

@@ -1,4 +1,4 @@
-# What if a new leader did not wait for followers that it has not heard of yet?
+# What if a new leader didn't wait for followers it hasn't heard from yet?
 # Source: Partition.maybeIncrementLeaderHW.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 1 leads, and is about to crash." "Broker 2 will take over. A new leader does not know how far a follower is until that one fetches."
+say start "The leader, broker 1, is about to crash." "Broker 2 will take over. A new leader doesn't know a follower's position until that follower fetches from it."
 focus orders.placed-0
 crash b1
 hold b3>b2:fetch                        # and that does not come
@@ -16,7 +16,7 @@ run until b2.orders.placed-0 role=leader max=20s
 run 10ms
 produce orders.placed k1 from=app
 run 5s
-say alone "k1 is committed and acknowledged, and on broker 2 only." "Broker 3 is in the ISR, but its fetch is held and the leader does not wait for it. Kafka would wait until it is known to have k1, or leaves the ISR."
+say alone "Only broker 2 has k1, yet it's committed and acknowledged." "Broker 3 is in the ISR, but its fetch is held and the leader doesn't wait. Real Kafka would wait until broker 3 either confirmed k1 or left the ISR."
 expect orders.placed-0 isr=2,3 leo=2 hw=2
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
@@ -24,7 +24,7 @@ expect finding I-11 I-09 I-10 I-13
 crash b2
 run until orders.placed-0 epoch=2 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1." "It was in the ISR, so the controller took it to be complete."
+say lost "Broker 3 becomes the leader without k1." "It was in the ISR, so the controller assumed that it had every committed record."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
