@@ -13,7 +13,7 @@ move "stop b1" "Shut down broker 1" limit=1 mistake="A clean shutdown flushes th
 move "stop b2" "Shut down broker 2" limit=1
 move "stop b3" "Shut down broker 3" limit=1
 move "power-loss b1" "Cut the power to broker 1" limit=1
-goal "The producer gets an acknowledgement for a new record" "producer acknowledged=2.."
+goal "A new record is acknowledged" "producer acknowledged=2.."
 goal "No broker has it any more" "producer lost=1.."
 hint "The “all” in acks=all means all the replicas that are in sync at that moment."
 hint "Shut down both followers before you send. Cut the power once the producer has its acknowledgement."

@@ -15,7 +15,7 @@ move "crash b1" "Crash broker 1" limit=1 mistake="The record is only at risk aft
 move "crash b2" "Crash broker 2" limit=1 mistake="The leader and the other follower still get the record."
 move "isolate b1" "Isolate broker 1" limit=1 mistake="The record is only at risk after the leader has acknowledged it and before a follower has it."
 move "isolate b2" "Isolate broker 2" limit=1 mistake="The leader and the other follower still get the record."
-goal "The producer gets an acknowledgement for a new record" "producer acknowledged=2.."
+goal "A new record is acknowledged" "producer acknowledged=2.."
 goal "Another leader takes over without it" "producer lost=1.."
 goal never "Both followers stay up" "b2 state=down"
 hint "With acks=1, the leader responds before any follower has the record."

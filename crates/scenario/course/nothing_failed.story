@@ -21,7 +21,7 @@ move "produce orders value=new" "Send a record" limit=1
 move "stop b2" "Shut down broker 2" limit=1 mistake="Leadership can also move while every broker keeps running."
 move "crash b2" "Crash broker 2" limit=1 mistake="Leadership can also move while every broker keeps running."
 move "elect preferred orders-0" "Elect the preferred leader" limit=1 mistake="The leader has to change after it has acknowledged the record and before the next leader has fetched it."
-goal "The producer gets an acknowledgement for a new record" "producer acknowledged=3.."
+goal "A new record is acknowledged" "producer acknowledged=3.."
 goal "Another leader takes over without it" "producer lost=1.."
 goal never "Every broker keeps running" "b2 state=stopping or b2 state=down"
 hint "An election doesn't wait for uncommitted records."

@@ -11,7 +11,7 @@ settle
 run until billing.orders-0 saved=1
 
 begin
-challenge "Make the application receive a record twice, although it is stored once." "The producer is idempotent. The consumer commits its position every 5 seconds. After a restart, it takes up to 15 seconds to start reading again." shortest=true
+challenge "Store a record once, but have the application get it twice." "The producer is idempotent. The consumer commits its position every 5 seconds. After a restart, it takes up to 15 seconds to start reading again." shortest=true
 move "produce orders value=new" "Send a record" limit=1
 move "stop consumer" "Shut down the consumer" limit=1 mistake="A consumer that is shut down commits its position first."
 move "crash consumer" "Crash the consumer" limit=1 mistake="The consumer has to crash after it has read the record and before its next commit."

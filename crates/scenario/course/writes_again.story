@@ -15,7 +15,7 @@ move "produce orders value=new" "Send a record" limit=1
 move "config topic orders min.insync.replicas=1" "Set min.insync.replicas=1" limit=1 mistake="Lowering min.insync.replicas lets writes through, but it doesn't add a replica."
 move "elect preferred orders-0" "Elect the preferred leader" limit=1 mistake="The partition already has a leader. What it needs is a second replica."
 move "reassign orders-0 replicas=1,4" "Reassign to 1, 4" limit=1
-goal "The producer gets an acknowledgement for a new record" "producer acknowledged=2.."
+goal "A new record is acknowledged" "producer acknowledged=2.."
 goal "Two brokers have it" "b1.orders-0 contains=new and b4.orders-0 contains=new"
 goal never "Writes always need two replicas" "b1 AtMinIsrPartitionCount=1 and orders-0 isr-size=1 or b1 AtMinIsrPartitionCount=0 UnderMinIsrPartitionCount=0"
 hint "Waiting won't help, because Kafka never moves a replica to another broker on its own."

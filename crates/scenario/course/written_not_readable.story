@@ -16,7 +16,7 @@ move "pause b1" "Freeze broker 1" limit=1 mistake="Brokers 1 and 2 have to be ru
 move "pause b2" "Freeze broker 2" limit=1 mistake="Brokers 1 and 2 have to be running to get the record. Broker 3 is the one to hold back."
 move "pause b3" "Freeze broker 3" limit=1
 move "stop b3" "Shut down broker 3" limit=1 mistake="A broker that is shut down leaves the ISR immediately, so the leader stops waiting for it."
-goal "Brokers 1 and 2 are running and have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new and b1 state=running and b2 state=running"
+goal "Brokers 1 and 2 are up and have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new and b1 state=running and b2 state=running"
 goal "It has been in the log for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
 goal never "The consumer has not read it yet" "consumer received=2.."
 hint "Consumers get a record once every in-sync replica has it."
