@@ -11,7 +11,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 3 is in sync, like the others, but about to freeze." "During a long garbage collection pause, a process keeps its memory and connections, but it stops fetching and sending heartbeats."
+say start "All three replicas are in sync, but broker 3 will soon freeze." "During a long garbage collection pause, a process keeps its memory and connections, but it stops fetching and sending heartbeats."
 focus orders.placed-0 b3
 run 20ms
 label paused

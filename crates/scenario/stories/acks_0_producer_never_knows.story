@@ -21,7 +21,7 @@ produce metrics r1 from=sensor
 run until sensor acknowledged=2
 # linger 5 ms, and the socket takes it
 expect time since=sent at=5ms..5.1ms
-say fast "The write of r1 is complete before any broker has it." "The record is still on its way to broker 2, but the producer already lists it as sent. The producer will never learn its offset."
+say fast "Record r1 counts as done before any broker has it." "It is still on its way to broker 2, but the producer already lists it as sent. The producer will never learn its offset."
 focus metrics-0 sensor
 show for 150us
 expect metrics-0 leo=1

@@ -17,7 +17,7 @@ run until orders.placed-0 isr=1 elr=2 max=20s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2
 produce orders.placed c2 acks=1
 run until b1.orders.placed-0 leo=3
-say one "Only broker 1 is left, and it alone has c2." "That record was written with acks=1. There are too few in-sync replicas to commit it, so the high watermark stays at 2."
+say one "Broker 1 is alone and has the only copy of c2." "That record was written with acks=1. There are too few in-sync replicas to commit it, so the high watermark stays at 2."
 focus orders.placed-0@2
 show for 10ms
 expect orders.placed-0 hw=2

@@ -14,7 +14,7 @@ label cut
 run 1s
 say alone "Controller 1 still thinks it is the leader." "An idle leader keeps writing empty records, and it has written two more. No other controller can fetch them, so neither is committed."
 run until quorum state=active
-say two "The other two have elected a new leader." "For a moment, two controllers both think they are the leader. Only the one with a majority can commit anything."
+say two "The other two controllers have elected a new leader." "For a moment, two controllers both think they are the leader. Only the one with a majority can commit anything."
 run until old role=prospective
 expect time at=3.5s..5.5s since=cut
 say resigned "Controller 1 has stepped down." "It gave up epoch 1 after 3 seconds without fetches from a majority. It must win a pre-vote before it can call an election, and it can't while it is cut off."

@@ -22,7 +22,7 @@ focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
-say second "Broker 2's fetch for offset 2 is parked at the leader." "The pause symbol will stop its next one. Broker 3's fetch is still held on the long arrow, so the high watermark stays at 0."
+say second "Broker 2's fetch for offset 2 is parked at the leader." "Its next fetch will stop at the pause symbol. Broker 3's fetch is still held on the long arrow, so the high watermark stays at 0."
 focus followers high-watermark
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0

@@ -30,7 +30,7 @@ expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "Broker 2 has committed C, while B waits on broker 1." "With acks=all, B has to be committed, which broker 1 can't do without followers. A and B stay above its high watermark, where consumers can't read them."
+say real "Broker 2 has committed C, while B waits on broker 1." "Record B was sent with acks=all, and broker 1 can't commit it without followers. A and B stay above its high watermark, where consumers can't read them."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3

@@ -39,7 +39,7 @@ test('the first story is done by keyboard alone, to its end, and a replica is op
       presses += 1;
     }
     await page
-      .getByRole('heading', { level: 2, name: 'One leader, three copies, and 46 records as they were sent.' })
+      .getByRole('heading', { level: 2, name: 'All three replicas have the 46 records that were sent.' })
       .waitFor();
     // The focus has stayed on the one button, under each of its names.
     await tabTo(page, 'Next story');
@@ -118,11 +118,11 @@ test('the first story is followed from the accessibility tree alone', async () =
     const told = [
       [/Two fetches are already waiting/, 1, /log end offset 42\./],
       [/The order service sends three records/, 1, /log end offset 42\./],
-      [/The leader has the records\. Nobody may read them yet/, 1, /high watermark 42, log end offset 45\./],
-      [/Broker 2 has copied them/, 2, /follower.*high watermark 42, log end offset 45\./],
+      [/The leader has the records, but they can't be read yet/, 1, /high watermark 42, log end offset 45\./],
+      [/Broker 2 has the batch/, 2, /follower.*high watermark 42, log end offset 45\./],
       [/One follower is not enough/, 1, /saw broker 2 at offset 45\. It last saw broker 3 at offset 42\./],
-      [/Now all three are committed/, 1, /high watermark 45, log end offset 45\./],
-      [/The producer is told/, 2, /high watermark 42, log end offset 45\./],
+      [/All three records are now committed/, 1, /high watermark 45, log end offset 45\./],
+      [/The producer gets its acknowledgement/, 2, /high watermark 42, log end offset 45\./],
     ];
     for (const [says, broker, holds] of told) {
       await tree.press('button', /^Next step$/);
@@ -132,12 +132,12 @@ test('the first story is followed from the accessibility tree alone', async () =
     assert.match((await tree.names('button', /^order-service/)).join(), /ord-1044 ✓ written/);
 
     await tree.press('button', /^Skip to: crash broker 1$/);
-    await tree.until(/Nobody knows yet that broker 1 is gone/);
+    await tree.until(/Broker 1 has crashed, but the cluster hasn't noticed yet/);
     assert.match((await tree.names('rowheader', /^broker 1/)).join(), /down/);
     await tree.press('button', /^Next step$/);
-    await tree.until(/An order comes in, and waits/);
+    await tree.until(/A new order arrives and has to wait/);
     await tree.press('button', /^Next step$/);
-    await tree.until(/Broker 2 leads, in epoch 1/);
+    await tree.until(/Broker 2 is the new leader, in epoch 1/);
     assert.match(await cell(1), /out of ISR/);
   });
 });

@@ -18,15 +18,15 @@ const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 /** What there is to see, in this order: the headline, and the line of what happened. */
 const toSee = [
   [
-    'The leader has the records. Nobody may read them yet.',
+    "The leader has the records, but they can't be read yet.",
     'Broker 1 appended records ord-1042, ord-1043 and ord-1044 (offsets 42–44).',
   ],
   [
-    'Broker 2 has copied them, but broker 1 cannot know that yet.',
+    "Broker 2 has the batch, but broker 1 doesn't know yet.",
     'Broker 2 appended records ord-1042, ord-1043 and ord-1044 (offsets 42–44), copied from broker 1.',
   ],
-  ['Now all three are committed.', 'High watermark 42 → 45'],
-  ['The producer is told.', 'order-service was told offsets 42–44'],
+  ['All three records are now committed.', 'High watermark 42 → 45'],
+  ['The producer gets its acknowledgement.', 'order-service was told offsets 42–44'],
 ];
 
 const headline = (page) => page.getByRole('heading', { level: 2 }).first();
@@ -34,7 +34,7 @@ const headline = (page) => page.getByRole('heading', { level: 2 }).first();
 test('a minute on a phone shows append, pull, high watermark, acknowledgement, and offers a leader crash', async () => {
   await withPage(site, { ...phone, driven: true }, async (page) => {
     await openDetails(page);
-    await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
+    await page.getByRole('heading', { name: 'Three replicas, one leader.' }).waitFor();
     assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
     assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');
     await openTab(page, 'Why');
@@ -67,7 +67,7 @@ test('a minute on a phone shows append, pull, high watermark, acknowledgement, a
     assert.ok(seconds < 60, `it takes ${Math.round(seconds)} s`);
 
     await suggestion.click();
-    await page.getByRole('heading', { name: 'Nobody knows yet that broker 1 is gone.' }).waitFor();
+    await page.getByRole('heading', { name: "Broker 1 has crashed, but the cluster hasn't noticed yet." }).waitFor();
     await page.getByText('Broker 1 crashed').first().waitFor();
   });
 });

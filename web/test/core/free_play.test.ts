@@ -161,7 +161,7 @@ it('has its consumer read the partitions that are added, also after removing one
   expect(sendTwice('orders-2')).toEqual(['orders-0@3', 'orders-1@0', 'orders-2@2']);
   expect(onScreen().timeline.acts.filter(({ command }) => command === 'consume')).toHaveLength(2);
   store.send(partitionStepper()?.decrease as Intent);
-  expect(onScreen().caption?.headline).toMatch(/^Kafka cannot remove a partition/);
+  expect(onScreen().caption?.headline).toMatch(/^Kafka can't remove a partition/);
   expect([store.state.story?.title, store.state.playing]).toEqual(['Free play', 'forwards']);
   expect(sendTwice('orders-1')).toEqual(['orders-0@3', 'orders-1@2']);
 });

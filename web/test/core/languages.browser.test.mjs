@@ -221,7 +221,7 @@ test("the browser's language is offered once; the choice and the work are kept; 
 
 test('an embed is English without a lang, plays translated without the engine, and keeps own captions', async () => {
   const own =
-    'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\n' + 'say start "Three copies, one leader." "My own words."';
+    'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\n' + 'say start "Three replicas, one leader." "My own words."';
   const element = (attributes, content = '') =>
     `<highwater-playground controls="minimal" style="height: 450px" ${attributes}>${content}</highwater-playground>`;
   const body = `<div lang="es">${['', 'lang="ES-mx"', 'lang="fr"'].map((lang) => element(lang)).join('')}</div>`;
@@ -231,7 +231,7 @@ test('an embed is English without a lang, plays translated without the engine, a
   });
   await shown(page, 2);
   assert.deepEqual(await Promise.all([0, 1, 2].map((nth) => languageOf(page, nth))), ['en', 'es', 'en']);
-  const headline = 'Three copies, one leader.';
+  const headline = 'Three replicas, one leader.';
   // A caption is translated as a whole, or not at all.
   const isCurrent = entriesOf('stories', stories(), readJson('messages/es/stories.json'))
     .filter(({ context }) => context === 'the_life_of_a_batch/start')

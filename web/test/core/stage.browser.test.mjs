@@ -41,7 +41,7 @@ test("a clicker's keys go on and back on the full page, whatever has the focus",
       await page.keyboard.press(on);
       await playUntil(page, headline(page, 'Two fetches are already waiting.'));
       await page.keyboard.press(back);
-      await headline(page, 'Three copies, one leader.').waitFor();
+      await headline(page, 'Three replicas, one leader.').waitFor();
       await button(page, 'Next step').focus();
     }
   });

@@ -144,7 +144,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await see(page.locator('.st-stepper', { hasText: '2 partitions' }));
         await see(headline(page, 'The topic orders has 2 partitions now.'));
         await press('Fewer partitions (starts over)');
-        await see(headline(page, /^Kafka cannot remove a partition/));
+        await see(headline(page, /^Kafka can't remove a partition/));
         await see(page.locator('.st-stepper', { hasText: '4 replicas' }));
         await press('Fewer replicas');
         await see(rowOf(page, 4).locator('.st-empty'));

@@ -50,10 +50,10 @@ describe('the first story', () => {
     }
     expect(new Set(headlines).size).toBeGreaterThanOrEqual(6);
     expect(told).toMatch(/was told offsets 42–44 for .* because every in-sync replica has them \(acks=all\)/);
-    expect(page.headline).toBe('Three logs, one history.');
+    expect(page.headline).toBe('All three logs are now identical.');
     await page.press('Next: crash broker 1');
     playFor(8000);
-    expect(page.headline).toBe('Nobody knows yet that broker 1 is gone.');
+    expect(page.headline).toBe("Broker 1 has crashed, but the cluster hasn't noticed yet.");
   });
 });
 

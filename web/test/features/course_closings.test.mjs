@@ -20,12 +20,15 @@ const FASTER = 'reassign orders-0 replicas=2 throttle=2MB/s';
  */
 const claims = {
   three_copies: [
-    ['Only the leader takes', 'request produce b1 orders-0 key=k; run 1s; expect answer error=NOT_LEADER_OR_FOLLOWER'],
-    ['fetches all that it has missed', `${SEND}; run 1s; start b3; run 5s; expect b3.orders-0 log=old,new`],
+    [
+      'Only the leader accepts',
+      'request produce b1 orders-0 key=k; run 1s; expect answer error=NOT_LEADER_OR_FOLLOWER',
+    ],
+    ['fetches everything it missed', `${SEND}; run 1s; start b3; run 5s; expect b3.orders-0 log=old,new`],
   ],
   written_not_readable: [
     ['even if most of them', `pause b3; ${SEND}; run 5s; expect b2.orders-0 leo=2; expect orders-0 hw=1`],
-    ['taken out of the ISR', `pause b3; ${SEND}; run until orders-0 hw=2; expect orders-0 isr=1,2`],
+    ['removed from the ISR', `pause b3; ${SEND}; run until orders-0 hw=2; expect orders-0 isr=1,2`],
   ],
   survive_a_crash: [
     [
@@ -36,28 +39,28 @@ const claims = {
   ],
   third_in_line: [
     ['first in-sync replica in the list', 'stop b1; run 5s; expect orders-0 leader=3', ['=1,2,3', '=1,3,2']],
-    ['does not take the lead back', 'stop b1; run 5s; start b1; run 20s; expect orders-0 leader=2 isr=1,2,3'],
+    ["doesn't regain leadership", 'stop b1; run 5s; start b1; run 20s; expect orders-0 leader=2 isr=1,2,3'],
   ],
   alive_but_out: [
     ['30 seconds', `cut b3-b1; ${SEND}; run until orders-0 isr=1,2; expect time at=29s..46s`],
-    ['How many records it lacks', `cut b3-b1; ${SEND} count=500; run 29s; expect orders-0 isr=1,2,3`],
+    ['The number of missing records', `cut b3-b1; ${SEND} count=500; run 29s; expect orders-0 isr=1,2,3`],
   ],
   refused: [
     ['before it writes anything', `${BOTH_STOP}; ${SEND}; run 1s; expect producer failed=1; expect orders-0 leo=1`],
     [
-      'stop all writes with acks=all. Those with acks=0 or acks=1 are still taken',
+      'blocks all writes with acks=all. Writes with acks=0 or acks=1 are still accepted',
       `config topic orders min.insync.replicas=3; stop b3; run 5s; ${SEND}; run 1s
       expect producer error=NOT_ENOUGH_REPLICAS; ${SEND} acks=1; ${SEND} acks=0; run 1s; expect orders-0 leo=3`,
     ],
   ],
   sent_into_the_dark: [
     [
-      'never sends it again',
+      'never resends it',
       `${SEND}; run 100ms; crash b1; run 130s; expect producer acknowledged=2 failed=0; expect orders-0 log=old`,
     ],
   ],
   lose_with_acks_1: [
-    ['goes on acknowledging', `${ISOLATED_WRITE}; run 15s; expect producer acknowledged=2; expect orders-0 log=old`],
+    ['keeps acknowledging', `${ISOLATED_WRITE}; run 15s; expect producer acknowledged=2; expect orders-0 log=old`],
     [
       'sent the record to the new leader',
       `${ISOLATED_WRITE}; run 15s; expect producer acknowledged=1; run 60s; expect orders-0 leader=2 log=old,new`,
@@ -65,30 +68,30 @@ const claims = {
     ],
   ],
   nothing_failed: [
-    ['a planned one too', `${SEND}; run 100ms; elect preferred orders-0; run 5s; expect producer lost=1`],
+    ['even a planned one', `${SEND}; run 100ms; elect preferred orders-0; run 5s; expect producer lost=1`],
   ],
   all_can_mean_one: [
     ['no safer than acks=1', `${BOTH_STOP}; ${SEND}; run 1s; power-loss b1; run 1s; expect producer lost=1`],
     [
-      'would have refused the record',
+      'would have rejected the record',
       `${BOTH_STOP}; ${SEND}; run 5s; expect producer acknowledged=1; expect orders-0 leo=1`,
       ['replicas=1\n', 'replicas=2\n'],
     ],
   ],
   read_then_gone: [
     [
-      'at the price of committed records',
+      'at the cost of committed records',
       'crash b1; crash b2; start b3; run 15s; elect unclean orders-0; run 2s; expect orders-0 leader=3 log=old',
     ],
     [
-      'Left alone, Kafka waits',
+      'By default, Kafka waits',
       `crash b1; crash b2; start b3; run 330s; expect orders-0 leader=none; start b1 b2; run 15s
       expect orders-0 log=old,new`,
     ],
   ],
   the_safe_settings: [
     ['memory intact', 'crash b1 b2 b3; run 15s; start b1 b2 b3; run 60s; expect orders-0 log=first,old'],
-    ['do not fail together', 'power-loss b1 b2 b3; run 1s; expect producer lost=1'],
+    ['not failing together', 'power-loss b1 b2 b3; run 1s; expect producer lost=1'],
     ['forces each record to disk', 'power-loss b1 b2 b3; run 1s; expect producer lost=0', ['=1000000', '=1']],
   ],
   one_power_cut: [
@@ -118,7 +121,7 @@ const claims = {
   ],
   stored_once_read_twice: [
     [
-      'comes again after a crash',
+      'is redelivered after a crash',
       `${SEND}; run 1s; crash consumer; start consumer; run 20s
       expect consumer duplicated=1; expect orders-0 log=old,new`,
     ],
@@ -135,13 +138,13 @@ const claims = {
     ],
   ],
   ready_or_not: [
-    ['not until its port is open', 'expect b3 state=running; expect orders-0 isr=1,2'],
-    ['needs no log recovery', 'run 10s; stop b2; run 5s; start b2; run 10s; expect orders-0 isr-size=3'],
-    ['needs no log recovery', 'run 10s; crash b2; run 5s; start b2; run 10s; expect b2 disk=recovering'],
+    ['not just until its port is open', 'expect b3 state=running; expect orders-0 isr=1,2'],
+    ["doesn't need log recovery", 'run 10s; stop b2; run 5s; start b2; run 10s; expect orders-0 isr-size=3'],
+    ["doesn't need log recovery", 'run 10s; crash b2; run 5s; start b2; run 10s; expect b2 disk=recovering'],
   ],
   move_the_leader: [
     [
-      'moves no leader. A preferred election then hands over',
+      'or change the leader. A preferred election then hands leadership',
       `reassign orders-0 replicas=3,1,2; run 1s; expect orders-0 leader=1 reassigning=false isr=1,2,3
       elect preferred orders-0; run 1s; expect orders-0 leader=3`,
     ],
@@ -156,13 +159,16 @@ const claims = {
       'run 330s; expect orders-0 isr=1; reassign orders-0 replicas=1,4; run until orders-0 isr=1,4',
     ],
     [
-      'leaves each of them on one broker',
+      'leaves each record on a single broker',
       `config topic orders min.insync.replicas=1; run 1s; ${SEND}; run 1s; expect producer acknowledged=2
       expect orders-0 isr=1`,
     ],
   ],
   finish_the_move: [
-    ['what its throttle leaves', 'reassign orders-0 replicas=2 throttle=800KB/s; run 60s; expect orders-0 adding=2'],
+    [
+      'New writes count towards the throttle',
+      'reassign orders-0 replicas=2 throttle=800KB/s; run 60s; expect orders-0 adding=2',
+    ],
     [
       'removes the throttle',
       `${FASTER}; run 60s; expect orders-0 replicas=2; expect b2 follower-throttle=2MB; reassign verify orders-0=2
@@ -171,7 +177,7 @@ const claims = {
   ],
   room_on_the_disk: [
     [
-      'the least that a partition keeps',
+      'the minimum that a partition keeps',
       `config topic orders retention.bytes=3000000 segment.bytes=1048576; run 100ms
       produce orders value=order-{n} first=2 count=12 size=1MB rate=1; run until b1 disk-used=4.5MB..; run 20s
       expect orders-0 size=3MB..5MB`,
@@ -179,18 +185,18 @@ const claims = {
   ],
   any_one_zone: [
     [
-      'one fewer than there are',
+      'one less than the number of replicas',
       `reassign orders-0 replicas=2,4,5; config topic orders min.insync.replicas=2; run 3s; crash b3 b4; ${SEND}
       run 14s; expect producer acknowledged=2`,
     ],
     [
-      'over the zones by itself',
+      'across zones automatically',
       'topic fresh replication-factor=3; run 2s; crash b1 b2; run 14s; expect fresh-0 isr-size=2',
     ],
   ],
   two_sites: [
     [
-      'stops writes with acks=all when one site is away',
+      'stops writes with acks=all when one site is down',
       `${FOUR_COPIES}; stop b3 b4; run 5s; ${SEND}; run 5s; expect orders-0 leo=1`,
     ],
     [
@@ -201,12 +207,12 @@ const claims = {
     ],
   ],
   nobody_takes_over: [
-    ['no leader and no ISR can change', 'crash c1 c2; crash b1; run 60s; expect b2.orders-0 role=follower epoch=0'],
-    ['go on working', `crash c1 c2; run 60s; ${SEND}; run 1s; expect producer acknowledged=2`],
+    ['neither leaders nor ISRs can change', 'crash c1 c2; crash b1; run 60s; expect b2.orders-0 role=follower epoch=0'],
+    ['keep working', `crash c1 c2; run 60s; ${SEND}; run 1s; expect producer acknowledged=2`],
   ],
   two_leaders: [
     [
-      'It can commit nothing',
+      "It can't commit anything",
       `cut b1-c1; run 15s; ${SEND}; run 1s; expect b1.orders-0 role=leader epoch=0 leo=2 hw=1
       expect b3.orders-0 epoch=1 leo=1; expect producer acknowledged=2`,
     ],
@@ -219,14 +225,14 @@ const claims = {
   before_leader_epochs: [
     ['one fetch behind', 'expect orders-0 hw=2; expect b3.orders-0 hw=1 leo=2'],
     [
-      'cuts only what differs',
+      'truncates only the records that differ',
       'crash b1; crash b2; run 25s; expect orders-0 leader=3 log=old,new',
       ['rule truncation-by-epoch off\n', ''],
     ],
   ],
   who_may_lead: [
     ['has every committed record', 'expect orders-0 elr=1,2; start b2; run 5s; expect orders-0 leader=2 log=old,new'],
-    ['by an unclean shutdown', 'start b1; run 5s; expect orders-0 elr=2'],
+    ['after an unclean shutdown', 'start b1; run 5s; expect orders-0 elr=2'],
     [
       'when min.insync.replicas is changed',
       'config topic orders min.insync.replicas=1; run 1s; expect orders-0 elr=none',

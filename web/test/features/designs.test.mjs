@@ -9,7 +9,7 @@ import { startEngine } from '../engine/shipped.mjs';
 const LOST = 'An acknowledged record is lost.';
 const STOPPED = 'Writes have stopped.';
 const SEND = 'A record is sent.';
-const EMPTY = 'Broker 1 loses its disk, and restarts empty.';
+const EMPTY = 'Broker 1 loses its disk and restarts empty.';
 
 /**
  * The labels of a design's options, and the shortest attack on it with its result. The first design holds.
@@ -24,7 +24,7 @@ const designs = {
   ],
   design_for_a_power_cut: [
     ['a a a, 2, every record'],
-    ['a a a, 2, later', 'Site a loses power, and starts again.', LOST],
+    ['a a a, 2, later', 'Site a loses power and restarts.', LOST],
     ['a a a, 3, every record', 'Broker 1 is shut down.', SEND, STOPPED],
     ['a a, 1, every record', 'Broker 1 is shut down.', SEND, 'Broker 2 loses its disk.', LOST],
   ],

@@ -132,7 +132,7 @@ describe('the story editor', () => {
     tab.open();
     expect(editor.value('Story text')).toBe(wrong);
     await editor.press('Discard changes');
-    expect(editor.value('Story text')).toMatch(/^# Three records in one batch/);
+    expect(editor.value('Story text')).toMatch(/^# A batch of three records/);
   });
 
   it('does not read a file that is too large', async () => {

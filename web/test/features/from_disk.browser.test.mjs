@@ -56,7 +56,7 @@ test('highwater.html: a story plays and survives a reload, and a paste is answer
   offline([files.page], async (page) => {
     await chooseStory(page, 'replication_factor_one');
     await page.reload();
-    await headline(page, /^notes has one copy/).waitFor();
+    await headline(page, /^The notes topic has one replica/).waitFor();
     const begin = await of(page, 'position');
     await control(page, 'Next step').click();
     await playToRest(page);
@@ -72,7 +72,7 @@ test('highwater.html: a story plays and survives a reload, and a paste is answer
 
 test('the one-file script plays in a plain script tag, in a page without a declared encoding', () =>
   offline([files.embed, files.script], async (page) => {
-    await headline(page, /^notes has one copy/).waitFor();
+    await headline(page, /^The notes topic has one replica/).waitFor();
     await control(page, 'Stories').click();
     assert.doesNotMatch(await page.locator('highwater-playground').ariaSnapshot(), /Â|â€/);
     assert.equal(await page.evaluate('HighwaterPlayground === customElements.get("highwater-playground")'), true);
@@ -96,8 +96,8 @@ test('in the one-file form Help opens, and stories have their questions', async 
   await control(page, 'Help').click();
   await control(page.getByRole('dialog', { name: 'Help' }), 'Close').click();
   await control(page, 'Stories').click();
-  await page.getByRole('button', { name: 'Is one copy enough?' }).click();
-  await headline(page, /^notes has one copy/).waitFor();
+  await page.getByRole('button', { name: 'Is one replica enough?' }).click();
+  await headline(page, /^The notes topic has one replica/).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });

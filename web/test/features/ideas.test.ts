@@ -39,6 +39,6 @@ it('the first story explains its refused fetches, and ends without any', async (
   expect(page.stageText()).toContain('FENCED_LEADER_EPOCH');
   expect(page.text('.caption')).toContain('FENCED_LEADER_EPOCH');
   await page.send({ kind: 'at', at: 'end' });
-  expect(page.headline).toContain('46 records as they were sent');
+  expect(page.headline).toContain('the 46 records that were sent');
   expect(page.stageText()).not.toContain('FENCED_LEADER_EPOCH');
 });

@@ -139,5 +139,5 @@ test('the metrics of an outage rise in the order of its severity, and a peak lea
     assert.ok(rises[0] > 10 && rises[0] < 16.5 && rises[0] < rises[1] && rises[1] < rises[2], String(rises));
     assert.equal(await seriousViolations(page), '');
     await chart('UnderReplicatedPartitions').getByRole('button').click();
-    await headline(page, /^Broker 3 cannot fetch, and is out of sync/).waitFor();
+    await headline(page, /^Broker 3 can't fetch and has fallen out of sync/).waitFor();
   }));

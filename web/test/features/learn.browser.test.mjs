@@ -174,9 +174,9 @@ test('a design that falls is attacked on the stage, and one that holds is stored
     assert.match(await of(page, 'text'), /^lose-disk b1$/m);
     assert.equal(await seriousViolations(page), '');
 
-    await choose('Copies', /^3/);
+    await choose('Replicas', /^3/);
     assert.equal(await control(page, 'Attack my design').getAttribute('aria-disabled'), 'true');
-    await choose('Copies', /^2/);
+    await choose('Replicas', /^2/);
     await choose('min.insync.replicas', '2');
     await choose('acks', 'all');
     await choose('Unclean election', 'forbidden');
@@ -188,7 +188,7 @@ test('a design that falls is attacked on the stage, and one that holds is stored
 test('on a phone a long reason covers no broker', () =>
   visit(phone, '?learn=restart_them_all', async (page) => {
     await levelShown(page, 'restart_them_all');
-    await pressAll(page, ['Lift the throttle of broker 3', 'Let it run']);
+    await pressAll(page, ['Lift the throttle on broker 3', 'Let it run']);
     await playUntil(page, page.locator('.reason'));
     const first = await page.locator('.st-row').first().boundingBox();
     const last = await page.locator('.st-row').last().boundingBox();

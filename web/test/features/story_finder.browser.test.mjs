@@ -16,7 +16,7 @@ after(() => site.close());
 
 const finder = (page) => page.getByRole('dialog', { name: 'What do you want to know?' });
 const card = (page, question) => finder(page).getByRole('button', { name: question });
-const ONE_COPY = /^notes has one copy/;
+const ONE_COPY = /^The notes topic has one replica/;
 
 test('by keyboard a story is found in everyday words and opened', () =>
   withPage(site, desktop, async (page) => {
@@ -31,7 +31,7 @@ test('by keyboard a story is found in everyday words and opened', () =>
     await page.keyboard.press('Control+a');
     await page.keyboard.type('split brain?');
     await page.keyboard.press('Enter');
-    await headline(page, /is about to be cut off/).waitFor();
+    await headline(page, /broker 1, is about to be cut off/).waitFor();
     await finder(page).waitFor({ state: 'hidden' });
   }));
 
@@ -109,7 +109,7 @@ test('an embed leaves the address and the history of its page alone', async () =
   const address = () => page.evaluate(() => [location.href, history.length]);
   const before = await address();
   await control(page, 'Stories').click();
-  await card(page, 'Is one copy enough?').click();
+  await card(page, 'Is one replica enough?').click();
   await headline(page, ONE_COPY).waitFor();
   assert.deepEqual(await address(), before);
   await page.close();

@@ -35,7 +35,7 @@ describe('an interval of the first story', () => {
   it('has the arrows of the batch in the order in which they arrive', async () => {
     const run = openStory('the_life_of_a_batch');
     const { captions } = run.timeline;
-    const acknowledgedCaption = captions.find(({ headline }) => headline === 'The producer is told.');
+    const acknowledgedCaption = captions.find(({ headline }) => headline === 'The producer gets its acknowledgement.');
     const { participants, arrows } = await readMermaid(diagramOf(run, { to: acknowledgedCaption?.position }));
     expect(participants.slice(0, 4)).toEqual(['order-service', 'broker 1', 'broker 2', 'broker 3']);
     const ofFirstPartition = arrows.filter(({ text }) => text.endsWith('orders.placed-0'));
@@ -67,7 +67,9 @@ describe('an interval of the first story', () => {
     const text = eventLogOf(run, 'The life of a batch');
     const lines = text.split('\n');
     expect(lines[0]).toBe('The life of a batch');
-    expect(text).toMatch(/\n\nOne follower is not enough\.\nacks=all waits for every replica in the ISR\./);
+    expect(text).toMatch(
+      /\n\nOne follower is not enough\.\nWith acks=all, the leader waits for every replica in the ISR\./,
+    );
     expect(text).toMatch(
       /\n\d+\.\d{3} {2}orders\.placed-0: High watermark 42 → 45: records .* \(offsets 42–44\) are committed/,
     );

@@ -142,7 +142,7 @@ test('from the disk: highwater.html, and the one-file script in a plain script t
 
   await t.test('a story', async () => {
     await firefox.goto(`${files.page}?story=replication_factor_one`);
-    await told(/^notes has one copy/);
+    await told(/^The notes topic has one replica/);
     const begin = await of('position');
     await firefox.click(button('Next step'));
     await until(async () => (await of('position')) > begin, 'it plays');
@@ -171,7 +171,7 @@ test('from the disk: highwater.html, and the one-file script in a plain script t
 
   await t.test('a plain script tag', async () => {
     await firefox.goto(files.embed);
-    await told(/^notes has one copy/);
+    await told(/^The notes topic has one replica/);
     const begin = await of('position');
     await firefox.click(button('Next step'));
     await until(async () => (await of('position')) > begin, 'it plays');

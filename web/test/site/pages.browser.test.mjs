@@ -26,7 +26,7 @@ test("a story's page is read and printed without JavaScript", async () => {
     const text = await page.locator('main').innerText();
     const parts = [
       'fewer in-sync replicas than min.insync.replicas',
-      'k2 with acks=all is refused, and nothing was written.',
+      'With acks=all, k2 is rejected and nothing is written.',
       // Source: Errors.NOT_ENOUGH_REPLICAS.
       'NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.',
       'Is min.insync.replicas=3 the safest choice?',
