@@ -96,7 +96,7 @@ impl Attempt {
         let refuse = |why: String| Err(StoryError::new(Code::NotAllowed, line.at, &line.text, why));
         let moves = &self.challenge.moves;
         if self.ending.is_some() {
-            return refuse("the ending has been played; go back to try something else".into());
+            return refuse("the ending has already been played; go back to try something else".into());
         }
         if matches!(line.command, Command::Finish) {
             if self.challenge.ending.is_empty() {

@@ -260,7 +260,7 @@ impl Runner {
 
     fn partition(&self, name: &PartitionName, at: SourceLocation) -> Result<TopicPartition, StoryError> {
         partition(&self.history.world().cluster, name)
-            .ok_or_else(|| self.cannot_run(at, format!("the controller does not know {name} at this moment")))
+            .ok_or_else(|| self.cannot_run(at, format!("the controller does not know about {name} at this point")))
     }
 }
 

@@ -73,7 +73,7 @@ impl Story {
             }
             let (_, at) = line.ignored.first()?;
             let names = Vec::from_iter(line.ignored.iter().map(|(name, _)| name.as_str())).join(", ");
-            Some(StoryError::new(Code::SettingIgnored, *at, names, "without effect here"))
+            Some(StoryError::new(Code::SettingIgnored, *at, names, "this has no effect here"))
         });
         let mut remarks = Vec::from_iter(remarks.take(limits::ERRORS));
         remarks.extend(version::not_compared(&self.lines, self.declared.version));

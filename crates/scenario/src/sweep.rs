@@ -216,7 +216,7 @@ fn too_many_runs(at: SourceLocation) -> StoryError {
 }
 
 fn too_much_work(at: SourceLocation) -> StoryError {
-    let found = format!("a run may take {} steps, and all together {}", limits::SWEEP_RUN_WORK, limits::SWEEP_WORK);
+    let found = format!("the limit is {} steps per run and {} in total", limits::SWEEP_RUN_WORK, limits::SWEEP_WORK);
     StoryError::new(Code::SweepTooLarge, at, found, "shorten over= or the story, or use a smaller cluster")
 }
 

@@ -25,7 +25,7 @@ fn phrase(world: &World, what: &NotSettled) -> String {
             format!("{} is waiting for the results of {records} records", client(id))
         }
         NotSettled::RecordsToSend { client: id, records } => {
-            format!("the application of {} has {records} records to send", client(id))
+            format!("{}'s application has {records} records to send", client(id))
         }
         NotSettled::Directories(broker) => {
             format!("the controller does not know the state of {broker}'s log directories yet")
@@ -34,16 +34,20 @@ fn phrase(world: &World, what: &NotSettled) -> String {
             format!("{} has unfinished work with its group's coordinator", client(id))
         }
         NotSettled::NoOffsetsPartition(id) => format!(
-            "{} finds no coordinator (__consumer_offsets needs as many brokers as offsets.topic.replication.factor, \
-             and as many partitions as offsets.topic.num.partitions)",
+            "{} cannot find a coordinator (__consumer_offsets needs as many brokers as \
+             offsets.topic.replication.factor, and as many partitions as offsets.topic.num.partitions)",
             client(id)
         ),
-        NotSettled::RequestOpen(id) => format!("a request of {} is under way", client(id)),
+        NotSettled::RequestOpen(id) => format!("a request from {} is still in flight", client(id)),
         NotSettled::TransactionEnds(partition) => {
-            format!("the end of a transaction is not written to {}", of(partition))
+            format!("a transaction marker has not been written to {} yet", of(partition))
         }
         NotSettled::ConsumerBehind { client: id, partition, next, high_watermark } => {
-            format!("{} is at {next} of {}, high watermark {high_watermark}", client(id), of(partition))
+            format!(
+                "{} is at offset {next} of {}, and the high watermark is {high_watermark}",
+                client(id),
+                of(partition)
+            )
         }
         NotSettled::TimerRuns(node, timer) => {
             format!("{} is waiting for its timer {timer:?}", node_name(cluster, node))
@@ -56,14 +60,16 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::MetadataBehind { broker, applied, end } => {
             format!("{broker} has applied metadata up to {applied} of {end}")
         }
-        NotSettled::LeaderNotActing(partition) => format!("no broker acts as leader of {}", of(partition)),
-        NotSettled::ProposalPending(partition) => format!("an ISR change of {} is not confirmed yet", of(partition)),
+        NotSettled::LeaderNotActing(partition) => format!("no broker is acting as the leader of {}", of(partition)),
+        NotSettled::ProposalPending(partition) => {
+            format!("an ISR change for {} has not been confirmed yet", of(partition))
+        }
         NotSettled::HighWatermarkBehind { partition, high_watermark, log_end_offset } => {
             format!("{} has leo {log_end_offset} and hw {high_watermark}", of(partition))
         }
         NotSettled::ReplicaBehind { broker, partition, log_end_offset, high_watermark } => {
-            format!("{broker} has leo {log_end_offset} and hw {high_watermark} of {}", of(partition))
+            format!("{broker} has leo {log_end_offset} and hw {high_watermark} for {}", of(partition))
         }
-        NotSettled::NotInIsr { broker, partition } => format!("{broker} is not in the isr of {}", of(partition)),
+        NotSettled::NotInIsr { broker, partition } => format!("{broker} is not in the ISR of {}", of(partition)),
     }
 }

@@ -78,7 +78,7 @@ impl Verbs {
         let mut written = Vec::new();
         for choice in &choices {
             let Some(index) = choice.iter().position(is_written) else {
-                let expected = "the story has to be written with the settings of one of its options";
+                let expected = "the story as written must match the settings of one of its options";
                 return Err(StoryError::new(Code::NotPossible, at, format!("choose {}", choice[0].choice), expected));
             };
             written.push(index);
@@ -132,14 +132,16 @@ impl Verbs {
 
     fn check_design(&self, budget: u32) -> Result<(), StoryError> {
         if !self.falls(self.written.clone())? {
-            return Err(self.refuted("no attack breaks the design as it is written", "the player has to change it"));
+            return Err(
+                self.refuted("no attack breaks the design as it is written", "the player must have something to fix")
+            );
         }
         for combination in self.combinations() {
             if self.cost(&combination) <= budget && !self.falls(combination)? {
                 return Ok(());
             }
         }
-        Err(self.refuted("no design within the budget holds", "change the options, the budget or the verbs"))
+        Err(self.refuted("no design within the budget survives", "change the options, the budget or the verbs"))
     }
 
     fn check_figure(&self) -> Result<(), StoryError> {
@@ -162,7 +164,12 @@ impl Verbs {
             };
             if !used.contains(id) {
                 let expected = "its condition never holds, or a line of the story fails with it";
-                return Err(StoryError::new(Code::LessonFailed, line.at, "no reader can use this line", expected));
+                return Err(StoryError::new(
+                    Code::LessonFailed,
+                    line.at,
+                    "no reader can ever reach this line",
+                    expected,
+                ));
             }
         }
         Ok(())

@@ -38,7 +38,11 @@ pub fn check(story: &Story) -> Result<(), StoryError> {
         }
     }
     if let Some(at) = open_question {
-        return Err(refuted(at, "this question has no `reveal`", "add one where the run has shown the answer"));
+        return Err(refuted(
+            at,
+            "this question has no `reveal`",
+            "add one at the point where the run shows the answer",
+        ));
     }
     crate::verbs::check(story)?;
     start_of_challenge(story)?.map_or(Ok(()), |start| check_challenge(&start))
@@ -68,7 +72,7 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
     let mut texts: Vec<_> = lines.map(|line| line.text.to_string()).collect();
     let Some(changed) = texts.iter().position(|text| text.contains(old)) else {
         let found = format!("no line before the reveal contains {}", quoted(old));
-        return Err(refuted(answer.at, found, "replace= names a part of a line that acts or waits"));
+        return Err(refuted(answer.at, found, "replace= must match part of a line that acts or waits"));
     };
     // A `;` in the replacement starts a new line.
     texts[changed] = texts[changed].replacen(old, &new.replace(';', "\n"), 1);
@@ -141,11 +145,15 @@ fn check_challenge(start: &Runner) -> Result<(), StoryError> {
     }
     check_solution(start)?;
     if wins_in_the_end(&mut start.clone())? {
-        return Err(refuted(challenge.at, "doing nothing solves this challenge", "the goal has to need a move"));
+        return Err(refuted(
+            challenge.at,
+            "doing nothing solves this challenge",
+            "the goal must require at least one move",
+        ));
     }
     for trap in &challenge.traps {
         if wins_in_the_end(&mut play(start, trap)?)? {
-            return Err(refuted(trap[0].at, "this trap solves the challenge", "a trap has to lose"));
+            return Err(refuted(trap[0].at, "this trap solves the challenge", "a trap must lose"));
         }
     }
     if challenge.is_shortest
@@ -173,7 +181,11 @@ pub fn check_solution(start: &Runner) -> Result<(), StoryError> {
         return Err(refuted(at, found, format!("after its last line the run has {facts}")));
     }
     if moves < challenge.moves_in_solution() {
-        return Err(refuted(at, format!("the solution has won after {moves} of its moves"), "leave out the others"));
+        return Err(refuted(
+            at,
+            format!("the solution already wins after {moves} of its moves"),
+            "remove the remaining moves",
+        ));
     }
     Ok(())
 }
@@ -233,6 +245,6 @@ impl Search {
 }
 
 fn too_long(challenge: &Challenge) -> StoryError {
-    let expected = "leave out shortest=true; the page then calls the solution the best known";
+    let expected = "remove shortest=true; the page will then describe the solution as the best known";
     refuted(challenge.at, "there are too many shorter attempts to try them all", expected)
 }

@@ -142,7 +142,7 @@ impl StoryError {
 
     /// `found` comes before the story has a cluster.
     pub fn no_cluster(at: SourceLocation, found: &str) -> Self {
-        StoryError::new(Code::NoCluster, at, found, "a story begins with a line such as cluster brokers=3")
+        StoryError::new(Code::NoCluster, at, found, "a story must start with a line such as cluster brokers=3")
     }
 
     #[must_use]

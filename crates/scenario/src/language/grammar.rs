@@ -53,12 +53,13 @@ pub fn page() -> String {
     for (group, title) in Group::ALL {
         let _ = write!(out, "\n## {title}\n");
         if matches!(group, Group::Questions | Group::Challenges) {
-            out.push_str("\n[Questions and challenges](../challenges.md) shows how these lines work together.\n");
+            out.push_str("\nSee [Questions and challenges](../challenges.md) for how these lines work together.\n");
         }
         if *group == Group::Verbs {
             out.push_str(
-                "\nThese lines leave the acting to the reader of [a figure](../embedding.md#verbs), or to the search of\n\
-                 [a design challenge](../challenges.md#a-design-challenge). They come last in their story.\n",
+                "\nThese lines define actions for the reader of [a figure](../embedding.md#verbs) to trigger, or for\n\
+                 the search in [a design challenge](../challenges.md#a-design-challenge) to try. They must come at\n\
+                 the end of the story.\n",
             );
         }
         if *group == Group::Sweeps {
@@ -75,7 +76,8 @@ pub fn page() -> String {
     let codes: Vec<String> = Code::ALL.iter().map(|code| format!("`{}`", code.id())).collect();
     let _ = write!(
         out,
-        "\n## Errors\n\nAn error gives line, column, what was found and what was expected. Scripts can rely on its code:\n{}.\n",
+        "\n## Errors\n\nEvery error reports the line and column, what was found and what was expected. It also has \
+         one of these codes, which scripts can rely on:\n{}.\n",
         codes.join(", ")
     );
     out
@@ -104,7 +106,7 @@ fn write_command(out: &mut String, spec: &Spec) {
             let scopes =
                 SCOPES.iter().filter(|(scope, list)| is_taken(list) || *scope == "producer" && takes_java_settings);
             let scopes: Vec<_> = scopes.map(|(scope, _)| *scope).collect();
-            writeln!(notes, "- any [setting](#settings) of a {}", scopes.join(" or "))
+            writeln!(notes, "- any {} [setting](#settings)", scopes.join(" or "))
         }
         Extra::Facts => writeln!(notes, "- one or more [facts](#facts) about the subject"),
         Extra::Plan | Extra::Nothing => Ok(()),
@@ -112,7 +114,7 @@ fn write_command(out: &mut String, spec: &Spec) {
     let _ = match spec.lab {
         Lab::Runs => Ok(()),
         Lab::Skips => writeln!(notes, "- Skipped on a real cluster."),
-        Lab::Refuses(why) => writeln!(notes, "- Not on a real cluster: {why}."),
+        Lab::Refuses(why) => writeln!(notes, "- Not supported on a real cluster: {why}."),
     };
     if !notes.is_empty() {
         let _ = write!(out, "\n{notes}");
@@ -170,10 +172,12 @@ fn write_settings(out: &mut String) {
 fn write_signs(out: &mut String) {
     out.push_str(
         "\n## Signs\n\n\
-         A record in `focus` is highlighted in every log, and kept in sight.\n\
-         Besides processes, partitions and records, `focus` names signs of the stage. A name of the story wins over a sign of the same \
-         name.\nIf a caption's `focus` names no sign, its English words choose them: \"rack\" shows the racks, and \"broker 2\" \
-         in the headline\nhighlights that broker. Once it names a sign, the words choose nothing.\n\n\
+         A record listed in `focus` is highlighted in every log and kept in view. Besides processes, partitions and\n\
+         records, `focus` accepts the following *signs*, which are elements of the stage. If something in the story\n\
+         has the same name as a sign, the story's name takes precedence.\n\n\
+         If a caption's `focus` lists no signs, they are inferred from the caption's English text. For example,\n\
+         \"rack\" shows the racks, and \"broker 2\" in the headline highlights that broker. Listing any sign turns\n\
+         this off.\n\n\
          | sign | effect |\n| --- | --- |\n",
     );
     for (sign, name) in Sign::ALL {
@@ -182,22 +186,24 @@ fn write_signs(out: &mut String) {
             Sign::HighWatermark => "highlights the leader's high watermark",
             Sign::Isr => "highlights the ISR",
             Sign::Followers => {
-                "highlights the followers' roles; together with `high-watermark`, shows each follower's own"
+                "highlights the followers' roles; combined with `high-watermark`, shows each follower's own high \
+                 watermark"
             }
             Sign::Producer => "highlights the producer, if there is only one",
             Sign::Consumer => "highlights the consumer, if there is only one",
             Sign::Controller => {
-                "keeps the controller's card on a narrow stage, and those of a quorum on any, throughout the story"
+                "keeps the controller's card visible on a narrow stage, and a quorum's cards at any width, \
+                 throughout the story"
             }
-            Sign::Epochs => "shows each replica's leader epoch, and a band with those of its records",
+            Sign::Epochs => "shows each replica's leader epoch, and a band with the leader epochs of its records",
             Sign::Racks => "shows each broker's rack",
-            Sign::Disks => "shows how far each log is flushed",
+            Sign::Disks => "shows how much of each log has been flushed",
             Sign::Preferred => "marks the preferred leader",
             Sign::SavedOffsets => "shows the offsets that consumers have saved",
             Sign::Quorum => "shows the controllers' cards throughout the story",
             Sign::Generation => "shows each group's generation or epoch throughout the story",
             Sign::Sequences => "shows the sequence number below each record that has one",
-            Sign::Keys => "has no effect: records always show their keys",
+            Sign::Keys => "has no effect, because records always show their keys",
         };
         let _ = writeln!(out, "| `{name}` | {effect} |");
     }
@@ -205,7 +211,8 @@ fn write_signs(out: &mut String) {
 
 fn write_rules(out: &mut String) {
     out.push_str(
-        "\n## Rules\n\nThe safety rules that `rule` can switch off.\n\n| rule | what it says |\n| --- | --- |\n",
+        "\n## Rules\n\nThese are the safety rules that you can turn off with `rule`.\n\n| rule | what it says |\n| \
+         --- | --- |\n",
     );
     for rule in Rule::ALL {
         let _ = writeln!(out, "| `{}` | {} |", rule.name(), help::rule(rule.name()).english);
@@ -215,11 +222,14 @@ fn write_rules(out: &mut String) {
 fn write_facts(out: &mut String) {
     out.push_str(
         "\n## Facts\n\n\
-         `expect` and `run until` take a subject and facts about it. A replica's facts are what that broker believes; a\n\
-         partition's are the controller's record and the leader's offsets. The two can disagree.\n\n\
-         Numbers, times and bytes can be ranges: `3..5`, `30s..45s`, `1MB..2MB`, or `3..` for at least 3. Brokers are ids in any order, `1,2,3`, or `none`.\n\n\
-         `expect`, `answer` and `goal` can join conditions with `not`, `and` and `or`, which bind in that order:\n\
-         `expect not orders-0 contains=order-1 or shop lost=0 and shop failed=0`. The lab skips such an `expect`.\n",
+         `expect` and `run until` take a subject and one or more facts about it. A replica's facts reflect that\n\
+         broker's own view, while a partition's facts come from the controller's metadata and the leader's offsets,\n\
+         so the two can disagree.\n\n\
+         You can give numbers, times and sizes as ranges, such as `3..5`, `30s..45s`, `1MB..2MB`, or `3..` for at\n\
+         least 3. Give brokers as a list of ids in any order, such as `1,2,3`, or as `none`.\n\n\
+         In `expect`, `answer` and `goal`, you can combine conditions with `not`, `and` and `or`, in that order of\n\
+         precedence. For example: `expect not orders-0 contains=order-1 or shop lost=0 and shop failed=0`. The lab\n\
+         skips any `expect` line that uses these operators.\n",
     );
     for (what, written, facts) in SUBJECTS {
         let _ = write!(
@@ -247,15 +257,19 @@ fn write_limits(out: &mut String) {
     let _ = write!(
         out,
         "\n## Limits\n\n\
-         A text has at most {} bytes and {} lines of {} characters. A cluster has at most {} brokers; a story at most {} topics\n\
-         of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps,\n\
-         including its set-up before `begin`. A log cleaner reads at most {} batches in it. A name has at most {} characters.\n\n\
-         At most {} conditions can be joined. A question has at most {} answers. A challenge has at most {} moves and as many goals,\n\
-         and its set-up with any one of its lines sends at most {} records.\n\n\
-         A sweep has at most {} bars, {} marks and {} runs, two for each distinct moment of each bar. A run of it takes at most {} steps,\n\
-         and all together {}; a step of a large cluster counts as several. The sweep is refused as soon as it foresees more.\n\n\
-         A story has at most {} `verb` lines, and as many `option` and `when` lines. Its options have at most {} combinations, and a figure\n\
-         as many runs: one for each combination and sequence of presses. The search on a design has at most {}. Steps count as in a sweep.\n",
+         A story's text is limited to {} bytes and {} lines, with up to {} characters per line. A cluster can have up\n\
+         to {} brokers. A story can have up to {} topics, {} partitions per topic ({} in total), {} clients and {}\n\
+         records. A run is limited to {} s of simulated time and {} steps, including the setup before `begin`, and a\n\
+         log cleaner can read at most {} batches during a run. Names can be up to {} characters long.\n\n\
+         You can combine up to {} conditions, and a question can have up to {} answers. A challenge can have up to {}\n\
+         moves and the same number of goals. Its setup and any one of its lines can together send up to {} records.\n\n\
+         A sweep can have up to {} bars, {} marks and {} runs, and it needs two runs for each distinct moment in each\n\
+         bar. Each run is limited to {} steps, and the whole sweep to {}. In a large cluster, each step counts as\n\
+         several. The sweep fails as soon as it predicts that it will exceed a limit.\n\n\
+         A story can have up to {} `verb` lines, and the same limit applies to `option` and `when` lines. Its options\n\
+         can form at most {} combinations. A figure is limited to the same number of runs, and needs one run for each\n\
+         combination and sequence of button presses. The search in a design challenge is limited to {} runs. Steps\n\
+         are counted in the same way as in a sweep.\n",
         limits::TEXT_BYTES,
         limits::LINES,
         limits::LINE_CHARACTERS,

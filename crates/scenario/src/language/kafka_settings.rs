@@ -78,7 +78,7 @@ pub fn placement_hint(spec: &Spec, name: &str) -> Option<String> {
         return None;
     }
     if let Some(default) = topic_default(name).filter(|_| scopes(spec) == [Scope::Topic]) {
-        return Some(format!("this is a setting of brokers; a topic has {}", default.topic_setting));
+        return Some(format!("this is a broker setting; the topic setting is {}", default.topic_setting));
     }
     let working = || OWNERS.into_iter().find(|owner| works_on(command_named(owner), name));
     if let Some(command) = command_for_brokers(spec, name).or_else(working) {
@@ -86,7 +86,7 @@ pub fn placement_hint(spec: &Spec, name: &str) -> Option<String> {
     }
     Some(match OWNERS.into_iter().find(|owner| is_ignored_by(command_named(owner), name)) {
         Some(command) => format!("this setting belongs on a `{command}` line, and is not modelled"),
-        None => "the settings of a single group are not modelled".into(),
+        None => "per-group settings are not modelled".into(),
     })
 }
 

@@ -65,7 +65,7 @@ fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Decla
         Effect::Change(None) => (Group::Administration, Lab::Runs, Command::KafkaTool),
         // A console client. `start` is the story line that starts it.
         Effect::Client { start, topic } => {
-            let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");
+            let lab = Lab::Refuses("the lab uses its own minimal clients instead of Kafka's console clients");
             let command = parse(&start)?.command;
             // The console client creates its topic if that is missing, so later lines may name it.
             if let Some((topic, cluster)) = topic.zip(declared.cluster.as_ref())

@@ -127,7 +127,10 @@ pub(super) fn quoted_lines(
         column += piece.chars().count() as u32 + 1;
     }
     if declared.records > limits::CHALLENGE_RECORDS {
-        let expected = format!("with its set-up, a line of a challenge sends at most {}", limits::CHALLENGE_RECORDS);
+        let expected = format!(
+            "a challenge line can send at most {}, including those sent during setup",
+            limits::CHALLENGE_RECORDS
+        );
         return Err(StoryError::new(Code::OutOfBounds, at, format!("{} records", declared.records), expected));
     }
     if lines.is_empty() {

@@ -37,7 +37,7 @@ pub(super) fn is_used_by(args: &Args<'_>, words: &[Token]) -> bool {
 /// Refuses a setting that only librdkafka has on the line of a Java producer.
 pub(super) fn check_java_setting(spec: &Spec, key: &str, at: SourceLocation) -> Result<(), StoryError> {
     if is_own_name(key) && configures_producer(spec) && !kafka_settings::exists(key) {
-        let expected = "Java's producer has no such setting; it needs a producer with client=librdkafka";
+        let expected = "the Java producer has no such setting; it requires a producer with client=librdkafka";
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));
     }
     Ok(())
@@ -76,7 +76,7 @@ pub(super) fn setting<'a>(
     if key != CLIENT_SETTING && ProducerConfig::default().get(key).is_some() {
         let expected = match Property::of_setting(key) {
             Some(property) => format!("librdkafka calls it {}", property.names[0]),
-            None => "only Java's producer has this setting".into(),
+            None => "only the Java producer has this setting".into(),
         };
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));
     }

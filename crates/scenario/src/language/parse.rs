@@ -173,7 +173,11 @@ fn unknown_command(words: &[Token], at: SourceLocation) -> StoryError {
         for spec in COMMANDS.iter() {
             known.extend_from_slice(&[spec.name, spec.name.split(' ').next().unwrap_or_default()]);
         }
-        did_you_mean(&first.text, &known).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
+        did_you_mean(&first.text, &known).unwrap_or_else(|| {
+            "a line must start with # or a command such as topic, produce, crash, run or expect; see the story \
+             reference for the full list"
+                .into()
+        })
     };
     StoryError::quoting(Code::UnknownCommand, at, &first.whole(), expected)
 }

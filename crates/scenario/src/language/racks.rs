@@ -131,7 +131,7 @@ impl Resolver<'_> {
             return Ok(targets);
         }
         let expected =
-            format!("the racks of a story stand for at most {} brokers and connections", limits::RACK_TARGETS);
+            format!("the racks in a story can expand to at most {} brokers and connections", limits::RACK_TARGETS);
         Err(StoryError::new(Code::OutOfBounds, self.at, "another rack", expected))
     }
 

@@ -65,12 +65,12 @@ pub(super) static QUORUM: &[FactSpec] = &[
     word_fact(
         "state",
         &["active", "electing", "no-majority"],
-        "active if the active controller reaches a majority; electing if some voter does; else no-majority",
+        "active if the active controller can reach a majority; electing if some other voter can; otherwise no-majority",
     ),
     fact("leader", FactKind::Controllers, "the active controller, or none"),
-    fact("epoch", FactKind::Number, "the epoch of the latest elected leader"),
-    fact("hw", FactKind::Number, "end of the committed metadata log"),
-    fact("voters", FactKind::Controllers, "the voters, according to the latest leader"),
+    fact("epoch", FactKind::Number, "the epoch of the most recently elected leader"),
+    fact("hw", FactKind::Number, "the high watermark of the metadata log"),
+    fact("voters", FactKind::Controllers, "the voters, according to the most recent leader"),
     fact("voter-count", FactKind::Number, "the number of voters"),
-    fact("topics", FactKind::Text, "topics in the committed metadata, sorted; or none"),
+    fact("topics", FactKind::Text, "the topics in the committed metadata, sorted; or none"),
 ];

@@ -102,7 +102,7 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
                 Some((_, 'n')) => '\n',
                 Some((_, quote)) if DOUBLE_QUOTES.contains(&quote) => '"',
                 _ => {
-                    let expected = "within quotes a backslash comes before a quote, another backslash, a t or an n";
+                    let expected = "inside quotes, a backslash must be followed by a quote, another backslash, t or n";
                     return Err(StoryError::new(Code::BadValue, at, "\\", expected));
                 }
             }),

@@ -170,7 +170,7 @@ impl Kind {
             Kind::NewClient => "a name for the client, such as order-service".into(),
             Kind::Producer => "a producer of this story".into(),
             Kind::Consumer => "a consumer of this story".into(),
-            Kind::Name | Kind::NewLabel => "a name of lowercase letters, digits, dashes and underscores".into(),
+            Kind::Name | Kind::NewLabel => "a name made of lowercase letters, digits, dashes and underscores".into(),
             Kind::Links => {
                 "a connection such as b3-b1 (both ways), b2>b1 (one way) or b2>b1:fetch (one kind of traffic), \
                  a process (all its connections), or all"
@@ -189,14 +189,16 @@ impl Kind {
             Kind::Acks => "0, 1 or all".into(),
             Kind::Isolation => "read_uncommitted or read_committed".into(),
             Kind::Bool => "true or false".into(),
-            Kind::Assignment => "replicas per partition, the preferred leader first, such as 1,2,3/2,3,1".into(),
+            Kind::Assignment => {
+                "the replicas of each partition with the preferred leader first, such as 1,2,3/2,3,1".into()
+            }
             Kind::Replicas => "broker ids, such as 2,3,4".into(),
             Kind::Ids => "ids separated by commas, such as 2,3,4".into(),
             Kind::Side => {
                 "brokers, racks, controllers and clients, separated by commas, such as b1,b2 or rack=a,c1".into()
             }
             Kind::Amount(amount) => amount.describe(),
-            Kind::Rack => "a name of letters, digits, dots, dashes and underscores".into(),
+            Kind::Rack => "a name made of letters, digits, dots, dashes and underscores".into(),
             Kind::Racks => "a rack per broker, such as a,b,c".into(),
             Kind::StartPosition => "an offset, earliest, latest or saved".into(),
             Kind::OffsetSpec => "latest, earliest, max-timestamp or a timestamp in ms".into(),
@@ -342,8 +344,8 @@ fn is_rack_name(text: &str) -> bool {
 /// Like `check_new_topic`, but also fails for a name that a condition would take for a replica's.
 fn check_topic_name(text: &str, at: SourceLocation, declared: &Declarations) -> Result<(), StoryError> {
     if is_server_name(text.split('.').next().unwrap_or_default()) {
-        let expected =
-            "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
+        let expected = "a topic name cannot start with the name of a broker or controller, because b1.orders-0 \
+                        refers to a replica";
         return Err(StoryError::quoting(Code::BadValue, at, text, expected));
     }
     check_new_topic(text, at, declared)
@@ -478,7 +480,10 @@ fn read_links(text: &str, at: SourceLocation, declared: &Declarations) -> Result
         Some((ends, purpose)) => match PURPOSES.iter().find(|(name, _)| *name == purpose) {
             Some((_, purpose)) => (ends, Some(*purpose)),
             None => {
-                return Err(unknown(format!("a purpose is one of {}", choices(PURPOSES.iter().map(|(name, _)| name)))));
+                return Err(unknown(format!(
+                    "the kind of traffic must be one of {}",
+                    choices(PURPOSES.iter().map(|(name, _)| name))
+                )));
             }
         },
     };

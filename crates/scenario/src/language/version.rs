@@ -33,7 +33,7 @@ pub fn check_settings(args: &Args<'_>, version: KafkaVersion) -> Result<(), Stor
                 format!("metadata.version above {}", version.metadata_version())
             }
             "group.protocol" if is_old && value.trim().eq_ignore_ascii_case("consumer") => {
-                "consumer protocol that is ready for use".into()
+                "production-ready consumer protocol".into()
             }
             _ if version.has_setting(name) => continue,
             _ => "such setting".to_string(),
@@ -65,7 +65,8 @@ pub fn require_directories(args: &Args<'_>) -> Result<(), StoryError> {
     if !args.declared.lacks_directories {
         return Ok(());
     }
-    let expected = "in KRaft mode, single log directories need Kafka 3.7 or newer (metadata.version 17)";
+    let expected =
+        "in KRaft mode, handling individual log directories requires Kafka 3.7 or newer (metadata.version 17)";
     Err(StoryError::new(Code::ConfigConflict, args.at, args.command.name, expected))
 }
 
@@ -104,7 +105,7 @@ pub fn not_compared(lines: &[Arc<Line>], version: KafkaVersion) -> Vec<StoryErro
             _ => continue,
         };
         if remarks.iter().all(|remark| remark.found != part) {
-            let cause = format!("that part of the model was not compared with Kafka {}", version.name());
+            let cause = format!("that part of the model has not been compared with Kafka {}", version.name());
             remarks.push(StoryError::new(Code::NotCompared, line.at, part, cause));
         }
     }

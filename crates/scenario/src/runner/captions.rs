@@ -37,7 +37,7 @@ impl Runner {
             let is_in_time =
                 self.captions.last().and_then(|caption| caption.stop).is_some_and(|stop| stop.position < now.position);
             if !is_in_time {
-                let expected = format!("the step has to stop before the next caption, {id}");
+                let expected = format!("the `show` line must reach its stop before the next caption, {id}");
                 return Err(StoryError::new(Code::NeverHappened, at, text, expected));
             }
         }

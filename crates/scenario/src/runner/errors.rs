@@ -98,7 +98,7 @@ fn cause(operation: &Operation, why: &Rejected, subject: &dyn Fn(NodeId) -> Stri
         (Rejected::NothingDue, Operation::Rate { .. }) => {
             "it is not sending at a rate; start that with produce rate=".into()
         }
-        (Rejected::NothingDue, _) => "there is nothing to act on at this moment".into(),
+        (Rejected::NothingDue, _) => "there is nothing to act on at this point".into(),
         (Rejected::Config(ConfigError::UnknownName { .. }), Operation::Configure { name, .. }) => {
             format!("it has no setting {name}")
         }

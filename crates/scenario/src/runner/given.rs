@@ -16,7 +16,7 @@ impl Runner {
         let had_topics =
             cluster.metadata().is_some_and(|image| !image.topics.is_empty() || !image.deleted_topics.is_empty());
         if self.begin.is_some() || had_topics {
-            let expected = "it is allowed once, before begin and before any topic is created";
+            let expected = "it can be used only once, before begin and before any topic is created";
             return Err(StoryError::new(Code::NotPossible, at, "restore", expected));
         }
         // A phase is a list of operations, after which the cluster has to come to rest.

@@ -51,7 +51,7 @@ impl Runner {
                     ErrorCode::None => return Ok(None),
                     ErrorCode::UnknownMemberId => "the group has members",
                     // Any other error, including a time-out, is reported as a failure to write the offsets.
-                    _ => "the group's partition of __consumer_offsets takes no commit",
+                    _ => "the group's __consumer_offsets partition is not accepting commits",
                 };
                 return Err(self.cannot_run(at, reason));
             }

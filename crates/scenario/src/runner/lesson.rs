@@ -53,7 +53,7 @@ impl Runner {
                     format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.context), at.line);
                 let expected = match is_right {
                     true => format!("the right answer needs {condition}"),
-                    false => "that proves this wrong answer".into(),
+                    false => "that would make this wrong answer correct".into(),
                 };
                 return Err(StoryError::new(Code::ExpectationFailed, *answer_at, found, expected));
             }
@@ -65,7 +65,7 @@ impl Runner {
     /// Adds a line such as `move` or `goal` to the challenge, and starts the player's attempt afresh.
     fn add_to_challenge(&mut self, part: LessonCommand, at: SourceLocation) -> Outcome {
         if self.begin != Some(self.mark()) {
-            let expected = "the lines of a challenge follow `begin`, before any line that acts or waits";
+            let expected = "a challenge's lines must follow `begin`, before any line that acts or waits";
             return Err(self.cannot_run(at, expected));
         }
         let mut shared = self.attempt.take().map(|attempt| attempt.challenge).unwrap_or_default();

@@ -116,7 +116,7 @@ fn failure(output: &Output) -> Option<String> {
     }
     let stderr = output.stderr();
     let reason = match stderr.lines().next().unwrap_or_default() {
-        line if line.contains("TimeoutException") => "Kafka's tool got no answer and timed out",
+        line if line.contains("TimeoutException") => "Kafka's tool timed out waiting for a response",
         line => line.trim_start_matches("Error: "),
     };
     Some(reason.into())

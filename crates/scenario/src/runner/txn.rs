@@ -87,7 +87,7 @@ pub fn copy_calls(
     let offsets = positions(cluster, consumer)?;
     // The records to copy are those from the group's committed offsets up to the consumer's positions.
     let group = cluster.group(&offsets.group).filter(|group| group.coordinator.is_some() && !group.loading);
-    let group = group.ok_or("the group has no coordinator that could tell its committed offsets")?;
+    let group = group.ok_or("the group has no coordinator to report its committed offsets")?;
     let target = cluster.partition_named(to, 0).ok_or("the topic does not exist")?.topic;
     let partition_count = cluster.partitions().iter().filter(|id| id.topic == target).count() as i32;
     let mut records = Vec::new();
@@ -113,7 +113,7 @@ pub fn copy_calls(
         }
     }
     if u64::from(cluster.sent_by(producer)) + records.len() as u64 > limits::RECORDS {
-        return Err("the producer would send more records than a story may");
+        return Err("the producer would exceed the limit on records in a story");
     }
     Ok([
         Command::Txn(TxnCall::Begin),

@@ -140,7 +140,8 @@ impl Runner {
         let cluster = &history.world().cluster;
         match goal {
             WaitTarget::Settled => {
-                let answer = self.is_named_answer_in_flight().then(|| "the answer to a request is under way".into());
+                let answer =
+                    self.is_named_answer_in_flight().then(|| "the response to a request is still in flight".into());
                 unsettled(history.world()).into_iter().chain(answer).collect()
             }
             WaitTarget::Holds(condition) => unmet(condition, history, &self.context),
@@ -150,10 +151,10 @@ impl Runner {
             WaitTarget::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
             WaitTarget::InSync(id) => self
                 .out_of_sync(*id)
-                .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
+                .map(|partition| format!("the replica of {} is not in the ISR", partition_name(cluster, partition)))
                 .collect(),
             WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
-            WaitTarget::Answer { api, .. } => vec![format!("no answer to {api}")],
+            WaitTarget::Answer { api, .. } => vec![format!("no response to {api}")],
         }
     }
 

@@ -21,7 +21,7 @@ use crate::unclean_election::time_to_unclean_election;
 use crate::work_budget::WorkBudget;
 
 /// What an author can do about a story that is beyond the limits.
-const FEWER_RUNS: &str = "lower limit=, or give verbs one group=";
+const FEWER_RUNS: &str = "lower limit=, or put several verbs in one group=";
 const SHORTER_RUNS: &str = "shorten the waits, or send fewer records";
 
 /// The story with one combination of options, after one sequence of presses.
@@ -196,7 +196,7 @@ impl Walk {
         }
         if self.work > limits::SWEEP_WORK {
             return Err(self.too_large(
-                "steps in all",
+                "steps in total",
                 limits::SWEEP_WORK,
                 &format!("{FEWER_RUNS}, or {SHORTER_RUNS}"),
             ));

@@ -136,8 +136,8 @@ fn a_wrong_word_gets_the_nearest_right_one() {
         ("expect shop error=NOT_ENOUGH_REPLICA", "did you mean `NOT_ENOUGH_REPLICAS`?"),
         ("expect orders-0 leader=-1", "write none for no leader"),
         ("expect orders-0 isr=1,9", "unknown broker b9; this cluster has b1, b2, b3"),
-        ("expect orders-0 hw=-2", "no count, offset or epoch is below -1"),
-        ("xylophone", "the story reference lists all"),
+        ("expect orders-0 hw=-2", "counts, offsets and epochs cannot be below -1"),
+        ("xylophone", "see the story reference for the full list"),
     ] {
         let error = Story::parse(&format!("{SET_UP}{line}"), TOOLS).expect_err(line).to_string();
         assert!(error.ends_with(ending), "{line}: {error}");

@@ -55,7 +55,7 @@ fn librdkafka_refuses_what_the_real_one_refuses() {
         ("reconnect.backoff.ms=20000", "`reconnect.backoff.max.ms` must be >= `reconnect.backoff.ms`"),
         ("linger.ms=50 message.timeout.ms=50", "`message.timeout.ms` must be greater than `linger.ms`"),
         ("message.max.bytes=999", "expected a whole number from 1000 to 1000000000"),
-        ("max.block.ms=1", "only Java's producer has this setting"),
+        ("max.block.ms=1", "only the Java producer has this setting"),
         ("max.request.size=5000", "librdkafka calls it message.max.bytes"),
         ("transactional.id=a", "librdkafka's transactions are not modelled"),
     ] {
@@ -74,10 +74,7 @@ fn what_a_version_lacks_is_refused_by_name() {
         ("3.6 controllers=3 kraft.version=1", "Kafka 3.6 has no dynamic voters"),
         ("3.6 unclean.leader.election.interval.ms=5", "Kafka 3.6 has no such setting"),
         ("3.6\nrule min-isr-holds-high-watermark on", "Kafka 3.6 has no such rule"),
-        (
-            "3.9\nconsumer c group.id=g group.protocol=consumer",
-            "Kafka 3.9 has no consumer protocol that is ready for use",
-        ),
+        ("3.9\nconsumer c group.id=g group.protocol=consumer", "Kafka 3.9 has no production-ready consumer protocol"),
         ("3.9\nconfig process c1 kafka=4.3", "all processes run one version, which the `cluster` line chooses"),
         ("3.7", "expected one of 3.6, 3.9, 4.3, 4.4"),
     ] {

@@ -42,7 +42,7 @@ fn an_error_quotes_its_line() {
     check("hold-replica b1 t-0", "cannot run `hold-replica b1 t-0`: b1 is not a follower of t-0");
     check(
         "begin\ntopic u\nretention b1 u-0 below=1",
-        "cannot run `retention b1 u-0 below=1`: the controller does not know u-0 at this moment",
+        "cannot run `retention b1 u-0 below=1`: the controller does not know about u-0 at this point",
     );
     check("step b2>b1:fetch", "cannot step b2>b1:fetch: no message is held on this connection");
     check(

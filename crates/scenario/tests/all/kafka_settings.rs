@@ -91,7 +91,8 @@ fn on_any_other_line_the_error_says_where_a_setting_belongs() {
     for start in ["topic u", "config cluster", "config broker b1", "producer q", "consumer d", "crash b1"] {
         for name in settings::names() {
             let Err(error) = parse(&format!("{start} {name}=1")) else { continue };
-            let is_placed = ["belongs on", "a topic has", "single group"].iter().any(|it| error.expected.contains(it));
+            let is_placed =
+                ["belongs on", "the topic setting is", "per-group"].iter().any(|it| error.expected.contains(it));
             assert!(error.code != Code::UnknownKey || is_placed, "{start} {name}: {error}");
             let (command, _) = start.rsplit_once(' ').filter(|_| start != "config cluster").unwrap_or((start, ""));
             assert!(!error.expected.contains(&format!("a `{command}` line")), "{start} {name}: {error}");
@@ -102,11 +103,11 @@ fn on_any_other_line_the_error_says_where_a_setting_belongs() {
 #[test]
 fn errors_name_the_right_line_or_the_right_spelling() {
     for (line, expected) in [
-        ("topic u log.retention.hours=1", "this is a setting of brokers; a topic has retention.ms"),
+        ("topic u log.retention.hours=1", "this is a broker setting; the topic setting is retention.ms"),
         ("config cluster log.retention.hours=1", "this setting belongs on a `cluster` line"),
         ("config cluster log.dir=/a", "this setting belongs on a `cluster` line, and is not modelled"),
         ("produce t a linger.ms=0", "this setting belongs on a `producer` line"),
-        ("consumer d consumer.session.timeout.ms=50000", "the settings of a single group are not modelled"),
+        ("consumer d consumer.session.timeout.ms=50000", "per-group settings are not modelled"),
         ("topic u cleanup.polcy=delete", "did you mean `cleanup.policy`?"),
         ("cluster brokers=1 broker.rack=a", "give it with racks="),
     ] {
@@ -118,7 +119,7 @@ fn errors_name_the_right_line_or_the_right_spelling() {
 fn a_setting_that_is_not_modelled_gets_a_remark_and_changes_nothing() {
     assert_eq!(
         remarks("topic u Flush.Ms = 1 Cleanup.Policy = compact, delete retention.ms=5 remote.storage.enable=true"),
-        ["line 5, column 9: not modelled: flush.ms, remote.storage.enable; without effect here"]
+        ["line 5, column 9: not modelled: flush.ms, remote.storage.enable; this has no effect here"]
     );
     assert_eq!(remarks("cluster brokers=1 listener.name.a.ssl.keystore.type=PEM log.retention.hours=1").len(), 1);
     assert!(remarks("producer q linger.ms=1").is_empty());

@@ -171,7 +171,7 @@ fn run_time_errors_have_a_code_and_a_location() {
         (
             "cut b2-b1:fetch\nroll b2 max=20s",
             Code::NotSettled,
-            "line 4, column 1: still unsettled: the replica of t-0 is not in the isr; gave up after 20s",
+            "line 4, column 1: still unsettled: the replica of t-0 is not in the ISR; gave up after 20s",
         ),
         (
             "rule truncation-by-epoch off\nrun 1s\nexpect finding I-10 I-12",

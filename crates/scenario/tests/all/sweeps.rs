@@ -96,7 +96,7 @@ fn a_mistake_is_named_with_its_line() {
     let sweep = "sweep Crash over=1ms\ncrash b1\n";
     for (lines, expected) in [
         ("compare acks=0".into(), "line 5, column 1: cannot use compare here: it belongs after a `sweep` line"),
-        (format!("{sweep}{sweep}"), "line 7, column 1: cannot use sweep here: a story has one sweep"),
+        (format!("{sweep}{sweep}"), "line 7, column 1: cannot use sweep here: a story can have only one sweep"),
         ("sweep Crash over=1s at=2s".into(), "line 5, column 1: at=2s with over=1s is out of bounds"),
         ("sweep Crash over=1s\nrun 1s\ncrash b1".into(), "line 5, column 1: cannot sweep: the act to move"),
         (format!("{sweep}compare retries=0"), "line 7, column 1: cannot compare retries: no line of the story sets it"),

@@ -66,7 +66,7 @@ fn everything_the_lab_cannot_do_is_reported_at_once() {
         "  line 6, produce u value=x from=app: produce without key",
         "  line 8, step app>b1: a client's connection",
         "  line 9, request fetch b1 u-0 offset=0 reader=debugging as=r: request fetch reader=debugging",
-        "  line 10, power-loss b1: a process can be killed",
+        "  line 10, power-loss b1: the lab can kill a process",
     ];
     assert_eq!(lines.len(), expected_start.len(), "{refused}");
     for (line, expected_start) in lines.iter().zip(expected_start) {
@@ -127,7 +127,7 @@ fn what_would_take_too_long_or_cannot_be_limited_is_refused() {
         ("produce t k count=5000 rate=5", "give it a count="),
         ("produce t k count=300 size=1MB", "at most 200 MB"),
         ("produce t k value=hello size=3B", "the text must be shorter"),
-        ("bandwidth b1 1MB/s", "cannot limit"),
+        ("bandwidth b1 1MB/s", "can't limit"),
         ("split b1,app b2", "split with a client"),
     ];
     for (line, reason) in cases {

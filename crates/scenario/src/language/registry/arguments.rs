@@ -118,7 +118,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     let (key, size) = (args.text("key"), args.amount("size").flatten());
     let is_tombstone = args.bool("tombstone") == Some(true);
     if is_tombstone && (key.is_none() || size.is_some() || args.has("value")) {
-        let expected = "a tombstone has a key, and neither value= nor size=";
+        let expected = "a tombstone needs a key, and cannot have value= or size=";
         return Err(StoryError::new(Code::ConfigConflict, args.at, "tombstone=true", expected));
     }
     let records = Records {
@@ -187,7 +187,7 @@ pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> 
 fn describe_setting_kind(kind: SettingKind) -> String {
     let from = |what: &str, least: i64, most: i64| match most {
         i64::MAX if least == i64::MIN => format!("expected {what}"),
-        i64::MAX => format!("expected {what} from {least}"),
+        i64::MAX => format!("expected {what} ≥ {least}"),
         _ => format!("expected {what} from {least} to {most}"),
     };
     match kind {
@@ -205,7 +205,7 @@ fn describe_setting_kind(kind: SettingKind) -> String {
         SettingKind::Word(words) => format!("expected one of {}", choices(words)),
         SettingKind::CleanupPolicy => "expected delete, compact or compact,delete".into(),
         SettingKind::Ratio => "expected a number from 0 to 1, such as 0.5".into(),
-        SettingKind::Text => "expected a text".into(),
+        SettingKind::Text => "expected text".into(),
     }
 }
 

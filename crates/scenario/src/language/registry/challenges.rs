@@ -42,7 +42,7 @@ fn challenge(args: &mut Args<'_>) -> BuildResult {
     let lesson = &mut args.declared.lesson;
     // `lesson.challenge` counts the moves and the goals. Setting it to zero of each opens the challenge.
     if lesson.is_quoted || lesson.challenge.replace((0, 0)).is_some() || !args.declared.begun {
-        return Err(misplaced(args, "a story has one challenge, which comes after `begin`"));
+        return Err(misplaced(args, "a story can have only one challenge, which must come after `begin`"));
     }
     let (title, text) = (args.required_text("task"), args.text("text").unwrap_or_default());
     Ok(LessonCommand::Challenge { title, text, is_shortest: args.flag("shortest") }.into())
@@ -179,7 +179,7 @@ const ENDING: Spec = Spec {
         let is_allowed = |line: &Line| {
             acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_) | Command::Draw(_))
         };
-        let allowed = "an ending changes the cluster, waits, and has `say` and `focus` lines";
+        let allowed = "an ending can only change the cluster, wait, and use `say` and `focus`";
         Ok(LessonCommand::Ending(quoted_lines(args, "lines", is_allowed, allowed)?).into())
     },
     ..SOLUTION

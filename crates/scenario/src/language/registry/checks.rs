@@ -40,7 +40,7 @@ fn expect_finding(args: &mut Args<'_>) -> BuildResult {
     while let Some((code, at)) = args.text_at("invariant") {
         let Some(invariant) = CHECKS.iter().find(|invariant| invariant.code == code) else {
             let codes = CHECKS.iter().map(|invariant| invariant.code).join(", ");
-            let hint = format!("invariants that are watched are {codes}");
+            let hint = format!("the checked invariants are {codes}");
             return Err(StoryError::quoting(Code::UnknownInvariant, at, &code, hint));
         };
         expected.push(invariant.code);
@@ -84,6 +84,6 @@ const TRACE_ALL: Spec = Spec {
     extra: Extra::Nothing,
     example: "trace all",
     menu: Menu::NONE,
-    lab: Lab::Refuses("real processes do not report each step"),
+    lab: Lab::Refuses("real processes don't report individual steps"),
     build: |_| Ok(Command::TraceAll),
 };

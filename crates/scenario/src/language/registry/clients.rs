@@ -196,7 +196,7 @@ const RATE: Spec = Spec {
     extra: Extra::Nothing,
     example: "rate shop 50",
     menu: Menu::of(&[MenuTarget::Producer]).form(&[field("per-second", "10", &["0", "1", "10", "100"])]),
-    lab: Lab::Refuses("the lab's steady writer keeps its rate until it has sent count= records"),
+    lab: Lab::Refuses("the lab's producer keeps a constant rate until it has sent count= records"),
     build: rate,
 };
 

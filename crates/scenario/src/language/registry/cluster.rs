@@ -47,7 +47,7 @@ const CLUSTER: Spec = Spec {
 
 fn cluster(args: &mut Args<'_>) -> BuildResult {
     if args.declared.cluster.is_some() {
-        return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has only one cluster line"));
+        return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story can have only one cluster line"));
     }
     let brokers = broker_ids(args)?;
     let racks_argument = args.take("racks");

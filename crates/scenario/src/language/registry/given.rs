@@ -18,8 +18,8 @@ use crate::language::value::{Kind, Value, check_new_topic};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
 
-const LAB_CANNOT_RESTORE: Lab = Lab::Refuses("a real controller cannot be told its leaders and ISRs");
-const LAB_CANNOT_HOLD: Lab = Lab::Refuses("the lab holds connections, not single replicas");
+const LAB_CANNOT_RESTORE: Lab = Lab::Refuses("you can't set leaders and ISRs directly on a real controller");
+const LAB_CANNOT_HOLD: Lab = Lab::Refuses("the lab can hold connections, but not individual replicas");
 
 const GIVEN_TOPIC: Spec = Spec {
     name: "given topic",
@@ -97,7 +97,7 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     }
     let partitions = &mut find_or_declare_topic(args, topic, at)?.partitions;
     let Err(place) = partitions.binary_search_by_key(&number, |partition| partition.number) else {
-        return Err(StoryError::quoting(Code::NameTaken, at, &name, "this partition has a given line already"));
+        return Err(StoryError::quoting(Code::NameTaken, at, &name, "this partition already has a given line"));
     };
     partitions.insert(place, partition);
     let count = args.declared.topics.entry(topic.into()).or_default();

@@ -42,7 +42,7 @@ const SAY: Spec = Spec {
     ],
     named: &[],
     extra: Extra::Nothing,
-    example: "say elected \"Broker 2 leads now.\"",
+    example: "say elected \"Broker 2 is now the leader.\"",
     menu: Menu::NONE,
     lab: Lab::Runs,
     build: say,

@@ -18,7 +18,7 @@ const ASK: Spec = Spec {
     positional: &[required("id", Kind::Name, ""), required("question", Kind::Text, "")],
     named: &[],
     extra: Extra::Nothing,
-    example: "ask next \"Who leads next?\"",
+    example: "ask next \"Which broker becomes the leader?\"",
     menu: Menu::NONE,
     lab: Lab::Runs,
     build: ask,
@@ -31,7 +31,7 @@ pub(super) fn misplaced(args: &Args<'_>, why: &str) -> StoryError {
 
 fn ask(args: &mut Args<'_>) -> BuildResult {
     if !args.declared.begun || args.declared.lesson.challenge.is_some() {
-        return Err(misplaced(args, "a question comes after `begin`, in a story that is no challenge"));
+        return Err(misplaced(args, "a question must come after `begin`, and cannot be used in a challenge"));
     }
     // `lesson.answers` counts the answers of the open question, and is `None` while no question is open.
     if args.declared.lesson.answers.replace(0).is_some() {
@@ -62,7 +62,7 @@ const ANSWER_WRONG: Spec = Spec {
         optional("replace", Kind::Text, "argument-answer-wrong-replace"),
         optional("with", Kind::Text, "argument-answer-wrong-with"),
     ],
-    example: "answer wrong \"Nobody\" \"orders-0 leader=none\" \"Only without another in-sync replica.\"",
+    example: "answer wrong \"No leader\" \"orders-0 leader=none\" \"Broker 2 is in sync, so it can take over.\"",
     build: |args| answer(args, false),
     ..ANSWER_RIGHT
 };

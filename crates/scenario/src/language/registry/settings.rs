@@ -121,7 +121,7 @@ const CONFIG_PRODUCER: Spec = Spec {
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
     example: "config producer shop linger.ms=0",
     menu: Menu::of(&[MenuTarget::Producer]),
-    lab: Lab::Refuses("a real client reads its settings when it starts"),
+    lab: Lab::Refuses("a real client reads its settings only at startup"),
     build: config_producer,
 };
 
@@ -139,7 +139,7 @@ fn config_producer(args: &mut Args<'_>) -> BuildResult {
     }
     let after = resolve_producer(config, &|name| args.extra_at(name).is_some(), args.at)?;
     if (&after.transactional_id, after.transaction_timeout) != (&before.transactional_id, before.transaction_timeout) {
-        let expected = "a producer tells its coordinator these when it starts; add another producer";
+        let expected = "a producer sends these to its coordinator only at startup; add another producer";
         return Err(StoryError::new(
             Code::ConfigConflict,
             args.at,
@@ -174,7 +174,7 @@ const CONFIG_CONSUMER: Spec = Spec {
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
     example: "config consumer reporting client.rack=b",
     menu: Menu::of(&[MenuTarget::Consumer]),
-    lab: Lab::Refuses("a real client reads its settings when it starts"),
+    lab: Lab::Refuses("a real client reads its settings only at startup"),
     build: config_consumer,
 };
 
@@ -185,7 +185,7 @@ fn config_consumer(args: &mut Args<'_>) -> BuildResult {
             Code::ConfigConflict,
             *at,
             setting,
-            "a consumer keeps its group and protocol; add another consumer",
+            "a consumer cannot change its group or protocol; add another consumer",
         ));
     }
     configure_consumer(args, &name)?;
@@ -226,7 +226,7 @@ fn rule(args: &mut Args<'_>) -> BuildResult {
 /// A line's settings; at least one is required.
 fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> {
     if let ([], [(name, at), ..]) = (&args.extra[..], &args.ignored[..]) {
-        let expected = "this setting is not modelled, so there is no request whose answer as= could name";
+        let expected = "this setting is not modelled, so no request is sent and as= has no response to name";
         return Err(StoryError::new(Code::NotModelled, *at, name, expected));
     }
     if args.extra.is_empty() {

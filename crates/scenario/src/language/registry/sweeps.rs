@@ -30,23 +30,31 @@ const SWEEP: Spec = Spec {
     extra: Extra::Nothing,
     example: "sweep \"The leader dies\" over=700ms",
     menu: Menu::NONE,
-    lab: Lab::Refuses("a point in model time means nothing to real processes"),
+    lab: Lab::Refuses("simulated times have no equivalent in real processes"),
     build: sweep,
 };
 
 fn sweep(args: &mut Args<'_>) -> BuildResult {
     if !args.declared.begun || args.declared.sweep.is_some() || args.declared.lesson.challenge.is_some() {
-        return Err(misplaced(args, "a story has one sweep, after `begin`, and a challenge has none"));
+        return Err(misplaced(
+            args,
+            "a story can have only one sweep, which must come after `begin`; a challenge cannot have one",
+        ));
     }
     if !args.declared.verb_lines.is_empty() {
-        return Err(misplaced(args, "a story with verbs has no sweep"));
+        return Err(misplaced(args, "a story with verbs cannot have a sweep"));
     }
     args.declared.sweep = Some(DeclaredSweep::default());
     let over = run_duration(args, "over")?;
     let at = args.duration("at").unwrap_or(over / 2);
     if over == 0 || at > over {
         let found = format!("at={} with over={}", print_duration(at), print_duration(over));
-        return Err(StoryError::new(Code::OutOfBounds, args.at, found, "over= is more than 0, and at= at most over="));
+        return Err(StoryError::new(
+            Code::OutOfBounds,
+            args.at,
+            found,
+            "over= must be greater than 0, and at= must not exceed over=",
+        ));
     }
     let shows_end = args.text("show").as_deref() == Some("end");
     Ok(SweepCommand::Window(Window { label: args.required_text("label"), over, at, shows_end }).into())
@@ -148,7 +156,8 @@ fn expect_outcomes(args: &mut Args<'_>) -> BuildResult {
         } else if let Some(range) = time_range(&word).filter(|_| is_between_outcomes) {
             begins = Some(range);
         } else {
-            let expected = format!("expected one of {}, or between two of them a time or a range", choices(OUTCOMES));
+            let expected =
+                format!("expected one of {}, or a time or time range between two of them", choices(OUTCOMES));
             return Err(StoryError::quoting(Code::BadValue, at, &word, expected));
         }
     }

@@ -246,7 +246,7 @@ fn print(args: &mut Args<'_>) -> BuildResult {
     };
     let is_consumer = matches!(args.declared.clients.get(&name), Some(Client::Consumer));
     if !is_consumer && formatter != Formatter::default() {
-        let expected = "only a consumer has a formatter and a number of messages";
+        let expected = "formatter options and max-messages apply only to a consumer";
         return Err(StoryError::new(Code::ConfigConflict, at, name, expected));
     }
     match args.declared.clients.get(&name) {

@@ -36,7 +36,7 @@ const VERB: Spec = Spec {
 fn next_id(args: &mut Args<'_>) -> Result<String, StoryError> {
     let declared = &*args.declared;
     if !declared.begun || declared.sweep.is_some() || declared.lesson.challenge.is_some() {
-        return Err(misplaced(args, "it comes after `begin`, in a story without a sweep or a challenge"));
+        return Err(misplaced(args, "it must come after `begin`, in a story without a sweep or a challenge"));
     }
     let name = args.command.name;
     let number = 1 + declared.verb_lines.iter().filter(|earlier| **earlier == name).count();
@@ -50,7 +50,7 @@ fn next_id(args: &mut Args<'_>) -> Result<String, StoryError> {
 
 fn verb(args: &mut Args<'_>) -> BuildResult {
     let id = next_id(args)?;
-    let allowed = "a verb changes the cluster, and waits";
+    let allowed = "a verb can only change the cluster and wait";
     let lines = quoted_lines(args, "lines", |line| line.group.acts() || line.group == Group::Time, allowed)?;
     let condition = if args.has("if") { Some(quoted_formula(args, "if")?) } else { None };
     let (label, group) = (args.required_text("label"), args.text("group").unwrap_or_else(|| id.clone()));
