@@ -9,7 +9,7 @@ import { type Example, isFigure } from './examples';
 import { isFile } from './files';
 import { isRemoteOrComputed, missingFirstRequest, servedFile } from './story_src';
 
-const RECORD = 'write it with "highwater-playground record"';
+const RECORD = 'generate it with "highwater-playground record"';
 
 /**
  * Throws if the file is missing or is not of the story `text`. Returns a warning if the page would request something in
@@ -27,7 +27,7 @@ export function checkRecording(example: Example, text: string, page: string, bas
   if (!isFigure(example) && needsEngine(text))
     return `${about}: only the engine can play this story, so the recording is not used; remove the attribute`;
   if (engine !== version)
-    return `${about}: it is from version ${engine}, so readers wait for the engine to play the story; ${RECORD}`;
+    return `${about}: it is from version ${engine}, so readers must wait for the engine to play the story; ${RECORD}`;
   return missingFirstRequest('recording', address, page, base);
 }
 

@@ -16,8 +16,8 @@ export function checkChange(engine: Engine, text: string, change: string): void 
 export function compare(engine: Engine, text: string, change: string): WhatIfReport {
   const { report, problem, settings, sweep } = engine.whatIf(text, change);
   if (report !== null) return report;
-  if (sweep !== null) throw new Error(`${change} moves an act. Expected a setting, such as acks=all.`);
+  if (sweep !== null) throw new Error(`${change} moves an action in time. Expected a setting, such as acks=all.`);
   const changes = settings.flatMap(({ name, values }) => values.map((value) => `${name}=${value}`));
-  const reason = problem === null ? 'No change is named.' : englishWords.say(problem);
-  throw new Error(changes.length === 0 ? reason : `${reason} The changes for this story: ${changes.join(', ')}`);
+  const reason = problem === null ? 'No change was given.' : englishWords.say(problem);
+  throw new Error(changes.length === 0 ? reason : `${reason} Possible changes for this story: ${changes.join(', ')}`);
 }

@@ -40,8 +40,8 @@ function onlyFolder(folders: string[]): string {
   if (folder !== undefined && others.length === 0) return folder;
   throw new Error(
     folder === undefined
-      ? 'No known site generator was found here. Name a folder that your site publishes, as in "copy static/highwater".'
-      : `This project has several sites. Name the folder: ${[folder, ...others].join(' or ')}.`,
+      ? 'No known site generator was found. Specify a folder that your site publishes, as in "copy static/highwater".'
+      : `This project has several sites. Specify the folder: ${[folder, ...others].join(' or ')}.`,
   );
 }
 

@@ -11,15 +11,15 @@ import { PLAN_HELP, plan } from './plan';
 
 const HELP = `Usage:
   highwater-playground check [--update] [--strict] [--base PATH] PATTERN...
-      Runs the stories in files, folders or globs such as "docs/**/*.md". "!PATTERN" leaves files out.
-      --update writes the recorded output of .story files, and of stories in pages that have a line ---.
-      --strict fails on a warning too, such as one about a recording from another version.
-      --base is the path that the site is published under, such as /handbook/, if its configuration does not tell.
+      Runs the stories in files, folders or globs such as "docs/**/*.md". "!PATTERN" excludes files.
+      --update writes the recorded output of .story files, and of stories in pages that have a --- line.
+      --strict also fails on warnings, such as a recording made by a different version.
+      --base is the path that the site is published under, such as /handbook/, if it is not in the site's config.
   highwater-playground record [--base PATH] PATTERN...
-      Writes recordings, with which stories play without the engine: NAME.reel beside each NAME.story, and one for
-      each element that has a story of its own. It sets the element's attribute "recording" in the page.
+      Writes recordings, which let stories play without the engine: a NAME.reel next to each NAME.story, and one for
+      each element that has its own story. It also sets the element's "recording" attribute in the page.
   highwater-playground copy [FOLDER]
-      Copies the playground's files into FOLDER. By default that is "highwater" in the folder that the site publishes.
+      Copies the playground's files into FOLDER. The default is "highwater" in the folder that the site publishes.
 ${PICTURE_HELP}
 ${PLAN_HELP}
 
@@ -78,7 +78,7 @@ async function checkAndReport(
     return 1;
   }
   if (update && updated.length === 0)
-    console.log('Nothing to update. To record a story in a page, end it with a line ---.');
+    console.log('Nothing to update. To record a story in a page, end it with a --- line.');
   return 0;
 }
 

@@ -57,7 +57,7 @@ function parseRequest(args: string[]) {
   const isInterval = format === '.gif' || from !== undefined || to !== undefined;
   if (isInterval && at !== undefined)
     throw new Error(
-      '--at names one moment, for an SVG or PNG. A GIF or an interval takes --from and --to in its place.',
+      '--at selects a single moment for an SVG or PNG. For a GIF or an interval, use --from and --to instead.',
     );
   return {
     story,
@@ -177,7 +177,7 @@ async function drawFile(
     request[name] === undefined ? defaults[name] : resolve(request[name]);
   const from = place('from');
   const to = place('to');
-  if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
+  if (from.time > to.time || from.position > to.position) throw new Error('--to is earlier than --from.');
   const frames = format === '.gif' ? captureAnimation(englishWords, camera, { from, to }, request.speed) : null;
   const renderStill = (): Picture => {
     if (sweep !== null) return renderSweep(sweep, theme, width);
@@ -203,7 +203,7 @@ async function drawFile(
       : await encodeGif(englishWords, frames, { theme, width, rasterise, onProgress: printProgress });
   const missing = rasteriser.findMissingCharacters(drawnCharacters);
   if (missing.length > 0)
-    console.error(`No font has ${missing.slice(0, 20).join(' ')}, so boxes stand there. Add one with --font FILE.`);
+    console.error(`No font has ${missing.slice(0, 20).join(' ')}, so they appear as boxes. Add one with --font FILE.`);
   return file;
 }
 

@@ -22,7 +22,7 @@ export function loadStory(engine: Engine, name: string, choice?: string): Pictur
   const page = isFile(name) && !/\.story$/i.test(name) ? new SourceFile(name) : null;
   const examples = page === null ? [] : findExamples(page);
   if (examples.length > 0) return storyOfExample(engine, name, choose(examples, name, choice));
-  if (choice !== undefined) throw new Error(`--story chooses among the stories of a page, and ${name} is not one.`);
+  if (choice !== undefined) throw new Error(`--story selects a story in a page, but ${name} is not a page.`);
   if (page !== null && /\.(md|markdown|mdx|qmd|html?|adoc|rst)$/i.test(name) && !/^\s*cluster\b/im.test(page.text))
     throw new Error(`${name} has no story. Expected a \`\`\`highwater fence or a <highwater-playground>.`);
   return isFile(name) ? storyFile(name) : shippedStory(engine, name);

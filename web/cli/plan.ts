@@ -10,15 +10,15 @@ import type { PlanReport, PlanRequest } from '../src/engine/plan';
 import { decodeText } from '../src/text/file_text';
 
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
-      Reads the output of Kafka's tools, from standard input if no file is named, and prints all answers or one.
+      Reads output from Kafka's tools (from standard input if no file is given), and answers one question or all.
       QUESTION is --health, --restart TARGET, --crash TARGET, --gone TARGET, --reassignment, --rolling-restart,
-      --weak-spots, --controllers or --lag GROUP. TARGET is a node's id, a rack's name, or rack:NAME.
-      Several with commas, as in --gone 4,5, mean all of them at once.
-      --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
+      --weak-spots, --controllers or --lag GROUP. TARGET is a node id, a rack name, or rack:NAME.
+      To ask about several at the same time, separate them with commas, as in --gone 4,5.
+      --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and determine how long copying takes.
       --kafka takes 3.6, 3.9, 4.3 or 4.4, and --client a library such as java, librdkafka or sarama.
       --copies, --min-isr, --unclean-election, --offsets-copies, --transaction-log, --voters, --storage, --acks and
-      --idempotence supply the facts that the text leaves open. With --strict, an answer that assumes one exits with 3
-      in place of 0, and a restart exits with 1 while another replica is recovering.
+      --idempotence supply facts that are missing from the input. With --strict, an answer that assumes one exits with 3
+      instead of 0, and a restart exits with 1 while another replica is recovering.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, \
 3 for unknown, 2 for unusable input.`;
 

@@ -129,7 +129,7 @@ class Plan {
     if (offset === null || isBypassed || isComputed(example)) return;
     const source = this.#storyOf(page, example);
     if (source === null || (!isFigure(example) && needsEngine(source.story.text))) return;
-    if (!page.isUtf8) throw new Error('cannot add the attribute recording; save the file as UTF-8');
+    if (!page.isUtf8) throw new Error('cannot add the recording attribute; save the file as UTF-8');
     const name = this.#nameBesideStory(page, attributes.src, source.path) ?? this.#unusedName(page);
     this.#add(name.file, { ...source, isFigure: isFigure(example), isOptional: true });
     this.namings.push({ page, offset, ...name });
@@ -159,7 +159,7 @@ class Plan {
     if (!isSameStory(other.story.text, job.story.text)) {
       const [first, second] = [other, job].map(({ path, story }) => placeOf(path, story.line));
       throw new Error(
-        `${first} and ${second} are different stories with one recording, ${relative('.', out)}. ` +
+        `${first} and ${second} are different stories but share one recording, ${relative('.', out)}. ` +
           'Remove the attribute from one of them, and it will get a new name.',
       );
     }

@@ -28,7 +28,7 @@ export function nameForPage(page: string, count: number, base: string | undefine
   const hasOneFolder = PUBLISH_ONE_FOLDER.includes(generator?.name ?? '');
   const [folder] = site?.folders ?? (hasOneFolder ? (generator?.published ?? []) : []);
   if (folder === undefined)
-    throw new Error(`it is not known where ${generator?.name} would publish a recording; name one with recording="…"`);
+    throw new Error(`cannot tell where ${generator?.name} would publish a recording; specify one with recording="…"`);
   const pathBesidePage = pathBelow(folder, besidePage);
   const path = pathBesidePage ?? `recordings/${name}`;
   const file = join(folder, path);
@@ -37,6 +37,6 @@ export function nameForPage(page: string, count: number, base: string | undefine
   // A relative address survives a move of the site. It needs a page that is always at one address.
   if (pageAddress !== undefined && others.length === 0 && (pathBesidePage !== null || sitePath === null))
     return { file, address: relativeAddress(pageAddress, path) };
-  if (sitePath === null) throw new Error("the site's path is not known; give it with --base, such as --base /");
+  if (sitePath === null) throw new Error("the site's path is unknown; set it with --base, such as --base /");
   return { file, address: sitePath + urlPath(path) };
 }

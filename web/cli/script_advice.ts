@@ -10,9 +10,9 @@ export function scriptAdvice(site: Generator | undefined, folder: string): strin
   if (site?.config.includes(SCRIPT)) return `Your configuration already loads ${SCRIPT}.`;
   const inSite = site?.published.map((parent) => pathBelow(parent, folder)).find((path) => path !== null);
   const lines = site && typeof inSite === 'string' ? configurationLines(site, posix.join(inSite, SCRIPT)) : null;
-  if (lines !== null) return ['To load it in every page, add this to your configuration:', '', ...lines].join('\n');
+  if (lines !== null) return ['To load it on every page, add this to your configuration:', '', ...lines].join('\n');
   return (
-    `Load ${SCRIPT} from there with <script type="module">, in every page. ` +
+    `Load ${SCRIPT} from there with <script type="module"> on every page. ` +
     "The package's README.md has the line for each site generator."
   );
 }

@@ -18,13 +18,13 @@ enum Command {
     Run(play::StoryArgs),
     /// Play a story and print every message and timer
     Trace(play::StoryArgs),
-    /// Check the expectations of stories, and every invariant after every step
+    /// Check a story's expectations, and check every invariant after every step
     Check(play::CheckArgs),
-    /// Answer the page's questions about a partition, process or group at a moment of a story
+    /// Answer the playground's Why questions about a partition, process or group at a given point in a story
     Why(why::Args),
-    /// Print what the page would narrate after each act of a story
+    /// Print the playground's narration after each action in a story
     Explain(play::StoryArgs),
-    /// Turn the output of Kafka's tools into a story
+    /// Convert output from Kafka's tools into a story
     Import(import::Args),
     /// Print what restarts, failures and reassignments would do to your cluster
     Plan(plan::Args),
@@ -36,7 +36,7 @@ enum Command {
     Lab(lab::Args),
     /// Print the state digest and outcome digest of every shipped story
     Digests,
-    /// Measure the native engine and print the figures beside their targets (build with --release)
+    /// Benchmark the native engine and print the results next to their targets (build with --release)
     Budget,
     /// Regenerate the repository's generated files: story output, reference pages and fuzzer digests
     Bless,

@@ -3,24 +3,24 @@
 use planner::report::FactFlags;
 
 #[derive(clap::Args)]
-#[command(next_help_heading = "Facts that the text leaves open")]
+#[command(next_help_heading = "Facts missing from the input")]
 pub struct FactArgs {
-    /// The replication factor, if the text lists no partitions
+    /// The replication factor, if the input lists no partitions
     #[arg(long, value_name = "N")]
     copies: Option<String>,
-    /// The min.insync.replicas of topics for which the text has none
+    /// The min.insync.replicas of topics that have none in the input
     #[arg(long, value_name = "N")]
     min_isr: Option<String>,
-    /// Whether unclean election is on: true or false
+    /// Whether unclean leader election is enabled: true or false
     #[arg(long, value_name = "BOOL")]
     unclean_election: Option<String>,
-    /// The copies of __consumer_offsets, if the text does not list it
+    /// The replication factor of __consumer_offsets, if the input doesn't list that topic
     #[arg(long, value_name = "N")]
     offsets_copies: Option<String>,
-    /// The copies of __transaction_state and their minimum, as in 3/2, or unused
+    /// The replication factor and minimum ISR size of __transaction_state, as in 3/2, or unused
     #[arg(long, value_name = "N/M")]
     transaction_log: Option<String>,
-    /// The controllers, if the text names none: separate, combined (every broker is one), or their ids, as in 1,2,3
+    /// The controllers, if not in the input: separate, combined (every broker is one), or their ids, as in 1,2,3
     #[arg(long, value_name = "VOTERS")]
     voters: Option<String>,
     /// Whether a broker's disk survives a restart: persistent or ephemeral

@@ -18,30 +18,30 @@ pub const ERROR: u8 = 2;
 const STEPS_PER_UPDATE: u64 = 20_000;
 
 const EXIT_STATUS: &str = "\
-The exit status is 1 if a loss was found, 0 if none was, 3 if none was but the text leaves that open,
-and 2 on an error.";
+The exit status is 1 if a loss was found, 0 if none was found, 3 if none was found but the input leaves room for
+doubt, and 2 on an error.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXIT_STATUS)]
 pub struct Args {
-    /// A file with a story, settings or the output of Kafka's tools, the name of a shipped story, or - for standard
-    /// input; of a story only the lines before `begin` are used
+    /// A file with a story, settings or output from Kafka's tools, the name of a shipped story, or - for standard
+    /// input; in a story, only the lines before `begin` are used
     #[arg(value_hint = clap::ValueHint::FilePath)]
     story: String,
-    /// The most faults in one run
+    /// The maximum number of faults in one run
     #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u8).range(..=MAX_FAULTS as i64))]
     faults: u8,
-    /// The faults that may happen
+    /// The kinds of fault to try
     #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = parse_fault_kind)]
     #[arg(default_value = "crash,isolate,power-loss,lose-disk")]
     allow: Vec<FaultKind>,
-    /// Follow the rules of this version of Kafka: 3.6, 3.9, 4.3 or 4.4
+    /// The Kafka version to simulate: 3.6, 3.9, 4.3 or 4.4
     #[arg(long, value_name = "VERSION")]
     kafka: Option<String>,
-    /// The producer's library, such as java, librdkafka or sarama, in place of the one that the text names
+    /// The producer's client library, such as java, librdkafka or sarama; overrides the one in the input
     #[arg(long, value_name = "CLIENT")]
     client: Option<String>,
-    /// Exit with 3 in place of 0 if the search assumes one of its facts
+    /// Exit with 3 instead of 0 if the search relies on an assumption
     #[arg(long)]
     strict: bool,
     #[command(flatten)]
@@ -90,7 +90,8 @@ fn search(args: &Args) -> Result<LossReport, String> {
     let source = match is_story(name, &text) {
         true if has_choices && !is_imported(&text) => {
             return Err(format!(
-                "{name}: a story has its own settings; the options for facts and versions are for a paste"
+                "{name}: a story has its own settings; the fact and version options apply only to configuration and \
+                 tool output"
             ));
         }
         true if !has_choices => {
@@ -112,7 +113,7 @@ fn search(args: &Args) -> Result<LossReport, String> {
         let LossOutcome::Searching { faults, done, total } = report.outcome else { return Ok(report) };
         bar.set_length(total as u64);
         bar.set_position(done as u64);
-        bar.set_message(format!("to add fault {faults} of {}", args.faults));
+        bar.set_message(format!("trying fault {faults} of {}", args.faults));
     }
 }
 
@@ -123,24 +124,25 @@ fn print_what_was_tried(args: &Args, report: &LossReport) {
     let scope = format!("with up to {faults} ({})", Vec::from_iter(kinds).join(", "));
     match &report.condition[..] {
         _ if report.is_inconclusive => {
-            outln!("Unknown. The search {scope} found nothing, but the lines named above may change that.")
+            outln!("Unknown. The search {scope} found nothing, but the lines listed above could change that.")
         }
-        "" => outln!("No loss was found {scope}. That is not a proof."),
-        condition => outln!("No loss was found {scope}, if {condition}. That is not a proof."),
+        "" => outln!("No loss was found {scope}. This is not a proof."),
+        condition => outln!("No loss was found {scope}, if {condition}. This is not a proof."),
     }
     report.facts.iter().for_each(|basis| outln!("  | {basis}"));
-    outln!("Tried: {} runs, which reached {} different states, of", report.runs, report.states);
+    outln!("Tried {} runs, which reached {} distinct states, for:", report.runs, report.states);
     for (index, case) in report.cases.iter().enumerate() {
         outln!("  {case}");
         if never_acknowledged.contains(&index) {
-            outln!("    No run got its record acknowledged, so there was nothing to lose.");
+            outln!("    The record was never acknowledged in any run, so there was nothing to lose.");
         } else if refusing_with_one_down.contains(&index) {
-            outln!("    With one more broker down, writes are refused.");
+            outln!("    With one more broker down, writes are rejected.");
         }
     }
     outln!(
-        "Each run sends one record. Faults strike the brokers that hold a copy, in any order, before the send or after its\n\
-         acknowledgement. The cluster reacts to each, and brokers come back in any order.\n\
-         Not tried: faults at other moments, single cut links, faults of clients or separate controllers, and other latencies."
+        "Each run sends one record. Faults hit the brokers that host a replica, in any order, either before the send\n\
+         or after the acknowledgement. The cluster reacts to each fault, and brokers come back in any order.\n\
+         Not tried: faults at other moments, cutting single links, client or separate controller faults, and other \
+         latencies."
     );
 }

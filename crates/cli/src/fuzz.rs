@@ -40,7 +40,7 @@ pub struct Args {
 
 #[derive(clap::Subcommand)]
 enum FuzzCommand {
-    /// Switch off one of Kafka's rules at a time, and fail if no seed notices
+    /// Turn off Kafka's safety rules one at a time, and fail if no seed finds a violation
     #[command(mut_arg("without", |ignored| ignored.hide(true)))]
     Mutations(Options),
 }
@@ -53,7 +53,7 @@ struct Options {
     /// The first seed
     #[arg(long, value_name = "SEED", default_value_t = 1)]
     from: u64,
-    /// Model minutes of faults in each run, at most 50
+    /// Simulated minutes of faults in each run, up to 50
     #[arg(long, value_name = "N", default_value_t = 10)]
     minutes: u64,
     /// Give each cluster a quorum of this many controllers, and add controller faults
@@ -71,10 +71,10 @@ struct Options {
     /// Add compaction, several log directories and automatic topic creation
     #[arg(long)]
     storage: bool,
-    /// Draw librdkafka producers too, and older versions of Kafka unless another option needs the newest
+    /// Add librdkafka producers, and older Kafka versions unless another option requires the newest
     #[arg(long)]
     versions: bool,
-    /// Switch off these rules of Kafka, separated by commas
+    /// A comma-separated list of safety rules to turn off
     #[arg(long, value_name = "RULE", value_delimiter = ',', action = clap::ArgAction::Set, value_parser = rule_parser())]
     without: Vec<&'static str>,
 }
@@ -138,7 +138,7 @@ fn fuzz(options: &Options) -> Result<(), String> {
     outln!("{:.2} % of the partition time was exempt{worst}", percent(results.exempt_time, results.partition_time));
     if let Some(first) = results.undeleted_keys.iter().min() {
         outln!(
-            "a replica kept a deleted key, as in Kafka, with {} seeds, first with {first}",
+            "a replica kept a deleted key, as Kafka does, in {} seeds, starting with seed {first}",
             results.undeleted_keys.len()
         );
     }

@@ -4,7 +4,7 @@ use crate::input::read_paste;
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// Output of kafka-topics --describe, settings or log lines; without a file, standard input is read
+    /// Files with kafka-topics --describe output, settings or log lines; reads standard input if none is given
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
 }

@@ -63,7 +63,7 @@ pub fn read_story(story: &str, more_names: &[String]) -> Result<String, String> 
     match find(story) {
         Ok(listed) => Ok(listed.text.to_string()),
         Err(_) if path.is_dir() => {
-            Err(format!("{story} is a folder; name its files: {}", path.join("*.story").display()))
+            Err(format!("{story} is a folder; specify its files instead: {}", path.join("*.story").display()))
         }
         Err(_) => {
             let known = STORIES.iter().map(|listed| listed.name.to_string()).chain(more_names.iter().cloned());

@@ -22,7 +22,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     let mut timeline = view.timeline(/* from position */ 0);
     timeline.acts.retain(|act| act.is_incidental.is_none());
     if timeline.acts.is_empty() {
-        eprintln!("{story} has no act after its begin, so there is nothing to explain.");
+        eprintln!("{story} has no action after `begin`, so there is nothing to explain.");
     }
     let catalog = Catalog::english();
     let format_all =

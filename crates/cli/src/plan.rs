@@ -8,35 +8,36 @@ use crate::facts::FactArgs;
 use crate::input::read_paste;
 
 const EXIT_STATUS: &str = "\
-Without a question, all answers are printed. With one, the exit status is 0 for yes or harmless, 1 for no or harmful,
-3 for unknown, and 2 for unusable input. TARGET is the id of a broker or controller, a rack's name, or rack:NAME.
-Several with commas, as in --gone 4,5, mean all of them at once.";
+Without a question, all answers are printed. With a question, the exit status is 0 for yes or harmless, 1 for no or
+harmful, 3 for unknown, and 2 for unusable input. TARGET is a broker or controller id, a rack name, or rack:NAME.
+To ask about several at the same time, separate them with commas, as in --gone 4,5.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXIT_STATUS)]
 pub struct Args {
-    /// Output of kafka-topics --describe, settings or log lines; without a file, standard input is read
+    /// Files with kafka-topics --describe output, settings or log lines; reads standard input if none is given
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
-    /// Leave out topics that match; * stands for any characters
+    /// Ignore topics that match this pattern; * matches any characters
     #[arg(long, value_name = "PATTERN")]
     ignore_topic: Vec<String>,
     /// The network bandwidth of each broker, such as 125MB/s or 1Gbit/s
     #[arg(long, value_name = "RATE")]
     bandwidth: Option<String>,
-    /// What producers write to all topics together, such as 20MB/s, or to some: orders=15MB/s,payments=1MB/s
+    /// The producers' write rate, either in total, such as 20MB/s, or per topic, such as orders=15MB/s,payments=1MB/s
     #[arg(long, value_name = "RATE")]
     write_rate: Option<String>,
-    /// The replication throttle to try, in place of the pasted or suggested one
+    /// The replication throttle to try, instead of the one in the input or the suggested one
     #[arg(long, value_name = "RATE")]
     throttle: Option<String>,
-    /// Follow the rules of this version of Kafka: 3.6, 3.9, 4.3 or 4.4
+    /// The Kafka version to simulate: 3.6, 3.9, 4.3 or 4.4
     #[arg(long, value_name = "VERSION")]
     kafka: Option<String>,
-    /// The producer's library, such as java, librdkafka or sarama, in place of the one that the text names
+    /// The producer's client library, such as java, librdkafka or sarama; overrides the one in the input
     #[arg(long, value_name = "CLIENT")]
     client: Option<String>,
-    /// Exit with 3 in place of 0 if the answer assumes a fact, and with 1 for a restart while another replica is recovering
+    /// Exit with 3 instead of 0 if the answer relies on an assumption, and with 1 for a restart while another replica
+    /// is recovering
     #[arg(long)]
     strict: bool,
     /// Print JSON, with all lists and commands in full
@@ -45,7 +46,7 @@ pub struct Args {
     /// Print long lists in full, and the steps of every answer
     #[arg(long)]
     full: bool,
-    /// Does everything work?
+    /// Is the cluster healthy?
     #[arg(long, help_heading = "Questions")]
     health: bool,
     /// May I restart this broker or rack now?
@@ -60,7 +61,7 @@ pub struct Args {
     /// Will the reassignment finish?
     #[arg(long, help_heading = "Questions")]
     reassignment: bool,
-    /// Can I restart all brokers in turn?
+    /// Can I do a rolling restart?
     #[arg(long, help_heading = "Questions")]
     rolling_restart: bool,
     /// Are there weak spots?
@@ -69,7 +70,7 @@ pub struct Args {
     /// How many controllers can fail?
     #[arg(long, help_heading = "Questions")]
     controllers: bool,
-    /// Why does this group's lag not fall?
+    /// Why isn't this group's lag going down?
     #[arg(long, value_name = "GROUP", help_heading = "Questions")]
     lag: Vec<String>,
     #[command(flatten)]

@@ -90,7 +90,7 @@ pub fn play(name: &str, every_step: bool) -> Outcome {
             outln!("  {}{}{}", bar.label, if bar.label.is_empty() { "" } else { ": " }, bar.text());
         }
     }
-    eprintln!("Invariants were not checked; `highwater check` does that.");
+    eprintln!("Invariants were not checked. To check them, use `highwater check`.");
     Ok(())
 }
 

@@ -12,8 +12,8 @@ pub fn unknown_name_error(noun: &str, name: &str, known: &[String]) -> String {
     let similar = similar_names(name, known);
     // A name with an extension may have been meant as a file.
     let no_such_thing = match Path::new(name).extension() {
-        Some(_) => format!("no file and no {noun}"),
-        None => format!("no {noun}"),
+        Some(_) => format!("no file or {noun} named"),
+        None => format!("no {noun} named"),
     };
     match similar.is_empty() {
         true if known.len() > MAX_LISTED => {
@@ -68,14 +68,14 @@ mod tests {
     fn the_error_suggests_similar_names() {
         assert_eq!(
             unknown_name_error("story", "the_life_of_batch", &known()),
-            "there is no story the_life_of_batch; did you mean the_life_of_a_batch?"
+            "there is no story named the_life_of_batch; did you mean the_life_of_a_batch?"
         );
         assert!(
             unknown_name_error("story", "zookeeper", &known())
-                .starts_with("there is no story zookeeper; the known names are the_life")
+                .starts_with("there is no story named zookeeper; the known names are the_life")
         );
         assert!(
-            unknown_name_error("story", "my.story", &known()).starts_with("there is no file and no story my.story; ")
+            unknown_name_error("story", "my.story", &known()).starts_with("there is no file or story named my.story; ")
         );
     }
 }

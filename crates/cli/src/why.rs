@@ -19,11 +19,12 @@ pub struct Args {
     /// A story file, the name of a shipped story, or - for standard input
     #[arg(value_hint = clap::ValueHint::FilePath)]
     story: String,
-    /// A partition, process or group: orders-0, b2, shop. A partition may be followed by a broker (its replica), an offset
-    /// (that record) or both, and a process by another (the messages between them) [default: every high watermark]
+    /// A partition, process or group, such as orders-0, b2 or shop. After a partition, add a broker to select its
+    /// replica, an offset to select a record, or both. After a process, add another to select the messages between them
+    /// [default: every high watermark]
     #[arg(num_args = 0..=3)]
     subject: Vec<String>,
-    /// The id of a caption, or a time since the story's begin, such as 3.2s [default: the story's end]
+    /// A caption id, or a time since `begin`, such as 3.2s [default: the end of the story]
     #[arg(long, value_name = "MOMENT")]
     at: Option<String>,
 }
@@ -125,7 +126,7 @@ fn parse_selection(board: &Board, name: &str, more_words: &[String]) -> Result<S
             (Some(from), Some(to)) => Ok(Selection::Connection { from, to: Some(to) }),
             _ => Err(format!("{name} {second}: expected two processes, or a partition first")),
         },
-        _ => Err(format!("{name} {}: only a partition takes two more words", more_words.join(" "))),
+        _ => Err(format!("{name} {}: only a partition can be followed by two more arguments", more_words.join(" "))),
     }
 }
 

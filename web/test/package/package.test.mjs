@@ -378,7 +378,7 @@ test('picture says what is wrong, and then writes nothing', () => {
   const cases = /** @type {const} */ ([
     ['my.story --at three --out x.svg', 2, /Expected one, two, begin, end, or a time up to/],
     ['my.story --out x.jpg', 2, /expected one of .svg, .png, .gif/],
-    ['my.story --from two --to one --out x.gif', 2, /--to lies before --from/],
+    ['my.story --from two --to one --out x.gif', 2, /--to is earlier than --from/],
     ['the_life_of_a_batch --out x.gif', 2, /the limit is 60 s/],
     ['broken.story --out x.svg', 1, /^broken.story:2:\d+: /],
   ]);

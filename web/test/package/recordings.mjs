@@ -35,7 +35,7 @@ test('record writes the file that a page names, and check fails until it has, an
   folderWith({ 'docs/page.md': page(`${story}\nrun 1s`) }, cwd);
   assert.match(checked().stdout, /recording="one\.reel": it is not a recording of this story/);
   folderWith({ 'docs/other.md': page(story) }, cwd);
-  assert.match(command(cwd, 'record', 'docs').stderr, /are different stories with one recording/);
+  assert.match(command(cwd, 'record', 'docs').stderr, /are different stories but share one recording/);
 });
 
 test('a # within any kind of quotes is no comment', async () => {
@@ -134,7 +134,7 @@ test('record takes no name that is in use, and leaves alone what would not use a
   assert.deepEqual([status, read(cwd, 'a-1.reel'), read(cwd, 'sphinx/c.md')], [0, 'mine', figure()]);
   assert.deepEqual(read(cwd, 'a.md').match(/(?<=recording=")[^"]+/g), ['a-3.reel', 'a-2.reel', 'b.reel']);
   assert.match(stdout, /^a\.md:\d+: not recorded: .* 40 partitions/m);
-  assert.match(stdout, /^sphinx.c\.md:1: not recorded: it is not known where Sphinx/m);
+  assert.match(stdout, /^sphinx.c\.md:1: not recorded: cannot tell where Sphinx/m);
 });
 
 test('in MkDocs, the address of a file beside the page is corrected by record and reported by check', async () => {

@@ -36,7 +36,7 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
     let parsed = real_kafka::record::runnable_story(&name, &text)?;
     outln!("{name}: {}", parsed.summary);
     if let Err(error) = scenario::runner::run(&parsed) {
-        outln!("the engine stops in this story: {error}; running it on Kafka anyway");
+        outln!("this story fails on the engine: {error}; running it on Kafka anyway");
     }
     let kafka = real_kafka::record::kafka().await?;
     outln!("running on Apache Kafka {}:", real_kafka::kafka::release(parsed.declared.version));
@@ -73,7 +73,7 @@ async fn report_after_rerun(
     if comparison.differences.is_empty() {
         return report(recording, comparison, Vec::new(), false);
     }
-    outln!("Kafka and the engine differ; running the story again, to see whether that is a race");
+    outln!("Kafka and the engine differ; running the story again to check for a race");
     let again = run_again().await.and_then(|again| with_engine(&again, None).map_err(|error| LabError(error.0)));
     match again {
         Ok(again) => report(recording, comparison, vec![again], false),
@@ -148,9 +148,9 @@ fn report(
     }
     match (differences.len(), failed_expectations) {
         (0, 0) => Ok(()),
-        (0, _) => Err(LabError(format!("{}: some expectations of the story fail on Kafka", comparison.story))),
+        (0, _) => Err(LabError(format!("{}: some of the story's expectations fail on Kafka", comparison.story))),
         _ if differences.iter().all(|difference| is_race(difference, &other_runs)) => Err(LabError(format!(
-            "{}: the story depends on timing; each difference is gone in another run",
+            "{}: the story depends on timing; each difference disappears in another run",
             comparison.story
         ))),
         _ => Err(LabError(format!("{}: the engine differs from Kafka", comparison.story))),
@@ -278,7 +278,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_difference_that_the_second_run_lacks_is_a_race() {
-        let race = Err("the story depends on timing; each difference is gone in another run".into());
+        let race = Err("the story depends on timing; each difference disappears in another run".into());
         assert_eq!(
             verdict(recording_with_raised_epochs(1, 0), Ok(recording_with_raised_epochs(0, 0))).await,
             (race, true)

@@ -10,9 +10,10 @@ use real_kafka::error::LabResult;
 use real_kafka::interrupted::unless_interrupted;
 
 const REQUIREMENTS: &str = "\
-The lab needs Java 17 or newer (JAVA_HOME, or java on the path). The first run also needs Maven, which downloads Kafka
-to $XDG_CACHE_HOME/highwater or ~/.cache/highwater. Kafka's processes listen on 127.0.0.1, from port 20000 on, and write
-to a temporary folder highwater-lab-…. Both are removed at the end; HIGHWATER_LAB_KEEP=1 keeps the folder and its logs.";
+The lab requires Java 17 or newer (JAVA_HOME, or java on the path). The first run also requires Maven, which downloads
+Kafka to $XDG_CACHE_HOME/highwater or ~/.cache/highwater. Kafka's processes listen on 127.0.0.1, on ports from 20000 up,
+and write to a temporary folder, highwater-lab-…. The processes and the folder are removed at the end. To keep the
+folder and its logs, set HIGHWATER_LAB_KEEP=1.";
 
 #[derive(clap::Args)]
 #[command(after_help = REQUIREMENTS)]
@@ -40,7 +41,7 @@ enum LabCommand {
     },
     /// Record stories on real clusters into crates/conformance/lab/recordings, which the tests compare with the engine
     Record(record::Args),
-    /// Run the recorded stories with another version or client, and compare; a later call continues where this one stops
+    /// Rerun the recorded stories with another version or client, and compare; resumes where the last run stopped
     Replay(replay::Args),
 }
 

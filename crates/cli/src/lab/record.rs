@@ -27,7 +27,7 @@ const MAX_CLUSTERS: usize = 4;
 
 #[derive(clap::Args)]
 pub struct Args {
-    /// Story files, or names of shipped stories or of those in crates/conformance/lab/stories
+    /// Story files, or the names of shipped stories or of stories in crates/conformance/lab/stories
     #[arg(value_name = "STORY", required_unless_present = "all", value_hint = clap::ValueHint::FilePath)]
     stories: Vec<String>,
     /// Record every story that has a recording, twice
@@ -36,7 +36,7 @@ pub struct Args {
     /// Run each story a second time with every core kept busy, and note what differs
     #[arg(long)]
     twice: bool,
-    /// Do only that second run, and compare it with the existing recording
+    /// Do only the second run, and compare it with the existing recording
     #[arg(long, conflicts_with = "twice")]
     again: bool,
     /// Add no load during the second run, for a machine that is already busy

@@ -30,13 +30,13 @@ pub struct Args {
     /// What to change: kafka=3.6, 3.9 or 4.4, client=librdkafka, or enable.idempotence=true after that
     #[arg(long = "with", value_name = "SETTING=VALUE", required = true)]
     changes: Vec<String>,
-    /// Where results are kept, in a folder for each list of changes
+    /// Where to keep the results, in one folder per list of changes
     #[arg(long, value_name = "FOLDER", default_value = "target/lab-replays", value_hint = clap::ValueHint::DirPath)]
     into: PathBuf,
     /// Run at most this many stories that have no result yet; 0 only compares the saved ones
     #[arg(long, value_name = "COUNT")]
     limit: Option<usize>,
-    /// Take the stories in a random order drawn from this seed, so that --limit runs a sample
+    /// Shuffle the stories with this seed, so that --limit runs a sample
     #[arg(long)]
     seed: Option<u64>,
 }
