@@ -35,7 +35,7 @@ for (const [bundler, command] of Object.entries(bundlers)) {
         await page.locator(':fullscreen').getByRole('button', { name: 'Your cluster' }).click();
         // This needs the second WebAssembly module.
         await page.getByRole('button', { name: 'Try an example' }).click();
-        await page.getByText('2 partitions lack a copy').first().waitFor();
+        await page.getByText('2 partitions are under-replicated').first().waitFor();
       });
     });
   }

@@ -58,7 +58,7 @@ test('operators get their answers from a paste and at most two clicks', async (t
   /** @type {[question: string, pasted: string, clicks: string[], answer: string][]} */
   const questions = [
     ['may I restart this broker?', cluster, [whatIf(4)], 'May I restart broker 4 now? Yes, if'],
-    ['does a leader change?', cluster, [whatIf(4)], '1 partition would be led by another broker'],
+    ['does a leader change?', cluster, [whatIf(4)], '1 partition would get a new leader'],
     [
       'why does the operator not roll my broker?',
       form('17-strimzi-roller.txt'),
@@ -71,7 +71,7 @@ test('operators get their answers from a paste and at most two clicks', async (t
       [whatIf(2), 'Mark caught up (broker 3)'],
       'broker 2 now? Yes, if',
     ],
-    ['what if a rack fails?', cluster, ['Rack west fails'], 'billing-0 would refuse new records'],
+    ['what if a rack fails?', cluster, ['Rack west fails'], 'billing-0 would reject new writes'],
     [
       'can a crash lose records?',
       form('18-shrink-log-line.txt'),
@@ -82,14 +82,14 @@ test('operators get their answers from a paste and at most two clicks', async (t
       'what if it never returns?',
       form('11-3x-padded-missing-broker.txt'),
       [whatIf(100), 'Gone for good'],
-      'No copy at all is left of walls-1',
+      'No replica of walls-1 is left',
     ],
     ['why is there no leader?', form('01-4x-tabs-offline-rows.txt'), [], 'brokers 12 and 13 are down'],
-    ['why are writes refused?', form('19-docker-compose-prefix.txt'), [], 'orders-0 cannot be written with acks=all'],
+    ['why are writes refused?', form('19-docker-compose-prefix.txt'), [], "orders-0 can't accept writes with acks=all"],
     ['in which order do I restart?', cluster, ['Plan all restarts'], 'Restart 3, 4, 1, 2, one at a time'],
-    ['will this move end?', moving, [], 'waits because broker 3 has not caught up'],
-    ['are my settings safe?', form('23-server-properties.txt'), ['Weak spots'], 'every restart stops acks=all'],
-    ['how long until it is in sync?', form('18-shrink-log-line.txt'), [], 'Broker 1 lacks 1 record'],
+    ['will this move end?', moving, [], 'has to wait because broker 3 has not caught up'],
+    ['are my settings safe?', form('23-server-properties.txt'), ['Weak spots'], 'every restart blocks acks=all'],
+    ['how long until it is in sync?', form('18-shrink-log-line.txt'), [], 'Broker 1 is behind by 1 record'],
     ['may I, if the paste lacks a setting?', filtered, [whatIf(1)], 'broker 1 now? Unknown.'],
     ['and with my min ISR?', filtered, ['min.insync.replicas=2', whatIf(1)], 'broker 1 now? Not yet.'],
     ['and if it is late, not down?', filtered, ['Mark as lagging (broker 3)'], 'broker 3 has not caught up'],
@@ -191,7 +191,7 @@ test('5,000 partitions are answered in a worker, accessibly and within a phoneâ€
     });
     await paste(page, `min.insync.replicas=2\n${rows.join('\n')}`);
     assert.equal(page.workers().length, 1);
-    await inSight(page.getByText('No: 1 partition refuses writes.'));
+    await inSight(page.getByText('No: 1 partition is rejecting writes.'));
     assert.match((await page.locator('.grid .number').first().textContent()) ?? '', /^499/);
     assert.ok(await page.locator('.cluster').evaluate((view) => view.scrollWidth <= view.clientWidth));
     await inSight(page.getByRole('heading', { name: 'What to do' }));
@@ -205,7 +205,7 @@ test('5,000 partitions are answered in a worker, accessibly and within a phoneâ€
     await button(page, 'Change the paste').click();
     await page.getByLabel('too long to edit here').fill('Configs for topic t are min.insync.replicas=1');
     await button(page, 'Read it').click();
-    await page.getByText('Not quite: 1 partition lacks a copy.').waitFor();
+    await page.getByText('Not quite: 1 partition is under-replicated.').waitFor();
     await button(page, 'Open on the stage').click();
     await page.waitForFunction(() => history.state?.privateLink);
     assert.match(await of(page, 'text'), /This is an excerpt.*given partition t-499 /s);
@@ -234,7 +234,7 @@ test('the planner is fetched on demand, and answers where workers are forbidden'
   assert.doesNotMatch(asked.join(), /planner/);
   await button(page, 'Your cluster').click();
   await button(page, 'Try an example').click();
-  await page.getByText('Not quite: 2 partitions lack a copy.').waitFor();
+  await page.getByText('Not quite: 2 partitions are under-replicated.').waitFor();
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
   await page.close();
 });

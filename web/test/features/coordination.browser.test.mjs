@@ -76,7 +76,7 @@ test('at their key moments, stories show every log and nothing covers anything',
 test('a pasted group is told why its lag stays, and that plays on the stage', () =>
   visit('', async (page) => {
     await bring(page, 'GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\nbilling orders 0 4711 4712 1');
-    await page.getByRole('heading', { name: /lag of billing.*need not be a record/ }).waitFor();
+    await page.getByRole('heading', { name: /lag of billing.*may not be a record/ }).waitFor();
     await page.getByRole('row', { name: /orders-0 4711 4712 1/ }).waitFor();
     assert.equal(await seriousViolations(page), '');
     await control(page, 'Play it on the stage').click();

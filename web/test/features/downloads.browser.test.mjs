@@ -92,7 +92,7 @@ const onDemand = [
         .click()
         .catch(() => {});
     },
-    isDone: sees((page) => page.getByText(/partitions lack a copy/)),
+    isDone: sees((page) => page.getByText(/partitions are under-replicated/)),
     retry: (page) => control(page, 'Try an example').click(),
   },
   tool('Would our settings lose a record?', (page) => page.locator('.attack, .check-tried')),

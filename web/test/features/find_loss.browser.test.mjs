@@ -54,7 +54,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   await answerHas(page, '--replication-factor 3');
 
   await control(page, 'Open this run').first().click();
-  await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
+  await headline(page, 'With these settings, 2 faults can lose a record.').waitFor();
   assert.match(await of(page, 'text'), /^power-loss b\d$.*^expect producer acknowledged=1 lost=1$/ms);
   assert.equal(query(page), '');
   await page.goBack();
@@ -83,7 +83,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
     await control(page, 'Check this text').click();
   };
   await check('hello');
-  await answerHas(page, 'No setting that bears on a loss was found in this text');
+  await answerHas(page, 'No setting that affects data loss was found in the input');
   await check('min.insync.replicas=2\nack=1');
   await answerHas(page, 'Unknown. No loss was found');
   await answerHas(page, 'Not understood: line 2: ack; did you mean acks?');
@@ -118,7 +118,7 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
   await answerHas(page, 'payments: 2 replicas, acks=all, min.insync.replicas=1');
   await answerHas(page, 'This is the weakest of 2 combinations');
   await control(page, 'Open this run').first().click();
-  await headline(page, 'These settings can lose a record with 2 faults.').waitFor();
+  await headline(page, 'With these settings, 2 faults can lose a record.').waitFor();
   await page.close();
 });
 
@@ -135,7 +135,7 @@ test('the last level is won by settings that lose nothing and still accept write
   );
   assert.equal(await page.locator('.check-fix, [data-ending=kept]').count(), 0);
   await control(page, 'Open this run').click();
-  await headline(page, 'These settings can lose a record with 3 faults.').waitFor();
+  await headline(page, 'With these settings, 3 faults can lose a record.').waitFor();
   const level = page.locator('[data-level=unbreakable]').last();
   await control(page, 'Learn').click();
   await level.click();

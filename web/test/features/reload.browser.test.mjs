@@ -137,7 +137,7 @@ for (const [name, body] of [
     await control(embed, 'Your cluster').click();
     await control(embed, 'Try an example').click();
     await embed
-      .getByText(/partitions lack a copy/)
+      .getByText(/partitions are under-replicated/)
       .first()
       .waitFor();
     await page.reload();

@@ -111,7 +111,7 @@ describe('a file', () => {
 it('warns of a line that does not fit, and answers about several nodes together', async () => {
   const { view, paste, headline } = openCluster();
   await paste(await example('03-later-shrink'));
-  expect(headline()).toContain('Does everything work? Unknown.');
+  expect(headline()).toContain('Is the cluster healthy? Unknown.');
   expect(view.text('.paste-warnings')).toContain('orders-0 (line 5)');
 
   await paste(await example('13-two-brokers-gone'));
@@ -130,7 +130,7 @@ it('lets an assumed fact be changed in place, and keeps it through a reload', as
   const { view, paste, headline, reloaded } = openCluster();
   await paste(`${CLUSTER}acks=\${ACKS}`);
   await view.press('What if? (broker 4)');
-  expect(headline()).toContain('Line 8 leaves acks open.');
+  expect(headline()).toContain("Line 8 doesn't give a clear value for acks.");
   expect(view.all('.facts')[0]?.attributes['aria-label']).toBe('The facts behind this answer');
   await view.fill('acks', 'all', '.facts');
   expect(headline()).toContain('Yes, if the assumptions in the table hold');
@@ -164,7 +164,7 @@ it('adds a second paste to the first', async () => {
   await paste(await form('02-4x-filter-rows-without-header.txt'));
   await paste('min.insync.replicas=3');
   await view.press('Merge the two instead');
-  expect(headline()).toContain('No: 3 partitions refuse writes.');
+  expect(headline()).toContain('No: 3 partitions are rejecting writes.');
 });
 
 describe('on the stage', () => {
@@ -174,7 +174,7 @@ describe('on the stage', () => {
     expect(view.all('.builder [value=orders]')).toEqual([]);
     const changes = { 'Id of Broker 4': '44256', 'Rack of Broker 44256': 'b', 'Replicas of topic2': '5' };
     for (const [label, value] of Object.entries(changes)) await view.fill(label, value);
-    expect(view.text()).toContain('topic2 has 5 copies, but the cluster has 4 running brokers');
+    expect(view.text()).toContain('topic2 has 5 replicas, but the cluster has 4 running brokers');
     const page = await (await reloaded()).onStage();
     expect(partsOf(page.shapes(), 'row').map(({ key }) => key)).toContain(44_256);
     expect(page.storyText).toMatch(/ids=1,2,3,44256 racks=,,,b.*\ngiven topic topic2 min.insync.replicas=2/);

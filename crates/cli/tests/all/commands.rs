@@ -117,7 +117,7 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
         assert_eq!(highwater(&["import"], &windows), (Some(0), story.clone()));
         assert_eq!(highwater(&["check", "-"], story.as_bytes()).0, Some(0), "{story}");
         let (status, answers) = highwater(&["plan", path.to_str().unwrap()], b"");
-        assert!(status == Some(0) && answers.contains("Can I restart all brokers in turn?"), "{answers}");
+        assert!(status == Some(0) && answers.contains("Can I do a rolling restart?"), "{answers}");
     }
     let (status, message) = highwater(&["import"], b"hello");
     assert!(status == Some(1) && message.contains("Not understood: line 1"), "{message}");
@@ -241,7 +241,7 @@ fn explain_reports_a_wrong_story_and_one_without_acts() {
     let (status, output) = highwater(&["explain", "-"], b"cluster brokers=1\nbegin\ncrash b9");
     assert!(status == Some(1) && output.starts_with("-: line 3, column 7"), "{output}");
     let (status, output) = highwater(&["explain", "-"], b"cluster brokers=1\nbegin\nrun 1s");
-    assert!(status == Some(0) && output.contains("no act after its begin"), "{output}");
+    assert!(status == Some(0) && output.contains("no action after `begin`"), "{output}");
 }
 
 #[test]
@@ -251,7 +251,7 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
     assert!(status == Some(1) && story.contains("\nisolate b1\n"), "{story}");
     assert_eq!(highwater(&["check", "-"], story.as_bytes()), (Some(0), String::new()));
     let (status, output) = highwater(&["find-loss", "-", "--faults=0", "--allow=crash"], set_up);
-    assert!(status == Some(0) && output.contains("up to 0 faults (crash). That is not a proof."), "{output}");
+    assert!(status == Some(0) && output.contains("up to 0 faults (crash). This is not a proof."), "{output}");
     assert_eq!(highwater(&["find-loss", "-"], b"cluster brokers=3\ncrash b9").0, Some(2));
     for (paste, options, expected) in
         [("acks=1", "", 1), ("acks=${ACKS}", "", 3), ("acks=${ACKS}", " --acks=all", 0), ("acks=all", " --strict", 3)]

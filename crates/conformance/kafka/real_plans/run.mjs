@@ -184,7 +184,7 @@ async function forgottenThrottle(kafka) {
   await until('broker 3 runs', () => kafka.tool('broker-api-versions', '').includes('(id: 3 '));
   await sleep(20_000);
   const answer = ask(kafka, 'forgotten-throttle', ['--health']);
-  assert.match(answer.reason, /throttle of 1 KB\/s, which no reassignment needs, holds back broker 3/);
+  assert.match(answer.reason, /throttle of 1 KB\/s, which no reassignment needs, is holding back broker 3/);
   assert.match(described(kafka, 'clicks'), /Isr: \d,\d\t/, 'waiting has not helped');
   await follow(kafka, answer);
   assert.match(described(kafka, 'clicks'), /Isr: \d,\d,\d/);

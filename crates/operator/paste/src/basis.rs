@@ -101,12 +101,12 @@ impl Fact {
     /// Its name in a sentence or a table.
     pub fn name(self) -> &'static str {
         match self {
-            Fact::Copies => "copies",
+            Fact::Copies => "replication factor",
             Fact::MinIsr => MIN_ISR,
-            Fact::InSync => "replicas in sync",
+            Fact::InSync => "in-sync replicas",
             Fact::UncleanElection => "unclean election",
-            Fact::OffsetsCopies => "copies of __consumer_offsets",
-            Fact::TransactionLog => "transaction log (copies/min)",
+            Fact::OffsetsCopies => "__consumer_offsets replicas",
+            Fact::TransactionLog => "transaction log (RF/min ISR)",
             Fact::Controllers => "controllers",
             Fact::Storage => "storage",
             Fact::Client => "client",
@@ -175,10 +175,12 @@ impl Fact {
     /// The valid values, worded to follow "expected".
     pub fn expected(self) -> String {
         match &self.options()[..] {
-            _ if self == Fact::TransactionLog => format!("its copies and their minimum, as in 3/2, or {UNUSED}"),
+            _ if self == Fact::TransactionLog => {
+                format!("its replication factor and minimum ISR size, as in 3/2, or {UNUSED}")
+            }
             _ if self == Fact::Controllers => format!("{SEPARATE}, {COMBINED}, or their ids, as in 1,2,3"),
             [first @ .., last] if !self.is_count() => format!("{} or {last}", first.join(", ")),
-            _ => "a number from 1".into(),
+            _ => "a number of at least 1".into(),
         }
     }
 
@@ -267,10 +269,10 @@ impl fmt::Display for Basis {
         let (value, origin) = match self.origin {
             Origin::Read => (self.value.as_str(), format!("line {line}")),
             Origin::Chosen => (self.value.as_str(), "given".into()),
-            Origin::Tried => (self.value.as_str(), "each was tried".into()),
+            Origin::Tried => (self.value.as_str(), "each value was tried".into()),
             Origin::Assumed if self.is_hint() => (self.value.as_str(), format!("assumed; line {line} is only a hint")),
             Origin::Assumed => (self.value.as_str(), "assumed".into()),
-            Origin::Unknown => ("unknown", format!("line {line} does not settle it")),
+            Origin::Unknown => ("unknown", format!("line {line} is inconclusive")),
         };
         write!(f, "{:<29} {value:<12} {origin}", self.fact.name())
     }

@@ -50,7 +50,11 @@ impl Choices {
         let client = self.client.clone().map(|name| (Fact::Client, name));
         let parse = |(fact, written): (Fact, String)| match fact.parse(&written) {
             Some(value) => Ok((fact, value)),
-            None => Err(format!("\"{written:.40}\" is not a value of {}; expected {}.", fact.name(), fact.expected())),
+            None => Err(format!(
+                "\"{written:.40}\" is not a valid value for {}; expected {}.",
+                fact.name(),
+                fact.expected()
+            )),
         };
         min_isr.into_iter().chain(client).chain(self.facts.clone()).map(parse).collect()
     }

@@ -67,7 +67,7 @@ pub static LIBRARIES: [Library; 15] = [
     // Source: the notable changes of Kafka 3.0.0; KIP-679. `read/client.rs` knows this and the next by their version.
     Library {
         name: JAVA_2,
-        title: "Java's client before 3.0",
+        title: "the Java client before 3.0",
         family: JAVA,
         acks: "1",
         is_idempotent: false,
@@ -77,7 +77,7 @@ pub static LIBRARIES: [Library; 15] = [
     // Source: ProducerConfig.idempotenceEnabled in 3.0.0; KAFKA-13598.
     Library {
         name: JAVA_3_0,
-        title: "Java's client 3.0.0 or 3.1.0",
+        title: "the Java client 3.0.0 or 3.1.0",
         family: JAVA,
         acks: "all",
         is_idempotent: false,
@@ -87,7 +87,7 @@ pub static LIBRARIES: [Library; 15] = [
     // Source: ProducerConfig in 4.3. Spring Boot's KafkaProperties.Producer sets neither value unless it is given.
     Library {
         name: JAVA,
-        title: "Java's client",
+        title: "the Java client",
         family: JAVA,
         acks: "all",
         is_idempotent: true,

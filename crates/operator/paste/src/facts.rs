@@ -365,8 +365,9 @@ impl Facts {
         let Identities { known, mismatch, .. } = &mut self.identities;
         let (first, first_line) = known.entry(format!("{subject} {attribute}")).or_insert_with(|| (value.into(), line));
         if first != value {
-            mismatch
-                .get_or_insert(format!("{subject} has another {attribute} in line {line} than in line {first_line}"));
+            mismatch.get_or_insert(format!(
+                "{subject} has a different {attribute} in line {line} than in line {first_line}"
+            ));
         } else if let Some(command) = self.commands.last_mut() {
             command.repeats_an_id |= *first_line < command.line;
         }

@@ -28,10 +28,10 @@ pub struct Incident {
 /// Source: Partition.updateIsr in 1.1.
 pub(crate) static STALE_LEADER: Kind = Kind {
     phrases: &[&["Cached zkVersion"]],
-    verdict: "the ISR changes of {broker} are rejected",
-    explanation: "Its view of the partition is stale, so the shrinks that it logs never took effect. They do not show \
-                  that any follower is down.",
-    advice: "List the partitions to see who leads them. If the lines keep coming, restart {broker}.",
+    verdict: "ISR changes from {broker} are being rejected",
+    explanation: "The broker's view of the partition is stale, so the ISR shrinks in its log never took effect. They \
+                  are not evidence that any follower is down.",
+    advice: "List the partitions to find their current leaders. If these log lines keep appearing, restart {broker}.",
     topic: None,
 };
 
@@ -42,14 +42,14 @@ static KINDS: [Kind; 7] = [
         phrases: &[&["Shutdown broker because all log dirs"], &["Shutdown broker because none of the specified log"]],
         verdict: "{broker} has shut down",
         explanation: "All of its log directories have failed.",
-        advice: "Repair the disk, or free space on it. Then start {broker}.",
+        advice: "Repair the disk, or free up space on it. Then start {broker}.",
         topic: None,
     },
     // Source: LogDirFailureChannel.maybeAddOfflineLogDir, whose logger has no other message.
     Kind {
         phrases: &[&["ERROR", ".LogDirFailureChannel)"]],
         verdict: "{directory} has failed",
-        explanation: "The replicas in that directory are offline until their broker starts again.",
+        explanation: "The replicas in that directory stay offline until their broker restarts.",
         advice: "{fix} Then restart {broker}.",
         topic: None,
     },
@@ -60,16 +60,17 @@ static KINDS: [Kind; 7] = [
             &["__consumer_offsets", "InvalidReplicationFactor"],
             &["does not meet the required replication factor", "offsets topic"],
         ],
-        verdict: "consumer groups cannot work",
-        explanation: "__consumer_offsets cannot be created, because it asks for more copies than there are brokers.",
+        verdict: "consumer groups can't work",
+        explanation: "__consumer_offsets can't be created, because its replication factor is higher than the number \
+                      of brokers.",
         advice: "Add a broker, or lower offsets.topic.replication.factor.",
         topic: Some("__consumer_offsets"),
     },
     Kind {
         phrases: &[&["INVALID_REPLICATION_FACTOR"], &["InvalidReplicationFactor"], &["larger than available brokers"]],
-        verdict: "a topic cannot be created",
-        explanation: "Its replication factor does not fit the brokers that are available.",
-        advice: "Start the brokers that are down, or ask for fewer copies.",
+        verdict: "a topic can't be created",
+        explanation: "Its replication factor can't be satisfied by the available brokers.",
+        advice: "Start the brokers that are down, or use a lower replication factor.",
         topic: None,
     },
     // Source: Errors.NOT_ENOUGH_REPLICAS; rd_kafka_err_descs of librdkafka.
@@ -80,9 +81,10 @@ static KINDS: [Kind; 7] = [
             &["Not enough in-sync replicas"],
             &["fewer in-sync replicas than required"],
         ],
-        verdict: "writes are refused",
-        explanation: "Some partition has fewer replicas in sync than its min.insync.replicas.",
-        advice: "Bring back the replicas that are out of sync. If all are in sync, add copies or lower the setting.",
+        verdict: "writes are being rejected",
+        explanation: "At least one partition has fewer in-sync replicas than its min.insync.replicas.",
+        advice: "Bring the lagging replicas back in sync. If they are all in sync already, add replicas or lower \
+                 min.insync.replicas.",
         topic: None,
     },
     // Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
@@ -90,7 +92,8 @@ static KINDS: [Kind; 7] = [
         phrases: &[&["unable to register with the controller quorum"]],
         verdict: "{broker} has shut down",
         explanation: "It could not register with the controllers in time.",
-        advice: "Check that a majority of the controllers runs, and that {broker} reaches them. Then start it.",
+        advice: "Check that a majority of the controllers are running, and that {broker} can reach them. Then start \
+                 it.",
         topic: None,
     },
     // Source: Kafka.main, BrokerServer.startup, ProcessTerminatingFaultHandler.
@@ -125,13 +128,13 @@ impl Kind {
 impl Incident {
     pub fn verdict(&self) -> String {
         let directory =
-            self.directory.as_ref().map_or("a log directory".into(), |path| format!("{path} of {{broker}}"));
+            self.directory.as_ref().map_or("a log directory".into(), |path| format!("{path} on {{broker}}"));
         self.with_broker(&self.kind.verdict.replace("{directory}", &directory))
     }
 
     pub fn advice(&self) -> String {
         let fix =
-            if self.cause.is_some() { "Fix that cause." } else { "Find the cause in the log of {broker}, and fix it." };
+            if self.cause.is_some() { "Fix that cause." } else { "Find the cause in {broker}'s log, and fix it." };
         self.with_broker(&self.kind.advice.replace("{fix}", fix))
     }
 

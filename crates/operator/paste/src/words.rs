@@ -2,11 +2,10 @@
 
 use std::fmt::Display;
 
-/// "1 broker", "3 brokers", "2 copies".
+/// "1 broker", "3 brokers".
 pub fn count(n: impl Display, noun: &str) -> String {
-    match (n.to_string().as_str(), noun) {
-        ("1", _) => format!("1 {noun}"),
-        (_, "copy") => format!("{n} copies"),
+    match n.to_string().as_str() {
+        "1" => format!("1 {noun}"),
         _ => format!("{n} {noun}s"),
     }
 }

@@ -41,7 +41,9 @@ pub(crate) fn conditional(verdict: &str, table: &[Basis]) -> String {
 
 /// A sentence for each fact that a line mentions without settling it.
 pub(crate) fn doubts(table: &[Basis]) -> Vec<String> {
-    let doubt = |basis: &Basis| format!("Line {} leaves {} open.", basis.line.unwrap_or_default(), subject(basis.fact));
+    let doubt = |basis: &Basis| {
+        format!("Line {} doesn't give a clear value for {}.", basis.line.unwrap_or_default(), subject(basis.fact))
+    };
     with_origin(table, Origin::Unknown).map(doubt).collect()
 }
 
@@ -49,13 +51,15 @@ pub(crate) fn doubts(table: &[Basis]) -> Vec<String> {
 pub(crate) fn request(table: &[Basis]) -> Option<String> {
     let open = Vec::from_iter(with_origin(table, Origin::Unknown).map(|basis| basis.fact));
     let names = full_list(&Vec::from_iter(open.iter().map(|fact| subject(*fact))));
-    (!open.is_empty()).then(|| format!("Give {names}: in the text, in the page's table, or with {}.", flags(&open)))
+    (!open.is_empty())
+        .then(|| format!("Specify {names} in your input, in the table on the page, or with {}.", flags(&open)))
 }
 
 fn subject(fact: Fact) -> String {
     match fact {
-        Fact::Copies => "the number of copies".into(),
-        Fact::OffsetsCopies | Fact::Controllers | Fact::Storage | Fact::Client => format!("the {}", fact.name()),
+        Fact::Copies | Fact::OffsetsCopies | Fact::Controllers | Fact::Storage | Fact::Client => {
+            format!("the {}", fact.name())
+        }
         _ => fact.name().into(),
     }
 }
@@ -74,5 +78,6 @@ pub fn strict_objection(table: &[Basis]) -> Option<String> {
         // With the client's settings given, the client does not matter.
         () => format!("Add {}.", flags(&Vec::from_iter(assumed.iter().copied().filter(|fact| *fact != Fact::Client)))),
     };
-    (!assumed.is_empty()).then(|| format!("--strict accepts no assumption, and the answer assumes: {names}. {remedy}"))
+    (!assumed.is_empty())
+        .then(|| format!("--strict doesn't allow assumptions, but the answer assumes: {names}. {remedy}"))
 }

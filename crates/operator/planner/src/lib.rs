@@ -81,7 +81,7 @@ pub fn import(text: &str) -> Result<String, String> {
 }
 
 fn nothing_found(layout: &Layout) -> String {
-    let found = "No broker or partition was found in this text.".to_string();
+    let found = "No brokers or partitions were found in the input.".to_string();
     layout.notes.iter().fold(found, |text, note| format!("{text}\n{note}"))
 }
 

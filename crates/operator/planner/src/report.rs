@@ -112,7 +112,7 @@ fn parse_target(text: &str) -> Target {
 fn parse_targets(values: &[String], planner: &Planner) -> Result<Target, String> {
     let items = values.iter().flat_map(|value| value.split(',')).map(str::trim).filter(|item| !item.is_empty());
     match &Vec::from_iter(items.map(parse_target))[..] {
-        [] => Err("Expected a broker's id, a rack's name, or several with commas.".into()),
+        [] => Err("Expected a broker id, a rack name, or a comma-separated list of them.".into()),
         [only] => Ok(only.clone()),
         several => {
             let members = several.iter().map(|target| planner.existing_members(target));
@@ -128,7 +128,10 @@ fn abridged(mut answer: Answer) -> String {
         return answer.to_string();
     }
     (answer.steps, answer.notes) = Default::default();
-    format!("{answer}  The steps have long commands. Ask this question by itself, or add --full.\n")
+    format!(
+        "{answer}  The steps are omitted because their commands are long. Ask this question on its own, or add \
+         --full.\n"
+    )
 }
 
 impl Request {
@@ -166,10 +169,12 @@ impl Request {
 
     fn report(&self, text: &str) -> Result<Report, String> {
         if self.question_count() > 1 {
-            return Err("Ask one question at a time, or none for all answers.".into());
+            return Err("Ask one question at a time, or ask none to get all the answers.".into());
         }
         if self.strict && self.question_count() == 0 {
-            return Err("--strict needs a question, because only a question has an exit status.".into());
+            return Err(
+                "--strict requires a question, because the exit status reports the answer to that question.".into()
+            );
         }
         let choices = Choices {
             ignored_topics: self.ignore_topic.clone(),

@@ -65,7 +65,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     unused.extend(defaults);
     if !unused.is_empty() {
         // Only count them. Notes go into stories that may be shared, and what looks like a setting may be a host name.
-        layout.note(NoteKind::Read, format!("The answers do not use {}.", count(unused.len(), "other setting")));
+        layout.note(NoteKind::Read, format!("The answers don't depend on {}.", count(unused.len(), "other setting")));
     }
     layout.gaps.extend((!invalid.is_empty()).then_some(Gap::UnreadableRows));
     for name in invalid.keys() {

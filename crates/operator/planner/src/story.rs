@@ -111,7 +111,8 @@ impl<'a> Excerpt<'a> {
         let (partitions, brokers) = (self.partitions.len(), self.brokers.len());
         let is_whole = partitions == self.layout.partition_count() && brokers == self.layout.brokers.len();
         let (partitions, brokers) = (count(partitions, "partition"), count(brokers, "broker"));
-        (!is_whole).then(|| format!("{EXCERPT} of your cluster: {partitions} on {brokers}, the affected ones first."))
+        (!is_whole)
+            .then(|| format!("{EXCERPT} of your cluster: {partitions} on {brokers}, starting with the affected ones."))
     }
 
     fn named_partitions(&self) -> impl Iterator<Item = (String, &Partition)> {
@@ -184,13 +185,15 @@ impl<'a> Excerpt<'a> {
 
     /// The story lines for these scenes, which follow `setup`.
     pub fn play(&self, scenes: &[Scene], question: &str) -> String {
-        let opening = self.notice().unwrap_or("This is your cluster as it is now.".into());
+        let opening = self.notice().unwrap_or("This is the current state of your cluster.".into());
         let lines = |scene: &Scene| match scene {
             Scene::Question => caption("question", question, &opening),
             Scene::Verdict => String::new(),
             Scene::Say(lines) => lines.clone(),
             Scene::Stopped(id, _) if !self.brokers.contains(id) => String::new(),
-            Scene::Stopped(id, text) => caption(&format!("stopped-{id}"), &format!("Broker {id} is stopped."), text),
+            Scene::Stopped(id, text) => {
+                caption(&format!("stopped-{id}"), &format!("Broker {id} has been stopped."), text)
+            }
             Scene::Stop(StopKind::Shutdown, ids) => self.on_nodes("stop", ids),
             Scene::Stop(StopKind::Kill, ids) => self.on_nodes("crash", ids),
             Scene::Stop(StopKind::PowerLoss, ids) => self.on_nodes("power-loss", ids),
@@ -202,7 +205,7 @@ impl<'a> Excerpt<'a> {
             Scene::Group(_, lines) => lines.clone(),
         };
         let notice = self.notice().filter(|_| !matches!(scenes.first(), Some(Scene::Question)));
-        let notice = notice.map(|notice| caption("excerpt", "The stage shows a part of your cluster.", &notice));
+        let notice = notice.map(|notice| caption("excerpt", "The stage shows only part of your cluster.", &notice));
         notice.filter(|_| !scenes.is_empty()).into_iter().chain(scenes.iter().map(lines)).collect()
     }
 

@@ -212,7 +212,7 @@ impl Reader {
             self.facts.producer_created = code.wrapper;
         }
         if let Some(line) = code.writers.get(code.acks_settings).filter(|_| code.acks_settings > 0) {
-            self.facts.unsettled.insert((Fact::Acks, *line), "a further Writer".into());
+            self.facts.unsettled.insert((Fact::Acks, *line), "an additional Writer".into());
         }
         // In source code, `acks = -1` is a variable like any other.
         let is_code = |(_, text): &(usize, String)| regex!(r"\w\(|^import |^from ").is_match(text);

@@ -85,7 +85,9 @@ impl Reader {
 
     /// Reports a value that cannot be copied, and returns the shell word that takes its place.
     fn stand_in(&mut self, value: &str, variable: &str) -> String {
-        let message = format!("the {value} in this command cannot be copied. Set ${variable} for the commands here.");
+        let message = format!(
+            "the {value} in this command cannot be copied. Set ${variable} before you run the suggested commands."
+        );
         self.facts
             .unread
             .entry(self.line)

@@ -168,7 +168,7 @@ impl Reader {
                 self.facts.has_unreadable_plan |= is_plan;
                 self.unreadable_because(
                     line,
-                    format!("the JSON that begins here is not valid at character {valid_length}"),
+                    format!("the JSON that starts here is invalid at character {valid_length}"),
                 );
             }
         }
@@ -202,7 +202,7 @@ impl Reader {
                 self.facts.has_unreadable_plan |= entry.get("topic").or(object.get("version")).is_some();
                 self.unreadable_because(
                     self.line,
-                    format!("entry {number} lacks a valid topic, partition or list of replicas"),
+                    format!("entry {number} has no valid topic, partition or replica list"),
                 );
             }
         }

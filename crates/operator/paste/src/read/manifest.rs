@@ -173,7 +173,7 @@ impl Reader {
             && key.starts_with("KAFKA_")
         {
             return self.no_effect(format!(
-                "this image ignores {key}, and reads {}.",
+                "this image ignores {key}, and reads {} instead.",
                 image.variable(it.fact.setting().unwrap_or_default())
             ));
         }

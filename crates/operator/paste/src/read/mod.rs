@@ -127,7 +127,7 @@ enum Filter {
 pub fn read(text: &str) -> Result<Facts, String> {
     if text.len() > limits::TEXT_BYTES {
         let max_mib = limits::TEXT_BYTES >> 20;
-        return Err(format!("The text is longer than {max_mib} MiB, which is the most that Highwater reads."));
+        return Err(format!("The input is larger than {max_mib} MiB, which is the most that Highwater can read."));
     }
     let mut lines = clean::lines(&mask_credentials(text));
     let mut reader = Reader::default();

@@ -72,7 +72,7 @@ impl Reader {
                 },
                 (None, _) if flag == Fact::UnreadLines.flag() => drop(self.facts.assumed.insert(Fact::UnreadLines)),
                 (None, _) if flag == FLAWED => {
-                    self.unreadable_because(self.line, "this story was made from a text with errors")
+                    self.unreadable_because(self.line, "this story was generated from input that had errors")
                 }
                 (None, _) => self.unreadable(self.line, word),
             }

@@ -18,7 +18,7 @@ pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
             depth = (depth + line.text.matches('{').count()).saturating_sub(line.text.matches('}').count());
             line.text.clear();
             if !std::mem::replace(&mut facts.has_terraform, true) {
-                facts.unread.insert(line.number, "Terraform is not read.".into());
+                facts.unread.insert(line.number, "Terraform is not supported.".into());
             }
         }
     }

@@ -195,7 +195,7 @@ impl Resolver<'_> {
             self.unsafe_values_elsewhere(fact).find(|(value, _)| !all.iter().any(|basis| basis.value == *value));
         if let Some((value, line)) = &unexplained {
             let text =
-                format!("line {line}: it gives {value} for {}, but no topic that is listed has that.", fact.name());
+                format!("line {line}: sets {} to {value}, but none of the listed topics has that value.", fact.name());
             self.layout.note(NotUnderstood, text);
         }
         if let line @ Some(_) = self.open_line(fact).or(unexplained.map(|(_, line)| line)) {
@@ -264,8 +264,7 @@ impl Resolver<'_> {
             lines_by_reason.entry(reason.clone()).or_default().push(*line);
         }
         for name in TOPIC_FACTS.into_iter().filter(|fact| self.is_overruled(*fact)).filter_map(Fact::setting) {
-            let reason =
-                format!("{name} is set only on the brokers, but in a new cluster the controllers' value counts.");
+            let reason = format!("{name} is set only on the brokers, but a new cluster uses the controllers' value.");
             lines_by_reason.insert(reason, vec![self.facts.sources[name].1]);
         }
         for (reason, lines) in lines_by_reason {
@@ -281,7 +280,7 @@ impl Resolver<'_> {
             let quoted = mentions.filter(|((_, line), _)| is_unknown || self.facts.unreadable.contains(line));
             for ((_, line), key) in quoted.take(QUOTED_MENTIONS) {
                 let (name, expected) = (fact.name(), fact.expected());
-                let text = format!("line {line}: {key} does not settle {name}; expected {expected}");
+                let text = format!("line {line}: {key} doesn't give a clear value for {name}; expected {expected}");
                 self.layout.note(NotUnderstood, text);
             }
         }

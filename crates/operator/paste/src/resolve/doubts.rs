@@ -14,10 +14,10 @@ impl Resolver<'_> {
     pub(super) fn find_doubts(&mut self) {
         if let Some(sign) = second_cluster::find(self.facts) {
             self.layout.gaps.insert(Gap::SecondCluster);
-            self.layout.note(Conflict, format!("The text seems to have two clusters: {sign}."));
+            self.layout.note(Conflict, format!("The input seems to describe two clusters: {sign}."));
         }
         for setting in &self.facts.repeated_settings {
-            self.remark(Conflict, setting, "given twice, with different values. The last one is used.");
+            self.remark(Conflict, setting, "set twice, with different values. The last one is used.");
         }
         self.compare_lists_of_brokers();
         self.compare_reported_isrs();
@@ -68,10 +68,16 @@ impl Resolver<'_> {
                 }
                 let subject = format!("{name}-{number} (line {line})");
                 match row.listed && *line < row.line {
-                    true => self.remark(Read, subject, "had a smaller ISR before the listing, which is used."),
-                    false => {
-                        self.remark(Conflict, subject, "has a smaller ISR than listed. The listing may be outdated.")
-                    }
+                    true => self.remark(
+                        Read,
+                        subject,
+                        "had a smaller ISR before the listing was taken. The listing is used.",
+                    ),
+                    false => self.remark(
+                        Conflict,
+                        subject,
+                        "has a smaller ISR than the listing shows. The listing may be out of date.",
+                    ),
                 }
             }
         }
@@ -86,11 +92,11 @@ impl Resolver<'_> {
                     Conflict,
                     name,
                     match symptom {
-                        Symptom::Refusing => "reported to refuse writes, but listed with enough replicas in sync.",
+                        Symptom::Refusing => "reported as rejecting writes, but listed with enough in-sync replicas.",
                         Symptom::UnderReplicated => {
                             "reported as under-replicated, but listed with all replicas in sync."
                         }
-                        Symptom::Leaderless | Symptom::NeverLed => "reported without a leader, but listed with one.",
+                        Symptom::Leaderless | Symptom::NeverLed => "reported as having no leader, but listed with one.",
                     },
                 ),
                 None => {
@@ -108,16 +114,16 @@ impl Resolver<'_> {
         let has_status = facts.quorums.iter().any(|quorum| quorum.leader.is_some());
         if has(ToolFailure::ControllerTimeout) && !has_status && (brokers_answer || !has(ToolFailure::BrokerTimeout)) {
             layout.gaps.insert(Gap::ControllerTimeout);
-            layout.note(Error, "A broker answered, but the calls that need a controller timed out.");
+            layout.note(Error, "A broker responded, but the requests that need a controller timed out.");
         } else if has(ToolFailure::BrokerTimeout) && !brokers_answer {
             layout.note(
                 Error,
-                "No broker answered the tools. Check the address, and that a broker runs there. A cluster with TLS or \
-                 SASL also needs --command-config.",
+                "No broker responded to the tools. Check the address, and that a broker is running there. A cluster \
+                 that uses TLS or SASL also needs --command-config.",
             );
         }
         if has(ToolFailure::NotInstalled) {
-            layout.note(Error, "One of Kafka's tools was not found. Add the bin folder of Kafka to the PATH.");
+            layout.note(Error, "One of Kafka's tools was not found. Add Kafka's bin folder to your PATH.");
         }
     }
 
@@ -131,9 +137,12 @@ impl Resolver<'_> {
         ];
         self.layout.gaps.extend(gaps.into_iter().filter_map(|(applies, gap)| applies.then_some(gap)));
         if let lines @ 1.. = facts.irrelevant_lines {
-            let kinds =
-                agree(lines, "is a prompt, a banner or a routine message", "are prompts, banners or routine messages");
-            self.layout.note(Read, format!("{} {kinds}, and skipped.", count(lines, "line")));
+            let kinds = agree(
+                lines,
+                "was skipped as a prompt, banner or routine message",
+                "were skipped as prompts, banners or routine messages",
+            );
+            self.layout.note(Read, format!("{} {kinds}.", count(lines, "line")));
         }
         // The lines that rule out a "Yes" come first, so that they are among those quoted.
         let mut unread = Vec::from_iter(&facts.unread);

@@ -51,9 +51,9 @@ impl<'a> Resolver<'a> {
         }
         examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
         for NewTopic { name, partitions, copies } in &examples {
-            let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "copy"));
+            let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "replica"));
             self.layout.gaps.insert(Gap::MadeUpTopics);
-            self.remark(Guessed, subject, "made up, with all copies in sync, because the text lists no replicas.");
+            self.remark(Guessed, subject, "made up, with all replicas in sync, because the input lists no replicas.");
         }
         examples
     }
@@ -125,7 +125,11 @@ impl<'a> Resolver<'a> {
         let free = (first..i32::MAX).filter(|id| !self.ids.contains(id));
         for id in Vec::from_iter(free.take(described.saturating_sub(self.ids.len()))) {
             self.ids.insert(id);
-            self.remark(Guessed, format!("broker {id}"), "the file counts the brokers, but has no id for this.");
+            self.remark(
+                Guessed,
+                format!("broker {id}"),
+                "included in the file's broker count, but the file gives no id.",
+            );
         }
         let offsets = self.facts.stated(Fact::OffsetsCopies).map(|stated| Fact::Copies.safety(&stated.value));
         let topics = examples.iter().map(|topic| (topic.name.as_str(), topic.copies));
@@ -134,7 +138,7 @@ impl<'a> Resolver<'a> {
             topics.filter(|(name, _)| is_stated(name)).chain(offsets.map(|copies| ("__consumer_offsets", copies))),
         );
         for (name, _) in stated.into_iter().filter(|(_, copies)| *copies > described) {
-            self.remark(Conflict, name, "more copies than the file has brokers, so Kafka cannot create it.");
+            self.remark(Conflict, name, "needs more replicas than the file has brokers, so Kafka cannot create it.");
         }
         Ok(())
     }

@@ -24,7 +24,7 @@ impl Resolver<'_> {
                 idle => format!(" ({idle} without a partition)"),
             };
             let is_repeated = group.partitions.values().any(|progress| progress.earlier.is_some());
-            let order = if is_repeated { " Of its outputs, the last is taken as the newest." } else { "" };
+            let order = if is_repeated { " The last of its outputs is assumed to be the newest." } else { "" };
             self.layout.note(
                 Read,
                 format!("Group {name:.249}: {partitions}{owners}{idle}, total lag {}.{order}", group.lag()),

@@ -128,13 +128,19 @@ impl Resolver<'_> {
                 let is_missed = |id: &i32| down.contains(id) && partition.replicas.contains(id);
                 unexplained.retain(|id| !partition.offline.contains(id) && !is_missed(id));
                 if !partition.offline.is_empty() {
-                    remark(Read, "a copy is offline although its broker runs, so a log directory has failed.");
+                    remark(
+                        Read,
+                        "a replica is offline even though its broker is running, so a log directory has failed.",
+                    );
                 }
                 // KRaft removes a broker that registers again from the ISR, so that only the last to return could lead.
                 // The text means that any of them can, which is what the ELR expresses.
                 if !has_leader && partition.isr.len() > 1 && partition.isr.iter().all(|id| down.contains(id)) {
                     partition.elr.append(&mut partition.isr);
-                    remark(Read, "any member of the ISR may lead again. The model keeps them as the ELR.");
+                    remark(
+                        Read,
+                        "any member of the ISR can become the leader again, so the model treats them as the ELR.",
+                    );
                 }
                 // Old versions of kafka-topics do not print which replicas are being added and removed.
                 let is_moving = self.facts.topics[&topic.name].rows[&partition.number].is_moving;
@@ -144,7 +150,7 @@ impl Resolver<'_> {
                     partition.removing = removing;
                     partition.target_unknown = partition.target.is_none();
                     partition.adding = kept.into_iter().filter(|id| !partition.isr.contains(id)).collect();
-                    remark(Guessed, "being reassigned. The replicas outside the ISR are taken as the new ones.");
+                    remark(Guessed, "being reassigned. The replicas outside the ISR are assumed to be the new ones.");
                 }
                 self.layout.has_running_moves |= !partition.adding.is_empty() || !partition.removing.is_empty();
             }
@@ -164,7 +170,7 @@ impl Resolver<'_> {
             self.remark(
                 Read,
                 format!("broker {id}"),
-                "the rack's name is reduced to 60 letters, digits, dots and dashes.",
+                "the rack name was reduced to at most 60 letters, digits, dots and dashes.",
             );
         }
         (!name.is_empty()).then_some(name)
@@ -193,34 +199,37 @@ impl Resolver<'_> {
                 (true, Read, "the log shows it shutting down, so it counts as down.")
             }
             Some(false) if signs.in_sync => {
-                (false, Conflict, "reported as down, but in sync somewhere. Taken as running.")
+                (false, Conflict, "reported as down, but in at least one ISR. Assumed to be running.")
             }
             Some(false) => (true, Read, "down."),
             Some(true) if self.layout.quorum.silent.contains(&id) => {
-                (false, Conflict, "listed as running, but it does not fetch as a voter. It may just have failed.")
+                (false, Conflict, "listed as running, but not fetching as a voter. It may have just failed.")
             }
-            Some(true) if signs.out_of_sync => (false, Read, "running, but not in sync everywhere."),
+            Some(true) if signs.out_of_sync => (false, Read, "running, but not in sync for all its partitions."),
             Some(true) => return (false, None),
             None if signs.not_elected && signs.leads => {
-                (false, Conflict, "leads one partition, but was not elected for another. Taken as running.")
+                (false, Conflict, "the leader of one partition, but not elected for another. Assumed to be running.")
             }
             None if signs.not_elected && signs.in_sync => {
-                (false, Conflict, "in sync for one partition, but not elected for another. It may just have failed.")
+                (false, Conflict, "in sync for one partition, but not elected for another. It may have just failed.")
             }
             None if signs.in_sync => return (false, None),
             None if signs.in_leaderless_isr_of_several => (
                 true,
                 Guessed,
-                "in an ISR of several that has no leader. Taken as down, but the controller may be stuck.",
+                "one of several ISR members of a partition with no leader. Assumed to be down, but the controller \
+                 may be stuck.",
             ),
-            None if signs.not_elected => (true, Read, "down, or a partition without a leader would have elected it."),
+            None if signs.not_elected => {
+                (true, Read, "down, since a leaderless partition would otherwise have elected it.")
+            }
             None if signs.copying => {
-                (false, Guessed, "in no ISR, but seen copying or being added. Taken as running and late.")
+                (false, Guessed, "not in any ISR, but seen copying or being added. Assumed to be running and lagging.")
             }
             None if signs.out_of_sync => {
-                (true, Guessed, "missing from every ISR. Taken as down, but may only be late.")
+                (true, Guessed, "missing from every ISR. Assumed to be down, but may only be lagging.")
             }
-            None if signs.planned => (false, Guessed, "only named in the plan. Taken as running and empty."),
+            None if signs.planned => (false, Guessed, "mentioned only in the plan. Assumed to be running and empty."),
             None => return (false, None),
         };
         (down, Some((kind, text)))

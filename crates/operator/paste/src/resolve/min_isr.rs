@@ -64,14 +64,18 @@ impl Resolver<'_> {
             if let Some(chosen) = chosen.filter(|chosen| (lowest..=highest).contains(chosen)) {
                 return supplied(chosen, Origin::Chosen);
             }
-            self.remark(Missing, name, "the brokers' defaults of min.insync.replicas differ. Each is tried.");
+            self.remark(
+                Missing,
+                name,
+                "the brokers have different defaults for min.insync.replicas. Each value is tried.",
+            );
             return tried(lowest..=highest);
         }
         if let Some(statement) = self.stated_for_examples(Fact::MinIsr) {
             return read(self, Fact::MinIsr.safety(&statement.value), statement.line);
         }
         if let Some(line) = header {
-            self.remark(Read, name, "the header has no min.insync.replicas, so it is Kafka's default of 1.");
+            self.remark(Read, name, "the header has no min.insync.replicas, so Kafka's default of 1 applies.");
             return read(self, 1, line);
         }
         if let Some(chosen) = chosen {

@@ -106,7 +106,7 @@ fn check_limit(found: usize, most: usize, noun: &str) -> Result<(), String> {
     if found <= most {
         return Ok(());
     }
-    Err(format!("This cluster has {found} {noun}; Highwater takes at most {most}."))
+    Err(format!("This cluster has {found} {noun}; Highwater supports at most {most}."))
 }
 
 /// The setting's value, if it is a positive number.
@@ -162,7 +162,7 @@ impl Resolver<'_> {
         check_limit(self.ids.len(), limits::BROKERS, "brokers")?;
         for (name, topic) in listed {
             if self.was_never_led(topic) {
-                self.remark(Missing, name, "no leader and no ISR yet, as just after its creation, so left out.");
+                self.remark(Missing, name, "no leader or ISR yet, as is normal just after creation, so left out.");
                 topic.rows.keys().for_each(|n| self.layout.add_unlisted(Symptom::NeverLed, format!("{name}-{n}")));
                 continue;
             }
@@ -198,11 +198,12 @@ impl Resolver<'_> {
         let most = limits::NAME_CHARACTERS;
         if matches!(name, "" | "." | "..") || name.len() > most || !name.chars().all(is_name_character) {
             return Err(format!(
-                "\"{name:.60}\" is not a topic name; expected 1 to {most} letters, digits, dots, dashes and underscores."
+                "\"{name:.60}\" is not a valid topic name; expected 1 to {most} letters, digits, dots, dashes and \
+                 underscores."
             ));
         }
         if !self.topic_names.insert(name.into()) {
-            return Err(format!("There is a topic named {name} already."));
+            return Err(format!("A topic named {name} already exists."));
         }
         let settings = self.facts.topics.get(name).map(|topic| topic.settings.clone()).unwrap_or_default();
         let (possible_min_isr, basis) = self.min_isr(name, &partitions);
@@ -237,12 +238,12 @@ impl Resolver<'_> {
         let count_from_rows = partitions.last().map_or(0, |last| last.number as usize + 1);
         match topic.partition_count {
             Some(all) if all < count_from_rows => {
-                self.remark(Conflict, name, "more partitions than the header says. The rows win.")
+                self.remark(Conflict, name, "more partitions than the header reports. The rows are used.")
             }
             Some(all) if all > partitions.len() => {
                 let subject = format!("{} of {all} rows of {name}", all - partitions.len());
                 self.layout.gaps.insert(Gap::MissingRows);
-                self.remark(Missing, subject, "not in the text, and left out of the answers.");
+                self.remark(Missing, subject, "not in the input, and left out of the answers.");
             }
             Some(_) => {}
             None if self.facts.listing.is_story => {}
@@ -252,7 +253,7 @@ impl Resolver<'_> {
         }
         let has_copies = |copies| partitions.iter().any(|p| p.replicas.len() == copies || !p.adding.is_empty());
         if topic.replication_factor.is_some_and(|copies| !has_copies(copies)) {
-            self.remark(Conflict, name, "the header's replication factor differs from the rows. The rows win.");
+            self.remark(Conflict, name, "the header's replication factor differs from the rows. The rows are used.");
         }
         if topic.repeated {
             self.remark(Conflict, name, "listed more than once, in different states. The last one is used.");
@@ -261,7 +262,7 @@ impl Resolver<'_> {
             self.remark(Read, name, "marked for deletion, so a missing leader needs no repair.");
         }
         if name == UNNAMED_TOPIC {
-            self.remark(Missing, name, "stands for a topic whose name is not in the text.");
+            self.remark(Missing, name, "a placeholder for a topic whose name is not in the input.");
         }
     }
 
@@ -278,7 +279,7 @@ impl Resolver<'_> {
         if let Some(version) = self.layout.older_kafka {
             return match has_elr_members || has_empty_isr {
                 true => Err(format!(
-                    "The text shows an ELR or an empty ISR, which Kafka {version} in KRaft mode does not have."
+                    "The input shows an ELR or an empty ISR, which is not possible on Kafka {version} in KRaft mode."
                 )),
                 false => Ok(()),
             };
@@ -290,7 +291,7 @@ impl Resolver<'_> {
         if !has_elr_members && !has_no_rows && stated.is_none() {
             let text = match self.layout.elr_enabled {
                 true => "Eligible leader replicas (ELR) are on, as in clusters created with Kafka 4.1 or later.",
-                false => "Eligible leader replicas (ELR) are off, because the text shows no sign of them.",
+                false => "Eligible leader replicas (ELR) are off, because the input shows no sign of them.",
             };
             self.layout.note(Assumed, text);
         }
@@ -310,20 +311,28 @@ impl Resolver<'_> {
             Form::Metrics => "metrics",
             Form::ConsumerGroups => "kafka-consumer-groups output",
             Form::HangingTransactions => "hanging transactions",
-            Form::WriteRates => "rates of writes",
+            Form::WriteRates => "write rates",
         });
         if !self.facts.forms.is_empty() {
-            self.layout.note(Read, format!("The text has {}.", list(forms)));
+            self.layout.note(Read, format!("The input contains {}.", list(forms)));
         }
         let min_isr = &self.facts.default_min_isr;
         if min_isr.values().zip(min_isr.values().skip(1)).any(|(lower, higher)| lower != higher) {
-            self.layout.note(Read, "A dynamic min.insync.replicas differs from another. As in Kafka, the broker's own wins over the cluster's default, and that over server.properties.");
+            self.layout.note(
+                Read,
+                "The dynamic min.insync.replicas values differ. As in Kafka, a broker's own value overrides the \
+                 cluster default, which overrides server.properties.",
+            );
         }
         if self.facts.version == Version::Before3_7 {
-            self.layout.note(Read, "The wording is that of a Kafka before 3.7.");
+            self.layout.note(Read, "The wording of the output indicates a Kafka version before 3.7.");
         }
         for name in self.layout.refused.clone() {
-            self.remark(Read, name, "refused a producer, so its ISR was below min.insync.replicas at that time.");
+            self.remark(
+                Read,
+                name,
+                "rejected a producer's write, so its ISR was below min.insync.replicas at the time.",
+            );
         }
         for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(MAX_NOTES_OF_A_KIND) {
             let is_used = (quorum.leader, &quorum.voters) == (self.layout.quorum.leader, &self.layout.quorum.voters);
@@ -331,12 +340,14 @@ impl Resolver<'_> {
             let brokers = match quorum.observers.as_deref() {
                 Some([]) if is_used && !self.ids.contains(&quorum.voters[0]) => String::new(),
                 Some([]) => {
-                    " No observers, so these are the brokers too: a broker that stops takes a vote with it.".into()
+                    " No observers are listed, so these nodes are also the brokers, and stopping a broker removes a \
+                     vote."
+                        .into()
                 }
                 Some(ids) => format!(" Observed by {}.", words::brokers(ids)),
                 None => String::new(),
             };
-            let used = if is_used { "" } else { " A later status in the text replaces this one." };
+            let used = if is_used { "" } else { " A later status in the input replaces this one." };
             self.layout.note(Read, format!("Controllers {}{leader}.{brokers}{used}", words::commas(&quorum.voters)));
         }
     }
@@ -350,17 +361,20 @@ impl Resolver<'_> {
         }
         if !placeholder_brokers.is_empty() {
             let (brokers, is) = (words::brokers(&placeholder_brokers), agree(placeholder_brokers.len(), "is", "are"));
-            layout.note(Guessed, format!("The text needs more brokers than it names, so {brokers} {is} made up."));
+            layout.note(
+                Guessed,
+                format!("The input implies more brokers than it identifies, so {brokers} {is} made up."),
+            );
         }
         if layout.topics.is_empty() {
             // Asking for a command that has just failed would not help.
             let request =
                 if facts.tool_failures.is_empty() { " Add the output of kafka-topics --describe." } else { "" };
-            layout.note(Missing, format!("No partition is listed.{request}"));
+            layout.note(Missing, format!("No partitions are listed.{request}"));
         } else {
             layout.note(
                 Assumed,
-                "Every partition holds a few records; replicas outside the ISR and ELR lack the last ones.",
+                "Every partition holds a few records, and replicas outside the ISR and ELR are missing the last ones.",
             );
             layout.note(Assumed, note_on_version);
         }

@@ -45,7 +45,11 @@ impl Resolver<'_> {
         }
         if only_planned {
             replicas = target.clone()?;
-            self.remark(Missing, &name, "only in the plan, so shown where the plan ends. Add kafka-topics --describe.");
+            self.remark(
+                Missing,
+                &name,
+                "only in the plan, so shown with the target replicas. Add the output of kafka-topics --describe.",
+            );
         } else if row.replicas.is_none() {
             // Without a count, assume at least min ISR replicas: Kafka caps min ISR at their number, so a
             // NOT_ENOUGH_REPLICAS error implies that many. Invented brokers hold those that the text does not name.
@@ -53,12 +57,12 @@ impl Resolver<'_> {
             for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
                 replicas.push(self.placeholder_broker(n));
             }
-            self.remark(Missing, &name, "no list of replicas, so there may be more copies than shown.");
+            self.remark(Missing, &name, "no replica list, so there may be more replicas than shown.");
         } else if row.replicas.as_ref() != Some(&replicas) {
             self.remark(
                 Conflict,
                 &name_with_line,
-                "names a broker that is not among the replicas. It is added to them.",
+                "mentions a broker that is not among the replicas. It has been added to them.",
             );
         }
         // Old versions of Metadata leave out the replicas whose brokers are down.
@@ -76,7 +80,11 @@ impl Resolver<'_> {
         let (adding, mut observers) = (or_empty(&row.adding), or_empty(&row.observers));
         let mut isr = row.isr.clone().unwrap_or_else(|| {
             if !only_planned {
-                self.remark(Guessed, &name, "no ISR in the text. Replicas count as in sync unless it says otherwise.");
+                self.remark(
+                    Guessed,
+                    &name,
+                    "no ISR in the input. Replicas count as in sync unless the input says otherwise.",
+                );
             }
             let presumed_in_sync =
                 replicas.iter().copied().filter(|id| !adding.contains(id) && !observers.contains(id));
@@ -84,30 +92,42 @@ impl Resolver<'_> {
         });
         let leader = row.leader.unwrap_or_else(|| {
             if isr.len() > 1 && !only_planned {
-                self.remark(Guessed, &name, "no leader in the text. The first replica that is in sync leads.");
+                self.remark(
+                    Guessed,
+                    &name,
+                    "no leader in the input. The first in-sync replica is assumed to be the leader.",
+                );
             }
             replicas.iter().copied().find(|id| isr.contains(id))
         });
         if let Some(leader) = leader.filter(|leader| !isr.contains(leader)) {
             isr.push(leader);
-            self.remark(Conflict, &name_with_line, "the leader is not in the ISR, which cannot be. It is added.");
+            self.remark(
+                Conflict,
+                &name_with_line,
+                "the leader is not in the ISR, which is impossible. It has been added to the ISR.",
+            );
         }
         let mut elr = or_empty(&row.elr);
         if elr.iter().any(|id| isr.contains(id)) {
             elr.retain(|id| !isr.contains(id));
-            self.remark(Conflict, &name_with_line, "a broker is in both the ISR and the ELR. The ISR wins.");
+            self.remark(
+                Conflict,
+                &name_with_line,
+                "a broker is in both the ISR and the ELR. It is treated as an ISR member.",
+            );
         }
         if let Some(high_watermark) = row.high_watermark {
             let ends = list(row.end_offsets.iter().map(|(id, end)| format!("{end} on broker {id}")));
             let subject = format!("{name} (high watermark {high_watermark}; log end {ends})");
-            self.remark(Read, subject, "the offsets tell how far replicas are behind.");
+            self.remark(Read, subject, "the offsets show how far behind the replicas are.");
         }
         let mut last_known_elr = or_empty(&row.last_known_elr);
         if isr.is_empty() && elr.is_empty() && last_known_elr.is_empty() {
             match replicas[..] {
                 // A single replica must have been the last leader, and leads again when it returns.
                 [only] => last_known_elr.push(only),
-                _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is taken to be."),
+                _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is assumed to be."),
             }
         }
         // The replicas outside the ISR that the user says have caught up since the paste.

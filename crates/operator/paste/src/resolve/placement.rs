@@ -16,11 +16,11 @@ pub(super) fn place(
     let NewTopic { name, partitions, copies } = topic;
     let running: Vec<&Broker> = brokers.iter().filter(|broker| !broker.down).collect();
     if *partitions == 0 || *copies == 0 {
-        return Err(format!("{name} needs at least 1 partition and 1 copy."));
+        return Err(format!("{name} needs at least 1 partition and 1 replica."));
     }
     if *copies > running.len() {
-        let (copies, running) = (count(copies, "copy"), count(running.len(), "running broker"));
-        return Err(format!("{name} has {copies}, but the cluster has {running}. Each copy needs its own broker."));
+        let (copies, running) = (count(copies, "replica"), count(running.len(), "running broker"));
+        return Err(format!("{name} has {copies}, but the cluster has {running}. Each replica needs its own broker."));
     }
     let partition = |number: usize| {
         let mut candidates = running.clone();

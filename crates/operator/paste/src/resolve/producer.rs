@@ -19,7 +19,7 @@ impl Resolver<'_> {
             let line = acks.line.unwrap_or_default();
             self.layout.note(
                 NotUnderstood,
-                format!("line {line}: kafka-go's NewWriter turns acks=0 into all, and its Writer does not."),
+                format!("line {line}: kafka-go's NewWriter turns acks=0 into acks=all, but its Writer does not."),
             );
             acks = self
                 .chosen
@@ -29,7 +29,7 @@ impl Resolver<'_> {
                 });
         }
         if self.facts.statements.get(&Fact::Acks).is_some_and(|values| values.len() > 1) {
-            self.remark(Conflict, "acks", "given twice, with different values. The less safe one is used.");
+            self.remark(Conflict, "acks", "set twice, with different values. The less safe one is used.");
         }
         // With weaker acks no library is idempotent.
         let is_idempotent = library.is_idempotent && acks.value == "all";
@@ -55,9 +55,9 @@ impl Resolver<'_> {
         let (line, doubt) = match (&facts.libraries[..], &facts.producer_created) {
             ([(library, line)], _) => return Basis { value: library.name.into(), line: Some(*line), ..assumed },
             ([(one, _), (other, line), ..], _) => {
-                (*line, format!("the text has producers of {} and of {}", one.title, other.title))
+                (*line, format!("the input has producers that use both {} and {}", one.title, other.title))
             }
-            ([], Some(line)) if !has_acks => (*line, "the library of this producer is not known".into()),
+            ([], Some(line)) if !has_acks => (*line, "this producer's library is unknown".into()),
             ([], _) => match self.open_line(fact) {
                 Some(line) => return Basis { origin: Origin::Unknown, line: Some(line), ..assumed },
                 None => return assumed,
@@ -71,11 +71,14 @@ impl Resolver<'_> {
         let mut note = match (client.origin, client.line) {
             (Origin::Chosen, _) => format!("The producer uses {}, as you chose.", library.title),
             (Origin::Assumed, Some(line)) => format!("The producer uses {}, as line {line} suggests.", library.title),
-            _ if self.facts.has_producer() => "The producer is Java's, because the text names no library.".into(),
+            _ if self.facts.has_producer() => {
+                "The producer uses the Java client, because the input doesn't mention a library.".into()
+            }
             _ => return,
         };
         if !library.is_modelled() {
-            note += " That is not modelled, so Java's producer stands in for it, with the same acks and idempotence.";
+            note += " That library is not modelled, so the Java producer stands in for it, with the same acks and \
+                 idempotence.";
         }
         self.layout.note(Assumed, note);
     }

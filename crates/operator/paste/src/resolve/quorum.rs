@@ -45,17 +45,23 @@ impl Resolver<'_> {
             let dropped = list(quorum.voters.split_off(limits::VOTERS));
             quorum.voters.sort_unstable();
             self.layout.gaps.insert(Gap::ExtraControllers);
-            self.layout
-                .note(Assumed, format!("The model has at most {} controllers. Left out: {dropped}.", limits::VOTERS));
+            self.layout.note(
+                Assumed,
+                format!("The model supports at most {} controllers. Left out: {dropped}.", limits::VOTERS),
+            );
         }
         quorum.silent.retain(|id| quorum.voters.contains(id) && !self.ids.contains(id));
         for id in &quorum.silent {
-            self.remark(Guessed, format!("controller {id}"), "does not fetch from the active one. Taken as down.");
+            self.remark(
+                Guessed,
+                format!("controller {id}"),
+                "not fetching from the active controller. Assumed to be down.",
+            );
         }
         quorum.behind.retain(|id, _| quorum.voters.contains(id) && !down.contains(id));
         for (id, lag) in &quorum.behind {
             let subject = format!("controller {id} ({lag} records)");
-            self.remark(Read, subject, "fetches, but is too far behind to help commit anything.");
+            self.remark(Read, subject, "fetching, but too far behind to help commit anything.");
         }
         self.find_doubtful_voters(&quorum, &down);
         // Prefer a running voter as leader, and among those the one that the text names.
@@ -131,8 +137,8 @@ impl Resolver<'_> {
         // failed is still in its ISRs.
         let voters = if is_unexplained && unknown.is_empty() { known } else { unknown };
         let text = match is_unexplained {
-            true => "one of these does not fetch from the active one. The status does not say which.",
-            false => "the text does not say whether it runs.",
+            true => "one of these is not fetching from the active controller, but the status doesn't say which.",
+            false => "the input doesn't say whether it is running.",
         };
         voters.iter().for_each(|id| self.remark(Missing, format!("controller {id}"), text));
         self.layout.open.has_dead_voter = is_unexplained && !voters.is_empty();

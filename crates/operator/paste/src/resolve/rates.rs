@@ -32,7 +32,7 @@ impl Resolver<'_> {
     pub(super) fn decide_rates(&mut self) -> Result<(), String> {
         let pasted_throttle = self.facts.configured_throttle.or(self.facts.command_throttle);
         if let Some(rate) = pasted_throttle {
-            self.layout.note(Read, format!("The lowest replication throttle in the text is {}.", per_second(rate)));
+            self.layout.note(Read, format!("The lowest replication throttle in the input is {}.", per_second(rate)));
         }
         let writes = self.write_rates()?;
         self.layout.rates = Rates {
@@ -54,25 +54,23 @@ impl Resolver<'_> {
             let (topic, text) = item.split_once('=').map_or((None, item), |(topic, text)| (Some(topic.trim()), text));
             if let Some(topic) = topic.filter(|topic| !self.layout.has_topic(topic)) {
                 return Err(format!(
-                    "The rate of writes names the topic \"{topic:.60}\", which this cluster does not have."
+                    "The write rate refers to the topic \"{topic:.60}\", which this cluster does not have."
                 ));
             }
-            if rates.insert(topic.map(String::from), parse("rate of writes", text, 0)?).is_some() {
+            if rates.insert(topic.map(String::from), parse("write rate", text, 0)?).is_some() {
                 return Err(
-                    "The rate of writes has two values for the same topics. Write decimals with a point: 1.5MB/s."
+                    "The write rate has two values for the same topics. Write decimals with a point, as in 1.5MB/s."
                         .into(),
                 );
             }
         }
         if rates.is_empty() && !self.facts.write_rates.is_empty() {
             self.layout
-                .note(Read, "The rate of writes is the sum of the BytesInPerSec lines, taken as one for each broker.");
+                .note(Read, "The write rate is the sum of the BytesInPerSec lines, assuming one line per broker.");
             rates.clone_from(&self.facts.write_rates);
         }
         if rates.values().sum::<u64>() > rate::MAX_RATE {
-            return Err(
-                "The rates of writes add up to more than 1 TB/s, which is the most that Highwater takes.".into()
-            );
+            return Err("The write rates add up to more than 1 TB/s, which is the most that Highwater supports.".into());
         }
         Ok(rates)
     }
@@ -98,8 +96,10 @@ impl Resolver<'_> {
         };
         spread(rest, others);
         let total = per_second(named_topics_rate.saturating_add(rest));
-        let text =
-            format!("Producers write {total}, divided among partitions by their size if known, and else evenly.{idle}");
+        let text = format!(
+            "Producers write {total}, divided among the partitions by size if the sizes are known, and otherwise \
+                 evenly.{idle}"
+        );
         self.layout.note(Assumed, text);
     }
 }

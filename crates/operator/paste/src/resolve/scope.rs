@@ -40,7 +40,7 @@ impl Resolver<'_> {
             let names = Vec::from_iter(ignored.map(|topic| topic.name));
             match names.is_empty() {
                 true => self.layout.note(Missing, format!("No topic matches {pattern:.249}, so none is ignored.")),
-                false => self.layout.note(Read, format!("{}: ignored, as asked.", list(&names))),
+                false => self.layout.note(Read, format!("{}: ignored, as requested.", list(&names))),
             }
             self.layout.ignored_topics.extend(names);
         }

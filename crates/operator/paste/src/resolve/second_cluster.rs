@@ -27,13 +27,13 @@ fn compare_commands(facts: &Facts) -> Option<String> {
         }
         let is_new_server = server.as_ref().is_some_and(|server| servers.insert(server)) && servers.len() > 1;
         if *lists_all_topics && are_unrelated(topics, &all_topics) {
-            return Some(format!("the command in line {line} lists all topics, but none of those listed before"));
+            return Some(format!("the command in line {line} lists all topics, but none of the ones listed earlier"));
         }
         if is_new_server
             && !repeats_an_id
             && (are_unrelated(own_brokers, &brokers) || are_unrelated(&own_families, &families))
         {
-            return Some(format!("the command in line {line} asks another server than the one before"));
+            return Some(format!("the command in line {line} connects to a different server than the previous one"));
         }
         brokers.extend(own_brokers);
         families.extend(own_families);

@@ -26,12 +26,12 @@ impl Resolver<'_> {
         match self.stated_version() {
             version if self.facts.uses_zookeeper => {
                 format!(
-                    "The cluster uses ZooKeeper, but the model is of Kafka {} in KRaft mode.",
+                    "The cluster uses ZooKeeper, but the model simulates Kafka {} in KRaft mode.",
                     version.unwrap_or(DEFAULT)
                 )
             }
             Some(version) => format!("The cluster runs Kafka {version}, in KRaft mode."),
-            None => format!("The cluster follows the rules of Kafka {DEFAULT}, whichever version it runs."),
+            None => format!("The cluster follows the rules of Kafka {DEFAULT}, whichever version it actually runs."),
         }
     }
 

@@ -17,7 +17,7 @@ fn a_cluster_built_by_hand_spreads_copies_over_racks() {
     let built = resolve(&read("").unwrap(), &choices).unwrap();
     assert_eq!(partitions(&built), ["t-0 1 1,3 1,3 -", "t-1 2 2,3 2,3 -", "t-2 3 3,1 1,3 -"]);
     choices.added_topics[0].copies = 5;
-    assert!(resolve(&read("").unwrap(), &choices).unwrap_err().contains("5 copies, but the cluster has 4"));
+    assert!(resolve(&read("").unwrap(), &choices).unwrap_err().contains("5 replicas, but the cluster has 4"));
 }
 
 #[test]

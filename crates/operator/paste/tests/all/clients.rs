@@ -97,7 +97,7 @@ fn syntax_names_no_library() {
         "acks=1\n[2026-01-10 09:00:00,123] DEBUG Completed request:{\"request\":{\"acks\":-1}} (kafka.request.logger)",
     ] {
         assert_eq!(producer(text), "java 1 false", "{text}");
-        assert!(notes(&layout(text)).contains("the text names no library"), "{text}");
+        assert!(notes(&layout(text)).contains("the input doesn't mention a library"), "{text}");
     }
 }
 

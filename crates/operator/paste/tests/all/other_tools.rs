@@ -122,7 +122,7 @@ fn consumer_groups_are_recognised_and_other_lines_reported() {
 #[test]
 fn a_refusal_in_a_producers_log_is_explained_and_invents_no_partition() {
     let read = layout("WARN Got error produce response on topic-partition t-4, retrying. Error: NOT_ENOUGH_REPLICAS");
-    assert!(read.topics.is_empty() && notes(&read).contains("t-4: refused a producer"));
+    assert!(read.topics.is_empty() && notes(&read).contains("t-4: rejected a producer's write"));
 }
 
 #[test]

@@ -116,12 +116,12 @@ impl Action {
             // of settings are not shown.
             let is_made_up =
                 layout.describes == Describes::State && layout.broker(id).is_some_and(|broker| broker.made_up);
-            require(cluster.status(id).is_some() && !is_made_up, "The text has no such broker.")?;
+            require(cluster.status(id).is_some() && !is_made_up, "That broker is not in the input.")?;
         }
         if !matches!(self, Action::Start(_) | Action::Stop(_) | Action::Replace(_) | Action::RepairLogDirectory(_)) {
             // Even kafka-topics --describe asks the controller, through a broker.
             require(cluster.has_controller(), "No controller is active.")?;
-            require(layout.brokers.iter().any(|broker| cluster.runs(broker.id)), "No broker runs.")?;
+            require(layout.brokers.iter().any(|broker| cluster.runs(broker.id)), "No broker is running.")?;
         }
         match self {
             Action::Start(id) => match cluster.status(*id) {
@@ -129,7 +129,7 @@ impl Action {
                 status => require(status == Some(Status::Running), "Its disk is gone."),
             },
             Action::Stop(ids) => {
-                require(ids.iter().all(|id| cluster.runs(*id)), "It does not run.")?;
+                require(ids.iter().all(|id| cluster.runs(*id)), "The node is not running.")?;
                 cluster.stop_nodes(StopKind::Shutdown, ids)
             }
             Action::Replace(id) => {
@@ -138,22 +138,23 @@ impl Action {
             }
             Action::RepairLogDirectory(id) => {
                 cluster.repair_log_directory(*id);
-                require(!cluster.runs(*id), "It still runs.")
+                require(!cluster.runs(*id), "The broker is still running.")
             }
             Action::AwaitIsr { broker, partitions } => partitions.iter().try_for_each(|&index| {
                 cluster.catch_up(*broker, index)?;
                 let partition = cluster.partition(index);
                 let is_in_sync = partition.leader().is_some() && partition.has(&partition.state.isr, *broker);
-                require(is_in_sync && cluster.runs(*broker), "It never joins the ISR.")
+                require(is_in_sync && cluster.runs(*broker), "The replica never joins the ISR.")
             }),
             Action::AwaitVoter(id) => {
                 cluster.let_voter_catch_up(*id);
-                require(cluster.has_caught_up_as_voter(*id), "It never catches up.")
+                require(cluster.has_caught_up_as_voter(*id), "The controller never catches up.")
             }
             // A sample has no throttle. `copying` runs its effect.
-            Action::RemoveThrottle { brokers, .. } => {
-                require(brokers.iter().all(|id| cluster.runs(*id)), "kafka-configs waits for a broker that is down.")
-            }
+            Action::RemoveThrottle { brokers, .. } => require(
+                brokers.iter().all(|id| cluster.runs(*id)),
+                "kafka-configs would wait for a broker that is down.",
+            ),
             Action::ElectUnclean(partitions) => {
                 apply_to_partitions(cluster, partitions, &Event::Elect(ElectionType::Unclean))
             }
@@ -174,10 +175,13 @@ impl Action {
             }
             Action::AwaitMoves(moves) => moves.iter().try_for_each(|planned| {
                 // --verify removes the throttles from every broker of the plan, and times out on one that is down.
-                require(planned.target.iter().all(|id| cluster.runs(*id)), "A broker of the plan is down.")?;
+                require(planned.target.iter().all(|id| cluster.runs(*id)), "A broker in the plan is down.")?;
                 copy_to_new_replicas(cluster, planned.partition, &[])?;
                 let partition = cluster.partition(planned.partition);
-                require(!partition.state.is_moving() && partition.replicas() == planned.target, "The move never ends.")
+                require(
+                    !partition.state.is_moving() && partition.replicas() == planned.target,
+                    "The move never completes.",
+                )
             }),
             Action::CancelMoves(moves) => {
                 moves.iter().try_for_each(|planned| cluster.apply(planned.partition, Event::CancelReassignment))
@@ -193,7 +197,10 @@ impl Action {
             Action::Check(Check::Leaders { brokers, wiped }) => {
                 let mut leaderless = cluster.hosted_by(brokers);
                 leaderless.retain(|index| cluster.partition(*index).leader().is_none());
-                require(leaderless.iter().all(|index| wiped.binary_search(index).is_ok()), "Some have no leader.")
+                require(
+                    leaderless.iter().all(|index| wiped.binary_search(index).is_ok()),
+                    "Some partitions have no leader.",
+                )
             }
             Action::Check(_) => Ok(()),
         }
@@ -229,7 +236,7 @@ fn apply_to_topics(cluster: &mut Cluster, layout: &Layout, topics: &[usize], eve
     let mut first_partition = 0;
     for (number, topic) in layout.topics.iter().enumerate() {
         if topics.binary_search(&number).is_ok() {
-            require(!topic.made_up, "The text has no such topic.")?;
+            require(!topic.made_up, "That topic is not in the input.")?;
             apply_to_partitions(
                 cluster,
                 &Vec::from_iter(first_partition..first_partition + topic.partitions.len()),

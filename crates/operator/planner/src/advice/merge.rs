@@ -84,13 +84,15 @@ impl Planner {
         let nodes = self.describe_nodes(&ids);
         let mut text = match &first.executed.action {
             Action::Start(id) => {
-                let unless = if self.may_run(*id) { " unless they run" } else { "" };
-                format!("Start {nodes}{unless}, in this order, each on its machine and with its disk.")
+                let unless = if self.may_run(*id) { " (if not already running)" } else { "" };
+                format!("Start {nodes}{unless} in this order, each on its own machine with its existing disk.")
             }
-            Action::Replace(_) => format!("Only now start new, empty brokers with the ids {}.", full_list(&ids)),
+            Action::Replace(_) => {
+                format!("Only at this point, start new, empty brokers with the ids {}.", full_list(&ids))
+            }
             Action::Unregister(_) => format!("Remove {nodes} from the cluster."),
             Action::AwaitVoter(_) => {
-                format!("Wait until controllers {} have caught up: their lag is about 0.", full_list(&ids))
+                format!("Wait until controllers {} have caught up, with a lag close to 0.", full_list(&ids))
             }
             _ => {
                 let all = Vec::from_iter(BTreeSet::from_iter(steps.iter().flat_map(awaited_partitions).copied()));
@@ -107,7 +109,7 @@ impl Planner {
             // Each of the steps ends with its own search for its broker.
             lines.truncate(lines.len() - steps.len());
             lines.push(self.list_brokers());
-            text += " After each, repeat the last command until it lists that broker.";
+            text += " After starting each broker, repeat the last command until that broker is listed.";
         }
         if first.executed.cannot_register {
             text += super::wording::GO_ON_AT_ONCE;
@@ -142,7 +144,7 @@ impl Planner {
         let interrupted = BTreeSet::from_iter(repeats.iter().flat_map(|worded| worded.executed.impact.interrupted()));
         let interrupts = self.names(&Vec::from_iter(interrupted));
         if !interrupts.is_empty() {
-            text += &format!(" That interrupts writes to {}.", list(&interrupts));
+            text += &format!(" This interrupts writes to {}.", list(&interrupts));
         }
         Step { parts: parts(repeats), interrupts, ..Step::lookup(text, None) }
     }

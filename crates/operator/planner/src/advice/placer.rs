@@ -54,7 +54,8 @@ impl<'a> Placer<'a> {
                     && (!has_unused_rack || self.rack(id).is_some_and(|rack| !used_racks.contains(&rack)))
             };
             let mut round_robin = (0..self.candidates.len()).map(|n| (self.next + n) % self.candidates.len());
-            let found = round_robin.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers run.")?;
+            let found =
+                round_robin.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers are running.")?;
             replicas.push(self.candidates[found]);
             self.next = found + 1;
         }

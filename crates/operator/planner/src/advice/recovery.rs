@@ -72,7 +72,7 @@ impl LaggingReplicas {
                 _ if partitions.is_empty() && cluster.runs(id) => others.push(format!("controller {id} is far behind")),
                 None => others.push(format!("controller {id} is down")),
                 Some(broker) if broker.made_up => {
-                    others.push("a copy that the text does not name is out of sync".into())
+                    others.push("a replica that the input doesn't identify is out of sync".into())
                 }
                 _ if !cluster.runs(id) && layout.open.brokers.contains(&id) => probably_down.push(id),
                 _ if !cluster.runs(id) => down.push(id),
@@ -86,7 +86,7 @@ impl LaggingReplicas {
         others.dedup();
         if let Some(throttle) = throttle.filter(|_| !throttled.is_empty()) {
             let (rate, brokers) = (per_second(throttle.rate), words::brokers(&throttled));
-            others.push(format!("a throttle of {rate}, which no reassignment needs, holds back {brokers}"));
+            others.push(format!("a throttle of {rate}, which no reassignment needs, is holding back {brokers}"));
         }
         let kinds = [
             (down, "is down", "are down"),

@@ -12,8 +12,8 @@ use crate::answer::{Answer, Hint, Step};
 use crate::copying::{CopyAdvice, ForgottenThrottle};
 
 /// For a broker that starts without a controller. Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
-pub(super) const GO_ON_AT_ONCE: &str = " Go on at once: while no controller is active, a broker exits after \
-    initial.broker.registration.timeout.ms, by default 60 s.";
+pub(super) const GO_ON_AT_ONCE: &str = " Continue with the next step immediately. While no controller is active, a \
+                                        broker exits after initial.broker.registration.timeout.ms (60 s by default).";
 
 impl Planner {
     /// Appends the steps of a plan. If their duration cannot be estimated, notes name the missing tool output. A
@@ -55,12 +55,12 @@ impl Planner {
         }
         answer.steps.extend(self.merge_steps(&steps, answer.steps.len()));
         if lacks_sizes {
-            let text = "How long the copying takes is unknown: the text has no offsets or sizes. Watch the follower's \
-                        MaxLag metric, or add the output of this command to the paste.";
+            let text = "The input has no offsets or sizes, so the time needed for copying is unknown. Watch the \
+                        follower's MaxLag metric, or add the output of this command to your input.";
             answer.notes.push(Hint { text: text.into(), command: self.tool("log-dirs", "--describe") });
         }
         if lacks_throttle {
-            let text = "The throttle is unknown. Add the output of this command to the paste.".into();
+            let text = "The throttle rate is unknown. Add the output of this command to your input.".into();
             answer.notes.push(Hint { text, command: self.tool("configs", "--describe --entity-type brokers") });
         }
         Ok(())
@@ -80,7 +80,7 @@ impl Planner {
             own_command.map(|own| String::from_iter(advice.commands.into_iter().map(|line| line + "\n")) + &own);
         // The next step assumes that the broker has finished starting, so the user must wait for that.
         if let Some(id) = joined {
-            text += " Repeat the last command until it lists the broker.";
+            text += " Repeat the last command until the broker is listed.";
             let check = self.tool("broker-api-versions", &format!("| grep '(id: {id} '"));
             command = Some(command.map_or(String::new(), |own| own + "\n") + &check);
         }
@@ -89,7 +89,7 @@ impl Planner {
         }
         if matches!(action, Action::ElectUnclean(_)) && !impact.lost.is_empty() {
             text += &format!(
-                " In {}, the acknowledged records that the elected replica lacks are lost.",
+                " In {}, any acknowledged records that the elected replica doesn't have will be lost.",
                 self.list(&impact.lost)
             );
         } else if !impact.is_harmless() {
@@ -110,92 +110,102 @@ impl Planner {
         let moved = |moves: &[Move]| self.list(&Vec::from_iter(moves.iter().map(|planned| planned.partition)));
         match action {
             Action::Start(id) => {
-                let unless = if self.may_run(*id) { " unless it runs" } else { "" };
+                let unless = if self.may_run(*id) { " (if not already running)" } else { "" };
                 let node = self.describe_nodes(&[*id]);
                 match self.layout.manager {
-                    Manager::Scripts => format!("Start {node}{unless}, on its machine and with its disk."),
-                    Manager::Container => format!("Start the container of {node}{unless}, with its volume."),
-                    Manager::Strimzi => format!("Let Strimzi start the pod of {node}. If it stays down, read its log."),
+                    Manager::Scripts => format!("Start {node}{unless} on its machine, with its existing disk."),
+                    Manager::Container => format!("Start the container for {node}{unless}, with its existing volume."),
+                    Manager::Strimzi => {
+                        format!("Let Strimzi start the pod for {node}. If the pod stays down, check its log.")
+                    }
                 }
             }
             Action::Stop(ids) if self.layout.manager == Manager::Strimzi => format!(
-                "Have Strimzi restart {}, with the pod's name in $POD. Wait until the old pod is gone.",
+                "Set $POD to the pod's name, and have Strimzi restart {}. Wait until the old pod is gone.",
                 self.describe_nodes(ids)
             ),
             Action::Stop(ids) if self.layout.manager == Manager::Container => format!(
-                "Stop the container of {}, and give it time for a controlled shutdown.",
+                "Stop the container for {}, allowing enough time for a controlled shutdown.",
                 self.describe_nodes(ids)
             ),
             Action::Replace(id) if self.layout.manager == Manager::Strimzi => format!(
-                "Only now have Strimzi replace the pod and the volume of node {id}, with the pod's name in $POD."
+                "Only at this point, set $POD to the pod's name, and have Strimzi replace the pod and volume of node \
+                 {id}."
             ),
             Action::Stop(ids) => format!(
-                "Stop {}, and wait until {} ended. The script stops every Kafka process on its machine.",
+                "Stop {}, and wait until {} exited. Note that the script stops every Kafka process on the machine.",
                 self.describe_nodes(ids),
                 agree(ids.len(), "the process has", "the processes have"),
             ),
             Action::RemoveThrottle { .. } => {
                 let topics = ForgottenThrottle::of(&self.layout).into_iter().flat_map(|throttle| throttle.topics());
                 format!(
-                    "Remove the replication throttle of {}. The text shows no reassignment that needs it; if it is \
-                     there on purpose, raise its rate instead.",
+                    "Remove the replication throttle on {}. The input shows no reassignment that needs it. If the \
+                     throttle is intentional, raise its rate instead.",
                     list(topics.map(|topic| &topic.name))
                 )
             }
             Action::Replace(id) => {
                 let voter = match self.layout.quorum.voters.contains(id) {
                     true => {
-                        " With dynamic voters, add --no-initial-controllers to the format command, which is rejected without it, and then use remove-controller and add-controller."
+                        " With dynamic voters, add --no-initial-controllers to the format command, which fails \
+                         without it, and then run remove-controller and add-controller."
                     }
                     false => "",
                 };
                 let role = if self.layout.is_separate_controller(*id) { "controller" } else { "broker" };
-                format!("Only now start a new, empty {role} with the id {id}.{voter}")
+                format!("Only at this point, start a new, empty {role} with the id {id}.{voter}")
             }
             Action::RepairLogDirectory(id) => format!(
-                "Repair the failed log directory of broker {id}. An empty disk will do only if every partition on it has a \
-                 leader elsewhere. Format it before the start, with {} format --ignore-formatted and the cluster's id.",
+                "Repair the failed log directory on broker {id}. You can use an empty disk only if every partition \
+                 on the failed one has a leader elsewhere. Format the empty disk before you start the broker, using \
+                 {} format --ignore-formatted and the cluster id.",
                 self.program("storage")
             ),
             Action::AwaitIsr { broker, partitions } => {
                 format!("Wait until broker {broker} is in the ISR of {}.", self.list(partitions))
             }
-            Action::AwaitVoter(id) => format!("Wait until controller {id} has caught up: its lag is about 0."),
+            Action::AwaitVoter(id) => format!("Wait until controller {id} has caught up, with a lag close to 0."),
             Action::ElectUnclean(partitions) => format!("Force an election for {}.", self.list(partitions)),
             Action::ElectPreferred(_) => "Move leadership back to the preferred replicas.".into(),
             Action::Reassign { moves, .. } => format!("Reassign {}.", moved(moves)),
             Action::AwaitMoves(moves) if self.lacks_a_target(moves) => {
-                "Repeat this until it lists no reassignment. Then run --verify with the file that started the move, which \
-                 removes any throttle."
+                "Repeat this command until it lists no reassignments. Then run --verify with the file that started \
+                 the move, which removes any throttle."
                     .into()
             }
             Action::AwaitMoves(moves) => format!(
-                "Repeat this until the {} completed; it then removes any throttle.{}",
+                "Repeat this command until the {} complete, at which point it also removes any throttle.{}",
                 agree(moves.len(), "move is", "moves are"),
                 match self.layout.rates.knows_writes {
                     true => "",
-                    false => " Copying never ends if a throttle is below the rate at which producers write.",
+                    false => " Copying will never finish if a throttle is lower than the producers' write rate.",
                 }
             ),
-            Action::CancelMoves(moves) => format!("Or, instead of waiting, cancel the move of {}.", moved(moves)),
+            Action::CancelMoves(moves) => {
+                format!("Alternatively, instead of waiting, cancel the move of {}.", moved(moves))
+            }
             Action::Unregister(id) => format!("Remove broker {id} from the cluster."),
             Action::SetMinIsr { topics, value } => {
                 format!("Set min.insync.replicas to {value} for {}.", self.list_topics(topics))
             }
-            Action::DisableUncleanElection(topics) => format!("Turn unclean election off for {}.", self.list_topics(topics)),
+            Action::DisableUncleanElection(topics) => {
+                format!("Disable unclean leader election for {}.", self.list_topics(topics))
+            }
             Action::Check(Check::SpareReplicas(ids)) => format!(
-                "Just before, check that nothing has changed: a partition listed here with {} in its ISR has no replica to spare.",
+                "Immediately beforehand, check that nothing has changed. Any partition listed here with {} in its \
+                 ISR has no replica to spare.",
                 words::brokers(ids)
             ),
-            Action::Check(Check::Outages) => "See which partitions are affected.".into(),
+            Action::Check(Check::Outages) => "Check which partitions are affected.".into(),
             Action::Check(Check::Leaders { brokers, wiped }) => format!(
-                "Check that this lists no partition of {}{}. An empty broker can become the leader of a partition that has none, and wipe the \
-                 other copies.",
+                "Check that this command lists none of the partitions on {}{}. An empty broker can become the leader \
+                 of a leaderless partition and wipe the other replicas.",
                 words::brokers(brokers),
                 if wiped.is_empty() { String::new() } else { format!(" except {}", self.list(wiped)) }
             ),
             Action::Check(Check::Quorum) => {
-                "Before a controller is stopped, check that the others have caught up: their lag is about 0.".into()
+                "Before you stop a controller, check that the others have caught up, with a lag close to 0.".into()
             }
         }
     }

@@ -11,7 +11,8 @@ use crate::story::Scene;
 use crate::verdict::Draft;
 
 /// The sentence that says what a cluster can still do when its controllers have no majority.
-pub(crate) const WITHOUT_MAJORITY: &str = "Brokers that lead go on serving, but no leader, ISR or topic can change.";
+pub(crate) const WITHOUT_MAJORITY: &str =
+    "Current leaders keep serving requests, but leaders, ISRs and topics can't change.";
 
 impl Planner {
     /// A draft is the answer for one of the clusters that the pasted text could describe.
@@ -21,7 +22,11 @@ impl Planner {
             return Ok(Draft::new(answer));
         }
         if cluster.voters().is_empty() {
-            return Err("The text names no controllers. Add kafka-metadata-quorum describe --replication.".into());
+            return Err(
+                "The input doesn't identify any controllers. Add the output of kafka-metadata-quorum describe \
+                 --replication."
+                    .into(),
+            );
         }
         // The scenes make up the story (an animated scenario) that shows this answer in the playground.
         let mut scenes = vec![Scene::Question];
@@ -30,9 +35,9 @@ impl Planner {
             let (headline, text) = match crash < crashes {
                 true => (
                     "The active controller crashed, and another took over.",
-                    "The voters that are left are still a majority.",
+                    "The remaining voters still form a majority.",
                 ),
-                false => ("The active controller crashed, and none can take over.", WITHOUT_MAJORITY),
+                false => ("The active controller crashed, and no other can take over.", WITHOUT_MAJORITY),
             };
             scenes.extend([Scene::CrashActiveController, Scene::say(format!("crash-{crash}"), headline, text)]);
         }
@@ -45,17 +50,17 @@ impl Planner {
         let behind = cluster.voters_behind();
         if !behind.is_empty() {
             let controllers = agree(behind.len(), "controller", "controllers");
-            reason += &format!(" Too far behind to help commit: {controllers} {}.", list(behind));
+            reason += &format!(" Too far behind to help commit metadata: {controllers} {}.", list(behind));
         }
         if self.layout.is_combined() {
-            reason += " A broker that is a voter takes its vote with it.";
+            reason += " When a broker that is also a voter goes down, the quorum loses its vote.";
         }
         if crashes > 1 {
-            reason += " Restart the active one last.";
+            reason += " Restart the active controller last.";
         }
         // The last crash is the one that loses the majority, so one fewer is tolerated.
         match crashes.saturating_sub(behind.len()) {
-            0 => answer.conclude(Tone::Bad, "Too many have.", format!("{reason} {WITHOUT_MAJORITY}")),
+            0 => answer.conclude(Tone::Bad, "Too many have already failed.", format!("{reason} {WITHOUT_MAJORITY}")),
             1 => answer.conclude(Tone::Warning, "None.", reason),
             n => answer.conclude(Tone::Good, format!("{} at a time.", n - 1), reason),
         }

@@ -19,11 +19,11 @@ impl Planner {
     fn failure_answer(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32], fault: Fault) -> Answer {
         let mut answer = Answer::default();
         let others = if self.are_separate_controllers(brokers) { "controllers" } else { "brokers" };
-        let verdict = self.headline(impact).unwrap_or(format!("The other {others} carry on"));
+        let verdict = self.headline(impact).unwrap_or(format!("The other {others} keep working"));
         answer.conclude(impact.tone(), verdict + ".", self.describe_stop(impact, brokers));
         if impact.loses_quorum && !cluster.voters_behind().is_empty() {
             let behind = list(cluster.voters_behind());
-            answer.add_sentence(format!("A voter that is far behind ({behind}) counts only once it has caught up."));
+            answer.add_sentence(format!("A voter that is far behind ({behind}) doesn't count until it has caught up."));
         }
         self.add_findings(&mut answer, impact);
         self.add_hazards(&mut answer, cluster, brokers, fault);
@@ -36,20 +36,24 @@ impl Planner {
         let mut answer = self.failure_answer(cluster, &impact, brokers, Fault::Crash);
         if !impact.loses_quorum && !self.are_separate_controllers(brokers) {
             answer.add_sentence(format!(
-                "Until the controller notices, within {} s, acks=all stalls wherever {} is in the ISR.",
+                "Until the controller notices the crash, which takes up to {} s, writes with acks=all stall on every \
+                 partition where {} is in the ISR.",
                 cluster.session_timeout_seconds(),
                 if matches!(target, Target::Brokers(_)) { "one of them".into() } else { self.describe_target(target) },
             ));
         }
         if self.storage_hazard().is_some() && !self.are_separate_controllers(brokers) {
-            answer.lookup("For the steps, ask what happens if it is gone for good.", None);
+            answer.lookup("For recovery steps, ask what happens if it is gone for good.", None);
             return Ok(Draft::new(answer));
         }
         // The steps assume that the disk has kept its records. A power loss in the model loses all of them, but a real
         // one only the last seconds, which does not justify electing a replica that may be hours behind.
         let killed = Plan::after_failure(&self.layout, cluster, StopKind::Kill, brokers)?;
         if impact.lost.iter().any(|index| killed.cluster().partition(*index).leader().is_none()) {
-            answer.remark("If only the process died, its records are all there; if the machine did, those not yet flushed are gone when it starts.");
+            answer.remark(
+                "If only the process died, all its records are still there. If the machine went down, any records \
+                 that hadn't been flushed will be missing when it restarts.",
+            );
         }
         // The steps bring back the whole rack, with any broker of it that was down before.
         let members = self.members(target);
@@ -74,10 +78,10 @@ impl Planner {
         let (wiped, partitions_with_copies_left): (Vec<usize>, Vec<usize>) =
             hosted.iter().partition(|index| after.partition(**index).replicas().iter().all(|id| brokers.contains(id)));
         if !wiped.is_empty() {
-            answer.add_sentence(format!("No copy at all is left of {}.", self.list(&wiped)));
+            answer.add_sentence(format!("No replica of {} is left.", self.list(&wiped)));
         }
-        answer.add_finding(Tone::Bad, "No copy left", self.names(&wiped));
-        answer.add_finding(Tone::Good, "Short of copies until replaced", self.names(&partitions_with_copies_left));
+        answer.add_finding(Tone::Bad, "No replica left", self.names(&wiped));
+        answer.add_finding(Tone::Good, "Under-replicated until replaced", self.names(&partitions_with_copies_left));
 
         let failed = Plan::after_failure(&self.layout, cluster, StopKind::DiskLoss, brokers)?;
         let voters =
@@ -85,17 +89,18 @@ impl Planner {
         // Half of the voters or more are gone, so the others are no majority.
         if 2 * voters.len() >= after.voters().len() && !voters.is_empty() {
             answer.add_sentence(format!(
-                "No safe way was found: reassigning, electing and unregistering need an active controller, and the voters \
-                 that are left are no majority. To get one back, restore the metadata directory of {} from a copy. With \
-                 static voters, a newly formatted node with the same id also votes, but metadata that only the lost one had \
-                 is gone, and its empty broker can be elected for a partition that has no leader.",
+                "No safe way was found. Reassignments, elections and unregistering a broker all need an active \
+                 controller, and the remaining voters don't form a majority. To get an active controller back, \
+                 restore the metadata directory of {} from a backup. With static voters, a newly formatted node with \
+                 the same id can also vote, but any metadata that only the lost node had is gone, and the node's \
+                 empty broker can be elected leader of a partition that has no leader.",
                 self.describe_nodes(&voters)
             ));
             return Ok(Draft::new(answer));
         }
         if !voters.is_empty() {
             let verb = agree(voters.len(), "is", "are");
-            answer.add_sentence(format!("The quorum lacks a voter until {} {verb} replaced.", list(&voters)));
+            answer.add_sentence(format!("The quorum is short of a voter until {} {verb} replaced.", list(&voters)));
         }
         let recovered = failed.then(|plan| plan.recover(&hosted));
         if self.are_separate_controllers(brokers) {
@@ -124,7 +129,9 @@ impl Planner {
             });
             if let started @ [_, ..] = &Vec::from_iter(started)[..] {
                 let (needed, all) = (words::brokers(started), words::commas([brokers, started].concat()));
-                answer.add_sentence(format!("The steps need {needed}. If that cannot be, ask about {all} together."));
+                answer.add_sentence(format!(
+                    "These steps need {needed}. If that isn't possible, ask about {all} together."
+                ));
             }
         }
         Ok(Draft::with_plan(answer, plan))
@@ -136,11 +143,11 @@ impl Planner {
             |index: &usize| !after.partition(*index).state.is_writable() && !self.topic_of(*index).marked_for_deletion;
         let stopped = Vec::from_iter(hosted.iter().copied().filter(is_stopped));
         if answer.tone == Tone::Good && !stopped.is_empty() {
-            let verb = agree(stopped.len(), "takes", "take");
-            let verdict = format!("{} {verb} no writes until the repair.", count(stopped.len(), "partition"));
-            let reason = format!("{} already {verb} none with acks=all. {}", self.list(&stopped), answer.reason);
+            let verb = agree(stopped.len(), "accepts", "accept");
+            let verdict = format!("{} {verb} no writes until repaired.", count(stopped.len(), "partition"));
+            let reason = format!("{} already {verb} no writes with acks=all. {}", self.list(&stopped), answer.reason);
             answer.conclude(Tone::Warning, verdict, reason);
-            answer.add_finding(Tone::Warning, "No writes until the repair", self.names(&stopped));
+            answer.add_finding(Tone::Warning, "No writes until repaired", self.names(&stopped));
         }
     }
 }

@@ -21,8 +21,8 @@ impl Planner {
         (self.layout.value(Fact::Storage) == EPHEMERAL).then(|| Hazard {
             headline: "a broker comes back with an empty disk".into(),
             explanation:
-                "The storage is ephemeral: a broker that is replaced loses its disk and copies everything again, \
-                          and brokers that are replaced together lose what only they had."
+                "The storage is ephemeral, so a broker that is replaced loses its disk and has to copy everything \
+                 again. If several brokers are replaced together, any data that only they had is lost."
                     .into(),
             remedy: "Move the brokers to persistent storage.",
         })
@@ -37,15 +37,15 @@ impl Planner {
         let default_min_isr = layout.defaults.iter().find(|default| default.fact == Fact::MinIsr);
         let min_isr = default_min_isr.and_then(|default| default.value.parse().ok()).unwrap_or(1);
         let copies: usize = layout.value(Fact::OffsetsCopies).parse().ok().filter(|_| is_given && !is_listed)?;
-        let harm = if copies == 1 { "have no coordinator" } else { "cannot commit" };
+        let harm = if copies == 1 { "have no coordinator" } else { "be unable to commit" };
         (copies <= min_isr).then(|| Hazard {
             headline: format!("consumer groups would {harm}"),
             explanation: format!(
-                "If {OFFSETS_TOPIC} was created with offsets.topic.replication.factor={copies}, it has no copy to \
-                 spare: while a broker is down, the groups kept there {harm}."
+                "If {OFFSETS_TOPIC} was created with offsets.topic.replication.factor={copies}, it has no replica to \
+                 spare. While a broker is down, the groups stored on it will {harm}."
             ),
-            remedy: "__consumer_offsets needs more copies than its min.insync.replicas. Once it has them, add \
-                     its listing to the paste.",
+            remedy: "__consumer_offsets needs more replicas than its min.insync.replicas. Once it has them, add its \
+                 kafka-topics --describe output to your input.",
         })
     }
 
@@ -56,10 +56,10 @@ impl Planner {
             headline: "transactions would stall".into(),
             explanation: format!(
                 "With a replication factor of {copies} and transaction.state.log.min.isr={minimum}, \
-                 {TRANSACTION_STATE_TOPIC} has no replica to spare: while a broker is down, the transactions kept \
-                 there cannot begin or commit."
+                 {TRANSACTION_STATE_TOPIC} has no replica to spare. While a broker is down, the transactions stored \
+                 on it can't begin or commit."
             ),
-            remedy: "Give the transaction log more replicas than its minimum, or mark it as unused \
+            remedy: "Give the transaction log more replicas than its minimum ISR size, or mark it as unused \
                  (--transaction-log unused).",
         })
     }
@@ -75,8 +75,8 @@ impl Planner {
         led.retain(|index| cluster.partition(*index).leader().is_some_and(|id| brokers.contains(&id)));
         (!led.is_empty()).then(|| Hazard {
             headline: format!("records sent with acks={acks} can be lost"),
-            explanation: format!("The producer does not wait for copies of {}.", self.list(&led)),
-            remedy: "Give the producers acks=all.",
+            explanation: format!("The producer doesn't wait for its writes to {} to be replicated.", self.list(&led)),
+            remedy: "Set acks=all on the producers.",
         })
     }
 

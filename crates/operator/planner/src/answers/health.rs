@@ -18,7 +18,7 @@ use crate::verdict::Draft;
 
 impl Planner {
     pub(crate) fn health(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
-        let mut answer = Answer::new("Does everything work?");
+        let mut answer = Answer::new("Is the cluster healthy?");
         // Each problem, the worst first: severity, partitions, label, verb in singular and plural, and consequence.
         let problems = [
             (
@@ -26,29 +26,32 @@ impl Planner {
                 self.select_undeleted(cluster, &|state| state.leader.is_none()),
                 "No leader",
                 ["is offline", "are offline"],
-                "can be neither written nor read",
+                "can't be read or written",
             ),
             (
                 Tone::Bad,
                 self.select_undeleted(cluster, &|state| state.refuses),
-                "Refuse acks=all",
-                ["refuses writes", "refuse writes"],
-                "cannot be written with acks=all (NOT_ENOUGH_REPLICAS)",
+                "Rejecting acks=all",
+                ["is rejecting writes", "are rejecting writes"],
+                "can't accept writes with acks=all (NOT_ENOUGH_REPLICAS)",
             ),
             (
                 Tone::Warning,
                 self.select_undeleted(cluster, &|state| state.is_writable() && state.is_under_replicated()),
                 "Under-replicated",
-                ["lacks a copy", "lack a copy"],
-                "can be written and read, with fewer copies in sync than planned",
+                ["is under-replicated", "are under-replicated"],
+                "can still be read and written, but not all replicas are in sync",
             ),
         ];
         match problems.iter().find(|(_, partitions, ..)| !partitions.is_empty()) {
             Some((tone, partitions, _, [one, many], meaning)) => {
                 let opening = if *tone == Tone::Bad { "No" } else { "Not quite" };
                 let (counted, verb) = (count(partitions.len(), "partition"), agree(partitions.len(), one, many));
-                let reason =
-                    format!("{} {meaning}: {}.", self.list(partitions), self.describe_cause(cluster, partitions));
+                let reason = format!(
+                    "{} {meaning}, because {}.",
+                    self.list(partitions),
+                    self.describe_cause(cluster, partitions)
+                );
                 answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
                 self.add_other_explanations(&mut answer, cluster, partitions);
                 self.add_catch_up_time(&mut answer, cluster, partitions)?;
@@ -64,10 +67,11 @@ impl Planner {
             answer.conclude(Tone::Bad, "No: the controllers have no majority.", WITHOUT_MAJORITY);
         } else if answer.tone == Tone::Good && !voters_down.is_empty() {
             let reason = format!("Controllers that are down: {}.", list(voters_down));
-            answer.conclude(Tone::Warning, "Not quite: the quorum lacks a voter.", reason);
+            answer.conclude(Tone::Warning, "Not quite: the quorum is short of a voter.", reason);
         } else if answer.tone == Tone::Good && !cluster.voters_behind().is_empty() {
-            let lag = |id: &i32| format!("controller {id} lacks {}", count(self.layout.quorum.behind[id], "record"));
-            let reason = format!("Of the metadata log, {}.", list(cluster.voters_behind().iter().map(lag)));
+            let lag =
+                |id: &i32| format!("controller {id} is {} behind", count(self.layout.quorum.behind[id], "record"));
+            let reason = format!("In the metadata log, {}.", list(cluster.voters_behind().iter().map(lag)));
             answer.conclude(Tone::Warning, "Not quite: a voter is far behind.", reason);
         }
         let mut unhealthy = Vec::new();
@@ -92,8 +96,8 @@ impl Planner {
             scenes.extend(plan.steps().iter().map(|step| Scene::Do(step.action.clone())));
             scenes.push(Scene::say(
                 "healed",
-                "The steps are done.",
-                "Every partition has a leader and all its copies.",
+                "All the steps are complete.",
+                "Every partition has a leader, and all its replicas are in sync.",
             ));
         }
         Ok(Draft { scenes, ..Draft::with_plan(answer, plan) })
@@ -105,17 +109,19 @@ impl Planner {
             let (tone, label, [one, many]) = match symptom {
                 Symptom::Leaderless => (Tone::Bad, "No leader", ["is offline", "are offline"]),
                 Symptom::NeverLed => (Tone::Bad, "No leader yet", ["has no leader yet", "have no leader yet"]),
-                Symptom::Refusing => (Tone::Bad, "Refuse acks=all", ["refuses writes", "refuse writes"]),
-                Symptom::UnderReplicated => (Tone::Warning, "Under-replicated", ["lacks a copy", "lack a copy"]),
+                Symptom::Refusing => (Tone::Bad, "Rejecting acks=all", ["is rejecting writes", "are rejecting writes"]),
+                Symptom::UnderReplicated => {
+                    (Tone::Warning, "Under-replicated", ["is under-replicated", "are under-replicated"])
+                }
             };
             let verb = agree(names.len(), one, many);
             let reason = match symptom {
                 Symptom::NeverLed => format!(
-                    "{} {verb}, and an empty ISR, as in the first seconds of a new topic. If that lasts, the controller \
-                     is stuck or none of the replicas runs.",
+                    "{} {verb}, and the ISR is empty. That is normal in the first few seconds of a new topic. If it \
+                     persists, either the controller is stuck or none of the replicas is running.",
                     list(names)
                 ),
-                _ => format!("The text reports that {} {verb}, but does not list the replicas.", list(names)),
+                _ => format!("The input reports that {} {verb}, but doesn't list the replicas.", list(names)),
             };
             if tone > answer.tone {
                 let opening = if tone == Tone::Bad { "No" } else { "Not quite" };
@@ -126,7 +132,7 @@ impl Planner {
             answer.add_finding(tone, label, names.iter().cloned());
         }
         if !self.layout.unlisted.is_empty() {
-            answer.lookup("Paste the present output of this command.", self.tool("topics", "--describe"));
+            answer.lookup("Paste the current output of this command.", self.tool("topics", "--describe"));
         }
     }
 
@@ -146,7 +152,7 @@ impl Planner {
         explained.retain(|index| !has_unelected_isr_member(&cluster.partition(*index).state));
         match LaggingReplicas::of(cluster, &explained) {
             none if none.0.is_empty() && explained.is_empty() => {
-                "an in-sync replica was not elected, so its broker may just have failed".into()
+                "an in-sync replica was not elected, which suggests that its broker may have just failed".into()
             }
             none if none.0.is_empty() => "a replica that is being removed is out of sync".into(),
             lagging => lagging.cause(cluster, &self.layout),
@@ -174,14 +180,20 @@ impl Planner {
         let (pasted, state) = (self.pasted(partitions[0]), cluster.partition(partitions[0]).state);
         let is_made_up = |id: &i32| self.layout.broker(*id).is_some_and(|broker| broker.made_up);
         if state.refuses && pasted.replicas.iter().any(is_made_up) && self.layout.version != Version::Since3_7 {
-            answer.add_sentence("Or, before Kafka 3.7, the topic has fewer copies than its min.insync.replicas.");
+            answer.add_sentence(
+                "Alternatively, if the cluster is older than Kafka 3.7, the topic may have fewer replicas than its \
+                 min.insync.replicas.",
+            );
         }
         if state.leader.is_none() {
             // A pasted ISR of several brokers that all seem to be down is kept as the ELR.
             if pasted.elr.len() > 1 && pasted.elr.iter().all(|id| self.layout.open.brokers.contains(id)) {
-                answer.add_sentence("Or the controller is stuck: brokers that fail in turn leave only one in the ISR.");
+                answer.add_sentence(
+                    "Alternatively, the controller may be stuck, because brokers that fail one after another leave \
+                     only one member in the ISR.",
+                );
             }
-            answer.remark("If a broker cannot return, ask what happens if it is gone for good.");
+            answer.remark("If a broker can't be brought back, ask what happens if it is gone for good.");
         }
     }
 
@@ -198,30 +210,35 @@ impl Planner {
         }
         let was_refused = above_replica_count.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
         let reason = format!(
-            "min.insync.replicas is above the number of copies of {}. Before Kafka 3.7 that refuses every acks=all write",
+            "min.insync.replicas is higher than the number of replicas of {}. Before Kafka 3.7, this causes every \
+             acks=all write to be rejected",
             self.list(&above_replica_count)
         );
         let is_3_6 = self.layout.older_kafka == Some(KafkaVersion::V3_6.name());
         if self.layout.version == Version::Before3_7 || was_refused || is_3_6 {
             let evidence = match (was_refused, is_3_6) {
-                (true, _) => "a producer was refused",
+                (true, _) => "a producer's write was rejected",
                 (false, true) => "this cluster runs 3.6",
-                (false, false) => "the text is from such a version",
+                (false, false) => "the input comes from such a version",
             };
-            let reason = format!("{reason}, and {evidence}. Add copies, or lower the setting.");
-            let verb = agree(above_replica_count.len(), "refuses", "refuse");
+            let reason = format!("{reason}, and {evidence}. Add replicas, or lower the setting.");
+            let verb = agree(above_replica_count.len(), "is", "are");
             match answer.tone {
                 Tone::Bad => answer.add_sentence(reason),
                 _ => answer.conclude(
                     Tone::Bad,
-                    format!("No: {} {verb} writes.", count(above_replica_count.len(), "partition")),
+                    format!("No: {} {verb} rejecting writes.", count(above_replica_count.len(), "partition")),
                     reason,
                 ),
             }
-            answer.add_finding(Tone::Bad, "min.insync.replicas above the copies", self.names(&above_replica_count));
+            answer.add_finding(
+                Tone::Bad,
+                "min.insync.replicas exceeds the replica count",
+                self.names(&above_replica_count),
+            );
         } else if answer.tone == Tone::Good {
-            answer.conclude_unknown(format!("{reason}, and the text does not show the version."));
-            answer.lookup("Add the output of this command to the paste.", self.tool("features", "describe"));
+            answer.conclude_unknown(format!("{reason}, and the input doesn't show which version you run."));
+            answer.lookup("Add the output of this command to your input.", self.tool("features", "describe"));
         }
     }
 }

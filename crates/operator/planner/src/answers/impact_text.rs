@@ -13,12 +13,12 @@ use crate::model::impact::Impact;
 const MAX_NAMED_LEADERS: usize = 4;
 
 impl Planner {
-    /// The most severe harm in a few words: "2 partitions would refuse writes". `None` if there is no harm.
+    /// The most severe harm in a few words: "2 partitions would reject writes". `None` if there is no harm.
     pub(crate) fn headline(&self, impact: &Impact) -> Option<String> {
         let kinds = [
             (&impact.lost, "may lose records"),
             (&impact.leaderless, "would be offline"),
-            (&impact.refusing, "would refuse writes"),
+            (&impact.refusing, "would reject writes"),
         ];
         let worst = kinds.into_iter().find(|(partitions, _)| !partitions.is_empty());
         let of_partitions = worst.map(|(partitions, harm)| match self.layout.describes {
@@ -32,20 +32,20 @@ impl Planner {
     pub(crate) fn describe_impact(&self, impact: &Impact) -> String {
         if impact.is_harmless() {
             let moved = match impact.moved.len() {
-                0 => "no leader changes".into(),
-                n => format!("{} would be led by another broker", count(n, "partition")),
+                0 => "no leaders would change".into(),
+                n => format!("{} would get a new leader", count(n, "partition")),
             };
             let single = match &impact.single_copy[..] {
                 [] => String::new(),
-                partitions => format!(" Only one copy of {} would be in sync.", self.list(partitions)),
+                partitions => format!(" Only one replica of {} would be in sync.", self.list(partitions)),
             };
-            return format!("Every partition that takes writes now still does, and {moved}.{single}");
+            return format!("Every partition that is writable now would stay writable, and {moved}.{single}");
         }
-        let quorum = "The controllers would have no majority, so no leader or ISR could change until they regain it.";
+        let quorum = "The controllers would have no majority, so no leader or ISR could change until they regained it.";
         let kinds = [
             (&impact.lost, "may lose acknowledged records"),
-            (&impact.leaderless, "would have no leader: no writes, no reads"),
-            (&impact.refusing, "would refuse new records with acks=all"),
+            (&impact.leaderless, "would have no leader, so reads and writes would fail"),
+            (&impact.refusing, "would reject new writes with acks=all"),
         ];
         let present = kinds.into_iter().filter(|(partitions, _)| !partitions.is_empty());
         let sentences = present.enumerate().map(|(at, (partitions, harm))| match self.layout.describes {
@@ -76,25 +76,31 @@ impl Planner {
             (
                 leaderless,
                 OFFSETS_TOPIC,
-                "a leader",
+                "no leader",
                 "groups",
-                "have no coordinator, so their consumers cannot join or commit",
+                "have no coordinator, so their consumers can't join or commit",
             ),
-            (refusing, OFFSETS_TOPIC, "enough replicas in sync", "groups", "cannot commit or finish a rebalance"),
-            (leaderless, TRANSACTION_STATE_TOPIC, "a leader", "transactional ids", "cannot begin or end a transaction"),
+            (
+                refusing,
+                OFFSETS_TOPIC,
+                "too few in-sync replicas",
+                "groups",
+                "can't commit offsets or finish a rebalance",
+            ),
+            (leaderless, TRANSACTION_STATE_TOPIC, "no leader", "transactional ids", "can't begin or end a transaction"),
             (
                 refusing,
                 TRANSACTION_STATE_TOPIC,
-                "enough replicas in sync",
+                "too few in-sync replicas",
                 "transactional ids",
-                "cannot begin or end a transaction",
+                "can't begin or end a transaction",
             ),
         ];
-        let sentence = |(partitions, topic, need, clients, harm): (&[usize], &str, &str, &str, &str)| {
+        let sentence = |(partitions, topic, problem, clients, harm): (&[usize], &str, &str, &str, &str)| {
             let found = Vec::from_iter(partitions.iter().copied().filter(|index| self.topic_of(*index).name == topic));
-            let lacks = agree(found.len(), "lacks", "lack");
+            let has = agree(found.len(), "has", "have");
             (!found.is_empty())
-                .then(|| format!("While {} {lacks} {need}, the {clients} kept there {harm}.", self.list(&found)))
+                .then(|| format!("While {} {has} {problem}, the {clients} stored there {harm}.", self.list(&found)))
         };
         cases.into_iter().filter_map(sentence).collect()
     }
@@ -102,8 +108,8 @@ impl Planner {
     pub(super) fn add_findings(&self, answer: &mut Answer, impact: &Impact) {
         answer.add_finding(Tone::Bad, "May lose acknowledged records", self.names(&impact.lost));
         answer.add_finding(Tone::Bad, "No leader", self.names(&impact.leaderless));
-        answer.add_finding(Tone::Warning, "Refuse acks=all", self.names(&impact.refusing));
-        answer.add_finding(Tone::Warning, "One copy in sync", self.names(&impact.single_copy));
+        answer.add_finding(Tone::Warning, "Rejecting acks=all", self.names(&impact.refusing));
+        answer.add_finding(Tone::Warning, "Only one replica in sync", self.names(&impact.single_copy));
         // `moved` has each partition whose leader changes, with its new leader.
         let leaders = std::collections::BTreeSet::from_iter(impact.moved.iter().map(|(_, leader)| *leader));
         for (index, leader) in &impact.moved {

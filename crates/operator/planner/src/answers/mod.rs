@@ -34,7 +34,7 @@ impl Planner {
             // It is down in this `cluster`, although the paste is read as saying that it runs.
             Fault::Crash if running.is_empty() && !self.is_down(target) => {
                 let mut answer = Answer::default();
-                answer.conclude(Tone::Good, "It is down already.", "Nothing would change.");
+                answer.conclude(Tone::Good, "It is already down.", "Nothing would change.");
                 (Draft::new(answer), Scene::Stop(StopKind::PowerLoss, running))
             }
             _ if running.is_empty() => (self.start(cluster, &members), Scene::Start(members)),

@@ -34,8 +34,10 @@ impl Planner {
         }
         if !self.layout.invalid_targets.is_empty() {
             let names = list(&self.layout.invalid_targets);
-            let reason =
-                format!("The tool refuses the plan: for {names} it has two entries, no replicas, or one broker twice.");
+            let reason = format!(
+                "The tool rejects the plan, because {names} has a duplicate entry, an empty replica list, or the \
+                     same broker listed twice."
+            );
             answer.conclude(Tone::Bad, "No.", reason);
             return Ok(Draft::new(answer));
         }
@@ -45,14 +47,16 @@ impl Planner {
             all.filter_map(|partition| Some(Move { partition, target: target(self.pasted(partition))? })),
         );
         if moves.is_empty() {
-            return Err("The text has no reassignment. Add a plan, or kafka-reassign-partitions --list.".into());
+            return Err(
+                "The input has no reassignment. Add a plan, or the output of kafka-reassign-partitions --list.".into(),
+            );
         }
         let without_current_replicas = Vec::from_iter(
             moves.iter().map(|planned| planned.partition).filter(|index| self.pasted(*index).only_planned),
         );
         if !without_current_replicas.is_empty() {
             answer.conclude_unknown(format!(
-                "The text has the plan for {}, but not the present replicas.",
+                "The input has the plan for {}, but not the current replicas.",
                 self.list(&without_current_replicas)
             ));
             return Ok(Draft::new(answer));
@@ -61,7 +65,7 @@ impl Planner {
         let mut not_started = moves.clone();
         not_started.retain(|planned| cluster.partition(planned.partition).target() != planned.target);
         if let Some(id) = Move::brokers(&not_started).into_iter().find(|id| cluster.status(*id).is_none()) {
-            answer.conclude(Tone::Bad, "No.", format!("The tool refuses the plan: Unknown broker id {id}."));
+            answer.conclude(Tone::Bad, "No.", format!("The tool rejects the plan: Unknown broker id {id}."));
             return Ok(Draft::new(answer));
         }
 
@@ -110,9 +114,9 @@ impl Planner {
             answer.conclude(Tone::Good, "Yes.", "Every new replica has a running broker and a leader to copy from.");
         } else {
             let subject = if waiting.is_empty() { "It".into() } else { format!("The move of {}", self.list(&waiting)) };
-            let reason = format!("{subject} waits because {}.", blockers.cause(cluster, &self.layout));
+            let reason = format!("{subject} has to wait because {}.", blockers.cause(cluster, &self.layout));
             match down.len() {
-                0 => answer.conclude(Tone::Warning, "Only when copying catches up.", reason),
+                0 => answer.conclude(Tone::Warning, "Only once the replicas catch up.", reason),
                 n => answer.conclude(
                     Tone::Bad,
                     format!("Not while {} {} down.", words::brokers(&down), agree(n, "is", "are")),
@@ -120,7 +124,7 @@ impl Planner {
                 ),
             }
             if is_refused {
-                answer.add_sentence("Until then the tool refuses the plan.");
+                answer.add_sentence("Until then, the tool rejects the plan.");
             }
         }
         for (id, partitions) in &blockers.0 {
@@ -132,13 +136,15 @@ impl Planner {
         // Copying does not end as things stand: the throttle is too low, or too much is written.
         let stalls = copying.replaces_throttle || copying.never_ends;
         if stalls && answer.tone != Tone::Bad {
-            let verdict = if copying.never_ends { "Not at this rate of writes." } else { "Not with this throttle." };
+            let verdict = if copying.never_ends { "Not at this write rate." } else { "Not with this throttle." };
             answer.conclude(Tone::Bad, verdict, copying.forecast.trim_start());
         } else {
             answer.reason += &copying.forecast;
         }
         if self.lacks_a_target(&moves) {
-            answer.add_sentence("The text does not say which replicas stay. Those outside the ISR are taken as new.");
+            answer.add_sentence(
+                "The input doesn't say which replicas are staying, so those outside the ISR are assumed to be new.",
+            );
         }
         self.explain_log_dirs(&mut answer, &moves);
         let moved = Vec::from_iter(moves.iter().map(|planned| planned.partition));
@@ -160,8 +166,8 @@ impl Planner {
             scenes.extend(healing.map(|step| Scene::Do(step.action.clone())));
             scenes.push(Scene::say(
                 "healed",
-                "The steps are done.",
-                "A move ends when its new replicas are in the ISR.",
+                "All the steps are complete.",
+                "A move completes when its new replicas have joined the ISR.",
             ));
         }
         if stalls {
@@ -179,11 +185,13 @@ impl Planner {
             Vec::from_iter(moves.iter().filter(|planned| !self.pasted(planned.partition).log_dirs.is_empty()));
         if with_log_dirs.iter().any(|planned| self.log_dirs(planned).is_none()) {
             answer.add_sentence(
-                "The plan names log directories. The commands here leave out those that are not one plain path for each \
-                 replica: to keep them, give the tool your own file.",
+                "The plan specifies log directories. The commands here omit any that aren't given as one plain path \
+                 per replica, so to keep them, run the tool with your own file.",
             );
         } else if !with_log_dirs.is_empty() {
-            answer.add_sentence("The plan names log directories. The commands keep them, but they are not checked.");
+            answer.add_sentence(
+                "The plan specifies log directories. The commands keep them, but they haven't been checked.",
+            );
         }
     }
 
@@ -234,7 +242,8 @@ impl Planner {
             )
         };
         step.text += &format!(
-            " That leaves {}. Moves that have finished are not undone, and a throttle stays until --verify is run.",
+            " This leaves {}. Moves that have already finished are not undone, and any throttle stays in place until \
+             you run --verify.",
             list(running.iter().map(place))
         );
         answer.steps.push(step);

@@ -42,7 +42,7 @@ pub(super) fn mitigate<'a>(plan: &Plan<'a>, stopped: &[i32], impact: &Impact) ->
 }
 
 /// Ends the steps of an answer that does not allow the stop. The state in which they end has to be looked at first.
-pub(super) const ASK_AGAIN: &str = "Then collect the cluster's state, and ask again.";
+pub(super) const ASK_AGAIN: &str = "Then collect the cluster's state again, and repeat the question.";
 
 impl Planner {
     /// The answer to "May I restart these brokers now?".
@@ -54,7 +54,7 @@ impl Planner {
             (self.describe_stop(&impact, brokers), Plan::new(&self.layout, cluster), impact.clone());
         if let Some(mitigation) = mitigate(&plan, brokers, &impact) {
             let partly = if mitigation.remaining.is_harmless() { "" } else { "partly " };
-            reason += &format!(" That is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
+            reason += &format!(" This is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
             (plan, remaining) = (mitigation.plan, mitigation.remaining);
         }
         let weakened = LaggingReplicas::weakening(cluster, &impact, brokers);
@@ -64,11 +64,11 @@ impl Planner {
             match plan.then(|plan| self.add_copies(plan, &remaining, brokers)) {
                 Ok(with_copies) => {
                     plan = with_copies;
-                    "Not without more copies."
+                    "Not without more replicas."
                 }
                 Err(_) => {
-                    reason +=
-                        " No safe way was found: neither waiting nor more copies on the running brokers avoid it.";
+                    reason += " No safe way was found. Neither waiting nor adding replicas on the running brokers \
+                               would avoid this.";
                     "Not without an outage."
                 }
             }
@@ -76,7 +76,7 @@ impl Planner {
             "Not yet."
         } else if must_wait {
             reason = format!(
-                "--strict waits until the others have recovered, and {}.",
+                "--strict requires the other nodes to have recovered first, but {}.",
                 unrecovered.cause(cluster, &self.layout)
             );
             plan = plan.then(|plan| plan.heal(&unrecovered)).unwrap_or(plan);
@@ -84,9 +84,9 @@ impl Planner {
         } else if weakened.0.is_empty() {
             "Yes."
         } else {
-            reason += &format!(" That is because {}.", weakened.cause(cluster, &self.layout));
+            reason += &format!(" This is because {}.", weakened.cause(cluster, &self.layout));
             plan = plan.then(|plan| plan.heal(&weakened)).unwrap_or(plan);
-            "Yes, but one copy would be left."
+            "Yes, but only one replica would be left."
         };
         answer.conclude(if must_wait { Tone::Warning } else { impact.tone() }, verdict, reason);
         if answer.outcome == Outcome::Ok && !weakened.0.is_empty() {
@@ -151,7 +151,11 @@ impl Planner {
             });
         }
         plan.reassign(moves)?;
-        plan.cluster().impact_of_stop(brokers)?.is_harmless().then_some(()).ok_or("The stop still does harm.".into())
+        plan.cluster()
+            .impact_of_stop(brokers)?
+            .is_harmless()
+            .then_some(())
+            .ok_or("Stopping it would still be harmful.".into())
     }
 
     /// The answer to "What if I start these brokers?".
@@ -167,7 +171,7 @@ impl Planner {
             Ok(())
         });
         let Ok(start_only) = start_only else {
-            answer.conclude_unknown(format!("The text does not show that {} exists.", words::brokers(brokers)));
+            answer.conclude_unknown(format!("The input doesn't show that {} exists.", words::brokers(brokers)));
             return Draft::new(answer);
         };
         let (after, mut still_unhealthy, mut newly_led_count) = (start_only.cluster(), Vec::new(), 0);
@@ -178,8 +182,8 @@ impl Planner {
             let (old, new) = (cluster.partition(index).state, after.partition(index).state);
             let (tone, label) = match new.leader {
                 None => (Tone::Bad, "Still no leader"),
-                Some(_) if new.refuses => (Tone::Warning, "Still refuse acks=all"),
-                Some(_) if old.is_writable() => (Tone::Good, "One more copy in sync"),
+                Some(_) if new.refuses => (Tone::Warning, "Still rejecting acks=all"),
+                Some(_) if old.is_writable() => (Tone::Good, "One more replica in sync"),
                 Some(_) => (Tone::Good, "Writable again"),
             };
             answer.add_finding(tone, label, [self.name(index)]);
@@ -190,23 +194,23 @@ impl Planner {
         let tone = answer.findings.first().map_or(Tone::Good, |finding| finding.tone);
         let findings =
             answer.findings.iter().map(|finding| format!("{}: {}. ", finding.label, words::list(&finding.partitions)));
-        let reason = String::from_iter(findings) + "Its disk is taken to be intact.";
+        let reason = String::from_iter(findings) + "This assumes that its disk is intact.";
         match tone {
             _ if !after.has_controller() => {
                 answer.conclude(Tone::Bad, "That is not enough.", "The controllers would still have no majority.")
             }
             Tone::Good => answer.conclude(tone, "It rejoins.", reason),
-            _ if !lost.is_empty() => answer.conclude(tone, "That can lose records.", reason),
+            _ if !lost.is_empty() => answer.conclude(tone, "That could lose records.", reason),
             _ => answer.conclude(tone, "That is not enough.", reason),
         }
         if let Some(hazard) = self.storage_hazard().filter(|_| !self.are_separate_controllers(brokers)) {
             answer.conclude(Tone::Warning, "It comes back with an empty disk.", hazard.explanation);
             answer.findings.clear();
-            answer.lookup("For the steps, ask what happens if it is gone for good.", None);
+            answer.lookup("For recovery steps, ask what happens if it is gone for good.", None);
             return Draft::new(answer);
         }
         if newly_led_count > 0 {
-            answer.add_sentence(format!("It would lead {}.", count(newly_led_count, "partition")));
+            answer.add_sentence(format!("It would become the leader of {}.", count(newly_led_count, "partition")));
         }
         if answer.outcome == Outcome::Ok {
             return Draft { plan: Some(start_only), ..Draft::new(answer) };
@@ -214,7 +218,7 @@ impl Planner {
         let missing =
             LaggingReplicas::of(after, &still_unhealthy).retain(|id, _| !brokers.contains(&id)).with_voters(after);
         if !missing.0.is_empty() {
-            answer.add_sentence(format!("That is because {}.", missing.cause(after, &self.layout)));
+            answer.add_sentence(format!("This is because {}.", missing.cause(after, &self.layout)));
         }
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.recover(&lost)?;

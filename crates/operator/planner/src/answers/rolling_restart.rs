@@ -16,7 +16,7 @@ use crate::verdict::Draft;
 
 impl Planner {
     pub(crate) fn rolling_restart(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
-        let mut answer = Answer::new("Can I restart all brokers in turn?");
+        let mut answer = Answer::new("Can I do a rolling restart?");
         let order = self.restart_order(cluster)?;
         let controllers = self.controller_restart_order(cluster);
         let mut down = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
@@ -43,7 +43,7 @@ impl Planner {
             plan.elect_preferred_leaders()
         };
         let Ok((plan, healed)) = healed.and_then(|healed| Ok((healed.then(restart_all)?, healed))) else {
-            answer.conclude_unknown("No plan was found that Kafka would accept for the brokers in the text.");
+            answer.conclude_unknown("No plan that Kafka would accept was found for the brokers in the input.");
             return Ok(Draft::new(answer));
         };
 
@@ -63,8 +63,8 @@ impl Planner {
         }
         scenes.push(Scene::say(
             "done",
-            "All brokers are restarted.",
-            "Preferred replicas lead wherever they are in sync.",
+            "All brokers have been restarted.",
+            "Every preferred replica that is in sync is the leader again.",
         ));
 
         // `list` shortens a longer order to "a, b, c and N more".
@@ -76,35 +76,38 @@ impl Planner {
             _ => "Restart the brokers one at a time.".into(),
         };
         if !controllers.is_empty() {
-            in_order += &format!(" Then restart {} likewise.", self.describe_nodes(&controllers));
+            in_order += &format!(" Then restart {} in the same way.", self.describe_nodes(&controllers));
         } else if self.are_separate_controllers(cluster.voters()) {
-            in_order += " The controllers are left out: they are too few to keep a majority during a restart.";
+            in_order += " The controllers are not included, because there are too few of them to keep a majority \
+                         during a restart.";
         }
         awaited.sort_unstable();
         awaited.dedup();
         if order.is_empty() && self.layout.topics.is_empty() {
-            answer.conclude_unknown("The text shows no broker that runs, and may not name all.");
+            answer.conclude_unknown("The input shows no running broker, and may not list all brokers.");
         } else if order.is_empty() {
-            answer.conclude(Tone::Bad, "None is running.", "Start the brokers first.");
+            answer.conclude(Tone::Bad, "No brokers are running.", "Start the brokers first.");
         } else if let Some((_, first_impact)) = harmful.first() {
             let cause = self.describe_impact(first_impact);
             let reason = match self.layout.describes {
                 Describes::State => {
                     let nodes = self.describe_nodes(&Vec::from_iter(harmful.iter().map(|(id, _)| *id)));
-                    format!("No safe way was found: stopping {nodes} interrupts service. {cause}")
+                    format!("No safe way was found, because stopping {nodes} interrupts service. {cause}")
                 }
                 _ => cause,
             };
             answer.conclude(Tone::Bad, "Not without an outage.", reason);
         } else if !down.0.is_empty() {
-            let reason = format!("First bring back what is missing: {}.", down.cause(cluster, &self.layout));
+            let reason = format!("Let the cluster recover first, because {}.", down.cause(cluster, &self.layout));
             answer.conclude(Tone::Warning, "Not yet.", reason);
         } else if !awaited.is_empty() {
-            let reason =
-                format!("{in_order} Where the plan says so, {} must be back in sync first.", words::brokers(&awaited));
+            let reason = format!(
+                "{in_order} Where the steps say so, wait for {} to be back in sync first.",
+                words::brokers(&awaited)
+            );
             answer.conclude(Tone::Good, "Yes, with waits.", reason);
         } else {
-            answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops taking writes."));
+            answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops accepting writes."));
         }
         self.add_hazards(&mut answer, cluster, &order, Fault::Stop);
         if answer.outcome != Outcome::Ok && !healed.steps().is_empty() {

@@ -33,18 +33,23 @@ use WeakSpot::*;
 
 /// Each weak spot with its label and consequence, the most severe first.
 const WEAK_SPOTS: [(WeakSpot, &str, &str); 8] = [
-    (SingleCopy, "A single copy", "offline at every restart, and lost with one disk"),
+    (SingleCopy, "Only one replica", "every restart takes the partition offline, and losing one disk loses its data"),
     (
         MinIsrAboveCopies,
-        "min.insync.replicas above the copies",
-        "before Kafka 3.7 every acks=all write is refused, and since then fewer copies acknowledge it than were asked for",
+        "min.insync.replicas exceeds the replica count",
+        "before Kafka 3.7, every acks=all write is rejected, and in later versions writes are acknowledged with \
+         fewer replicas than you asked for",
     ),
-    (OneRack, "All copies in one rack", "offline if that rack fails"),
-    (TooManyInARack, "Too many copies in one rack", "acks=all is refused if that rack fails"),
-    (NoSpareCopy, "min.insync.replicas needs every copy", "every restart stops acks=all"),
-    (NoneToSpareNow, "No copy to spare at present", "one more failure stops acks=all, if it works now"),
-    (MinIsrOne, "min.insync.replicas is 1", "acks=all can succeed with a record on one broker only"),
-    (UncleanElection, "Unclean election is on", "a replica that lacks acknowledged records can become the leader"),
+    (OneRack, "All replicas in one rack", "the partition goes offline if that rack fails"),
+    (TooManyInARack, "Too many replicas in one rack", "acks=all writes are rejected if that rack fails"),
+    (NoSpareCopy, "min.insync.replicas requires every replica", "every restart blocks acks=all writes"),
+    (
+        NoneToSpareNow,
+        "No replica to spare right now",
+        "one more failure would block acks=all writes, if they aren't blocked already",
+    ),
+    (MinIsrOne, "min.insync.replicas is 1", "an acks=all write can succeed while only one broker has the record"),
+    (UncleanElection, "Unclean election is on", "a replica that is missing acknowledged records can become the leader"),
 ];
 
 const SAFE_SETTINGS: &str = " Use three replicas on running brokers, with min.insync.replicas=2.";
@@ -66,11 +71,11 @@ impl Planner {
                 [only] if only.made_up && only.name == "example" => "topics with these defaults".into(),
                 _ => self.list_topics(&self.topics_of(&found)),
             };
-            let mut reason = format!("{label} in {topics}: {consequence}.");
+            let mut reason = format!("{label} for {topics}: {consequence}.");
             match (describes == Describes::State).then(|| self.remedy(&plan, spot, &found)).flatten() {
                 Some(remedied) => plan = remedied,
-                None if spot == OneRack => reason += " That needs a running broker in another rack.",
-                None if spot == TooManyInARack => reason += " That needs running brokers in more racks.",
+                None if spot == OneRack => reason += " Fixing this requires a running broker in another rack.",
+                None if spot == TooManyInARack => reason += " Fixing this requires running brokers in more racks.",
                 None if matches!(spot, NoneToSpareNow | UncleanElection) => {}
                 None if reasons.iter().any(|earlier: &String| earlier.ends_with(SAFE_SETTINGS)) => {}
                 None => reason += SAFE_SETTINGS,
@@ -79,16 +84,19 @@ impl Planner {
             answer.add_finding(Tone::Warning, label, self.names(&found));
         }
         if let racks @ [_, ..] = &self.rack_losses(cluster)?.ending_the_quorum[..] {
-            let who =
-                if self.layout.quorum.voters.len() == 1 { "The only controller is" } else { "Too many controllers" };
+            let who = if self.layout.quorum.voters.len() == 1 {
+                "The only controller is"
+            } else {
+                "Too many controllers are"
+            };
             reasons.push(format!(
-                "{who} in rack {}: the quorum has no majority if that rack fails. Three voters in three racks would \
-                 be safe.",
+                "{who} in rack {}, so the quorum loses its majority if that rack fails. Three voters in three racks \
+                 would be safe.",
                 racks.join(" and in rack ")
             ));
         }
         if !cluster.has_working_majority() {
-            reasons.push(format!("The controllers have no majority at present. {WITHOUT_MAJORITY}"));
+            reasons.push(format!("The controllers currently have no majority. {WITHOUT_MAJORITY}"));
         }
         reasons.extend(self.weak_defaults(&found_spots));
         let hazards = self.storage_hazard().into_iter().chain(self.offsets_hazard()).chain(self.transaction_hazard());
@@ -98,9 +106,9 @@ impl Planner {
             0 => answer.conclude(
                 Tone::Good,
                 "None found.",
-                "Every partition needs at least two copies to acknowledge, and has one to spare.",
+                "Every partition requires at least two replicas to acknowledge a write, and has one to spare.",
             ),
-            n => answer.conclude(Tone::Warning, format!("Yes, of {}.", count(n, "kind")), reasons.join(" ")),
+            n => answer.conclude(Tone::Warning, format!("Yes, {}.", count(n, "kind")), reasons.join(" ")),
         }
         // It loses no record, so a listing that is healthy otherwise keeps its status.
         if let voters @ (1 | 2) = cluster.voters().len() {
@@ -128,9 +136,7 @@ impl Planner {
             let (_, label, consequence) =
                 WEAK_SPOTS.into_iter().find(|(known, ..)| *known == spot && !found.contains(known))?;
             let line = default.line?;
-            Some(format!(
-                "{label} in every topic that is created with the brokers' default (line {line}): {consequence}."
-            ))
+            Some(format!("{label} for any topic created with the brokers' default (line {line}): {consequence}."))
         };
         // A minimum of 1 is no further weak spot of a topic that has one copy.
         let is_covered = |fact: Fact| {
@@ -144,8 +150,11 @@ impl Planner {
         let is_default = |fact| layout.is_default(fact);
         let mut reasons = Vec::from_iter(self.weak_acks().map(|acks| {
             let cause =
-                if is_default(Fact::Acks) { format!(", the default of {}", library.title) } else { String::new() };
-            format!("The producer has acks={acks}{cause}: one failure can lose an acknowledged record. Use acks=all.")
+                if is_default(Fact::Acks) { format!(", the default for {}", library.title) } else { String::new() };
+            format!(
+                "The producer uses acks={acks}{cause}, so a single failure can lose an acknowledged record. Use \
+                 acks=all."
+            )
         }));
         // A library that is idempotent by default gives that up for weaker acks, which have their own sentence.
         if layout.value(Fact::Idempotence) == "true" || is_default(Fact::Idempotence) && library.is_idempotent {
@@ -158,12 +167,13 @@ impl Planner {
         // Source: rd_kafka_handle_idempotent_Produce_error.
         let remedy = match layout.uses_librdkafka() {
             true => {
-                " Set enable.idempotence=true. The application then has to handle a fatal error, which librdkafka \
-                 raises if a leader has lost its last acknowledged batch: only a new producer can go on."
+                " Set enable.idempotence=true. The application must then handle the fatal error that librdkafka \
+                 raises if a leader has lost the last acknowledged batch, because the only way to continue is to \
+                 create a new producer."
             }
             false => "",
         };
-        reasons.push(format!("The producer {cause}: a retry can duplicate or reorder records.{remedy}"));
+        reasons.push(format!("The producer {cause}, so a retry can duplicate or reorder records.{remedy}"));
         reasons
     }
 
@@ -184,7 +194,7 @@ impl Planner {
             if answer.tone == Tone::Good {
                 answer.conclude(Tone::Warning, "It finishes, but leaves weak spots.", answer.reason.clone());
             }
-            answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
+            answer.add_sentence(format!("{label} for {} after the move: {consequence}.", self.list(&found)));
             answer.add_finding(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
         }
         Ok(())
@@ -201,7 +211,7 @@ impl Planner {
         for (spot, label, consequence) in WEAK_SPOTS.into_iter().filter(is_about_racks) {
             let found = self.newly_weak(before, plan.cluster(), spot, &plan.cluster().changed_since(before))?;
             if !found.is_empty() {
-                answer.add_sentence(format!("{label} in {} after the steps: {consequence}.", self.list(&found)));
+                answer.add_sentence(format!("{label} for {} after these steps: {consequence}.", self.list(&found)));
             }
         }
         Ok(())
@@ -243,11 +253,11 @@ impl Planner {
                 && !self.has_weak_spot(&old, OneRack)
                 && old.target().iter().any(|id| !kept.contains(id))
         };
-        self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end with")
+        self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end up with")
     }
 
     /// A sentence about the partitions whose copies may share a rack, because the pasted text does not give some racks.
-    /// `verb` completes "may … too many copies in one".
+    /// `verb` completes "may … too many replicas in one rack".
     fn rack_doubt<'a>(&self, partitions: impl Iterator<Item = Partition<'a>>, verb: &str) -> Option<String> {
         let has_unknown_rack = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
         let (mut doubtful, mut brokers) = (Vec::new(), BTreeSet::new());
@@ -265,7 +275,7 @@ impl Planner {
         let brokers = Vec::from_iter(brokers);
         (!doubtful.is_empty()).then(|| {
             format!(
-                "The text does not say in which rack {} {}, so {} may {verb} too many copies in one.",
+                "The input doesn't say which rack {} {} in, so {} may {verb} too many replicas in one rack.",
                 words::brokers(&brokers),
                 agree(brokers.len(), "is", "are"),
                 self.list(&doubtful),

@@ -60,8 +60,9 @@ impl Planner {
         }
         if given.is_none() && self.has_throttled_replicas(&running) {
             let instructions = format!(
-                " It is not throttled, because --throttle would also replace the throttle of the running moves, which the text \
-                 does not show. To set one for all moves, add --throttle {suggested}."
+                " The move is not throttled, because --throttle would also replace the throttle on the moves already \
+                 in progress, which the input doesn't show. To set one throttle for all moves, add --throttle \
+                 {suggested}."
             );
             let (unthrottled, _) = self.forecast(&transfer, /* throttle */ None, /* receiver */ None)?;
             return Ok(CopyAdvice { instructions, lacks_throttle: true, ..unthrottled });
@@ -69,18 +70,21 @@ impl Planner {
         let (mut advice, rate) = self.forecast(&transfer, given.or(Some(suggested)), None)?;
         let rate = rate.unwrap_or(suggested);
         advice.instructions = match given {
-            Some(given) if given == rate => format!(" The commands set the throttle of {}.", per_second(rate)),
+            Some(given) if given == rate => format!(" The commands set the throttle to {}.", per_second(rate)),
             _ if advice.never_ends => {
-                format!(" Start it only when less is written. The commands set a throttle of {}.", per_second(rate))
+                format!(
+                    " Don't start this until the write rate is lower. The commands set the throttle to {}.",
+                    per_second(rate)
+                )
             }
             _ => format!(
-                " The suggested throttle of {} uses half of what the writes leave of {}.",
+                " The suggested throttle of {} uses half of what is left of {} after writes.",
                 per_second(rate),
                 self.describe_bandwidth()
             ),
         };
         if !running.is_empty() {
-            advice.instructions += " It also applies to the moves that are running.";
+            advice.instructions += " The throttle also applies to the moves already in progress.";
         }
         self.set_move_throttle(&mut advice, cluster, moves, rate);
         Ok(advice)
@@ -135,7 +139,7 @@ impl Planner {
         if is_listed && given.is_none() {
             advice.lacks_throttle = true;
             advice.forecast +=
-                " The topic has throttled replicas, and the text does not show the rate, so it may be much slower.";
+                " The topic has throttled replicas and the input doesn't show the rate, so copying may be much slower.";
         }
         if let Some(rate) = rate.filter(|_| advice.replaces_throttle) {
             let brokers = BTreeSet::from_iter(transfer.loads.keys().map(|(broker, _)| *broker));
@@ -170,8 +174,8 @@ impl Planner {
         advice.forecast += &self.describe_estimate(transfer, &unthrottled.unwrap_or(estimate), receiver);
         if advice.never_ends {
             advice.forecast += match transfer.partitions.len() {
-                1 => " Copy while less is written.",
-                _ => " Copy fewer partitions at a time, or while less is written.",
+                1 => " Copy at a time when the write rate is lower.",
+                _ => " Copy fewer partitions at once, or at a time when the write rate is lower.",
             };
         }
         advice.partitions.clone_from(&transfer.partitions);
@@ -216,11 +220,12 @@ impl Planner {
         if scope.lists_by_topic.len() > MAX_TOPICS_TO_CONFIGURE {
             (advice.throttle_flag, advice.retries_without_flag) = (Some(rate), true);
             advice.instructions += &format!(
-                " Expect an error after a minute: {cause}. It has throttled the other brokers by then, and the second call starts the moves."
+                " Expect an error after a minute, because {cause}. By then it will have throttled the other brokers, \
+                 and the second command starts the moves."
             );
             return;
         }
-        advice.instructions += &format!(" kafka-configs sets it, because {cause}.");
+        advice.instructions += &format!(" The throttle is set with kafka-configs, because {cause}.");
         for (topic, entries) in scope.lists_by_topic {
             let lists = REPLICA_LISTS.into_iter().zip(entries);
             let settings =

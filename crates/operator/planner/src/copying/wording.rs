@@ -12,7 +12,7 @@ impl Transfer {
         match self.records {
             0 => size(self.bytes),
             records if records.saturating_mul(ASSUMED_RECORD_BYTES) == self.bytes => {
-                format!("{} (taken as {} each)", count(records, "record"), size(ASSUMED_RECORD_BYTES))
+                format!("{} (assuming {} each)", count(records, "record"), size(ASSUMED_RECORD_BYTES))
             }
             _ => format!("about {}", size(self.bytes)),
         }
@@ -56,11 +56,13 @@ impl Planner {
         let (amount, time, limit) =
             (transfer.amount(), duration(seconds), throttle.unwrap_or_else(|| self.describe_bandwidth()));
         let writes = match self.layout.rates.knows_writes {
-            true => "while producers write",
-            false => "if nothing is written meanwhile; the rate of writes is not known",
+            true => "allowing for ongoing writes",
+            false => "assuming no new writes, since the write rate is unknown",
         };
         match receiver {
-            Some(broker) => format!(" Broker {broker} lacks {amount}: {time} of fetching at {limit}, {writes}."),
+            Some(broker) => {
+                format!(" Broker {broker} is behind by {amount}, which takes {time} to fetch at {limit}, {writes}.")
+            }
             None => {
                 let (busiest, _) = estimate.link;
                 format!(" Copying {amount} takes {time} at {limit}, {writes}. Broker {busiest} is the busiest.")
@@ -73,7 +75,7 @@ impl Planner {
         let (load, (broker, direction)) = (estimate.load, estimate.link);
         let limit = match estimate.limiting_throttle() {
             Some(rate) => format!("The throttle of {}", per_second(rate)),
-            None => format!("What other partitions leave of {}", self.describe_bandwidth()),
+            None => format!("What the other partitions leave of {}", self.describe_bandwidth()),
         };
         // `limit` is the lower of throttle and bandwidth. The link has to carry new records both for the replicas that
         // catch up (`writes`) and for those in sync.
@@ -81,12 +83,12 @@ impl Planner {
         let verb = if direction == Direction::Sending { "send" } else { "receive" };
         let in_sync = match load.in_sync_traffic {
             0 => String::new(),
-            rate => format!(", of which {} go to in-sync followers and count too", per_second(rate)),
+            rate => format!(", of which {} goes to in-sync followers and also counts", per_second(rate)),
         };
         let needed = per_second(load.writes + load.in_sync_traffic);
         format!(
-            " {limit} {relation} the rate of writes, so copying never ends: broker {broker} has to {verb} {needed} of new \
-             records{in_sync}."
+            " {limit} {relation} the write rate, so copying will never finish. Broker {broker} has to {verb} \
+             {needed} of new records{in_sync}."
         )
     }
 }

@@ -101,17 +101,19 @@ impl Configuration {
         let notes = &mut reading.notes;
         let acks = request.acks.as_deref().unwrap_or(layout.value(Fact::Acks));
         if layout.is_default(Fact::Acks) {
-            notes.push(format!("The text has no acks, so the producer's default is taken: acks={acks}."));
+            notes.push(format!("The input doesn't set acks, so the search uses the producer's default, acks={acks}."));
         }
         if layout.is_default(Fact::Copies) {
-            let copies = count(layout.value(Fact::Copies), "copy");
-            notes.push(format!("The text has no replication factor, so the search assumes {copies}."));
+            let copies = count(layout.value(Fact::Copies), "replica");
+            notes.push(format!("The input has no replication factor, so the search assumes {copies}."));
         }
         let topics = || layout.topics.iter().filter(|topic| !topic.name.starts_with("__"));
         let unsettled = Vec::from_iter(topics().filter(|topic| topic.possible_min_isr.clone().count() > 1));
         if !unsettled.is_empty() {
             let names = list(unsettled.iter().map(|topic| &topic.name));
-            notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
+            notes.push(format!(
+                "The input doesn't determine {MIN_ISR} for {names}, so the search uses the lowest possible value."
+            ));
         }
         // Keep only the notes on settings. The search does not use the cluster's state.
         let may_have_elr =
@@ -172,7 +174,7 @@ impl Configuration {
             MIN_ISR => _ = self.topic_settings.insert(name.into(), parse(Fact::MinIsr)?),
             UNCLEAN_ELECTION => _ = self.topic_settings.insert(name.into(), parse(Fact::UncleanElection)?),
             FLUSH_MESSAGES => {
-                let messages = number(i64::MAX).ok_or("a number from 1")?;
+                let messages = number(i64::MAX).ok_or("a number of at least 1")?;
                 self.topic_settings.insert(name.into(), messages.to_string());
             }
             ELR_FEATURE if ["0", "1"].contains(&value) => _ = self.cluster_settings.insert(name.into(), value.into()),
@@ -220,8 +222,8 @@ impl Configuration {
         let clients =
             std::collections::BTreeSet::from_iter(self.producers.iter().map(|(_, settings)| client_of(settings)));
         let clients = list(clients.iter().map(|client| match client {
-            ClientLibrary::Java => "Java's producer",
-            ClientLibrary::Librdkafka => "librdkafka's producer",
+            ClientLibrary::Java => "the Java producer",
+            ClientLibrary::Librdkafka => "the librdkafka producer",
         }));
         let mut notes = vec![format!("The search assumes Kafka {}, with {clients}.", self.version().name())];
         let may_duplicate = |settings: &Settings| {
@@ -230,7 +232,7 @@ impl Configuration {
         if self.producers.iter().any(|(_, settings)| may_duplicate(settings)) {
             notes.push(
                 "Without enable.idempotence=true, librdkafka's retries can duplicate and reorder records. The search \
-                 looks only for a loss."
+                 looks only for lost records."
                     .into(),
             );
         }
@@ -266,8 +268,8 @@ fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
     if layout.topics.is_empty() {
         let warnings = String::from_iter(layout.warnings().map(|note| format!("\n{note}")));
         return Err(format!(
-            "No setting that bears on a loss was found in this text; expected acks, {MIN_ISR}, \
-             a replication factor, or the output of kafka-topics --describe.{warnings}"
+            "No setting that affects data loss was found in the input; expected acks, {MIN_ISR}, a replication \
+             factor, or the output of kafka-topics --describe.{warnings}"
         ));
     }
     // Topic properties without a heading are read as broker settings, so `flush.messages` needs its broker-level name.

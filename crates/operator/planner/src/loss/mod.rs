@@ -188,7 +188,7 @@ impl LossSearch {
     /// Fails with a message for the user if the text cannot be read, or is beyond a limit.
     pub fn new(text: &str, mut request: LossRequest) -> Result<LossSearch, String> {
         if request.faults > MAX_FAULTS {
-            return Err(format!("{} faults were asked for; the search tries at most {MAX_FAULTS}.", request.faults));
+            return Err(format!("You asked for {} faults; the search supports at most {MAX_FAULTS}.", request.faults));
         }
         let (starts, reading) = start::prepare(text, &request)?;
         request.allow.extend(reading.loses_disks.then_some(FaultKind::LoseDisk));
@@ -293,8 +293,8 @@ impl LossSearch {
 }
 
 impl std::fmt::Display for LossCase {
-    /// "orders: 3 copies, acks=all, min.insync.replicas=2".
+    /// "orders: 3 replicas, acks=all, min.insync.replicas=2".
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}: {}, {}", self.topic, paste::words::count(self.copies, "copy"), self.settings.join(", "))
+        write!(f, "{}: {}, {}", self.topic, paste::words::count(self.copies, "replica"), self.settings.join(", "))
     }
 }

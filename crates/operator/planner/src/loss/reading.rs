@@ -42,7 +42,7 @@ impl Reading {
         }
         self.loses_disks = needs_storage && layout.value(Fact::Storage) == EPHEMERAL;
         if self.loses_disks {
-            self.notes.push("The storage is ephemeral, so a lost disk is added to the faults.".into());
+            self.notes.push("The storage is ephemeral, so the search also tries losing a disk.".into());
         }
         self.notes.extend(layout.uses_zookeeper.then(|| ZOOKEEPER_CAVEAT.into()));
         self.warnings.extend(layout.warnings().map(ToString::to_string));

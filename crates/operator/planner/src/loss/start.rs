@@ -36,7 +36,7 @@ const MAX_IDLE_STEPS: u64 = 1_000;
 /// A set-up (a story's lines before `begin`) with more partitions is not cloned: the search takes only its settings.
 const MAX_PARTITIONS_OF_A_SET_UP: usize = 64;
 
-const HEALTHY_START_NOTE: &str = "The search uses the settings only. It begins with every broker running and in sync.";
+const HEALTHY_START_NOTE: &str = "The search uses only the settings. It starts with every broker running and in sync.";
 
 /// The trials, and notes on what was assumed.
 pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Reading), String> {
@@ -47,7 +47,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
             reading.take_imported_story(text, request)?;
             if !producers(&world.cluster).iter().any(|(_, config)| can_send(config)) {
                 reading.notes.push(
-                    "The set-up has no running producer without transactions, so one with acks=all is added.".into(),
+                    "The setup has no running non-transactional producer, so the search adds one with acks=all.".into(),
                 );
                 let names = ["producer".to_string()].into_iter().chain((2..).map(|n| format!("producer-{n}")));
                 let name = names.into_iter().find(|name| world.cluster.client_named(name).is_none());
@@ -59,7 +59,7 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
                 add_trials(&set_up.into(), &world, None, &mut trials)?;
                 Vec::new()
             } else {
-                reading.notes.push("The set-up is too large or too busy to be cloned for every run.".into());
+                reading.notes.push("The setup is too large or too busy to clone for every run.".into());
                 Configuration::of_cluster(&world, None, is_imported(text))
             }
         }
@@ -94,8 +94,9 @@ pub(super) fn add_trials_for(configuration: &Configuration, trials: &mut Vec<Tri
         .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
     if !is_idle_enough(&world) {
         return Err(format!(
-            "With these settings an idle cluster takes over {MAX_IDLE_STEPS} steps a second, which is the most that the \
-             search takes. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer controllers."
+            "With these settings, an idle cluster takes more than {MAX_IDLE_STEPS} steps a second, which is the \
+             limit for the search. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer \
+             controllers."
         ));
     }
     add_trials(&set_up.into(), &world, Some(configuration), trials)
@@ -171,7 +172,7 @@ fn add_trials(
     let session = controllers.map(|slot| slot.config.controller().session_timeout.0).max().unwrap_or_default();
     if session > MAX_SESSION_TIMEOUT_MS {
         return Err(format!(
-            "broker.session.timeout.ms is {session}; the search takes at most {MAX_SESSION_TIMEOUT_MS}."
+            "broker.session.timeout.ms is {session}; the search supports at most {MAX_SESSION_TIMEOUT_MS}."
         ));
     }
     let first_added = trials.len();
@@ -231,7 +232,7 @@ fn relevant_settings(cluster: &Cluster, partition: TopicPartition, producer: &Pr
 fn check_copies(topic: &str, copies: usize) -> Result<(), String> {
     match copies {
         ..=MAX_COPIES => Ok(()),
-        _ => Err(format!("{topic} has {copies} copies; the search takes at most {MAX_COPIES}.")),
+        _ => Err(format!("{topic} has {copies} replicas; the search supports at most {MAX_COPIES}.")),
     }
 }
 
@@ -239,8 +240,8 @@ fn check_case_count(cases: usize) -> Result<(), String> {
     match cases {
         ..=MAX_CASES => Ok(()),
         _ => Err(format!(
-            "There are more than {MAX_CASES} different combinations of topic and producer settings, which is the most that \
-             the search takes. Give it fewer topics at a time."
+            "There are more than {MAX_CASES} different combinations of topic and producer settings, which is the \
+             limit for the search. Try fewer topics at a time."
         )),
     }
 }

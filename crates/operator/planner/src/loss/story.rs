@@ -118,7 +118,7 @@ impl<'a> Writer<'a> {
         let runner = run(&set_up)?;
         let all_faults = trial.faults().count();
         let summary = match ending {
-            Ending::Lost => format!("An acknowledged record is lost with {}.", count(all_faults, "fault")),
+            Ending::Lost => format!("An acknowledged record is lost after {}.", count(all_faults, "fault")),
             Ending::Kept => format!("An acknowledged record survives {}.", count(all_faults, "fault")),
         };
         Ok(Writer {
@@ -140,15 +140,19 @@ impl<'a> Writer<'a> {
     fn write_all(&mut self, events: &[Event]) -> Result<(), StoryError> {
         let summary = &self.case.summary;
         let faults = count(self.all_faults, "fault");
-        let settings =
-            format!("{} has {}: {}.", self.partition, count(summary.copies, "copy"), summary.settings.join(", "));
+        let settings = format!(
+            "{} has {}, and the settings are {}.",
+            self.partition,
+            count(summary.copies, "replica"),
+            summary.settings.join(", ")
+        );
         self.run_and_write("begin")?;
         match self.ending {
             Ending::Lost => self.say(
-                &format!("These settings can lose a record with {faults}."),
-                &format!("{settings} The search found no way with fewer faults."),
+                &format!("With these settings, {faults} can lose a record."),
+                &format!("{settings} The search found no way to lose one with fewer faults."),
             ),
-            Ending::Kept => self.say("The same attack meets the changed settings.", &settings),
+            Ending::Kept => self.say("Here is the same attack with the new settings.", &settings),
         }?;
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
@@ -202,13 +206,13 @@ impl<'a> Writer<'a> {
             Event::Start(BrokerId(id)) => {
                 self.run_and_write(&format!("start b{id}"))?;
                 self.say(
-                    &format!("Broker {id} starts again."),
-                    "It registers with the controller, with what its disk holds now.",
+                    &format!("Broker {id} restarts."),
+                    "It registers with the controller, and has only what is still on its disk.",
                 )
             }
             Event::Resume(BrokerId(id)) => {
                 self.run_and_write(&format!("resume b{id}"))?;
-                self.say(&format!("Broker {id} continues."), "It still has what it had when it was paused.")
+                self.say(&format!("Broker {id} resumes."), "It still has everything it had when it was paused.")
             }
             Event::Heal(BrokerId(id), links) => {
                 let name = |node: NodeId| scenario::facts::node_name(&self.runner.history.world().cluster, node);
@@ -219,24 +223,24 @@ impl<'a> Writer<'a> {
                     }
                 };
                 lines.iter().try_for_each(|line| self.run_and_write(line))?;
-                self.say(&format!("Broker {id} is connected again."), "Its process has run all the time.")
+                self.say(&format!("Broker {id} is reconnected."), "Its process kept running the whole time.")
             }
             Event::Send => self.write_send(),
             Event::UnacknowledgedSend(time) => {
                 self.write_produce()?;
                 self.run_and_write(&format!("run {}", print_duration(time.0)))?;
-                self.say(&format!("Record {KEY} is sent, but not acknowledged."), &self.record_location())
+                self.say(&format!("Record {KEY} has been sent, but not acknowledged."), &self.record_location())
             }
             Event::AwaitElection(time) => {
                 self.run_and_write(&format!("run {}", print_duration(time.0)))?;
                 self.say(
                     "The controller checks for unclean elections.",
-                    "It does so every five minutes by default (unclean.leader.election.interval.ms).",
+                    "By default, it does this every five minutes (unclean.leader.election.interval.ms).",
                 )
             }
             Event::Delay(time) => {
-                self.text +=
-                    "# The record is to reach the leader between two fetches of the follower that leads next.\n";
+                self.text += "# This delay makes the record reach the leader between two fetches by the follower \
+                              that takes over next.\n";
                 self.run_and_write(&format!("run {}", print_duration(time.0)))
             }
             Event::Wait(time) => self.run_and_write(&format!("run {}", print_duration(time.0))),
@@ -265,12 +269,12 @@ impl<'a> Writer<'a> {
             if waited > limits::DEFAULT_WAIT { format!(" max={}", print_duration(waited)) } else { String::new() };
         self.run_and_write(&format!("run until {producer} acknowledged={acknowledged}{max}"))?;
         let promise = match self.case.acks {
-            Acks::None => "With acks=0 that means only that it was handed to the socket.",
-            Acks::Leader => "With acks=1 that means that the leader has appended it.",
-            _ => "With acks=all that means that every replica in the ISR has it.",
+            Acks::None => "With acks=0, this means only that the record was written to the socket.",
+            Acks::Leader => "With acks=1, this means that the leader has appended the record.",
+            _ => "With acks=all, this means that every replica in the ISR has the record.",
         };
         self.say(
-            &format!("The producer reports record {KEY} as a success."),
+            &format!("The producer reports that record {KEY} was sent successfully."),
             &format!("{promise} {}", self.record_location()),
         )
     }
@@ -282,20 +286,23 @@ impl<'a> Writer<'a> {
         if let Some(loss) = self.loss().filter(|_| !self.has_narrated_loss) {
             self.has_narrated_loss = true;
             let text = format!("{} {}", describe_cause(&loss.cause), self.record_location());
-            return self.say("The acknowledged record is lost.", &text);
+            return self.say("The acknowledged record has been lost.", &text);
         }
         let Some(registration) = self.runner.history.world().cluster.registration(self.case.partition) else {
             return Ok(());
         };
         let headline = match registration.leader {
             None => "The partition has no leader.".into(),
-            Some(leader) if Some(leader) == self.leader => format!("Broker {} still leads.", leader.0),
-            Some(leader) => format!("Broker {} leads now.", leader.0),
+            Some(leader) if Some(leader) == self.leader => format!("Broker {} is still the leader.", leader.0),
+            Some(leader) => format!("Broker {} is now the leader.", leader.0),
         };
         let ids = |ids: &[BrokerId]| if ids.is_empty() { "empty".into() } else { commas(ids.iter().map(|id| id.0)) };
         let mut text = format!("The ISR is {}", ids(&registration.isr));
         if !registration.elr.is_empty() {
-            text += &format!("; the ELR, whose members may lead once the ISR is empty, is {}", ids(&registration.elr));
+            text += &format!(
+                ", and the ELR (the replicas that can be elected once the ISR is empty) is {}",
+                ids(&registration.elr)
+            );
         }
         self.say(&headline, format!("{text}. {}", self.record_location()).trim_end())
     }
@@ -306,15 +313,15 @@ impl<'a> Writer<'a> {
         let ways =
             Vec::from_iter(remedies.iter().map(|way| Vec::from_iter(way.iter().map(describe_setting)).join(" and ")));
         let remedy = match ways.is_empty() {
-            true => "The ledger knows no setting that would have prevented this.".into(),
-            false => format!("This run would have ended otherwise with {}.", ways.join(", or with ")),
+            true => "Highwater doesn't know of a setting that would have prevented this.".into(),
+            false => format!("This run would have ended differently with {}.", ways.join(", or with ")),
         };
         let location = self.record_location();
         match self.ending {
             Ending::Lost => {
-                self.say("The faults are over, and the record stays lost.", &format!("{location} {remedy}"))
+                self.say("The faults are over, but the record is permanently lost.", &format!("{location} {remedy}"))
             }
-            Ending::Kept => self.say("The faults are over, and the record is acknowledged and kept.", &location),
+            Ending::Kept => self.say("The faults are over, and the acknowledged record has survived.", &location),
         }?;
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
         self.write_expect(&producer, "sent=0", &["acknowledged", "lost"])?;
@@ -350,7 +357,7 @@ impl<'a> Writer<'a> {
         let holders = self.holders();
         match holders.len() {
             _ if self.batch().is_none() => String::new(),
-            0 => "The record is in no log.".into(),
+            0 => "No broker has the record.".into(),
             n => format!("The record is in the {} of {}.", agree(n, "log", "logs"), brokers(&holders)),
         }
     }
@@ -390,52 +397,73 @@ impl<'a> Writer<'a> {
 /// The end of a fault's headline, and its text.
 fn describe_fault(kind: FaultKind) -> (&'static str, &'static str) {
     match kind {
-        FaultKind::Isolate => ("is cut off", "It reaches no other broker and no controller. Clients still reach it."),
-        FaultKind::Crash => {
-            ("crashes", "Its process ends without a clean shutdown. Its files and the page cache survive.")
+        FaultKind::Isolate => {
+            ("is cut off", "It can't reach any other broker or controller, but clients can still reach it.")
         }
-        FaultKind::PowerLoss => ("loses power", "What it had not flushed to disk is gone."),
-        FaultKind::LoseDisk => ("loses its disk", "Its process ends, and it will start again with nothing."),
+        FaultKind::Crash => {
+            ("crashes", "The process dies without a clean shutdown. Its files and the page cache survive.")
+        }
+        FaultKind::PowerLoss => ("loses power", "Anything it hadn't flushed to disk is gone."),
+        FaultKind::LoseDisk => ("loses its disk", "The process dies, and the broker will restart with no data."),
     }
 }
 
 fn describe_cause(cause: &Cause) -> String {
     let then = |elected: &Option<(BrokerId, _)>| match elected {
-        Some((leader, _)) => format!(" Then broker {} was elected, without it.", leader.0),
+        Some((leader, _)) => format!(" Broker {} was then elected without the record.", leader.0),
         None => String::new(),
     };
     let named = |ids: &[BrokerId]| brokers(&Vec::from_iter(ids.iter().map(|id| id.0)));
     match cause {
         Cause::NeverAppended { .. } => {
-            "No leader appended it, and with acks=0 the producer does not wait for an answer.".into()
+            "No leader appended the record, and with acks=0 the producer doesn't wait for a response.".into()
         }
         Cause::NotCopied { appended_by, leader, .. } => {
-            format!("Broker {} had not copied it from broker {}, and was elected without it.", leader.0, appended_by.0)
+            format!(
+                "Broker {} was elected leader before it had fetched the record from broker {}.",
+                leader.0, appended_by.0
+            )
         }
         Cause::DeposedLeader { appended_by, leader, .. } => {
-            format!("Broker {} accepted it before it heard that broker {} had been elected.", appended_by.0, leader.0)
+            format!(
+                "Broker {} accepted the record before it learned that broker {} had been elected.",
+                appended_by.0, leader.0
+            )
         }
         Cause::UncleanElection { leader, .. } => {
             format!(
-                "No replica of the ISR or ELR was available, so an unclean election chose broker {}, which did not have it.",
+                "No replica in the ISR or ELR was available, so an unclean election chose broker {}, which did not \
+                 have the record.",
                 leader.0
             )
         }
         Cause::LastKnownLeader { leader, .. } => {
-            format!("ISR and ELR were empty, so the last known leader, broker {}, was elected without it.", leader.0)
+            format!(
+                "The ISR and ELR were both empty, so the last known leader, broker {}, was elected without the record.",
+                leader.0
+            )
         }
         Cause::Unflushed { brokers, elected } => {
-            format!("It was not flushed to disk on {} when the power failed.{}", named(brokers), then(elected))
+            format!(
+                "The record had not been flushed to disk on {} when the power failed.{}",
+                named(brokers),
+                then(elected)
+            )
         }
         Cause::DiskLost { brokers, elected } => {
-            format!("It went with the disk of {}.{}", named(brokers), then(elected))
+            format!("The record was lost in the disk failure on {}.{}", named(brokers), then(elected))
         }
         Cause::RuleOff { leader, .. } => {
-            format!("Broker {} leads without it, because a rule of Kafka is switched off.", leader.0)
+            format!(
+                "Broker {} became the leader without the record, because one of Kafka's safety rules is turned off.",
+                leader.0
+            )
         }
-        Cause::LeaderWithout { leader, .. } => format!("Broker {} leads without it.", leader.0),
-        Cause::TopicDeleted => "Its topic was deleted.".into(),
-        Cause::MetadataLost => "The controllers lost the part of the metadata log that had its topic.".into(),
+        Cause::LeaderWithout { leader, .. } => format!("Broker {} became the leader without the record.", leader.0),
+        Cause::TopicDeleted => "The record's topic was deleted.".into(),
+        Cause::MetadataLost => {
+            "The controllers lost the part of the metadata log that contained the record's topic.".into()
+        }
     }
 }
 
@@ -445,11 +473,11 @@ fn describe_setting(setting: &Setting) -> String {
         Setting::Acks(_) => "acks=all".into(),
         Setting::MinInsyncReplicas(count) => format!("min.insync.replicas={count}"),
         Setting::NoUncleanElection => "unclean.leader.election.enable=false".into(),
-        Setting::ReplicationFactor(copies) => format!("{copies} copies"),
+        Setting::ReplicationFactor(copies) => format!("{copies} replicas"),
         Setting::FlushEveryMessage => "flush.messages=1".into(),
         Setting::EligibleLeaderReplicas => "eligible.leader.replicas.version=1".into(),
-        Setting::NewestVersion => format!("the eligible leader replicas of Kafka {}", KafkaVersion::default().name()),
+        Setting::NewestVersion => format!("Kafka {}'s eligible leader replicas", KafkaVersion::default().name()),
         Setting::Idempotence => "enable.idempotence=true".into(),
-        Setting::Rule(rule) => format!("the rule {} switched on", rule.name()),
+        Setting::Rule(rule) => format!("the rule {} turned on", rule.name()),
     }
 }

@@ -56,7 +56,7 @@ impl EngineRun {
         let deadline = self.0.cluster.now + SETTLE_TIMEOUT;
         while !is_settled(&self.0) {
             if self.0.cluster.now > deadline {
-                return Err("The cluster did not settle in the model. Check the pasted time-outs.".into());
+                return Err("The simulated cluster did not settle. Check the timeouts in your input.".into());
             }
             self.run_for(CHECK_INTERVAL);
         }
@@ -73,7 +73,7 @@ impl EngineRun {
         // The admin client answers by its time-out at the latest.
         loop {
             let Some(Completion::Answered { answer, .. }) = self.act(&Act::Due).completed.pop() else { continue };
-            let Answer::Response(response) = answer else { return Err("No controller answers.".into()) };
+            let Answer::Response(response) = answer else { return Err("No controller responded.".into()) };
             let mut errors = response.errors().into_iter();
             return match errors.find(|(error, _)| error.is_error() && *error != ErrorCode::ElectionNotNeeded) {
                 Some((error, message)) => Err(message.unwrap_or(error.message()).into()),

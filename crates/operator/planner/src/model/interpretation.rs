@@ -131,11 +131,11 @@ impl Interpretation {
             }
             MissingFact::BrokerExistence => brokers_are(
                 &layout.open.planned_brokers,
-                if self.planned_brokers_absent { "not there" } else { "there" },
+                if self.planned_brokers_absent { "not in the cluster" } else { "in the cluster" },
             ),
             MissingFact::VoterState => match &self.voters_down[..] {
                 // "They" are the controllers, which `describe` has named in the sentence before.
-                [] => "they all run".into(),
+                [] => "they are all running".into(),
                 [only] => format!("controller {only} is down"),
                 several => format!("controllers {} are down", list(several)),
             },
@@ -147,7 +147,7 @@ impl Interpretation {
     }
 }
 
-/// Such as "broker 1 runs" or "brokers 1 and 2 run".
+/// Such as "broker 1 exists" or "brokers 1 and 2 exist".
 fn brokers_with_verb(ids: &[i32], singular: &str, plural: &str) -> String {
     format!("{} {}", words::brokers(ids), words::agree(ids.len(), singular, plural))
 }
@@ -157,7 +157,7 @@ fn topics_with_open_min_isr(layout: &Layout) -> impl Iterator<Item = &Topic> {
 }
 
 impl MissingFact {
-    /// The fact, worded to follow "The text does not say".
+    /// The fact, worded to follow "The input doesn't say".
     pub fn describe(self, layout: &Layout) -> String {
         let whether = |ids: &[i32], singular, plural| format!("whether {}", brokers_with_verb(ids, singular, plural));
         match self {
@@ -168,9 +168,9 @@ impl MissingFact {
                 )
             }
             MissingFact::Isr => "which replicas are in sync".into(),
-            MissingFact::BrokerState => whether(&layout.open.brokers, "runs", "run"),
+            MissingFact::BrokerState => whether(&layout.open.brokers, "is running", "are running"),
             MissingFact::BrokerExistence => whether(&layout.open.planned_brokers, "exists", "exist"),
-            MissingFact::VoterState => "which controllers run".into(),
+            MissingFact::VoterState => "which controllers are running".into(),
             MissingFact::BrokersAreVoters => "whether the brokers are also the controllers".into(),
         }
     }

@@ -174,8 +174,8 @@ impl Samples {
     pub(super) fn restore(&self, kinds: &[PartitionKind]) -> Result<Vec<SampleId>, String> {
         if kinds.len() > MAX_KINDS {
             return Err(format!(
-                "This cluster has {} kinds of partition that differ in more than their brokers' ids; Highwater takes at \
-                 most {MAX_KINDS}.",
+                "This cluster has {} kinds of partition that differ in more than their broker ids; Highwater \
+                 supports at most {MAX_KINDS}.",
                 kinds.len()
             ));
         }

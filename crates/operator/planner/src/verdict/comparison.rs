@@ -55,7 +55,7 @@ impl Comparison<'_> {
             answer.findings.clone_from(&bad.findings);
         } else if let Some(&other) = differing.first() {
             let premise = format!(
-                "{} This is the answer if {}.",
+                "{} This answer assumes that {}.",
                 self.missing_facts_sentence(&missing),
                 self.assumption(0, other)
             );
@@ -72,7 +72,10 @@ impl Comparison<'_> {
         }
         if self.layout.open.has_dead_voter && !missing.contains(&MissingFact::VoterState) {
             let guess = interpretations[0].interpretation.assumption(MissingFact::VoterState, self.layout);
-            answer.add_sentence(format!("That {guess} is a guess: the status shows that one is, but not which."));
+            answer.add_sentence(format!(
+                "It is only a guess that {guess}. The quorum status shows that a controller is down, but not which \
+                 one."
+            ));
             missing.push(MissingFact::VoterState);
         }
         (answer, missing)
@@ -90,7 +93,7 @@ impl Comparison<'_> {
         let untried = self.partly_covered_facts(is_repair);
         if untried.contains(&MissingFact::Isr) && answer.outcome == Outcome::Ok {
             answer.conclude_unknown(format!(
-                "{} If all are: {}",
+                "{} If they all are: {}",
                 self.missing_facts_sentence(&[MissingFact::Isr]),
                 answer.verdict
             ));
@@ -111,7 +114,7 @@ impl Comparison<'_> {
             others.all(|(_, case)| plan.works_for(&case.cluster))
         });
         if chosen.is_none() && !candidates.is_empty() {
-            answer.add_sentence("No steps work for everything that the text leaves open.");
+            answer.add_sentence("No single set of steps works for every case that the input allows.");
             missing.extend(deciding_facts(self.interpretations, &Vec::from_iter(1..self.interpretations.len())));
         }
         chosen.map(|(at, _)| *at)
@@ -147,7 +150,7 @@ impl Comparison<'_> {
 
     fn missing_facts_sentence(&self, facts: &[MissingFact]) -> String {
         let facts = Vec::from_iter(facts.iter().map(|fact| fact.describe(self.layout)));
-        format!("The text does not say {}.", facts.join(", nor "))
+        format!("The input doesn't say {}.", facts.join(", or "))
     }
 }
 

@@ -63,7 +63,8 @@ impl Planner {
         let left_out = Vec::from_iter(defaults.filter_map(|basis| basis.fact.setting()));
         if answer.outcome == Outcome::Harmful && self.layout.describes == Describes::Settings && !left_out.is_empty() {
             answer.add_sentence(format!(
-                "Kafka's default of 1 is assumed for {}; a chart or an image may set another.",
+                "Kafka's default of 1 is assumed for {}, but a Helm chart or a container image may set a different \
+                 value.",
                 list(left_out)
             ));
         }

@@ -48,14 +48,14 @@ impl Planner {
     fn add_incidents(&self, answer: &mut Answer) {
         for incident in &self.layout.incidents {
             answer.add_sentence(format!("Line {}: {}", incident.line, incident.kind.explanation));
-            incident.cause.iter().for_each(|cause| answer.add_sentence(format!("The cause: {cause}.")));
+            incident.cause.iter().for_each(|cause| answer.add_sentence(format!("Cause: {cause}.")));
             answer.lookup(incident.advice(), None);
         }
     }
 
     fn step_against(&self, flaw: Gap) -> Step {
         match flaw {
-            Gap::SecondCluster => Step::lookup("Paste one output of one cluster at a time.", None),
+            Gap::SecondCluster => Step::lookup("Paste a single snapshot of a single cluster at a time.", None),
             Gap::Terraform => {
                 Step::lookup("Paste the output of this command instead.", self.tool("topics", "--describe"))
             }
@@ -63,7 +63,8 @@ impl Planner {
                 Step::lookup("Correct the lines that were not understood.", None)
             }
             _ => Step::lookup(
-                "Look into the lines named above. Then collect the cluster's state again, and paste only that.",
+                "Investigate the lines listed above. Then collect the cluster's state again, and paste only the new \
+                 output.",
                 self.tool("topics", "--describe"),
             ),
         }
@@ -71,31 +72,34 @@ impl Planner {
 
     fn explain_controller_timeout(&self, answer: &mut Answer, question: &Question) {
         let reason = format!(
-            "A broker answered, but the calls that need a controller timed out. Either no controller is active, or the \
-             brokers cannot reach it. {WITHOUT_MAJORITY}"
+            "A broker responded, but the requests that need a controller timed out. Either no controller is active, \
+             or the brokers can't reach it. {WITHOUT_MAJORITY}"
         );
         match question {
-            Question::Health => answer.conclude(Tone::Bad, "No: no controller answers.", reason),
-            _ => answer.conclude_unknown(format!("{reason} Stop no broker until then.")),
+            Question::Health => answer.conclude(Tone::Bad, "No: no controller is responding.", reason),
+            _ => answer.conclude_unknown(format!("{reason} Don't stop any broker until this is resolved.")),
         }
         if self.layout.uses_zookeeper {
-            return answer
-                .lookup("Check that ZooKeeper runs, and read the log of the broker that is the controller.", None);
-        }
-        answer.lookup(
-            "Start the controllers that do not run, each on its machine and with its disk. A broker's \
-             controller.quorum.voters or controller.quorum.bootstrap.servers names them.",
-            None,
-        );
-        if self.layout.older_kafka.and_then(KafkaVersion::named).is_some_and(|it| !it.serves_tools_on_controllers()) {
             return answer.lookup(
-                "Read the controllers' logs. If one of them leads, check the network between the brokers and it.",
+                "Check that ZooKeeper is running, and read the log of the broker that is acting as the controller.",
                 None,
             );
         }
         answer.lookup(
-            "Ask a controller directly, with its address in $CONTROLLER. If this names a leader, check the network \
-             between the brokers and that controller.",
+            "Start any controllers that aren't running, each on its own machine with its existing disk. They are \
+             listed in the brokers' controller.quorum.voters or controller.quorum.bootstrap.servers.",
+            None,
+        );
+        if self.layout.older_kafka.and_then(KafkaVersion::named).is_some_and(|it| !it.serves_tools_on_controllers()) {
+            return answer.lookup(
+                "Read the controllers' logs. If one of them is the leader, check the network between it and the \
+                 brokers.",
+                None,
+            );
+        }
+        answer.lookup(
+            "Set $CONTROLLER to a controller's address, and query it directly. If the output shows a leader, check \
+             the network between the brokers and that controller.",
             format!("{} --bootstrap-controller \"$CONTROLLER\" describe --status", self.program("metadata-quorum")),
         );
     }

@@ -9,19 +9,22 @@ use crate::answer::{Answer, Outcome, Question, Target, Tone};
 /// A sentence on why the gap rules out a "Yes".
 pub(super) fn describe_gap(gap: Gap) -> &'static str {
     match gap {
-        Gap::SecondCluster => "The text seems to have two clusters, or one at two times. An answer would mix them up.",
-        Gap::Terraform => "The text lists no partitions, and its settings are not all read.",
-        Gap::ControllerTimeout => "The calls that need a controller timed out.",
-        Gap::UnreadablePlan => "A part of the reassignment plan could not be read.",
-        Gap::UnreadableRows => "Some entries of the text could not be read.",
-        Gap::Contradiction => "The text contradicts itself.",
-        Gap::Errors => "The text reports an error.",
-        Gap::UnlistedPartitions => "The text names unhealthy partitions without their replicas or their ISR.",
-        Gap::MissingRows => "A header counts more partitions than the text has rows for.",
-        Gap::Filtered => "The command in the text lists only the partitions that pass its filter.",
-        Gap::MadeUpTopics => "The text lists no replicas, so the partitions are made up.",
-        Gap::PartialRows => "The text shows only a part of the state of some partitions.",
-        Gap::ExtraControllers => "The quorum has more voters than the model runs.",
+        Gap::SecondCluster => {
+            "The input seems to describe two clusters, or one cluster at two different times. Any answer would mix \
+             them up."
+        }
+        Gap::Terraform => "The input lists no partitions, and not all of its settings could be read.",
+        Gap::ControllerTimeout => "The requests that need a controller timed out.",
+        Gap::UnreadablePlan => "Part of the reassignment plan could not be read.",
+        Gap::UnreadableRows => "Some entries in the input could not be read.",
+        Gap::Contradiction => "The input contradicts itself.",
+        Gap::Errors => "The input reports an error.",
+        Gap::UnlistedPartitions => "The input mentions unhealthy partitions, but not their replicas or ISRs.",
+        Gap::MissingRows => "A topic header reports more partitions than the input has rows for.",
+        Gap::Filtered => "The command in the input lists only the partitions that match its filter.",
+        Gap::MadeUpTopics => "The input lists no replicas, so the partitions are made up.",
+        Gap::PartialRows => "The input shows only part of the state of some partitions.",
+        Gap::ExtraControllers => "The quorum has more voters than the model supports.",
     }
 }
 
@@ -30,7 +33,7 @@ impl Planner {
     pub(super) fn gap(&self, question: &Question) -> Option<&'static str> {
         let mut gaps = self.layout.gaps.iter().copied();
         let first = gaps.find(|gap| *gap != Gap::MadeUpTopics || !self.is_answered_by_settings(question));
-        first.map(describe_gap).or(self.layout.topics.is_empty().then_some("The text lists no partition."))
+        first.map(describe_gap).or(self.layout.topics.is_empty().then_some("The input lists no partitions."))
     }
 
     /// Whether the answer for the example topics holds for any topics with their settings, wherever their replicas are.
@@ -62,7 +65,9 @@ impl Planner {
         // More output fills a gap, but does not remove a flaw.
         let lacks_output = layout.gaps.iter().any(|gap| !gap.is_flaw()) || layout.topics.is_empty();
         if let Some(id) = brokers.iter().find(|id| layout.broker(**id).is_some_and(|broker| broker.made_up)) {
-            answer.conclude_unknown(format!("Broker {id} is made up: the text does not name all brokers."));
+            answer.conclude_unknown(format!(
+                "Broker {id} is made up, because the input doesn't identify all the brokers."
+            ));
             answer.findings.clear();
             return Some(describe);
         }
@@ -71,7 +76,7 @@ impl Planner {
         if answer.outcome != Outcome::Ok {
             let is_partial = matches!(layout.scope, Scope::SomeTopics | Scope::SomePartitions);
             if is_partial && answer.outcome == Outcome::Harmful && *question != Question::Reassignment {
-                answer.remark("The rest of the cluster was not looked at.");
+                answer.remark("The rest of the cluster was not checked.");
             }
             return (has_made_up_brokers || answer.outcome == Outcome::Unknown && lacks_output).then_some(describe);
         }
@@ -90,7 +95,7 @@ impl Planner {
             Scope::AllTopics => return None,
             Scope::WithoutInternalTopics => {
                 let topics = count(layout.topics.len(), "topic");
-                answer.add_sentence(format!("This covers {topics}, without __consumer_offsets."));
+                answer.add_sentence(format!("This covers {topics}, but not __consumer_offsets."));
                 return None;
             }
             Scope::SomeTopics => list(layout.topics.iter().map(|topic| &topic.name)),
@@ -110,7 +115,11 @@ impl Planner {
         }
         let down = self.layout.down();
         if self.layout.topics.is_empty() && !down.is_empty() {
-            answer.add_sentence(format!("It shows that {} {} down.", brokers(&down), agree(down.len(), "is", "are")));
+            answer.add_sentence(format!(
+                "The input shows that {} {} down.",
+                brokers(&down),
+                agree(down.len(), "is", "are")
+            ));
         }
     }
 
@@ -125,22 +134,23 @@ impl Planner {
         }
         let (verdict, missing) = match question {
             Question::WeakSpots if self.layout.describes == Describes::Producer => {
-                ("These settings show none.".into(), "what the topics and brokers do with its records")
+                ("None in these settings.".into(), "how the topics and brokers handle the producer's records")
             }
             Question::WeakSpots => {
-                ("These settings show none.".into(), "which topics override them, and where their replicas are")
+                ("None in these settings.".into(), "which topics override these settings, and where their replicas are")
             }
-            Question::Controllers => {
-                (format!("{}, if all of them run.", answer.verdict.trim_end_matches('.')), "which of them run")
-            }
+            Question::Controllers => (
+                format!("{}, if they are all running.", answer.verdict.trim_end_matches('.')),
+                "which of them are running",
+            ),
             _ => (
                 "These settings show no problem here, but a listing is needed.".into(),
-                "which topics override them, and which replicas are in sync",
+                "which topics override these settings, and which replicas are in sync",
             ),
         };
         let found = if *question == Question::Controllers { format!("{} ", answer.reason) } else { String::new() };
         (answer.tone, answer.verdict, answer.reason) =
-            (Tone::Warning, verdict, format!("{found}Only a listing shows {missing}."));
+            (Tone::Warning, verdict, format!("{found}Only a listing from the live cluster can show {missing}."));
         answer.findings.clear();
     }
 

@@ -44,7 +44,7 @@ impl<'a> Draft<'a> {
     /// A `plan` of `None` means that no safe steps were found. A sentence saying so is added to the answer.
     pub fn with_plan(mut answer: Answer, plan: Option<Plan<'a>>) -> Self {
         if plan.is_none() {
-            answer.add_sentence("No safe steps were found for the brokers that the text names.");
+            answer.add_sentence("No safe steps were found for the brokers in the input.");
         }
         Draft { plan, ..Draft::new(answer) }
     }
@@ -182,9 +182,9 @@ impl Planner {
             return Vec::new();
         }
         let verdict = match answer.outcome {
-            Outcome::Unknown => "The paste cannot tell. This is one possibility.".into(),
+            Outcome::Unknown => "The input doesn't settle this, so here is one possibility.".into(),
             Outcome::Ok if self.layout.describes != Describes::State => {
-                "An example with these settings carries on.".into()
+                "An example cluster with these settings keeps working.".into()
             }
             Outcome::Ok if basis::condition(&answer.facts).is_some() => {
                 format!("{}, under the answer's assumptions.", likely.answer.verdict.trim_end_matches('.'))
@@ -204,7 +204,7 @@ impl Planner {
         commands.sort();
         commands.dedup();
         let these = if commands.len() == 1 { "this command" } else { "these commands" };
-        let step = Step::lookup(format!("Add the output of {these} to the paste."), commands.join("\n"));
+        let step = Step::lookup(format!("Add the output of {these} to your input."), commands.join("\n"));
         (!commands.is_empty()).then_some(step)
     }
 
@@ -228,7 +228,7 @@ impl Planner {
             return Ok((Tone::Warning, "unknown".into()));
         }
         if broker.down {
-            return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));
+            return Ok((Tone::Bad, if broker.guessed { "assumed down" } else { "down" }.into()));
         }
         let interpretations = self.interpretations_for_stopping(&self.members(&Target::Broker(broker.id)))?;
         let mut impacts = Vec::new();
@@ -256,13 +256,13 @@ impl Planner {
             }
             _ if self.layout.describes != Describes::State => (Tone::Warning, "needs a listing".into()),
             _ if !LaggingReplicas::weakening(self.likely(), &impacts[0], &[broker.id]).0.is_empty() => {
-                (Tone::Warning, "one copy would be left".into())
+                (Tone::Warning, "only one replica would be left".into())
             }
             _ if matches!(self.layout.scope, Scope::SomeTopics | Scope::SomePartitions) => {
                 (Tone::Good, "harmless for these partitions".into())
             }
             _ if basis::condition(&table).is_some() => (Tone::Good, "harmless, with conditions".into()),
-            _ => (Tone::Good, "may be restarted".into()),
+            _ => (Tone::Good, "can be restarted".into()),
         })
     }
 }

@@ -59,7 +59,7 @@ fn stopping_a_second_broker_is_unknown_without_min_isr() {
     assert_eq!(actions(&answer), []);
     assert_verdict(&ask("01-second-broker-down", Question::RollingRestart), Harmful, "Not yet.");
     let with_minimum = planner(&(input("01-second-broker-down") + "min.insync.replicas=1"));
-    assert_mentions(&what_if(&with_minimum, 1, Fault::Stop), "one copy would be left");
+    assert_mentions(&what_if(&with_minimum, 1, Fault::Stop), "only one replica would be left");
 }
 
 /// TopicCommand's filter compares the ISR's size with the setting. A dynamic default overrides server.properties
@@ -76,7 +76,7 @@ fn min_isr_is_inferred_from_filters_and_from_the_setting_that_takes_precedence()
             let answer = restart(name, broker);
             assert_verdict(&answer, Harmful, "Not yet.");
             assert!(
-                partitions_labelled(&answer, "Refuse acks=all").iter().all(|name| name.starts_with("invoices")),
+                partitions_labelled(&answer, "Rejecting acks=all").iter().all(|name| name.starts_with("invoices")),
                 "{answer}"
             );
         }
@@ -119,7 +119,7 @@ fn the_topic_that_matters_may_be_the_301st() {
     for broker in [1, 2] {
         let answer = what_if(&cluster, broker, Fault::Stop);
         assert_verdict(&answer, Harmful, "Not yet.");
-        assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["t300-0"]);
+        assert_eq!(partitions_labelled(&answer, "Rejecting acks=all"), ["t300-0"]);
     }
 }
 
@@ -173,7 +173,7 @@ fn any_member_of_a_leaderless_isr_may_lead() {
         assert_mentions(&what_if(&cluster, broker, Fault::Stop), "Writable again (1): invoices-4");
         assert!(partitions_labelled(&restart("13-start-any-isr-member", broker), "Still no leader").is_empty());
     }
-    assert_mentions(&ask("13-start-any-isr-member", Question::Health), "the controller is stuck");
+    assert_mentions(&ask("13-start-any-isr-member", Question::Health), "the controller may be stuck");
 }
 
 #[test]
@@ -181,7 +181,8 @@ fn made_up_brokers_get_no_verdict_and_no_steps() {
     let answer = ask("14-made-up-brokers", Question::Health);
     assert_mentions(
         &answer,
-        "a copy that the text does not name is out of sync. Or, before Kafka 3.7, the topic has fewer copies",
+        "a replica that the input doesn't identify is out of sync. Alternatively, if the cluster is older than Kafka \
+         3.7, the topic may have fewer replicas",
     );
     assert_mentions(&answer, "--describe");
     assert!(actions(&answer).is_empty() && !answer.reason.contains("broker "), "{answer}");
@@ -200,9 +201,9 @@ fn no_row_and_no_cell_is_dropped() {
             &ask(name, Question::Health),
             Harmful,
             if name.starts_with("16") {
-                "Not quite: 2 partitions lack a copy."
+                "Not quite: 2 partitions are under-replicated."
             } else {
-                "Not quite: 1 partition lacks a copy."
+                "Not quite: 1 partition is under-replicated."
             },
         );
     }
@@ -221,13 +222,16 @@ fn no_row_and_no_cell_is_dropped() {
 /// Before 3.7, Partition.appendRecordsToLeader compared the ISR with the setting itself.
 #[test]
 fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
-    assert_verdict(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition refuses writes.");
+    assert_verdict(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition is rejecting writes.");
     let new_version = planner(
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Elr:",
     );
     assert_verdict(&new_version.answer(&Question::Health).unwrap(), Yes, "Yes.");
     assert_eq!(
-        partitions_labelled(&new_version.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"),
+        partitions_labelled(
+            &new_version.answer(&Question::WeakSpots).unwrap(),
+            "min.insync.replicas exceeds the replica count"
+        ),
         ["t-0"]
     );
 }
@@ -236,20 +240,20 @@ fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
 fn a_plan_that_leaves_weak_spots_is_warned_of() {
     let answer = ask("19-plan-makes-it-worse", Question::Reassignment);
     assert_verdict(&answer, Harmful, "It finishes, but leaves weak spots.");
-    assert_eq!(partitions_labelled(&answer, "All copies in one rack afterwards"), ["invoices-0"]);
-    assert_eq!(partitions_labelled(&answer, "min.insync.replicas needs every copy afterwards"), ["invoices-0"]);
-    assert_eq!(partitions_labelled(&answer, "A single copy afterwards"), ["invoices-1"]);
+    assert_eq!(partitions_labelled(&answer, "All replicas in one rack afterwards"), ["invoices-0"]);
+    assert_eq!(partitions_labelled(&answer, "min.insync.replicas requires every replica afterwards"), ["invoices-0"]);
+    assert_eq!(partitions_labelled(&answer, "Only one replica afterwards"), ["invoices-1"]);
 }
 
 #[test]
 fn weak_spots_include_the_present_isr_and_the_producer() {
     assert_eq!(
-        partitions_labelled(&ask("20-none-to-spare", Question::WeakSpots), "No copy to spare at present").len(),
+        partitions_labelled(&ask("20-none-to-spare", Question::WeakSpots), "No replica to spare right now").len(),
         2
     );
     assert_mentions(
         &ask("28-producer-settings", Question::WeakSpots),
-        "acks=1: one failure can lose an acknowledged record",
+        "acks=1, so a single failure can lose an acknowledged record",
     );
     assert_eq!(what_if(&pasted("28-producer-settings"), 1, Fault::Crash).outcome, Harmful);
 }
@@ -271,7 +275,7 @@ fn a_failed_log_directory_stays_offline_in_the_story() {
 #[test]
 fn log_lines_metrics_and_controller_maps_are_read() {
     for (name, partition) in [("22-refused-roller-counts", "invoices-3"), ("23-refused-log-then-prose", "invoices-0")] {
-        assert_eq!(partitions_labelled(&ask(name, Question::Health), "Refuse acks=all"), [partition]);
+        assert_eq!(partitions_labelled(&ask(name, Question::Health), "Rejecting acks=all"), [partition]);
     }
     assert!(rows("22-refused-roller-counts")[0].contains("Replicas: 4,"));
     assert!(rows("23-refused-log-then-prose")[0].ends_with("Isr: 6"));
@@ -287,7 +291,7 @@ fn log_lines_metrics_and_controller_maps_are_read() {
 fn groups_keep_their_idle_members_and_their_names() {
     assert_mentions(
         &ask("26-idle-members", Question::Lag { group: "unnamed".into() }),
-        "3 members, 2 without a partition",
+        "3 members, including 2 without a partition",
     );
     assert_mentions(
         &ask("29-group-name", Question::Lag { group: "billing;v2".into() }),
@@ -332,7 +336,7 @@ fn without_a_majority_there_are_no_commands() {
     let answer = what_if(&pasted("w3-unregister-without-a-majority"), 2, Fault::Gone);
     assert_mentions(
         &answer,
-        "No safe way was found: reassigning, electing and unregistering need an active controller",
+        "No safe way was found. Reassignments, elections and unregistering a broker all need an active controller",
     );
     assert_eq!(answer.steps, []);
 }

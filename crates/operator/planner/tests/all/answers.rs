@@ -38,9 +38,9 @@ fn a_safe_restart_names_the_new_leader() {
 fn a_restart_waits_for_the_late_replica() {
     let answer = what_if(&planner(CLUSTER), 2, Fault::Stop);
     assert_eq!(answer.verdict, "Not yet.");
-    assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["orders-1"]);
+    assert_eq!(partitions_labelled(&answer, "Rejecting acks=all"), ["orders-1"]);
     assert_mentions(&answer, "Wait until broker 3 is in the ISR of orders-1.");
-    assert_mentions(&answer, "How long the copying takes is unknown");
+    assert_mentions(&answer, "the time needed for copying is unknown");
 }
 
 /// Partition.effectiveMinIsr caps the setting at the number of replicas.
@@ -77,7 +77,7 @@ fn with_unclean_election_even_a_clean_stop_loses_records() {
 #[test]
 fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place() {
     let answer = what_if(&planner(&form("11-3x-padded-missing-broker.txt")), 100, Fault::Gone);
-    assert_eq!(partitions_labelled(&answer, "No copy left"), ["walls-1"]);
+    assert_eq!(partitions_labelled(&answer, "No replica left"), ["walls-1"]);
     assert_mentions(
         &what_if(&planner(CLUSTER), 4, Fault::Gone),
         r#"{"topic":"orders","partition":0,"replicas":[3,1,2]}"#,
@@ -88,7 +88,7 @@ fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place()
 fn a_rack_fails_as_a_whole() {
     let fails = |rack: &str| ask(CLUSTER, Question::WhatIf { target: Target::Rack(rack.into()), fault: Fault::Crash });
     assert_eq!(partitions_labelled(&fails("a"), "No leader"), ["orders-1"]);
-    assert_eq!(partitions_labelled(&fails("b"), "Refuse acks=all"), ["orders-0", "orders-2"]);
+    assert_eq!(partitions_labelled(&fails("b"), "Rejecting acks=all"), ["orders-0", "orders-2"]);
 }
 
 /// ReplicationControlManager.handleBrokerUnfenced elects from the ISR only.
@@ -130,8 +130,8 @@ fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
 fn a_running_reassignment_can_be_cancelled() {
     let row = "Topic: t Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1 Adding Replicas: 3 Removing Replicas: 1";
     let answer = ask(&format!("min.insync.replicas=1\n{row}"), Question::Reassignment);
-    assert_mentions(&answer, "The move of t-0 waits because broker 3 has not caught up.");
-    assert_mentions(&answer, "That leaves t-0 on 2,1.");
+    assert_mentions(&answer, "The move of t-0 has to wait because broker 3 has not caught up.");
+    assert_mentions(&answer, "This leaves t-0 on 2,1.");
     assert_mentions(&answer, "--reassignment-json-file highwater-plan.json --cancel");
 }
 
@@ -148,8 +148,9 @@ fn a_known_backlog_gives_a_duration() {
     );
     // At exactly 1 MB/s it would be 10 min. A throttled fetcher also backs off for a second at a time.
     let answer = what_if(&planner(&text), 2, Fault::Stop).to_string();
-    let sentence =
-        |minutes| format!("Broker 3 lacks 600 MB: about {minutes} min of fetching at the throttle of 1 MB/s");
+    let sentence = |minutes| {
+        format!("Broker 3 is behind by 600 MB, which takes about {minutes} min to fetch at the throttle of 1 MB/s")
+    };
     assert!((10..=11).any(|minutes| answer.contains(&sentence(minutes))), "{answer}");
 }
 
@@ -176,7 +177,7 @@ fn a_move_is_safe_only_if_the_racks_are_known_or_known_to_be_unset() {
     for question in [Question::Reassignment, Question::WeakSpots] {
         let answer = ask(text, question);
         assert_eq!(answer.verdict, "Unknown.");
-        assert_mentions(&answer, "The text does not say in which rack brokers 1, 2");
+        assert_mentions(&answer, "The input doesn't say which rack brokers 1, 2");
         assert_mentions(&answer, "kafka-broker-api-versions");
     }
     let verdict = |racks| ask(&with_racks(racks), Question::Reassignment).verdict;
@@ -221,13 +222,13 @@ fn weak_spots_need_no_failure() {
     };
     let text = [CLUSTER.into(), topic("single", 1, "1"), topic("near", 1, "1,2"), topic("tight", 2, "1,3")].concat();
     let answer = ask(&text, Question::WeakSpots);
-    assert_eq!(partitions_labelled(&answer, "A single copy"), ["single-0"]);
-    assert_eq!(partitions_labelled(&answer, "All copies in one rack"), ["near-0"]);
+    assert_eq!(partitions_labelled(&answer, "Only one replica"), ["single-0"]);
+    assert_eq!(partitions_labelled(&answer, "All replicas in one rack"), ["near-0"]);
     assert_eq!(partitions_labelled(&answer, "min.insync.replicas is 1"), ["near-0"]);
-    assert_eq!(partitions_labelled(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
+    assert_eq!(partitions_labelled(&answer, "min.insync.replicas requires every replica"), ["tight-0"]);
     // With two racks, one of them has two of the three copies.
     let in_sync = CLUSTER.replace("Isr: 1,2 ", "Isr: 1,2,3 ");
-    assert_mentions(&ask(&in_sync, Question::WeakSpots), "That needs running brokers in more racks.");
+    assert_mentions(&ask(&in_sync, Question::WeakSpots), "Fixing this requires running brokers in more racks.");
     let four_racks = in_sync.replace("2 rack: a", "2 rack: c").replace("4 rack: b", "4 rack: d");
     assert_eq!(ask(&four_racks, Question::WeakSpots).verdict, format!("None found, {IF_AS_USUAL}"));
 }
@@ -241,7 +242,7 @@ fn a_topic_that_is_being_deleted_needs_no_repair() {
 #[test]
 fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
     let text = format!("{CLUSTER}Topic: t Partition: 0 Leader: none Replicas: 9,3 Isr: 3");
-    assert_mentions(&ask(&text, Question::Health), "nor read: an in-sync replica was not elected");
+    assert_mentions(&ask(&text, Question::Health), "read or written, because an in-sync replica was not elected");
 }
 
 /// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
@@ -261,7 +262,7 @@ fn log_directories_of_a_plan_are_kept_or_else_mentioned() {
     for (third, is_mentioned) in [("any", false), ("/data/b", true), ("/data/$(b)", true)] {
         let entry = format!(r#"1,2,4],"log_dirs":["any","any","{third}""#);
         let answer = ask(&with_plan(0, &entry), Question::Reassignment);
-        assert_eq!(answer.reason.contains("The plan names log directories."), is_mentioned, "{}", answer.reason);
+        assert_eq!(answer.reason.contains("The plan specifies log directories."), is_mentioned, "{}", answer.reason);
         assert_eq!(
             format!("{answer:#}").contains(&format!(r#""log_dirs":["any","any","{third}"]"#)),
             third == "/data/b"
@@ -303,5 +304,5 @@ fn a_no_for_some_topics_says_that_the_rest_was_not_looked_at() {
         Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2";
     let answer = what_if(&planner(text), 2, Fault::Stop);
     assert!(answer.verdict.starts_with("No"), "{answer}");
-    assert!(answer.remarks.join(" ").contains("The rest of the cluster was not looked at."), "{answer}");
+    assert!(answer.remarks.join(" ").contains("The rest of the cluster was not checked."), "{answer}");
 }

@@ -103,7 +103,10 @@ fn a_setting_that_looks_like_something_else_is_not_passed_over() {
 fn ephemeral_storage_makes_a_restart_a_lost_disk() {
     let text = input("02");
     for question in ["rolling-restart", "restart 1"] {
-        plan(&text, question).exits(1).says(&["Not safely", "ephemeral", "line 12"]).omits(&["Stop ", "with its disk"]);
+        plan(&text, question)
+            .exits(1)
+            .says(&["Not safely", "ephemeral", "line 12"])
+            .omits(&["Stop ", "with its existing disk"]);
     }
     plan(&text, "weak-spots").exits(1).says(&["The storage is ephemeral"]);
 }
@@ -118,10 +121,10 @@ fn a_strimzi_broker_is_not_stopped_by_a_script() {
 #[test]
 fn a_failure_counts_at_any_level_and_after_any_prompt() {
     plan(&input("03"), "health").exits(3).says(&["Error in the text: line 1: % Delivery failed", "Unknown."]);
-    plan(input("03").lines().next().unwrap(), "health").exits(1).says(&["No: writes are refused."]);
+    plan(input("03").lines().next().unwrap(), "health").exits(1).says(&["No: writes are being rejected."]);
     plan(&input("09"), "health")
         .exits(1)
-        .says(&["No: consumer groups cannot work.", "offsets.topic.replication.factor"]);
+        .says(&["No: consumer groups can't work.", "offsets.topic.replication.factor"]);
     plan(&input("15"), "health").exits(1).says(&["No: broker 2 has shut down.", "log directories have failed"]);
     for line in [
         "$ org.apache.kafka.common.errors.TimeoutException: Expiring 1 record(s)",
@@ -173,14 +176,14 @@ fn code_that_handles_an_exception_reports_no_failure() {
 fn a_broker_is_recognised_behind_a_command_of_its_own() {
     let compose = "services:\n  k:\n    image: confluentinc/cp-kafka\n    command: sh -c 'sleep 5; /etc/confluent/docker/run'\n    \
                    environment:\n      KAFKA_ZOOKEEPER_CONNECT: zk:2181";
-    plan(compose, "weak-spots").exits(1).says(&["A single copy", "uses ZooKeeper"]);
+    plan(compose, "weak-spots").exits(1).says(&["Only one replica", "uses ZooKeeper"]);
 }
 
 #[test]
 fn a_rejected_shrink_blames_no_follower() {
     plan(&input("10"), "health")
         .exits(1)
-        .says(&["the ISR changes of broker 1 are rejected", "restart broker 1"])
+        .says(&["ISR changes from broker 1 are being rejected", "restart broker 1"])
         .omits(&["Start "]);
 }
 
@@ -189,13 +192,16 @@ fn a_setting_is_found_in_any_notation() {
     for (name, weak_spot) in [
         ("04", "acks=0"),
         ("05", "acks=1"),
-        ("06", "acks=1, the default of kafka-python before 3.0"),
+        ("06", "acks=1, the default for kafka-python before 3.0"),
         ("07", "Unclean election is on"),
         ("08", "__consumer_offsets"),
-        ("11", "A single copy in topics with these defaults"),
+        ("11", "Only one replica for topics with these defaults"),
         ("12", "acks=1"),
     ] {
-        plan(&input(name), "weak-spots").exits(1).says(&["Yes, of", weak_spot]).omits(&["Not understood"]);
+        plan(&input(name), "weak-spots")
+            .exits(1)
+            .says(&["weak spots? Yes, ", " kind", weak_spot])
+            .omits(&["Not understood"]);
     }
     plan(&input("08"), "restart 1").exits(1).says(&["Not safely", "no coordinator"]);
     plan(&input("16"), "weak-spots").exits(0).says(&["None found, if", "line 17"]).omits(&["Not understood"]);
@@ -208,7 +214,10 @@ fn the_client_is_known_by_its_own_names() {
     plan(&(healthy() + "producer = Producer(settings)"), "weak-spots").exits(3).says(&["--client"]);
     plan(&(healthy() + "import confluent_kafka"), "weak-spots").exits(1).says(&["not idempotent", "fatal error"]);
     let all = Request::default().run(Ok(&input("04"))).stdout;
-    assert!(all.contains("sarama, as line 7 suggests. That is not modelled, so Java's producer stands in"), "{all}");
+    assert!(
+        all.contains("sarama, as line 7 suggests. That library is not modelled, so the Java producer stands in"),
+        "{all}"
+    );
 }
 
 #[test]
@@ -218,14 +227,14 @@ fn settings_alone_get_an_answer_that_says_what_it_covers() {
         .says(&["These settings show no problem here, but a listing is needed."])
         .omits(&["Stop "]);
     plan(&input("13"), "health").exits(3);
-    plan("acks=all\nenable.idempotence=true", "weak-spots").exits(0).says(&["These settings show none."]);
+    plan("acks=all\nenable.idempotence=true", "weak-spots").exits(0).says(&["None in these settings."]);
 }
 
 #[test]
 fn a_no_has_no_stop_command() {
     plan(&input("14"), "restart 1")
         .exits(1)
-        .says(&["Not without more copies.", "Reassign orders-scratch-0", "ask again"])
+        .says(&["Not without more replicas.", "Reassign orders-scratch-0", "repeat the question"])
         .omits(&["server-stop"]);
     plan(&input("14"), "rolling-restart").exits(1).omits(&["server-stop"]);
 }

@@ -200,7 +200,7 @@ fn a_wrong_setting_is_named_with_its_valid_values() {
     for (text, expected) in [
         ("acks=2", "acks=2: expected 0, 1 or all."),
         ("replication.factor=99999999999", "replication.factor=99999999999: expected a number from 1 to 6."),
-        ("min.insync.replicas=0", "min.insync.replicas=0: expected a number from 1."),
+        ("min.insync.replicas=0", "min.insync.replicas=0: expected a number of at least 1."),
     ] {
         assert_eq!(LossSearch::new(text, as_on_the_page()).unwrap_err(), expected);
     }

@@ -38,7 +38,7 @@ pub fn whole_cluster() -> String {
 fn no_broker_looks_harmless_to_restart_if_that_leaves_one_replica() {
     let rows = planner(&input("01")).overview().unwrap().brokers;
     let labels = Vec::from_iter(rows.iter().map(|row| (row.tone, row.verdict.as_str())));
-    let warning = (Tone::Warning, "one copy would be left");
+    let warning = (Tone::Warning, "only one replica would be left");
     assert_eq!(labels, [(Tone::Bad, "down"), warning, warning]);
 }
 
@@ -169,7 +169,9 @@ fn a_value_is_read_only_where_it_reaches_its_process() {
 fn a_minimum_on_a_producer_has_no_effect() {
     let nested = "spring:\n  kafka:\n    producer:\n      properties:\n        min.insync.replicas: 2";
     for text in [&input("03"), nested] {
-        plan(text, "weak-spots").says(&["No effect: line", "The topic or the broker decides."]).omits(&["two copies"]);
+        plan(text, "weak-spots")
+            .says(&["No effect: line", "Set it on the topic or the broker."])
+            .omits(&["two replicas"]);
         let facts = find_loss(text).facts;
         assert!(facts.iter().any(|basis| basis.fact == Fact::MinIsr && basis.value == "1" && basis.is_default()));
     }
@@ -210,7 +212,7 @@ fn terraform_is_not_read() {
         plan(&input("09"), question).exits(3).says(&["Unknown."]);
     }
     let report = with_options(&input("09"), json!({"rolling-restart": true}));
-    assert_eq!(report.stderr, "Not understood: line 1: Terraform is not read.\n");
+    assert_eq!(report.stderr, "Not understood: line 1: Terraform is not supported.\n");
     ask(&(input("09") + &whole_cluster()), &format!("restart 1 {STRICT}")).exits(3);
 }
 
@@ -227,7 +229,7 @@ fn settings_alone_never_get_a_good_tone() {
 
 #[test]
 fn nothing_is_said_of_partitions_that_the_text_does_not_show() {
-    plan(&input("10"), "health").exits(1).says(&["No: /disk/b of broker 2 has failed."]).omits(&["Every partition"]);
+    plan(&input("10"), "health").exits(1).says(&["No: /disk/b on broker 2 has failed."]).omits(&["Every partition"]);
     plan(&input("14"), "health")
         .exits(1)
         .says(&["No: 1 partition is offline.", "invoices-2"])
@@ -238,7 +240,7 @@ fn nothing_is_said_of_partitions_that_the_text_does_not_show() {
 fn a_remedy_is_not_a_setting_that_is_in_force() {
     let report = search(&input("11"), request(LossSource::Paste, 3, &FaultKind::ALL));
     let LossOutcome::Lost { story, .. } = report.outcome else { panic!("{report:?}") };
-    assert!(story.contains("otherwise with") && !story.contains("with min.insync.replicas=1"), "{story}");
+    assert!(story.contains("differently with") && !story.contains("with min.insync.replicas=1"), "{story}");
 }
 
 #[test]
@@ -303,7 +305,7 @@ fn an_answer_states_no_value_that_was_only_tried() {
     let topic = "kind: KafkaTopic\nmetadata:\n  name: audit\nspec:\n  partitions: 2\n  replicas: 3";
     plan(topic, "rolling-restart").exits(3).says(&["If min.insync.replicas is 3"]).omits(&["Yes", "replicas=1"]);
     plan("Topic: t Partition: 0 Leader: 3 Replicas: 2,3,1 Isr: 3,1", "weak-spots")
-        .says(&["min.insync.replicas is 1 in t", "This is the answer if min.insync.replicas is 1."]);
+        .says(&["min.insync.replicas is 1 for t", "This answer assumes that min.insync.replicas is 1."]);
     plan(
         &(input("connect").split_inclusive('\n').skip(4).collect::<String>() + "offset.flush.interval.ms=1"),
         "weak-spots",
@@ -316,5 +318,5 @@ fn an_answer_states_no_value_that_was_only_tried() {
 fn the_log_of_one_broker_says_nothing_of_the_others() {
     let log = "[2026-02-02 08:15:40,112] INFO [KafkaServer id=1] shut down completed (kafka.server.KafkaServer)";
     plan(log, "health").exits(3).says(&["broker 1 is down"]);
-    plan(log, "rolling-restart").exits(3).omits(&["None is running"]);
+    plan(log, "rolling-restart").exits(3).omits(&["No brokers are running"]);
 }

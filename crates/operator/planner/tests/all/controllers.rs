@@ -41,7 +41,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
         (status("1,2,3,104,105", "1,2,3") + ALL_FETCH, "2 at a time."),
         (status("1,2,3", "1,2"), "Unknown."),
         (status("1,2,3", "1,2") + &live_brokers(2), "None."),
-        (status("1,2,3", "1") + &live_brokers(1), "Too many have."),
+        (status("1,2,3", "1") + &live_brokers(1), "Too many have already failed."),
         (format!("{ROW_UP_TO_ISR}1,2,3\n{replication}"), "None."),
     ] {
         let pasted = planner(&text);
@@ -60,7 +60,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
 #[test]
 fn weak_spots_name_a_quorum_without_a_majority_or_a_spare() {
     let reason = |text: String| planner(&text).answer(&Question::WeakSpots).unwrap().reason;
-    assert!(reason(status("1,2,3", "1") + &live_brokers(1)).contains("no majority at present"));
+    assert!(reason(status("1,2,3", "1") + &live_brokers(1)).contains("currently have no majority"));
     assert!(reason(status("1", "1,2,3")).contains("A quorum of 1 voter has no controller to spare."));
     assert!(!reason(status("1,2,3", "1,2,3")).contains("controller"));
 }

@@ -113,7 +113,7 @@ fn a_running_move_that_cannot_catch_up_is_warned_of_and_finishes_with_the_advice
 
     let answer = ask(&collect(&mut operator), &rates("4MB/s", "200KB/s", ""), &Question::Reassignment);
     assert_eq!((answer.outcome, answer.verdict.as_str()), (Outcome::Harmful, "Not with this throttle."), "{answer:#}");
-    assert_mentions(&answer, "The throttle of 500 KB/s is below the rate of writes");
+    assert_mentions(&answer, "The throttle of 500 KB/s is below the write rate");
     let wait = find_step(&answer, |action| matches!(action, Action::AwaitIsr { .. }));
     assert_moves_as_predicted(&mut operator, &answer, wait);
 }
@@ -174,7 +174,7 @@ fn terabytes_are_extrapolated_and_assumptions_are_stated() {
     for expected in [
         "Copying 3.6 TB takes about",
         "at the throttle of 50 MB/s",
-        "the rate of writes is not known",
+        "the write rate is unknown",
         "an assumed bandwidth of 100 MB/s",
         "--execute --throttle 50000000\n",
     ] {
@@ -196,13 +196,13 @@ fn a_throttle_below_the_writes_is_warned_of_wherever_the_two_come_from() {
     ] {
         let answer = ask(&text, &choices, &Question::Reassignment);
         assert_eq!(answer.verdict, "Not with this throttle.", "{answer:#}");
-        assert_mentions(&answer, "The throttle of 10 MB/s is below the rate of writes");
+        assert_mentions(&answer, "The throttle of 10 MB/s is below the write rate");
         // Halfway between the writes and the assumed bandwidth of 100 MB/s.
         assert_mentions(&answer, "--throttle 60000000");
     }
     let overloaded = ask(LARGE, &rates("10MB/s", "20MB/s", ""), &Question::Reassignment);
-    assert_eq!(overloaded.verdict, "Not at this rate of writes.", "{overloaded:#}");
-    assert_mentions(&overloaded, "the bandwidth of 10 MB/s is below the rate of writes");
+    assert_eq!(overloaded.verdict, "Not at this write rate.", "{overloaded:#}");
+    assert_mentions(&overloaded, "the bandwidth of 10 MB/s is below the write rate");
 }
 
 /// Broker 1 must send 3 × 20 MB/s of its 100. Broker 4 has only 40 MB/s left, which is enough for the 20 that it receives.

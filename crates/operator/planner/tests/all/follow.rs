@@ -136,7 +136,7 @@ impl Operator {
                 let node = if is_broker { broker } else { NodeId::Controller(ControllerId(*id)) };
                 if self.cluster().node(node).is_none() {
                     self.play(&format!("start {}{id}", if is_broker { 'b' } else { 'c' }))?;
-                    if step.text.contains("Go on at once") {
+                    if step.text.contains("Continue with the next step immediately") {
                         return self.play("run 10s");
                     }
                     self.play(&format!("{SETTLE}\nrun 1s"))?;

@@ -28,20 +28,20 @@ fn each_pattern_of_offsets_has_its_cause() {
     // The numbers are committed offset, log end offset and lag. Two outputs in one text show a trend.
     for (text, verdict) in [
         (described("9 9 0"), "There is no lag."),
-        (described("8 9 1"), "A lag of 1 need not be a record."),
-        (described("- 9 -"), "No offset is saved."),
-        (described("8 - -"), "No leader answers."),
-        (described("12 9 -3"), "The saved offset is beyond the log's end."),
-        (behind.clone(), "One output cannot tell."),
-        (behind.clone() + &described("144 260 116"), "The saved offset stands still."),
-        (behind.clone() + &described("150 260 110"), "Producers keep ahead."),
-        (behind.clone() + &described("250 260 10"), "It does fall."),
-        ("foo t 0 5 9 4 - - -".into(), "No member reads it."),
+        (described("8 9 1"), "A lag of 1 may not be a record."),
+        (described("- 9 -"), "No offset has been committed."),
+        (described("8 - -"), "The leader is unavailable."),
+        (described("12 9 -3"), "The committed offset is past the end of the log."),
+        (behind.clone(), "One snapshot isn't enough to tell."),
+        (behind.clone() + &described("144 260 116"), "The committed offset isn't advancing."),
+        (behind.clone() + &described("150 260 110"), "The consumers can't keep up."),
+        (behind.clone() + &described("250 260 10"), "It is going down."),
+        ("foo t 0 5 9 4 - - -".into(), "No member is consuming it."),
         ("Warning: Consumer group 'foo' is rebalancing.".into(), "The group is rebalancing."),
-        (hanging_transaction(144), "A transaction hangs there."),
-        (hanging_transaction(100), "One output cannot tell."),
-        (short_isr_in_offsets_topic(24), "Its commits fail."),
-        (short_isr_in_offsets_topic(23), "One output cannot tell."),
+        (hanging_transaction(144), "A hanging transaction is blocking it."),
+        (hanging_transaction(100), "One snapshot isn't enough to tell."),
+        (short_isr_in_offsets_topic(24), "The group's commits are failing."),
+        (short_isr_in_offsets_topic(23), "One snapshot isn't enough to tell."),
     ] {
         assert_eq!(answer(&text).verdict, verdict, "{text}");
     }

@@ -56,6 +56,9 @@ fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     Some(faults.len())
 }
 
+/// How a caption says that the first broker it names does not have the record.
+const LACKS_THE_RECORD: [&str; 3] = ["without the record", "did not have the record", "before it had fetched"];
+
 /// Compares what each caption says about the record, the leader and the ISR with the state at its place.
 #[track_caller]
 fn assert_captions_are_true(runner: &mut Runner, story: &str) {
@@ -77,18 +80,16 @@ fn assert_captions_are_true(runner: &mut Runner, story: &str) {
         for sentence in text.split_terminator(". ").map(|it| it.trim_end_matches('.')) {
             let named = numbers(sentence);
             let is_true = match sentence {
-                "The record is in no log" => holders.is_empty(),
+                "No broker has the record" => holders.is_empty(),
                 "The partition has no leader" => metadata.leader.is_none(),
                 _ if sentence.starts_with("The record is in the log") => named == holders,
                 _ if sentence.starts_with("The ISR is") => {
                     named.iter().eq(metadata.isr.iter().chain(&metadata.elr).map(|it| &it.0))
                 }
-                _ if sentence.ends_with("leads now") || sentence.ends_with("still leads") => {
+                _ if sentence.ends_with("is now the leader") || sentence.ends_with("is still the leader") => {
                     metadata.leader == Some(BrokerId(named[0]))
                 }
-                _ if sentence.ends_with("without it") || sentence.ends_with("did not have it") => {
-                    !holders.contains(&named[0])
-                }
+                _ if LACKS_THE_RECORD.iter().any(|phrase| sentence.contains(phrase)) => !holders.contains(&named[0]),
                 // Whoever is said to have been the only one leaves no other copy.
                 _ if sentence.contains(" only ") && !named.is_empty() && !sentence.contains("acks") => {
                     holders.iter().all(|it| named.contains(it))
@@ -222,14 +223,14 @@ fn a_run_gives_the_settings_at_its_position() {
         let request = LossRequest { acks: acks.map(String::from), ..request(LossSource::Run { position }, 0, &[]) };
         Vec::from_iter(search(&story, request).cases.iter().map(ToString::to_string))
     };
-    let case = |acks: &str, min_isr: u8| format!("orders: 3 copies, acks={acks}, min.insync.replicas={min_isr}");
+    let case = |acks: &str, min_isr: u8| format!("orders: 3 replicas, acks={acks}, min.insync.replicas={min_isr}");
     assert_eq!(cases(begin, None), [case("all", 1), case("1", 1)]);
     assert_eq!(cases(u32::MAX, Some("0")), [case("0", 2)]);
 }
 
 #[test]
 fn pasted_settings_are_read_as_people_save_them() {
-    let unclean = "example: 3 copies, acks=all, min.insync.replicas=2, unclean.leader.election.enable=true";
+    let unclean = "example: 3 replicas, acks=all, min.insync.replicas=2, unclean.leader.election.enable=true";
     for (text, expected) in [
         ("default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=true\nacks=all", unclean),
         (
@@ -242,16 +243,16 @@ fn pasted_settings_are_read_as_people_save_them() {
              - KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=true\nspring.kafka.producer.acks=-1",
             unclean,
         ),
-        ("acks=1", "example: 3 copies, acks=1, min.insync.replicas=1"),
+        ("acks=1", "example: 3 replicas, acks=1, min.insync.replicas=1"),
         (
             "replication.factor=2\nflush.messages=1",
-            "example: 2 copies, acks=all, min.insync.replicas=1, flush.messages=1",
+            "example: 2 replicas, acks=all, min.insync.replicas=1, flush.messages=1",
         ),
         (
             "Topic: pay\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n\
              \tTopic: pay\tPartition: 0\tLeader: 7\tReplicas: 7,9\tIsr: 7\tElr: 9\tLastKnownElr:\n\
              \tTopic: pay\tPartition: 1\tLeader: 8\tReplicas: 8,7\tIsr: 8,7\tElr:\tLastKnownElr:\nacks=0",
-            "pay: 2 copies, acks=0, min.insync.replicas=2",
+            "pay: 2 replicas, acks=0, min.insync.replicas=2",
         ),
     ] {
         let cases = search(text, request(LossSource::Paste, 0, &[])).cases;
@@ -272,9 +273,9 @@ fn a_setting_that_is_not_understood_makes_the_search_inconclusive() {
         ("unclean.leader.election.enabled=true", "did you mean unclean.leader.election.enable?"),
         ("props.put(ProducerConfig.ACKS_CONFIG, acks);", "line 2"),
         ("acks=2", "expected 0, 1 or all"),
-        ("default.replication.factor=three", "expected a number from 1"),
-        ("acks=1\nacks=all", "acks: given twice"),
-        ("unclean.leader.election.enable=true\nunclean.leader.election.enable=false", "given twice"),
+        ("default.replication.factor=three", "expected a number of at least 1"),
+        ("acks=1\nacks=all", "acks: set twice"),
+        ("unclean.leader.election.enable=true\nunclean.leader.election.enable=false", "set twice"),
     ] {
         let report = report(line);
         assert!(report.is_inconclusive && report.warnings.concat().contains(warning), "{line}: {report:?}");
@@ -290,7 +291,7 @@ fn what_cannot_be_searched_is_refused_with_its_cause() {
         (
             "cluster brokers=7\ntopic t replication-factor=7",
             LossSource::SetUp,
-            "t has 7 copies; the search takes at most 6",
+            "t has 7 replicas; the search supports at most 6",
         ),
         ("cluster brokers=3\nbegin\ntopic t", LossSource::SetUp, "no topic"),
         ("cluster brokers=3\n\nstart b1", LossSource::SetUp, "line 3"),
@@ -343,8 +344,8 @@ fn kafka_3_9_loses_a_record_with_one_lost_disk_and_4_3_does_not() {
     };
     assert_eq!(fewest_for(settings, on("4.3")), None);
     let LossOutcome::Lost { story, .. } = search(settings, on("3.9")).outcome else { panic!("a record is lost") };
-    assert!(story.starts_with("# An acknowledged record is lost with 3 faults."), "{story}");
-    assert!(story.contains("otherwise with the eligible leader replicas of Kafka 4.3."), "{story}");
+    assert!(story.starts_with("# An acknowledged record is lost after 3 faults."), "{story}");
+    assert!(story.contains("differently with Kafka 4.3's eligible leader replicas."), "{story}");
     let notes = search(settings, LossRequest { faults: 0, ..on("3.9") }).notes;
-    assert!(notes.contains(&"The search assumes Kafka 3.9, with librdkafka's producer.".into()), "{notes:?}");
+    assert!(notes.contains(&"The search assumes Kafka 3.9, with the librdkafka producer.".into()), "{notes:?}");
 }

@@ -69,7 +69,7 @@ fn two_clusters_get_no_verdict_and_no_commands() {
         for text in texts {
             plan(&text, question)
                 .exits(3)
-                .says(&["Conflict: The text seems to have two", "Unknown."])
+                .says(&["Conflict: The input seems to describe two", "Unknown."])
                 .omits(&["kafka-"]);
         }
     }
@@ -98,9 +98,13 @@ fn a_later_shrink_contradicts_the_listing_and_an_earlier_one_is_history() {
 #[test]
 fn a_voter_that_is_far_behind_is_waited_for() {
     let text = input("04-voter-far-behind");
-    plan(&text, "restart 1").exits(1).says(&["Not yet.", "Wait until controller 3 has caught up", "ask again"]);
+    plan(&text, "restart 1").exits(1).says(&[
+        "Not yet.",
+        "Wait until controller 3 has caught up",
+        "repeat the question",
+    ]);
     plan(&text, "restart 3").exits(0);
-    plan(&text, "health").exits(1).says(&["controller 3 lacks 88799 records"]);
+    plan(&text, "health").exits(1).says(&["controller 3 is 88799 records behind"]);
     plan(&text, "controllers").exits(1).says(&["None."]);
     plan(&text.replace("1789990000000", "1789999999800"), "restart 1").exits(0);
 }
@@ -108,22 +112,23 @@ fn a_voter_that_is_far_behind_is_waited_for() {
 #[test]
 fn a_rack_is_a_weak_spot_if_its_loss_stops_writes_or_the_quorum() {
     let text = input("05-two-copies-in-a-rack");
-    plan(&text, "weak-spots").exits(1).says(&["Reassign orders-1", "Too many copies in one rack (1): orders-1"]);
-    plan(&text, "crash a").exits(1).says(&["Refuse acks=all (1): orders-1"]);
+    plan(&text, "weak-spots").exits(1).says(&["Reassign orders-1", "Too many replicas in one rack (1): orders-1"]);
+    plan(&text, "crash a").exits(1).says(&["Rejecting acks=all (1): orders-1"]);
     let pasted = planner(&text);
     let mut operator = Operator::new(&setup(&pasted));
     operator.follow(&pasted, &pasted.answer(&Question::WeakSpots).unwrap()).unwrap();
     operator.play("crash b1 b2\nsettle").unwrap();
     assert!(operator.observe().values().all(|partition| partition.is_writable));
-    plan(&input("06-voters-in-a-rack"), "weak-spots").exits(1).says(&["Too many controllers in rack a"]);
+    plan(&input("06-voters-in-a-rack"), "weak-spots").exits(1).says(&["Too many controllers are in rack a"]);
 }
 
 #[test]
 fn a_plan_that_makes_a_rack_a_weak_spot_says_so() {
     plan(&input("07-plan-two-copies-in-a-rack"), "reassignment")
         .exits(1)
-        .says(&["It finishes, but leaves weak spots.", "Too many copies in one rack in orders-0 afterwards"]);
-    plan(&input("06-voters-in-a-rack"), "gone c").says(&["Too many copies in one rack in orders-0 and orders-1 after"]);
+        .says(&["It finishes, but leaves weak spots.", "Too many replicas in one rack for orders-0 after the move"]);
+    plan(&input("06-voters-in-a-rack"), "gone c")
+        .says(&["Too many replicas in one rack for orders-0 and orders-1 after"]);
 }
 
 /// LogDirsCommand prints a failed directory's error, and no partitions for it.
@@ -143,8 +148,8 @@ fn a_forgotten_throttle_is_named_and_removed() {
     let text = input("09-forgotten-throttle");
     for text in [&text[..], &text[..text.find("{\"brokers").unwrap()]] {
         plan(text, "health").exits(1).says(&[
-            "a throttle of 1 KB/s, which no reassignment needs, holds back broker 3",
-            "1. Remove the replication throttle of orders.",
+            "a throttle of 1 KB/s, which no reassignment needs, is holding back broker 3",
+            "1. Remove the replication throttle on orders.",
             "--entity-name orders --delete-config",
             "--entity-name 3 --delete-config",
             "2. Wait until broker 3",
@@ -154,7 +159,7 @@ fn a_forgotten_throttle_is_named_and_removed() {
     plan(&text, "health").says(&["2. Wait until broker 3", "about 7 min"]);
     let moving = text.replace("Isr: 1,2\t", "Isr: 1,2\tAdding Replicas: 3\tRemoving Replicas: \t");
     plan(&moving, "reassignment").omits(&["--delete-config"]);
-    plan(&text.replace("=0:1,0:2,0:3", "=7:1").replace("=0:3", "=7:3"), "health").omits(&["throttle of orders"]);
+    plan(&text.replace("=0:1,0:2,0:3", "=7:1").replace("=0:3", "=7:3"), "health").omits(&["throttle on orders"]);
 }
 
 #[test]
@@ -177,10 +182,10 @@ fn the_commands_remove_a_throttle_that_the_tool_has_left() {
 #[test]
 fn a_refusal_proves_a_minimum_of_two() {
     let text = input("10-refusal-ignored");
-    plan(&text, "health").exits(1).says(&["No: 1 partition refuses writes."]);
+    plan(&text, "health").exits(1).says(&["No: 1 partition is rejecting writes."]);
     plan(&(healthy() + text.lines().last().unwrap()), "health")
         .exits(3)
-        .says(&["Conflict: orders-0: reported to refuse"]);
+        .says(&["Conflict: orders-0: reported as rejecting"]);
 }
 
 #[test]
@@ -206,7 +211,7 @@ fn other_errors_and_misspelt_settings_rule_out_a_yes() {
         "min.insync.replica=3",
         "unclean.leader.election.enable=yes",
     ] {
-        plan(&(healthy() + line), "health").exits(3).says(&[": ", "Does everything work? Unknown."]);
+        plan(&(healthy() + line), "health").exits(3).says(&[": ", "Is the cluster healthy? Unknown."]);
     }
     plan(&(healthy() + "is this fine?"), "health").exits(0).says(&["Not understood: line 5", "Yes."]);
 }
@@ -224,7 +229,7 @@ fn two_brokers_that_are_gone_get_one_plan() {
             "3. Remove brokers 4 and 5",
         ])
         .omits(&["Start broker", "or add --full", "\n  4. "]);
-    plan(&text, "gone 4").exits(1).says(&["orders-2 already takes none", "ask about 4,5 together"]);
+    plan(&text, "gone 4").exits(1).says(&["orders-2 already accepts no writes", "ask about 4,5 together"]);
     plan(&text, "gone 4,7").exits(2).says(&["no broker 7"]);
 
     let pasted = planner(&text);
@@ -249,7 +254,7 @@ fn several_brokers_stop_or_crash_together() {
 #[test]
 fn a_healthy_move_is_not_blamed_on_brokers_and_its_target_is_not_made_up() {
     plan(&input("14-move-blamed-on-down-brokers"), "reassignment")
-        .says(&["finish? Only when copying catches up.", "--list"])
+        .says(&["finish? Only once the replicas catch up.", "--list"])
         .omits(&["highwater-plan.json"]);
 }
 
@@ -258,20 +263,20 @@ fn time_outs_of_the_script_are_explained() {
     let text = input("15-controllers-unreachable");
     plan(&text, "health")
         .exits(1)
-        .says(&["No: no controller answers.", "--bootstrap-controller"])
+        .says(&["No: no controller is responding.", "--bootstrap-controller"])
         .omits(&["kafka-topics"]);
     plan(&text, "restart 1").exits(3).omits(&["Stop broker"]);
     plan(&text, "controllers").exits(3);
     plan("Error while executing topic command : Timed out waiting for a node assignment. Call: listTopics", "health")
         .exits(2)
-        .says(&["No broker answered", "--command-config"]);
+        .says(&["No broker responded", "--command-config"]);
     plan("sh: 2: kafka-topics.sh: not found", "health").exits(2).says(&["PATH"]);
 }
 
 #[test]
 fn an_offline_offsets_partition_is_explained_and_own_topics_come_first() {
     let text = input("16-offsets-topic-offline");
-    plan(&text, "health").exits(1).says(&["__consumer_offsets-1 lacks a leader", "no coordinator"]);
+    plan(&text, "health").exits(1).says(&["__consumer_offsets-1 has no leader", "no coordinator"]);
     let text = text + "Topic: orders Partition: 0 Leader: none Replicas: 2 Isr: 2";
     plan(&text, "health").says(&["orders-0 and __consumer_offsets-1", "(2): orders-0, __consumer_offsets-1"]);
     let pasted = planner(&text);
@@ -285,7 +290,7 @@ fn a_separate_controller_can_be_asked_about() {
         "restart controller 902 now? Not yet.",
         "controller 903 is down",
         "Start controller 903",
-        "ask again",
+        "repeat the question",
     ]);
     let all_run = text.replace("-1\t90001\t-1\t-1", "90000\t0\t1789999999900\t1789999999900");
     plan(&all_run, "restart 902").exits(0);
@@ -304,7 +309,7 @@ fn the_jmx_exporters_metrics_are_read() {
     let leader = input("18-jmx-exporter");
     let follower = leader.replace("1.0", "0.0").replace("3.0", "0.0");
     for text in [leader.clone(), format!("# TYPE kafka_cluster_partition_underminisr gauge\n{leader}{follower}")] {
-        plan(&text, "health").exits(1).says(&["No: 1 partition refuses writes."]).omits(&["Not understood"]);
+        plan(&text, "health").exits(1).says(&["No: 1 partition is rejecting writes."]).omits(&["Not understood"]);
     }
 }
 
@@ -314,7 +319,7 @@ fn the_output_of_rpk_and_kaf_is_read() {
         Partition  Group Offset  High Watermark  Lag  Metadata\n---------  ---\n0  501  502  1\nTotal  501  1\n\
         Members:\n  app-1:\n  Host:  /10.0.0.5\n  Assignments:\n  Topic  Partitions\n  orders  [0]\n";
     for text in [&input("19-rpk-group"), kaf] {
-        plan(text, "lag billing").exits(1).says(&["A lag of 1 need not be a record."]).omits(&["Not understood"]);
+        plan(text, "lag billing").exits(1).says(&["A lag of 1 may not be a record."]).omits(&["Not understood"]);
     }
     let health = "CLUSTER HEALTH OVERVIEW\n=======\nHealthy:  false\nUnhealthy reasons:  [nodes_down]\nController ID:  1\n\
         All nodes:  [1 2 3]\nNodes down:  [3]\nLeaderless partitions (1):  [kafka/orders/0]\nUnder-replicated partitions (0):  []";
@@ -401,7 +406,9 @@ fn an_unreadable_entry_of_a_plan_is_named() {
 fn a_plan_may_name_any_log_directory() {
     let text = input("plan_with_a_windows_log_dir");
     for path in [r"D:\\kafka\\logs", r"D:\\new\\temp", "/data/o'neil"] {
-        plan(&text.replace(r"D:\\kafka\\logs", path), "reassignment").exits(0).says(&["Yes.", "names log directories"]);
+        plan(&text.replace(r"D:\\kafka\\logs", path), "reassignment")
+            .exits(0)
+            .says(&["Yes.", "specifies log directories"]);
     }
 }
 

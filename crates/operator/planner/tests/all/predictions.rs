@@ -67,7 +67,7 @@ fn expectations_for(answer: &Answer, topic: &Topic, before: &Partition) -> Strin
         .unwrap();
     // In the story a leader has three records, and a replica that is out of sync has two.
     let records = if has_finding("May lose acknowledged records") { 2 } else { 3 };
-    let error = if has_finding("Refuse acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
+    let error = if has_finding("Rejecting acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
         "NOT_ENOUGH_REPLICAS"
     } else {
         "NONE"
@@ -102,7 +102,7 @@ fn outages_turn_out_as_predicted() {
             labels.extend(answer.findings.into_iter().map(|finding| finding.label));
         }
     }
-    for label in ["No leader", "Refuse acks=all", "May lose acknowledged records", "Led by broker 0 instead"] {
+    for label in ["No leader", "Rejecting acks=all", "May lose acknowledged records", "Led by broker 0 instead"] {
         assert!(labels.contains(label), "no random cluster led to: {label}");
     }
 }
@@ -119,5 +119,5 @@ fn on_a_real_cluster_the_same_partitions_refuse_writes() {
     let refused_writes = entries.iter().filter(|entry| entry["result"]["error"] == "NOT_ENOUGH_REPLICAS");
     let refused = Vec::from_iter(refused_writes.filter_map(|entry| entry["partition"].as_str()));
     assert_eq!(refused.len(), 2);
-    assert_eq!(partitions_labelled(&what_if(&planner(pasted), 2, Fault::Stop), "Refuse acks=all"), refused);
+    assert_eq!(partitions_labelled(&what_if(&planner(pasted), 2, Fault::Stop), "Rejecting acks=all"), refused);
 }

@@ -55,7 +55,7 @@ fn json_has_the_outcome_and_what_each_step_costs() {
 fn an_answer_has_all_of_its_commands_or_no_steps() {
     let text = crate::sizes::randomly_placed(1_900, 12);
     let all = run(json!({}), &text).stdout;
-    assert!(all.len() < 60_000 && all.contains("Ask this question by itself") && !all.contains("unregister"));
+    assert!(all.len() < 60_000 && all.contains("Ask this question on its own") && !all.contains("unregister"));
     let [short, full] = [false, true].map(|full| run(json!({"gone": ["3"], "full": full}), &text).stdout);
     assert!(short.contains("--execute") && short.contains('…'));
     assert!(full.contains("--execute") && !full.contains('…'));

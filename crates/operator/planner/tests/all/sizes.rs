@@ -32,7 +32,7 @@ fn the_story_has_an_excerpt_with_the_affected_partitions() {
     let cluster = planner(&(randomly_placed(3_000, 256) + one_out_of_sync));
     assert_eq!(what_if(&cluster, 252, Fault::Stop).outcome, Outcome::Ok);
     let answer = what_if(&cluster, 251, Fault::Stop);
-    assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["zz-0"]);
+    assert_eq!(partitions_labelled(&answer, "Rejecting acks=all"), ["zz-0"]);
     assert!(answer.play.contains("This is an excerpt of your cluster"));
     run(&format!("{}{}expect zz-0 isr=250", answer.setup, answer.play));
     assert!(what_if(&planner(&answer.setup), 252, Fault::Stop).verdict.contains("shown only"));

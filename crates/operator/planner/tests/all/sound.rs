@@ -17,7 +17,7 @@ use crate::{planner, setup, what_if};
 const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
 /// How the errors begin for a question about something that is not in the paste.
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
-    ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
+    ["This cluster has no", "The input doesn't identify any controllers.", "The input has no reassignment."];
 
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
 pub fn seeds() -> std::ops::Range<u64> {

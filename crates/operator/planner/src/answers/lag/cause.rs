@@ -1,5 +1,4 @@
-//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The texts for the
-//! user say "saved offset" for the group's committed offset.
+//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows.
 
 use paste::group::{Group, Owner, Progress};
 
@@ -87,48 +86,61 @@ impl Cause {
     pub fn wording(self) -> Wording {
         let (verdict, explanation) = match self {
             Cause::CannotCommit => (
-                "Its commits fail",
-                "The group's partition of __consumer_offsets has no leader or too few replicas in sync. Members may read on, but no offset is saved.",
+                "The group's commits are failing",
+                "The group's __consumer_offsets partition has no leader, or too few in-sync replicas. Members may \
+                 keep reading, but they can't commit offsets.",
             ),
             Cause::NoLeader => (
-                "No leader answers",
-                "A partition without a leader cannot be read, and the tool prints no log end for it.",
+                "The leader is unavailable",
+                "A partition with no leader can't be read, and the tool prints no log end offset for it.",
             ),
             Cause::HangingTransaction => (
-                "A transaction hangs there",
-                "read_committed consumers stop at its first record, and no coordinator will ever end it.",
+                "A hanging transaction is blocking it",
+                "read_committed consumers stop at the transaction's first record, and no coordinator will ever \
+                 complete the transaction.",
             ),
             Cause::CommittedPastLogEnd => (
-                "The saved offset is beyond the log's end",
-                "Either the log lost records, as after an unclean election, or the offset was committed for another log. A member that starts there has to reset its position.",
+                "The committed offset is past the end of the log",
+                "Either the log has lost records, for example after an unclean election, or the offset was committed \
+                 for a different log. A member that starts from this offset has to reset its position.",
             ),
             Cause::Rebalancing => (
                 "The group is rebalancing",
-                "Partitions that change hands are not read meanwhile; with the classic protocol's default assignor, none is.",
+                "Partitions that are changing owner aren't consumed during a rebalance. With the classic protocol's \
+                 default assignor, all partitions are paused.",
             ),
             Cause::NoMember => (
-                "No member reads it",
-                "The consumers are down, have left, or no longer subscribe to the topic. Only consumers that use assign() read without being listed.",
+                "No member is consuming it",
+                "The consumers are down, have left the group, or no longer subscribe to the topic. Only consumers \
+                 that use assign() can read without being listed.",
             ),
             Cause::CommittedOffsetStuck => (
-                "The saved offset stands still",
-                "It is the same or lower in the later output. The consumer is stuck on a record, does not commit, or is read_committed and waits for an open transaction.",
+                "The committed offset isn't advancing",
+                "It is the same or lower in the later output. The consumer is stuck on a record, isn't committing, \
+                 or uses read_committed and is waiting for an open transaction.",
             ),
             Cause::NeverCommitted => (
-                "No offset is saved",
-                "The tool computes lag from commits alone. The consumer may be reading; after a restart, auto.offset.reset decides where it begins.",
+                "No offset has been committed",
+                "The tool calculates lag only from committed offsets, so the consumer may still be reading. After a \
+                 restart, auto.offset.reset determines where it starts.",
             ),
-            Cause::TooSlow => ("Producers keep ahead", "The saved offset moves, but the log grows at least as fast."),
+            Cause::TooSlow => (
+                "The consumers can't keep up",
+                "The committed offset is advancing, but the log is growing at least as fast.",
+            ),
             Cause::TrendUnknown => (
-                "One output cannot tell",
-                "The consumer may be slow, stuck, or between two commits, or wait for an open transaction. A second output shows whether it moves.",
+                "One snapshot isn't enough to tell",
+                "The consumer may be slow, stuck, between commits, or waiting for an open transaction. A second \
+                 output would show whether the offset is advancing.",
             ),
             Cause::TransactionMarker => (
-                "A lag of 1 need not be a record",
-                "A transaction ends with a marker, which takes an offset but reaches no application. One that commits its last record's offset plus 1 stays just before the marker.",
+                "A lag of 1 may not be a record",
+                "Every transaction ends with a marker, which takes up an offset but is never delivered to the \
+                 application. An application that commits its last record's offset plus 1 stays just before the \
+                 marker.",
             ),
-            Cause::Falling => ("It does fall", "The lag is lower in the later output."),
-            Cause::CaughtUp => ("There is no lag", "The group has saved the end of every log."),
+            Cause::Falling => ("It is going down", "The lag is lower in the later output."),
+            Cause::CaughtUp => ("There is no lag", "The group's committed offsets are at the end of every log."),
         };
         Wording { verdict, explanation }
     }

@@ -19,7 +19,7 @@ use crate::verdict::Draft;
 
 impl Planner {
     pub(crate) fn lag(&self, name: &str) -> Result<Draft<'_>, String> {
-        let group = self.layout.groups.get(name).ok_or_else(|| format!("The text has no group {name}."))?;
+        let group = self.layout.groups.get(name).ok_or_else(|| format!("The input has no group named {name}."))?;
         // A partition in the most likely of the clusters that the paste could describe. `None` if the paste lacks it.
         let pasted_partition = |topic: &str, number| Some(self.likely().partition(self.index_of(topic, number)?));
         let (broker_config, _) = crate::settings::process_configs(&self.layout);
@@ -38,7 +38,7 @@ impl Planner {
             causes.entry(Cause::of(group, progress, context)).or_default().push(partition);
         }
 
-        let mut answer = Answer::new(format!("Why does the lag of {name} not fall?"));
+        let mut answer = Answer::new(format!("Why isn't the lag of {name} going down?"));
         for (cause, partitions) in &mut causes {
             partitions.sort_by_key(|partition| std::cmp::Reverse(group.partitions[*partition].now.lag()));
             answer.add_finding(
@@ -80,15 +80,17 @@ impl Planner {
                 let cause = if group.is_empty { Cause::NoMember } else { Cause::Rebalancing };
                 answer.conclude(cause.tone(), format!("{}.", cause.wording().verdict), cause.wording().explanation);
             }
-            None => answer.conclude_unknown("The text has no offsets of this group."),
+            None => answer.conclude_unknown("The input has no offsets for this group."),
         }
         if !group.idle_members.is_empty() {
             let (members, idle) = (count(group.members().len(), "member"), group.idle_members.len());
             answer.add_sentence(format!(
-                "The group has {members}, {idle} without a partition. Members beyond the number of partitions stay idle."
+                "The group has {members}, including {idle} without a partition. If there are more members than \
+                 partitions, the extra members stay idle."
             ));
         }
-        let text = "Run this after half a minute, and add its output below the paste: two outputs show what moves.";
+        let text = "Run this command after about 30 seconds, and add its output at the end of your input. Comparing \
+                    the two outputs shows which offsets are advancing.";
         answer.lookup(text, self.group_tool(name, "--describe"));
         Ok(Draft { scenes, ..Draft::new(answer) })
     }
@@ -109,40 +111,71 @@ impl Planner {
         let transactions = |action: &str| self.tool("transactions", &format!("{action} {place}"));
         match cause {
             Cause::CannotCommit => answer.lookup(
-                format!("Bring back the replicas of {}.", offsets_partition.map(|found| self.name(found.index)).unwrap_or_default()),
+                format!(
+                    "Bring the replicas of {} back in sync.",
+                    offsets_partition.map(|found| self.name(found.index)).unwrap_or_default()
+                ),
                 self.tool("topics", &format!("--describe --topic {OFFSETS_TOPIC}")),
             ),
-            Cause::NoLeader => answer.lookup("See which broker the partition waits for.", self.describe("unavailable")),
+            Cause::NoLeader => {
+                answer.lookup("Check which broker the partition is waiting for.", self.describe("unavailable"))
+            }
             Cause::HangingTransaction => answer.lookup(
-                "Abort the transaction. read_committed consumers then skip its records for good.",
+                "Abort the transaction. After that, read_committed consumers will skip its records permanently.",
                 format!("{} --start-offset {}", transactions("abort"), self.layout.hanging[partition]),
             ),
             Cause::CommittedPastLogEnd => answer.lookup(
-                "Stop the members and choose where they go on. This shows a reset to the start; --execute in place of --dry-run does it.",
+                "Stop the members, and choose where they should resume. This command previews a reset to the \
+                 earliest offset. To apply it, replace --dry-run with --execute.",
                 self.group_tool(name, &format!("--reset-offsets --topic {topic}:{number} --to-earliest --dry-run")),
             ),
             Cause::Rebalancing | Cause::NoMember => answer.lookup(
-                "Check that the consumers run. One that takes longer than max.poll.interval.ms between two polls leaves the group, and logs that.",
+                "Check that the consumers are running. A consumer that takes longer than max.poll.interval.ms \
+                 between polls leaves the group, and says so in its log.",
                 self.group_tool(name, "--describe --members --verbose"),
             ),
             Cause::CommittedOffsetStuck | Cause::TrendUnknown => {
                 answer.lookup(
-                    format!("If a CurrentTransactionStartOffset is at the saved offset of {topic}-{number}, that producer holds read_committed consumers back."),
+                    format!(
+                        "Look for a CurrentTransactionStartOffset at the committed offset of {topic}-{number}. If \
+                         there is one, that producer is blocking read_committed consumers."
+                    ),
                     transactions("describe-producers"),
                 );
-                answer.lookup("If it stays there, add the output of this command to the paste.", transactions("find-hanging"));
+                answer.lookup(
+                    "If that offset doesn't change, add the output of this command to your input.",
+                    transactions("find-hanging"),
+                );
             }
-            Cause::NeverCommitted => answer.lookup("Check enable.auto.commit, or that the application commits.", None),
+            Cause::NeverCommitted => {
+                answer.lookup("Check enable.auto.commit, or make sure that the application commits its offsets.", None)
+            }
             Cause::TooSlow => {
-                let partitions = count(group.partitions.keys().filter(|(other, _)| other == topic).count(), "partition");
-                answer.lookup(format!("Process faster, or add members. {topic} has {partitions} here, and each keeps at most one member busy."), None);
+                let partitions =
+                    count(group.partitions.keys().filter(|(other, _)| other == topic).count(), "partition");
+                answer.lookup(
+                    format!(
+                        "Speed up processing, or add members. The input shows {topic} with {partitions}, and each \
+                     partition can keep at most one member busy."
+                    ),
+                    None,
+                );
             }
             Cause::TransactionMarker => {
                 let offset = group.partitions[partition].now.committed.unwrap_or_default();
                 let flag = if self.layout.tools.are_before_4_2 { "--property" } else { "--formatter-property" };
                 answer.lookup(
-                    format!("Read offset {offset} of {topic}-{number}. If nothing with that offset comes, it is a marker and nothing is unread. If it is a record that was processed, the application commits without adding 1."),
-                    self.tool("console-consumer", &format!("{place} --offset {offset} --max-messages 1 --timeout-ms 10000 {flag} print.offset=true")),
+                    format!(
+                        "Read offset {offset} of {topic}-{number}. If nothing is returned for that offset, it is a \
+                         transaction marker and there is nothing left to read. If it is a record that has already \
+                         been processed, the application is committing offsets without adding 1."
+                    ),
+                    self.tool(
+                        "console-consumer",
+                        &format!(
+                            "{place} --offset {offset} --max-messages 1 --timeout-ms 10000 {flag} print.offset=true"
+                        ),
+                    ),
                 );
             }
             Cause::Falling | Cause::CaughtUp => {}
@@ -158,7 +191,7 @@ fn describe_offsets(group: &Group, partitions: &[&PartitionName]) -> String {
         [now.committed, now.end].map(|offset| offset.map_or("none".into(), |offset| offset.to_string()));
     let others = match partitions.len() - 1 {
         0 => String::new(),
-        more => format!("; {} alike", count(more, "more partition")),
+        more => format!(" (the same applies to {})", count(more, "more partition")),
     };
-    format!("{topic}-{number}: saved offset {committed}, log end {end}{others}.")
+    format!("{topic}-{number} has committed offset {committed} and log end offset {end}{others}.")
 }

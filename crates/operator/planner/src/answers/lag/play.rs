@@ -15,8 +15,6 @@ const MAX_GROUP_NAME_LENGTH: usize = 60;
 /// The story lines in which one member of `group` reads the partition to its end, and then runs into `cause`.
 /// `log_end_offset` is the partition's when the story begins. `None` if this cause has no story, or if the group's name is
 /// too long or has characters that a topic's name may not have.
-///
-/// The captions say "saved offset" for the group's committed offset, as the rest of the answer does.
 pub(super) fn story_lines(
     group: &str,
     (topic, number): &PartitionName,
@@ -37,21 +35,21 @@ pub(super) fn story_lines(
             format!(
                 "{transaction}transaction commit writer\n{WAIT_LINE}commit {partition} offset={} by=member\nrun 1s\n",
                 log_end_offset + 2
-            ) + &say("answer", "Every record is read, and the lag is 1.", cause.wording().explanation),
+            ) + &say("answer", "Every record has been read, but the lag is 1.", cause.wording().explanation),
         ),
         Cause::NoMember => (
             true,
             format!("close member\nrun 1s\nproducer writer\n{}run 1s\n", produce("writer"))
                 + &say(
                     "answer",
-                    "The member has left, and the log grows.",
-                    "The saved offset stays until a member returns.",
+                    "The member has left, and the log keeps growing.",
+                    "The committed offset won't advance until a member rejoins.",
                 ),
         ),
         Cause::NeverCommitted => (
             false,
             format!("producer writer\n{}run 1s\n", produce("writer"))
-                + &say("answer", "It reads on, and saves nothing.", cause.wording().explanation),
+                + &say("answer", "The member keeps reading, but never commits.", cause.wording().explanation),
         ),
         // An open transaction is one possible reason for each of these three.
         Cause::HangingTransaction | Cause::CommittedOffsetStuck | Cause::TrendUnknown => (
@@ -59,8 +57,8 @@ pub(super) fn story_lines(
             format!("{transaction}{WAIT_LINE}")
                 + &say(
                     "answer",
-                    "One way to stand still: an open transaction.",
-                    "The member stops at the last stable offset. Lag is counted up to the high watermark.",
+                    "An open transaction is one way to get stuck.",
+                    "The member stops at the last stable offset, but lag is measured up to the high watermark.",
                 )
                 + &format!("transaction abort writer\n{WAIT_LINE}")
                 + &say(
@@ -75,12 +73,12 @@ pub(super) fn story_lines(
     let settings =
         format!("isolation.level=read_committed auto.offset.reset=earliest enable.auto.commit={auto_commit}");
     is_name_usable.then(|| {
-        say("question", "This is your cluster, with a few assumed records.", "One member stands in for your group.")
+        say("question", "This is your cluster, with a few sample records.", "A single member represents your group.")
             + &format!("consumer member group.id={group} {settings}\nsubscribe {topic} by=member\n{WAIT_LINE}")
             + &say(
                 "joined",
-                "The member has read to the end.",
-                "Lag is counted from the group's saved offset, not from this position.",
+                "The member has read to the end of the log.",
+                "Lag is measured from the group's committed offset, not from this position.",
             )
             + &scene
     })
