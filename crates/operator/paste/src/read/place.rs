@@ -62,7 +62,7 @@ impl Reader {
 
     pub(super) fn misplaced_on_client(&mut self, fact: Fact) {
         let name = fact.setting().unwrap_or_default();
-        self.no_effect(format!("producers and consumers ignore {name}. Set it on the topic or the broker."));
+        self.no_effect(format!("producers and consumers ignore {name}. It is a topic or broker setting."));
     }
 
     /// In KRaft the controllers decide the defaults for topics, so one is in force only if their files have it.

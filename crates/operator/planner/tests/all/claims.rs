@@ -170,7 +170,7 @@ fn a_minimum_on_a_producer_has_no_effect() {
     let nested = "spring:\n  kafka:\n    producer:\n      properties:\n        min.insync.replicas: 2";
     for text in [&input("03"), nested] {
         plan(text, "weak-spots")
-            .says(&["No effect: line", "Set it on the topic or the broker."])
+            .says(&["No effect: line", "It is a topic or broker setting."])
             .omits(&["two replicas"]);
         let facts = find_loss(text).facts;
         assert!(facts.iter().any(|basis| basis.fact == Fact::MinIsr && basis.value == "1" && basis.is_default()));
