@@ -6,8 +6,8 @@ compare-label = { $name ->
    *[other] { $name }={ AND($values) }
 }
 compare-label-copies = { $one ->
-    [true] 1 copy
-   *[false] { AND($values) } copies
+    [true] 1 replica
+   *[false] { AND($values) } replicas
 }
 compare-label-rule = { $state ->
     [on] with the rule { $name }
@@ -18,75 +18,77 @@ compare-label-rule = { $state ->
 ## Above both runs
 
 compare-headline = { $what ->
-    [lost] The same acts. One change decides what is lost.
-    [read] The same acts. One change decides whether a lost record was read.
-    [duplicated] The same acts. One change decides what is stored twice.
-    [reordered] The same acts. One change decides the order of the records.
-    [failed] The same acts. One change decides which sends fail.
-    [unanswered] The same acts. One change decides which sends are answered.
-    [uncommitted] The same acts. One change decides what consumers can read.
-    [invariant] The same acts. One change decides whether Kafka’s guarantees hold.
-    [wait] The same outcome, but one producer waits longer.
-    [leaderless] The same outcome, but one run has no leader for longer.
-   *[nothing] The same acts, and the same outcome for the records.
+    [lost] With the same actions, one change decides what is lost.
+    [read] With the same actions, one change decides whether a lost record was read.
+    [duplicated] With the same actions, one change decides what is duplicated.
+    [reordered] With the same actions, one change decides the order of the records.
+    [failed] With the same actions, one change decides which sends fail.
+    [unanswered] With the same actions, one change decides which sends get a response.
+    [uncommitted] With the same actions, one change decides what consumers can read.
+    [invariant] With the same actions, one change decides whether Kafka's guarantees hold.
+    [wait] The outcome is the same, but the producer waits longer in one run.
+    [leaderless] The outcome is the same, but one run spends longer without a leader.
+   *[nothing] The same actions lead to the same outcome for the records.
 }
 compare-difference = The runs first differ after { DURATION($time) }.
 compare-no-difference = { $until ->
-    [none] Both runs have the same writes, answers, reads and elections, each within { DURATION($tolerance) }.
-   *[other] In the first { DURATION($until) }, both runs have the same writes, answers, reads and elections. Later events were not compared.
+    [none] Both runs have the same writes, responses, reads and elections, within { DURATION($tolerance) } of each
+        other.
+   *[other] For the first { DURATION($until) }, both runs have the same writes, responses, reads and elections. Later
+        events were not compared.
 }
 compare-idempotence-follows = { $on ->
-    [true] With acks=all, Kafka’s producer is also idempotent by default.
-   *[false] Without acks=all, Kafka’s producer is not idempotent either.
+    [true] With acks=all, Kafka's producer is also idempotent by default.
+   *[false] Without acks=all, Kafka's producer also loses idempotence.
 }
-compare-not-kafka = A run with a rule switched off is not Kafka.
+compare-not-kafka = With a rule switched off, the cluster no longer behaves like Kafka.
 
 ## The outcome of one run. $what is such as "record D" or "5 records".
 
-compare-no-harm = No record is lost or stored twice.
+compare-no-harm = No records were lost or duplicated.
 compare-harm = { $harm ->
     [lost] { $count ->
-        [one] { CAPITALIZE($what) } is lost, although its send succeeded.
-       *[other] { CAPITALIZE($what) } are lost, although their sends succeeded.
+        [one] { CAPITALIZE($what) } was lost, even though the send succeeded.
+       *[other] { CAPITALIZE($what) } were lost, even though the sends succeeded.
     }
     [read] { $count ->
         [one] { CAPITALIZE($what) } was read before it was lost.
        *[other] { CAPITALIZE($what) } were read before they were lost.
     }
     [duplicated] { $count ->
-        [one] { CAPITALIZE($what) } is stored more than once.
-       *[other] { CAPITALIZE($what) } are stored more than once.
+        [one] { CAPITALIZE($what) } was stored more than once.
+       *[other] { CAPITALIZE($what) } were stored more than once.
     }
     [reordered] { $count ->
-        [one] { CAPITALIZE($what) } is stored after a record that was sent later.
-       *[other] { CAPITALIZE($what) } are stored after a record that was sent later.
+        [one] { CAPITALIZE($what) } was overtaken by a record that was sent later.
+       *[other] { CAPITALIZE($what) } were overtaken by a record that was sent later.
     }
     [failed] The producer got an error for { $what }.
-    [unanswered] The producer has no answer for { $what }.
+    [unanswered] The producer has had no response for { $what }.
    *[uncommitted] { $count ->
-        [one] The send of { $what } succeeded, but no consumer can read it yet.
-       *[other] The sends of { $what } succeeded, but no consumer can read them yet.
+        [one] { CAPITALIZE($what) } was sent successfully, but consumers can't read it yet.
+       *[other] { CAPITALIZE($what) } were sent successfully, but consumers can't read them yet.
     }
 }
 compare-invariant = The invariant { $invariant } was violated.
 
-compare-fact-acknowledged = Sends that succeeded
+compare-fact-acknowledged = Successful sends
 compare-acknowledged = { $acknowledged } of { $sent }
-compare-fact-wait = Longest wait of a send
+compare-fact-wait = Slowest send
 compare-longest-wait = { $is_waiting ->
     [true] over { DURATION($longest) }, for record { $name }
    *[false] { DURATION($longest) }, for record { $name }
 }
 compare-waits = { $median ->
     [none] { $longest }
-   *[other] { $longest }; the median is { DURATION($median) }
+   *[other] { $longest } (median { DURATION($median) })
 }
 compare-no-wait = none
 compare-fact-leaderless = Time without a leader
 compare-leaderless = { $time ->
     [0] none
    *[other] { $still ->
-        [true] { DURATION($time) }, until the end
+        [true] { DURATION($time) }, until the end of the run
        *[false] { DURATION($time) }
     }
 }
@@ -95,32 +97,33 @@ compare-instead = { $delay ->
     [0] { $event }
    *[other] { DURATION($delay) } later: { $event }
 }
-compare-never = That does not happen in this run.
+compare-never = That event doesn't happen in this run.
 
 ## Acts in the second run
 
-compare-note-left-out = “{ $line }” is left out: { $reason }.
-compare-note-overridden = “{ $line }” is left out, because it would undo the change.
-compare-note-no-answer = “{ $line }” is left out: with acks=0 there is no answer to lose.
-compare-note-rewritten = “{ $line }” is played as “{ $changed }”.
-compare-note-unchanged = “{ $line }” cannot take the change: { $reason }.
-compare-note-late = “{ $line }” comes { DURATION($delay) } later, because an act before it takes longer.
-compare-note-refused = “{ $line }” is answered with { $error }.
-compare-note-no-retry = “{ $line }” is played, but no record is sent again: here it drops another message, or none.
-compare-note-no-copy = “{ $line }” is played, but broker { $broker } holds no copy.
+compare-note-left-out = “{ $line }” was skipped ({ $reason }).
+compare-note-overridden = “{ $line }” was skipped because it would undo the change.
+compare-note-no-answer = “{ $line }” was skipped because there is no response to lose with acks=0.
+compare-note-rewritten = “{ $line }” was run as “{ $changed }”.
+compare-note-unchanged = The change could not be applied to “{ $line }” ({ $reason }).
+compare-note-late = “{ $line }” ran { DURATION($delay) } later because an earlier action took longer.
+compare-note-refused = “{ $line }” failed with { $error }.
+compare-note-no-retry = “{ $line }” ran, but no record was resent. In this run it dropped a different message, or none
+    at all.
+compare-note-no-copy = “{ $line }” ran, but broker { $broker } has no replica.
 compare-more-notes = { $count ->
-    [one] There is { $count } more such note.
-   *[other] There are { $count } more such notes.
+    [one] { $count } more note is not shown.
+   *[other] { $count } more notes are not shown.
 }
 
 ## Why there is no comparison
 
 compare-unknown-change = “{ $text }” is not a change that can be compared. Choose one from the list.
 compare-impossible = { COUNT($notes) ->
-    [0] This run has nothing that the change applies to, or too few brokers for it.
+    [0] The change doesn't apply to anything in this run, or there are too few brokers for it.
    *[other] This change is not possible here. { JOIN($notes, separator: " ") }
 }
-compare-too-long = This run is too long to compare. The limit is 100,000 steps, and fewer in a large cluster.
+compare-too-long = This run is too long to compare. The limit is 100,000 steps, or fewer for a large cluster.
 compare-failed = The runs cannot be compared: { $reason }.
 
 ## What an act has done, in the list of acts that can be moved.
@@ -129,4 +132,4 @@ compare-act-sent = { $records ->
     [1] A record was sent to { $topic } with acks={ $acks }.
    *[other] { $records } records were sent to { $topic } with acks={ $acks }.
 }
-compare-act-steady = Steady sending to { $topic } began, with acks={ $acks }.
+compare-act-steady = A producer started sending continuously to { $topic } with acks={ $acks }.

@@ -1,4 +1,4 @@
-### The event log: past tense, numbers with their change, then the consequence if there is one.
+### The event log: what happened, in the past tense and with its numbers, and then the consequence if there is one.
 ###
 ### An event that the engine passes on unchanged has the id `event-` plus its kind, and its fields as variables.
 
@@ -9,89 +9,89 @@ event-actors = { CAPITAL_NODE($nodes) }
 # $command is the name of a story command, $name what it acts on, and $value its main argument.
 event-acted = { $command ->
     [crash] { event-actors } crashed.
-    [stop] { event-actors } got SIGTERM, which begins a controlled shutdown.
+    [stop] { event-actors } received SIGTERM, which triggers a controlled shutdown.
     [close] { event-actors } called close().
     [start] { event-actors } started.
     [roll] A restart of { NODE($nodes) } began.
     [pause] { event-actors } paused.
     [resume] { event-actors } resumed.
-    [power-loss] { event-actors } lost power, and everything that was not flushed.
-    [lose-disk] The disk of { NODE($nodes) } was wiped.
+    [power-loss] { event-actors } lost power, along with any unflushed data.
+    [lose-disk] The disk on { NODE($nodes) } was wiped.
     [slow-disk] { $value ->
-        [0] The disk of { NODE($nodes) } is no longer slowed.
-       *[other] Each append of { NODE($nodes) } now takes { DURATION($value) } longer.
+        [0] Disk speed on { NODE($nodes) } returned to normal.
+       *[other] Appends on { NODE($nodes) } were slowed by { DURATION($value) } each.
     }
     [bandwidth] { $value ->
-        [none] The limit on the { event-device } of { NODE($nodes) } was removed.
-       *[other] An operator limited the { event-device } of { NODE($nodes) } to { $value }.
+        [none] The { event-device } bandwidth limit on { NODE($nodes) } was removed.
+       *[other] An operator limited the { event-device } bandwidth of { NODE($nodes) } to { $value }.
     }
     [capacity] { $value ->
-        [none] The limit on the disk space of { NODE($nodes) } was removed.
-       *[other] The disk space of { NODE($nodes) } was set to { $value }.
+        [none] The disk space limit on { NODE($nodes) } was removed.
+       *[other] The disk space on { NODE($nodes) } was set to { $value }.
     }
-    [retention] Retention ran on { NODE($nodes) } for the records of { $name } below offset { $value }.
+    [retention] Retention was applied on { NODE($nodes) } to the records below offset { $value } in { $name }.
     [move-replica] { event-actors } was asked to move { $name } to another of its disks.
     [hold-replica] { event-actors } stopped fetching { narration-followed }.
-    [release-replica] { event-actors } may fetch { narration-followed } again.
+    [release-replica] { event-actors } was allowed to fetch { narration-followed } again.
     [add-broker] { event-actors } was added to the cluster.
     [add-controller] { event-actors } was added as an observer.
     [alias] The story gave { NODE($nodes) } an alias.
     [isolate] The network between { NODE($nodes) } and the other brokers and controllers was cut.
-    [split] The network was split: { NODE($nodes) } on one side, { NODE($value) } on the other.
+    [split] The network was split, with { NODE($nodes) } on one side and { NODE($value) } on the other.
     [cut] The network was cut { $link }.
     [heal] The network was healed { $link }.
     [slow] { $value ->
-        [0] Messages { $link } are no longer slowed.
-       *[other] Messages { $link } now take { DURATION($value) } longer.
+        [0] The delay on messages { $link } was removed.
+       *[other] A delay of { DURATION($value) } was added to messages { $link }.
     }
     [hold] { $value ->
-        [true] Requests { $link } are held.
-       *[other] Messages { $link } are held.
+        [true] Requests { $link } were put on hold.
+       *[other] Messages { $link } were put on hold.
     }
-    [release] Held messages { $link } were released.
+    [release] The held messages { $link } were released.
     [step] { $value ->
         [1] One held message { $link } was let through.
        *[other] Up to { $value } held messages { $link } were let through.
     }
-    [lose] The next message { $link } will be lost.
+    [lose] The network was set to drop the next message { $link }.
     [reset] The connections { $link } were reset.
     [producer] The producer { NODE($nodes) } was added.
     [console-producer] The console producer { NODE($nodes) } was added.
     [consumer] The consumer { NODE($nodes) } was added.
     [rate] { $value ->
-        [none] { $nodes } paused its sending.
-       *[other] { $nodes } now sends a record every { DURATION($value) }.
+        [none] { $nodes } paused sending.
+       *[other] { $nodes } switched to sending a record every { DURATION($value) }.
     }
     [consume] { $nodes } was assigned { $name }.
     [commit] { $nodes } was asked to commit its offset.
     [subscribe] { $nodes } subscribed to { AND($name) }.
     [unsubscribe] { $nodes } unsubscribed.
     [stop-polling] { $nodes } stopped calling poll().
-    [resume-polling] { $nodes } calls poll() again.
-    [request] A single request about { $name } was sent to { NODE($nodes) }.
+    [resume-polling] { $nodes } resumed calling poll().
+    [request] A single request for { $name } was sent to { NODE($nodes) }.
     [transaction-init] { $nodes } called initTransactions().
     [transaction-begin] { $nodes } called beginTransaction().
     [transaction-commit] { $nodes } called commitTransaction().
     [transaction-abort] { $nodes } called abortTransaction().
     [transaction-offsets] { $nodes } called sendOffsetsToTransaction().
-    [transaction-copy] { $nodes } began to copy a consumer's records in a transaction.
+    [transaction-copy] { $nodes } started copying a consumer's records in a transaction.
     [kafka-transactions-abort] An operator asked to abort a hanging transaction.
     [kafka-transactions-force-terminate] An operator asked to terminate a transaction.
     [groups-reset-offsets] An operator asked to reset the offsets of group { $name }.
     [groups-delete] An operator asked to delete group { $name }.
     [topic] An operator asked to create topic { $name }.
-    [create-partitions] An operator asked for { $value } partitions of { $name }.
+    [create-partitions] An operator asked to increase { $name } to { $value } partitions.
     [delete-topic] An operator asked to delete topic { $name }.
     [elect] { event-election-asked }
     [elect-each] { event-election-asked }
-    [reassign] An operator asked to move { $name } to the replicas { $value }.
-    [reassign-plan] An operator asked to move { AND($name) }.
-    [reassign-cancel] An operator asked to cancel the move of { AND($name) }.
-    [reassign-verify] An operator verified the move of { AND($name) }.
-    [finish] The test began.
+    [reassign] An operator asked to reassign { $name } to the replica list { $value }.
+    [reassign-plan] An operator asked to reassign { AND($name) }.
+    [reassign-cancel] An operator asked to cancel the reassignment of { AND($name) }.
+    [reassign-verify] An operator verified the reassignment of { AND($name) }.
+    [finish] The test started.
     [unregister] An operator asked to unregister { NODE($nodes) }.
-    [add-voter] An operator asked to add { NODE($nodes) } to the voters.
-    [remove-voter] An operator asked to remove { NODE($nodes) } from the voters.
+    [add-voter] An operator asked to add { NODE($nodes) } as a voter.
+    [remove-voter] An operator asked to remove { NODE($nodes) } as a voter.
     [config-topic] An operator asked to set { AND($value) } for { $name }.
     [config-cluster] An operator asked to set { AND($value) } for the whole cluster.
     [config-broker] An operator asked to set { AND($value) } for { NODE($nodes) }.
@@ -111,182 +111,214 @@ event-device = { $name ->
 }
 event-configured = An operator set { AND($value) } for { NODE($nodes) }.
 event-election-asked = { $value ->
-    [true] An operator asked for an unclean election.
-   *[false] An operator asked for a preferred-leader election.
+    [true] An operator requested an unclean election.
+   *[false] An operator requested a preferred leader election.
 }
 event-given = { COUNT($keys) ->
-    [0] { $producer } was given { n-records } for { $topic }.
+    [0] { $producer } was given { n-records } to send to { $topic }.
     [1] { $records ->
-        [1] { $producer } was given a record for { $topic }, key { $keys }.
-       *[other] { $producer } was given { n-records } for { $topic }, key { $keys }.
+        [1] { $producer } was given a record with key { $keys } to send to { $topic }.
+       *[other] { $producer } was given { n-records } with key { $keys } to send to { $topic }.
     }
-   *[other] { $producer } was given { n-records } for { $topic }, keys { AND($keys) }.
+   *[other] { $producer } was given { n-records } with keys { AND($keys) } to send to { $topic }.
 }
-event-given-at-rate = { $producer } is given { n-records } for { $topic }, { $rate } a second.
-event-given-endlessly = { $producer } is given records for { $topic } from now on, { $rate } a second.
+event-given-at-rate = { $producer } started sending { n-records } to { $topic } at { $rate } per second.
+event-given-endlessly = { $producer } started sending records to { $topic } continuously, at { $rate } per second.
 
 ## Producing. $what names records: "record G", or with its place in a log "record G (offset 6)".
 
 event-produce-sent = { $producer } sent { $what } to broker { $to } with acks={ $acks }.
-event-appended = Broker { $broker } appended { $what }. LEO { $base_offset } → { $log_end_offset },
-    high watermark stays at { $high_watermark }.
+event-appended = Broker { $broker } appended { $what }. Its log end offset rose from { $base_offset } to
+    { $log_end_offset }, and the high watermark stayed at { $high_watermark }.
 event-acknowledged = { $acks ->
-    [0] { $producer } counts { $what } as sent. With acks=0 no broker ever answers.
+    [0] { $producer } counted { $what } as sent. With acks=0, brokers send no acknowledgement.
     [1] { $records ->
-        [1] { event-acknowledged-after }, because the leader wrote it (acks=1).
-       *[other] { event-acknowledged-after }, because the leader wrote them (acks=1).
+        [1] { event-acknowledged-after }, once the leader had written it (acks=1).
+       *[other] { event-acknowledged-after }, once the leader had written them (acks=1).
     }
    *[all] { $records ->
-        [1] { event-acknowledged-after }, because every in-sync replica has it (acks=all).
-       *[other] { event-acknowledged-after }, because every in-sync replica has them (acks=all).
+        [1] { event-acknowledged-after }, once every in-sync replica had it (acks=all).
+       *[other] { event-acknowledged-after }, once every in-sync replica had them (acks=all).
     }
 }
 event-acknowledged-after = { $base_offset ->
-    [none] { $producer } was told that { $what } succeeded, { DURATION($after) } after it sent
-   *[other] { $producer } was told { OFFSETS($base_offset, $records) } for { $what }, { DURATION($after) } after it sent
+    [none] { $producer } got an acknowledgement for { $what } after { DURATION($after) }
+   *[other] { $producer } got an acknowledgement for { $what } ({ OFFSETS($base_offset, $records) }) after
+        { DURATION($after) }
 }
 event-send-failed = { $ever_sent ->
-    [true] { $producer } gave up on { $what }. { error-explained } Unless every attempt was refused before the append, the batch may still be stored.
+    [true] { $producer } gave up on { $what }. { error-explained } The batch may still have been stored, unless every
+        attempt was rejected before the append.
    *[false] { $producer } gave up on { $what }. { error-explained } The batch never left the client.
 }
-event-duplicate-recognised = Broker { $broker } already had sequence number { $sequence } of this producer: { n-records }, at
-    offset { $base_offset }. It wrote nothing, and answers as it did the first time.
+event-duplicate-recognised = Broker { $broker } already had this producer's sequence number { $sequence }
+    ({ n-records } at offset { $base_offset }), so it wrote nothing and repeated its original response.
 event-producer-epoch-bumped = { $epoch ->
-    [none] { $producer } has used up its epochs, and asks for a new producer id.
-   *[other] { $producer } raised its epoch to { $epoch }. Its sequence numbers restart at 0.
+    [none] { $producer } ran out of epochs and requested a new producer ID.
+   *[other] { $producer } bumped its epoch to { $epoch } and reset its sequence numbers to 0.
 }
-event-refused = Broker { $broker } refused { $api } from { NODE($from) }. { error-explained }
+event-refused = Broker { $broker } rejected the { $api } request from { NODE($from) }. { error-explained }
 event-answered = { $error ->
-    [none] { $client } got its answer to { $api } from { NODE($from) }.
-   *[other] { $client } got an error from { NODE($from) } to its { $api }. { error-explained }
+    [none] { $client } received the { $api } response from { NODE($from) }.
+   *[other] { $client } received an error in the { $api } response from { NODE($from) }. { error-explained }
 }
 
 ## Replicating
 
-event-copied = Broker { $broker } appended { $what }, copied from broker { $leader }.
-    Broker { $leader } does not know yet.
-event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }: its first fetch in this epoch.
-    Now broker { $leader } knows its log end offset.
-event-fetched-more = Broker { $broker } fetched from offset { $fetch_offset }. That told broker { $leader } that it has
-    everything below: { $knew } → { $fetch_offset }.
-event-fetched-less = Broker { $broker } fetched from offset { $fetch_offset }. That told broker { $leader } that it has less
-    than before: { $knew } → { $fetch_offset }.
+event-copied = Broker { $broker } replicated { $what } from broker { $leader }. The leader does not know that yet.
+event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }. This was its first fetch in the epoch,
+    and told broker { $leader } where its log ends.
+event-fetched-more = Broker { $broker } fetched from offset { $fetch_offset }, which told broker { $leader } that the
+    follower's log end offset had advanced from { $knew } to { $fetch_offset }.
+event-fetched-less = Broker { $broker } fetched from offset { $fetch_offset }, which told broker { $leader } that the
+    follower's log end offset had dropped from { $knew } to { $fetch_offset }.
 event-fetch-answered = { $records ->
-    [0] Broker { $leader } answered { broker-list } with no records and its high watermark, { $high_watermark }.
-   *[other] Broker { $leader } answered { broker-list } with { $what } and its high watermark, { $high_watermark }.
+    [0] Broker { $leader } responded to { broker-list } with no records and a high watermark of { $high_watermark }.
+   *[other] Broker { $leader } responded to { broker-list } with { $what } and a high watermark of { $high_watermark }.
 }
 event-high-watermark-moved = { $committed ->
-    [0] High watermark { $from } → { $to }.
-    [1] High watermark { $from } → { $to }: { $what } is committed, and consumers may read it.
-   *[other] High watermark { $from } → { $to }: { $what } are committed, and consumers may read them.
+    [0] The high watermark moved from { $from } to { $to }.
+    [1] The high watermark advanced from { $from } to { $to }, so { $what } is now committed and readable.
+   *[other] The high watermark advanced from { $from } to { $to }, so { $what } are now committed and readable.
 }
-event-high-watermark-heard = Broker { $broker } heard of the high watermark: { $from } → { $to }.
-event-truncated = Broker { $broker } truncated its log: LEO { $from } → { $to }. Its leader's log does not have
-    { $what } of that epoch.
+event-high-watermark-heard = Broker { $broker } learned that the high watermark had moved from { $from } to { $to }.
+event-truncated = Broker { $broker } truncated its log from offset { $from } back to { $to }, because the leader's log
+    does not have { $what } from that epoch.
 
 ## The ISR and leadership
 
-event-isr-changed = ISR { $from } → { $to }, written by the controller.
+event-isr-changed = The controller changed the ISR from { COUNT($from) ->
+    [0] empty
+   *[other] { JOIN($from, separator: ",") }
+} to { COUNT($to) ->
+    [0] empty
+   *[other] { JOIN($to, separator: ",") }
+}.
 event-isr-under-minimum = { $holds_high_watermark ->
-    [false] { event-isr-changed } That is fewer than min.insync.replicas={ $min_insync_replicas }: acks=all is refused.
-   *[true] { event-isr-changed } That is fewer than min.insync.replicas={ $min_insync_replicas }: acks=all is
-        refused and the high watermark cannot advance.
+    [false] { event-isr-changed } That is below min.insync.replicas={ $min_insync_replicas }, so acks=all writes are
+        rejected.
+   *[true] { event-isr-changed } That is below min.insync.replicas={ $min_insync_replicas }, so acks=all writes are
+        rejected and the high watermark cannot advance.
 }
-event-isr-proposed = { COUNT($reasons) ->
-    [0] Broker { $broker } asked the controller for ISR { $from } → { $to }.
-   *[other] Broker { $broker } asked the controller for ISR { $from } → { $to }: { JOIN($reasons, separator: "; ") }.
-}
-event-reason-lagging = broker { $broker } had not caught up for { DURATION($behind_for) } and is at { $log_end_offset }
-event-reason-never-caught-up = broker { $broker } had not once caught up with this leader's log end
-event-reason-caught-up = broker { $broker } has reached the high watermark
-event-proposal-refused = The controller refused the ISR that broker { $broker } proposed. { error-explained }
+event-isr-proposed = Broker { $broker } asked the controller to change the ISR from { JOIN($from, separator: ",") } to
+    { JOIN($to, separator: ",") }{ COUNT($reasons) ->
+        [0] { "." }
+       *[other] , because { JOIN($reasons, separator: " and ") }.
+    }
+event-reason-lagging = broker { $broker } (log end offset { $log_end_offset }) had not caught up for
+    { DURATION($behind_for) }
+event-reason-never-caught-up = broker { $broker } had never caught up to this leader's log end offset
+event-reason-caught-up = broker { $broker } had reached the high watermark
+event-proposal-refused = The controller rejected broker { $broker }'s ISR change. { error-explained }
 event-elr-changed = { COUNT($to) ->
-    [0] The ELR was emptied; it was { $from }.
-   *[other] ELR { $from } → { $to }. Its members hold every committed record and may lead, though they are not in the ISR.
+    [0] The ELR changed from { JOIN($from, separator: ",") } to empty.
+   *[other] The ELR changed from { COUNT($from) ->
+        [0] empty
+       *[other] { JOIN($from, separator: ",") }
+    } to { JOIN($to, separator: ",") }. Its members are outside the ISR, but have every committed record and can be
+        elected.
 }
 event-leader-elected = { $to ->
-    [none] Leader { $from } → none in epoch { $epoch }. No replica may lead: the partition is offline.
-   *[other] { $unclean ->
-        [true] Leader { $from } → { $to }, in epoch { $epoch }. It was not in sync: records that were committed may be lost.
-       *[false] Leader { $from } → { $to }, in epoch { $epoch }.
+    [none] { $from ->
+        [none] The partition had no leader
+       *[other] The partition lost its leader, broker { $from },
+    } in epoch { $epoch }. No replica was eligible to take over, so it is offline.
+   *[other] { $from ->
+        [none] Leadership went
+       *[other] Leadership moved from broker { $from }
+    } to broker { $to } in epoch { $epoch }.{ $unclean ->
+        [true] { " " }The new leader was not in sync, so committed records may have been lost.
+       *[false] { "" }
     }
 }
-event-became-leader = Broker { $broker } became the leader in epoch { $epoch }, with LEO { $log_end_offset } and high
-    watermark { $high_watermark }.
+event-became-leader = Broker { $broker } became the leader in epoch { $epoch }, with log end offset { $log_end_offset }
+    and high watermark { $high_watermark }.
 event-became-follower = { $leader ->
-    [none] Broker { $broker } learnt of epoch { $epoch }: there is no leader, so it does not fetch.
+    [none] Broker { $broker } learned that epoch { $epoch } has no leader, so it has no broker to fetch from.
    *[other] Broker { $broker } became a follower of broker { $leader } in epoch { $epoch }.
 }
 
 ## Topics, replicas and logs
 
 event-topic-created = Topic { $topic } was created with { n-partitions }.
-event-topic-deleted = The controller deleted topic { $topic }. Each broker drops its replicas when it hears of that.
+event-topic-deleted = The controller deleted topic { $topic }. Each broker removes its replicas when it learns of the
+    deletion.
 event-partitions-added = { $count ->
-    [1] Topic { $topic } got partition { $first }.
-   *[other] Topic { $topic } got partitions { $first } to { $last }.
-} A key may belong to another partition from now on; records stay where they are.
+    [1] Partition { $first } was added to topic { $topic }.
+   *[other] Partitions { $first } to { $last } were added to topic { $topic }.
+} Existing records stay where they are, but a key may now map to a different partition.
 event-config-changed = { $is_set ->
-    [true] { event-config-owner }: { $name }={ $value }.
-   *[false] { event-config-owner }: { $name } went back to its default.
+    [true] { $name } was set to { $value } for { event-config-owner }.
+   *[false] { $name } was reset to its default for { event-config-owner }.
 }
 event-config-owner = { $is_topic ->
     [true] { $resource }
-   *[false] All brokers
+   *[false] all brokers
 }
-event-replicas-changed = Replicas of { $partition }: { $from } → { $to }.
+event-replicas-changed = The replicas of { $partition } changed from { JOIN($from, separator: ",") } to
+    { JOIN($to, separator: ",") }.
 event-replica-deleted = Broker { $broker } deleted its replica of { $partition }, which is no longer assigned to it.
-event-log-removed = Broker { $broker } removed the directory of its deleted replica of { $partition }. The disk space is free now.
-event-stray-log-found = Broker { $broker } found a log of { $partition } that is no longer its own, and renamed it as stray.
-    It stays on disk until an operator removes it.
-event-log-start-moved = Broker { $broker } deleted the first records of { $partition }: its log begins at { $to } instead of { $from }.
-event-log-start-restored = Deleted records of { $partition } reappeared on broker { $broker }: its log begins at { $to } instead
-    of { $from }. The log start offset was not on disk yet when its process ended.
+event-log-removed = Broker { $broker } removed the directory of its deleted { $partition } replica, freeing the disk
+    space.
+event-stray-log-found = Broker { $broker } found a log for { $partition } that no longer belongs to it, and marked it as
+    stray. The log stays on disk until an operator removes it.
+event-log-start-moved = Broker { $broker } deleted the oldest records in { $partition }, moving its log start offset
+    from { $from } to { $to }.
+event-log-start-restored = Deleted records in { $partition } reappeared on broker { $broker }. Its log start offset went
+    back from { $from } to { $to }, because the process ended before the newer value reached the disk.
 
 ## Processes and connections
 
-event-broker-registered = Broker { $broker } registered with the controller and got broker epoch { $epoch }.
-event-broker-fenced = The controller fenced broker { $broker }. It may not lead until the controller hears from it again.
-event-broker-unfenced = The controller unfenced broker { $broker }. It may serve and join ISRs again.
-event-broker-unregistered = The controller unregistered broker { $broker }. It can no longer lead or join an ISR, and it stays
-    in the assignments until its replicas are reassigned.
-event-controlled-shutdown-began = Broker { $broker } asked to shut down. The controller moves its leaderships away first.
+event-broker-registered = Broker { $broker } registered with the controller and was assigned broker epoch { $epoch }.
+event-broker-fenced = The controller fenced broker { $broker }, which cannot be a leader until the controller hears from
+    it again.
+event-broker-unfenced = The controller unfenced broker { $broker }, which can now serve clients and join ISRs.
+event-broker-unregistered = The controller unregistered broker { $broker }. It can no longer be a leader or join an ISR,
+    but it stays in the assignments until its replicas are reassigned.
+event-controlled-shutdown-began = Broker { $broker } requested a controlled shutdown. The controller first moves
+    leadership to other brokers.
 event-process-started = { CAPITAL_NODE($node) } started.
-event-process-crashed = { CAPITAL_NODE($node) } crashed. Nobody else knows yet.
+event-process-crashed = { CAPITAL_NODE($node) } crashed. The rest of the cluster does not know yet.
 event-process-stopped = { CAPITAL_NODE($node) } stopped.
-event-process-paused = { CAPITAL_NODE($node) } paused, as in a long garbage collection. It keeps its state and handles no messages.
-event-process-resumed = { CAPITAL_NODE($node) } resumed. It reads what is waiting in its sockets before its overdue timers fire.
-event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages wait until it is healed or closed.
+event-process-paused = { CAPITAL_NODE($node) } paused, as it would for a long garbage collection. It keeps its state but
+    handles no messages.
+event-process-resumed = { CAPITAL_NODE($node) } resumed. It reads the messages waiting in its sockets before any overdue
+    timers fire.
+event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages are stuck until it is healed or
+    closed.
 event-link-healed = The connection from { NODE($from) } to { NODE($to) } was healed.
-event-link-held = Messages from { NODE($from) } to { NODE($to) } are held on their way.
-event-link-slowed = Messages from { NODE($from) } to { NODE($to) } now take { DURATION($latency) } longer.
+event-link-held = Messages from { NODE($from) } to { NODE($to) } were put on hold.
+event-link-slowed = A delay of { DURATION($latency) } was added to messages from { NODE($from) } to { NODE($to) }.
 event-finding = The invariant { $invariant } was violated: { $text }
 
 ## Consumers and groups
 
-event-consumer-read = { $consumer } read { $what }. Its position: { $from } → { $position }.
-event-consumer-saved = { $consumer } saved offset { $offset }. After a restart it resumes from there.
-event-position-truncated = { $consumer } went back: position { $from } → { $to }. The new leader does not have the records it
-    had read there.
-event-position-reset = { $consumer } jumped: position { $from } → { $to }. The leader's log does not have its position, so
-    auto.offset.reset decided.
-event-group-loaded = Broker { $broker } became the coordinator of group { $group }. It read the offsets and { n-members } from its log.
-event-group-rebalances = Group { $group } has to rebalance: { rebalance-cause }.
-event-group-state-changed = Group { $group } became { $state }, in epoch { $epoch }.
+event-consumer-read = { $consumer } read { $what }, advancing its position from { $from } to { $position }.
+event-consumer-saved = { $consumer } saved offset { $offset }, and will resume from there after a restart.
+event-position-truncated = { $consumer } moved its position back from { $from } to { $to }, because the new leader does
+    not have the records it had read there.
+event-position-reset = { $consumer } jumped from offset { $from } to { $to }. Its position was not in the leader's log,
+    so auto.offset.reset applied.
+event-group-loaded = Broker { $broker } became the coordinator for group { $group }, and loaded the offsets and
+    { n-members } from its log.
+event-group-rebalances = Group { $group } started a rebalance because { rebalance-cause }.
+event-group-state-changed = Group { $group } entered the { $state } state in epoch { $epoch }.
 event-assignment-changed = { $change ->
-    [lost] { $consumer } dropped { $revoked }: it is no longer a member.
+    [lost] { $consumer } lost { $revoked } because it was no longer a group member.
     [revoked] { $consumer } gave up { $revoked }.
-    [gained] { $consumer } was given { $gained }.
-   *[both] { $consumer } gave up { $revoked } and was given { $gained }.
+    [gained] { $consumer } was assigned { $gained }.
+   *[both] { $consumer } gave up { $revoked } and was assigned { $gained }.
 }
 event-member-starts = { $offset ->
-    [-1] { $consumer } found no committed offset of { $partition }, so auto.offset.reset decides where it begins.
-   *[other] { $consumer } began { $partition } at its group's committed offset, { $offset }.
+    [-1] { $consumer } found no committed offset for { $partition }, so auto.offset.reset determines where it starts.
+   *[other] { $consumer } started reading { $partition } at the group's committed offset, { $offset }.
 }
-event-offset-committed = Group { $group } committed offset { $offset } of { $partition }. Whoever gets the partition next begins there.
-event-commit-failed = A commit of { $consumer } failed with { $exception }. { error-explained }
-event-poll-interval-exceeded = { $consumer } left group { $group }: its application had not called poll() for max.poll.interval.ms.
-event-poll-failed = poll() of { $consumer } threw { $exception }.
+event-offset-committed = Group { $group } committed offset { $offset } for { $partition }. The partition's next owner
+    will start there.
+event-commit-failed = An offset commit by { $consumer } failed with { $exception }. { error-explained }
+event-poll-interval-exceeded = { $consumer } left group { $group } because the application had not called poll() within
+    max.poll.interval.ms.
+event-poll-failed = { $consumer }'s call to poll() threw { $exception }.
 
 ## Transactions
 
@@ -294,77 +326,85 @@ event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
         [none] { event-txn-call-threw }
-       *[other] { $producer }: { $method }() threw { $exception }. { error-explained }
+       *[other] { $producer }'s call to { $method }() threw { $exception }. { error-explained }
     }
 }
-event-txn-call-returned = { $producer }: { $method }() returned.{ $method ->
-    [initTransactions] { " " }It has its epoch, and earlier producers with its transactional.id are fenced.
-    [beginTransaction] { " " }No broker knows of it yet.
-    [sendOffsetsToTransaction] { " " }The offsets count for the group only if the transaction commits.
-    [commitTransaction] { " " }The commit is final. Readers see it as each partition gets its marker.
-    [abortTransaction] { " " }What it wrote stays in the logs, and read_committed leaves it out.
+event-txn-call-returned = { $producer }'s call to { $method }() returned.{ $method ->
+    [initTransactions] { " " }It now has an epoch, and earlier producers with the same transactional.id are fenced.
+    [beginTransaction] { " " }No broker knows about the transaction yet.
+    [sendOffsetsToTransaction] { " " }The offsets only take effect for the group if the transaction commits.
+    [commitTransaction] { " " }The commit is final, and becomes visible to consumers as each partition gets its marker.
+    [abortTransaction] { " " }The aborted records stay in the logs, but read_committed consumers skip them.
    *[other] { "" }
 }
-event-txn-call-threw = { $producer }: { $method }() threw { $exception }.{ $exception ->
-    [TimeoutException] { " " }max.block.ms has passed. The request continues and may still succeed.
-    [IllegalStateException] { " " }The call is not allowed in the producer’s present state.
+event-txn-call-threw = { $producer }'s call to { $method }() threw { $exception }.{ $exception ->
+    [TimeoutException] { " " }max.block.ms expired, but the request continues and may still succeed.
+    [IllegalStateException] { " " }The call is not allowed in the producer's current state.
    *[other] { "" }
 }
-event-txn-state-changed = Broker { $broker }, the coordinator, recorded { $id } as { $state } in producer epoch { $epoch }. { $expired ->
-    [true] It had been open for longer than transaction.timeout.ms.
-   *[false] { $fenced ->
-        [true] Another producer has claimed the transactional.id.
-       *[false] { event-txn-state-meaning }
+event-txn-state-changed = Broker { $broker } (the coordinator) moved { $id } to the { $state } state in
+    producer epoch { $epoch }. { $expired ->
+        [true] The transaction had been open for longer than transaction.timeout.ms.
+       *[false] { $fenced ->
+            [true] Another producer had claimed the transactional.id.
+           *[false] { event-txn-state-meaning }
+        }
     }
-}
 event-txn-state-meaning = { $state ->
-    [Empty] Only this epoch may write.
-    [Ongoing] It now knows which partitions will need a marker.
-    [PrepareCommit] The commit is final; the markers follow.
-    [PrepareAbort] The abort is final; the markers follow.
-   *[other] Every partition has its marker.
+    [Empty] Only a producer with this epoch can write.
+    [Ongoing] The coordinator now knows which partitions will need a marker.
+    [PrepareCommit] The commit is final, and the markers are written next.
+    [PrepareAbort] The abort is final, and the markers are written next.
+   *[other] Every partition now has its marker.
 }
 event-txn-marker-written = { $committed ->
-    [true] Offset { $offset } is a commit marker.
-   *[false] Offset { $offset } is an abort marker.
-} It ends the transaction in { $partition } once the high watermark has passed it.
-event-txn-markers-resumed = Broker { $broker }, the new coordinator, found { $id } as { $state } in its log and sends the markers.
-event-txn-not-verified = Broker { $broker } could not confirm that { $partition } is in the transaction of { $id }. { error-explained }
+    [true] A commit marker was written at offset { $offset }.
+   *[false] An abort marker was written at offset { $offset }.
+} It ends the transaction in { $partition } once the high watermark passes it.
+event-txn-markers-resumed = Broker { $broker } took over as coordinator, found { $id } in the { $state } state in its
+    log, and started sending the markers.
+event-txn-not-verified = Broker { $broker } could not verify that { $partition } is part of { $id }'s transaction.
+    { error-explained }
 
 ## The controller quorum
 
 event-quorum-role-changed = { $role ->
-    [prospective] { CAPITAL_NODE($controller) } heard from no leader and asked for pre-votes. Its epoch stays { $epoch }.
-    [candidate] { CAPITAL_NODE($controller) } stood for election in epoch { $epoch } and voted for itself.
-    [leader] { CAPITAL_NODE($controller) } won epoch { $epoch }. It is not active until a majority has its first record.
-    [resigned] { CAPITAL_NODE($controller) } gave up the leadership of epoch { $epoch }.
-    [unattached] { CAPITAL_NODE($controller) } moved to epoch { $epoch }, in which it knows no leader.
-    [observer] { CAPITAL_NODE($controller) } followed the leader of epoch { $epoch }, without a vote.
-   *[follower] { CAPITAL_NODE($controller) } followed the leader of epoch { $epoch }.
+    [prospective] { CAPITAL_NODE($controller) } had not heard from a leader, so it requested pre-votes. Its epoch stayed
+        at { $epoch }.
+    [candidate] { CAPITAL_NODE($controller) } became a candidate in epoch { $epoch } and voted for itself.
+    [leader] { CAPITAL_NODE($controller) } won the election for epoch { $epoch }. It becomes active once a majority has
+        its first record.
+    [resigned] { CAPITAL_NODE($controller) } resigned as the leader of epoch { $epoch }.
+    [unattached] { CAPITAL_NODE($controller) } moved to epoch { $epoch } with no known leader.
+    [observer] { CAPITAL_NODE($controller) } started following the leader of epoch { $epoch } as a non-voting observer.
+   *[follower] { CAPITAL_NODE($controller) } started following the leader of epoch { $epoch }.
 }
 event-vote-answered = { $verdict ->
-    [granted] { CAPITAL_NODE($voter) } gave { NODE($candidate) } { event-vote }.
-    [has-leader] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: it still has a leader.
-    [already-voted] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: it has already voted in this epoch.
-    [log-behind] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: its own log is more up to date.
-   *[other] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }.
+    [granted] { CAPITAL_NODE($voter) } granted { NODE($candidate) }'s { event-vote }.
+    [has-leader] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because it still had a leader.
+    [already-voted] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because it had already voted
+        in that epoch.
+    [log-behind] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because its own log was more up
+        to date.
+   *[other] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote }.
 }
 event-vote = { $pre_vote ->
-    [true] its pre-vote
-   *[false] its vote for epoch { $epoch }
+    [true] pre-vote request
+   *[false] vote request for epoch { $epoch }
 }
-event-controller-activated = { CAPITAL_NODE($controller) } became the active controller in epoch { $epoch }.
-    Every unfenced broker got a fresh session.
+event-controller-activated = { CAPITAL_NODE($controller) } became the active controller in epoch { $epoch }, and gave
+    every unfenced broker a fresh session.
 event-metadata-appended = { $as_leader ->
-    [true] { CAPITAL_NODE($controller) } wrote { OFFSETS($from, $count) } of the metadata log.
-   *[false] { CAPITAL_NODE($controller) } copied { OFFSETS($from, $count) } of the metadata log.
+    [true] { CAPITAL_NODE($controller) } wrote { OFFSETS($from, $count) } to the metadata log.
+   *[false] { CAPITAL_NODE($controller) } replicated { OFFSETS($from, $count) } of the metadata log.
 }
-event-metadata-committed = { CAPITAL_NODE($controller) } committed the metadata log below offset { $to }.
-event-metadata-truncated = { CAPITAL_NODE($node) } truncated its metadata log: { $from } → { $to }. The leader does not have those records.
+event-metadata-committed = { CAPITAL_NODE($controller) } committed the metadata records below offset { $to }.
+event-metadata-truncated = { CAPITAL_NODE($node) } truncated its metadata log from offset { $from } back to { $to },
+    because the leader does not have those records.
 event-voters-changed = { $added ->
-    [true] { CAPITAL_NODE($controller) } wrote a voter set with { NODE($voter) }.
-   *[false] { CAPITAL_NODE($controller) } wrote a voter set without { NODE($voter) }.
-} It counts at once, before it is committed.
-event-controller-found = Broker { $broker } learnt that { NODE($controller) } leads the quorum.
-event-not-controller = { CAPITAL_NODE($asker) } got NOT_CONTROLLER from { NODE($controller) }. It will ask again.
+    [true] { CAPITAL_NODE($controller) } added { NODE($voter) } to the voter set.
+   *[false] { CAPITAL_NODE($controller) } removed { NODE($voter) } from the voter set.
+} The change takes effect immediately, before it is committed.
+event-controller-found = Broker { $broker } learned that { NODE($controller) } is the quorum leader.
+event-not-controller = { CAPITAL_NODE($asker) } got NOT_CONTROLLER from { NODE($controller) } and will retry.
 event-raft-halted = { why-process-halted }

@@ -12,7 +12,7 @@ export-partitions = { $partitions ->
 }
 export-error = { $error }
 export-api = { $is_of_metadata ->
-    [true] Fetch of the metadata log
+    [true] Metadata log fetch
    *[false] { $api }
 }{ $error ->
     [none] { "" }
@@ -20,7 +20,7 @@ export-api = { $is_of_metadata ->
 }
 export-acknowledged = { $offset ->
     [none] acknowledged
-   *[other] acknowledged { $offset }
+   *[other] acknowledged at { $offset }
 }
 export-fetch = { $offset ->
     [none] fetch
@@ -41,13 +41,13 @@ export-vote = { $pre_vote ->
    *[none] Vote or pre-vote
 } { $granted ->
     [true] granted
-    [false] refused
+    [false] rejected
    *[none] requested
 }
 
 ## The captions that Share proposes for a figure. Its reader has done nothing, so they do not say "you".
 
-figure-leader = Broker { $broker } leads { $partition }.
+figure-leader = Broker { $broker } is the leader of { $partition }.
 figure-isr = { COUNT($brokers) ->
     [1] Only broker { $brokers } is in sync.
    *[other] Brokers { AND($brokers) } are in sync.
@@ -59,15 +59,15 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-figure-later = A while later.
-figure-crashed-leader = The leader has crashed, and there is no new one yet.
-figure-crashed-several = { CAPITAL_NODE($nodes) } crashed, and there is no new leader yet.
+figure-later = Some time later.
+figure-crashed-leader = The leader has crashed. No new leader has been elected yet.
+figure-crashed-several = { CAPITAL_NODE($nodes) } crashed. No new leader has been elected yet.
 figure-crash = { CAPITAL_NODE($nodes) } crashed.
-figure-stop = { CAPITAL_NODE($nodes) } began a controlled shutdown.
+figure-stop = { CAPITAL_NODE($nodes) } started a controlled shutdown.
 figure-started = { CAPITAL_NODE($nodes) } started.
 figure-pause = { CAPITAL_NODE($nodes) } paused.
 figure-resume = { CAPITAL_NODE($nodes) } resumed.
-figure-isolate = The network has cut off { NODE($nodes) }.
-figure-cut = The network is cut { $link }.
-figure-heal = The network works again { $link }.
-figure-add-broker = { CAPITAL_NODE($node) } joins the cluster.
+figure-isolate = A network fault has isolated { NODE($nodes) }.
+figure-cut = The network has been cut { $link }.
+figure-heal = The network has been restored { $link }.
+figure-add-broker = { CAPITAL_NODE($node) } has joined the cluster.

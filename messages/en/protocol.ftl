@@ -1,81 +1,83 @@
 ### The fields of Kafka's requests and responses, by their names in the protocol. Each means the same in every API.
 
 field-meaning = { $name ->
-    [acks] Who has to have the records before the answer: 0 nobody, 1 the leader, -1 (all) every in-sync replica.
-    [timeoutMs] How long the leader may wait for the followers.
+    [acks] Which replicas must have the records before the broker responds: none (0), the leader (1), or all in-sync
+        replicas (-1).
+    [timeoutMs] How long the leader can wait for the followers.
     [records] The records in the message.
-    [sessionId] The fetch session, in which only changed partitions are named; 0 for none.
-    [sessionEpoch] Counts the requests of the session. 0 asks for a new session, -1 for none.
-    [forgottenTopicsData] A partition that leaves the fetch session.
+    [sessionId] The fetch session, or 0 for none. Within a session, only changed partitions are listed.
+    [sessionEpoch] Numbers the requests in the session. 0 requests a new session, and -1 means no session.
+    [forgottenTopicsData] A partition to remove from the fetch session.
     [partitions] How many replicas are assigned to the log directory.
     [sizeInBytes] The size of the batch.
     [groupId] The name of the consumer group.
     [keyType] The kind of coordinator to find.
-    [coordinatorKeys] The group or transactional id. Its hash picks a partition of the internal topic.
-    [nodeId] The broker that leads that partition.
-    [sessionTimeoutMs] Without a heartbeat for this long the member is removed.
-    [rebalanceTimeoutMs] Its max.poll.interval.ms: how long a rebalance waits for it.
-    [subscribedTopicNames] The topics it wants to read.
-    [generationId] Rises with each rebalance of a classic group.
-    [memberEpoch] The assignment that the member has reached. 0 joins, -1 leaves.
-    [generationIdOrMemberEpoch] Shows that the sender is a current member; -1 if it is none.
-    [assignment] The partitions that a member is to read.
-    [topicPartitions] The partitions that the member holds.
-    [committedOffset] The next offset to read; -1 if none was committed.
-    [committedLeaderEpoch] The leader epoch of the last consumed record, so that the next reader can detect a truncation.
+    [coordinatorKeys] The group ID or transactional ID. Its hash selects a partition of the internal topic.
+    [nodeId] The broker that is the leader of that partition.
+    [sessionTimeoutMs] The member is removed if no heartbeat arrives for this long.
+    [rebalanceTimeoutMs] How long a rebalance waits for this member (its max.poll.interval.ms).
+    [subscribedTopicNames] The topics the member subscribes to.
+    [generationId] Increases with each rebalance of a classic group.
+    [memberEpoch] The version of the assignment the member has reached. It sends 0 to join and -1 to leave.
+    [generationIdOrMemberEpoch] Shows that the sender is a current member. A non-member sends -1.
+    [assignment] The partitions assigned to a member.
+    [topicPartitions] The partitions the member currently owns.
+    [committedOffset] The next offset to read, or -1 if no offset has been committed.
+    [committedLeaderEpoch] The leader epoch of the last consumed record, which lets the next consumer detect truncation.
     [producerId] Identifies an idempotent producer to the broker.
-    [producerEpoch] The producer epoch. An older one is refused.
-    [isTransactional] The batch belongs to a transaction.
+    [producerEpoch] The producer epoch. Older epochs are rejected.
+    [isTransactional] Whether the batch is part of a transaction.
     [transactionalId] Identifies the producer across restarts, and determines its coordinator.
-    [transactionTimeoutMs] The coordinator aborts a transaction that is open for longer.
-    [verifyOnly] Only asks whether the partitions are in the transaction, and adds none.
-    [committed] true commits the transaction, false aborts it.
-    [transactionResult] How a transaction ended, as its marker in the log says.
+    [transactionTimeoutMs] The coordinator aborts a transaction that stays open for longer than this.
+    [verifyOnly] Only checks whether the partitions are in the transaction, without adding them.
+    [committed] true commits the transaction, and false aborts it.
+    [transactionResult] The outcome of the transaction, as recorded by its marker in the log.
     [coordinatorEpoch] The epoch of the transaction coordinator that sent the marker.
-    [abortedTransaction] A transaction whose records the reader has to leave out: its producer id and first offset.
-    [producerIdStart] The first producer id of the block that the broker may hand out.
-    [producerIdLen] How many producer ids the block has.
-    [baseSequence] The producer's sequence number of the first record. The broker detects a repeated batch by it.
-    [replicaId] The sender: a follower's broker id, -1 for a consumer, -2 for debugging.
-    [replicaEpoch] The follower's broker epoch. It rises each time the broker registers.
-    [rackId] The consumer's rack. The leader may redirect it to a replica in that rack.
-    [maxWaitMs] How long the response may wait for records.
-    [minBytes] The response waits until this many bytes are available.
+    [abortedTransaction] The producer ID and first offset of a transaction whose records the consumer must skip.
+    [producerIdStart] The first producer ID in the block that the broker can hand out.
+    [producerIdLen] The number of producer IDs in the block.
+    [baseSequence] The sequence number of the first record. The broker uses it to detect duplicate batches.
+    [replicaId] Identifies the sender: a follower's broker ID, -1 for a consumer, or -2 for debugging.
+    [replicaEpoch] The follower's broker epoch. It increases each time the broker registers.
+    [rackId] The consumer's rack. The leader may redirect the consumer to a replica in that rack.
+    [maxWaitMs] How long the broker can wait for records before responding.
+    [minBytes] The broker delays its response until this many bytes are available.
     [maxBytes] The maximum size of the response.
-    [currentLeaderEpoch] The leader epoch that the sender knows; -1 is not checked.
-    [fetchOffset] The first offset wanted. A follower's fetch also confirms that it has everything below.
-    [lastFetchedEpoch] The epoch of the sender's last record. If the leader's log disagrees, the response says where the logs diverge.
+    [currentLeaderEpoch] The latest leader epoch the sender knows about. -1 skips the check.
+    [fetchOffset] The first offset to fetch. A follower's fetch also confirms that it has every earlier record.
+    [lastFetchedEpoch] The epoch of the sender's last record. If it doesn't match the leader's log, the response says
+        where the logs diverge.
     [logStartOffset] The first offset still in the sender's log.
-    [brokerId] The sender's broker id.
-    [brokerEpoch] The sender's broker epoch. It rises each time the broker registers.
-    [previousBrokerEpoch] The broker epoch at its last clean shutdown; -1 if there was none.
-    [newIsr] The in-sync replicas the leader asks for.
+    [brokerId] The sender's broker ID.
+    [brokerEpoch] The sender's broker epoch. It increases each time the broker registers.
+    [previousBrokerEpoch] The broker's epoch at its last clean shutdown, or -1 if there wasn't one.
+    [newIsr] The ISR the leader is proposing.
     [partitionEpoch] The version of the partition's metadata that the message refers to.
     [leaderEpoch] The leader epoch that the message refers to.
-    [currentMetadataOffset] How far the broker has applied the metadata log.
-    [wantFence] The broker asks to be fenced.
-    [wantShutDown] The broker asks to shut down. Its leaderships are moved first.
-    [topics] The topics that the client asks about.
-    [errorCode] NONE, or why it was refused.
-    [baseOffset] Offset of the first record.
-    [currentLeader] The current leader, for a client that asked the wrong broker.
-    [highWatermark] The leader's high watermark, which a follower adopts.
-    [lastStableOffset] Where read_committed consumers stop.
-    [divergingEpoch] The logs diverge: the follower truncates to this point before it fetches again.
-    [preferredReadReplica] Read from this replica instead.
+    [currentMetadataOffset] How much of the metadata log the broker has applied.
+    [wantFence] Whether the broker wants to be fenced.
+    [wantShutDown] Whether the broker wants to shut down. Leadership is moved to other brokers first.
+    [topics] The topics the client is asking about.
+    [errorCode] NONE, or the reason the request was rejected.
+    [baseOffset] The offset of the first record.
+    [currentLeader] The current leader, returned to a client that contacted the wrong broker.
+    [highWatermark] The leader's high watermark, which followers adopt.
+    [lastStableOffset] The offset where read_committed consumers stop.
+    [divergingEpoch] Where the logs diverge. The follower truncates to this point before it fetches again.
+    [preferredReadReplica] The replica the consumer should read from instead.
     [offset] The requested offset.
-    [lowWatermark] The smallest log start offset of all live replicas.
-    [leaderId] The leader; -1 if there is none.
-    [isr] The in-sync replicas in the controller's metadata.
-    [isCaughtUp] The broker has applied enough of the metadata log.
-    [isFenced] The controller has fenced it, or not yet unfenced it.
-    [shouldShutDown] All its leaderships have moved, so it may shut down.
+    [lowWatermark] The lowest log start offset of all live replicas.
+    [leaderId] The leader, or -1 if there is none.
+    [isr] The in-sync replicas according to the controller's metadata.
+    [isCaughtUp] Whether the broker has applied enough of the metadata log.
+    [isFenced] Whether the controller has fenced the broker, or has yet to unfence it.
+    [shouldShutDown] Whether leadership has moved off the broker, so that it can shut down.
     [brokers] The live brokers.
-    [isrNodes] The in-sync replicas, as this broker knows them.
-    [preVote] Only asks whether the vote would be granted. Nobody changes its epoch for it.
-    [voteGranted] Whether the voter agrees.
-    [lastOffset] Where the candidate's metadata log ends.
-    [lastOffsetEpoch] The epoch of its last record. A log that is behind gets no vote.
-    [endOffset] Where that epoch ends in this log.
+    [isrNodes] The in-sync replicas according to this broker's metadata.
+    [preVote] Only asks whether the vote would be granted. A pre-vote doesn't change any epoch.
+    [voteGranted] Whether the voter granted its vote.
+    [lastOffset] The end of the candidate's metadata log.
+    [lastOffsetEpoch] The epoch of the candidate's last record. Voters reject a candidate whose log is behind theirs.
+    [endOffset] The offset where that epoch ends in this log.
    *[other] { "" }
 }
