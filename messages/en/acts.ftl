@@ -46,7 +46,7 @@ narration-resume-text = { COUNT($nodes) ->
     [1] The broker's metadata dates from before the pause. Watch how it finds out what has changed.
    *[other] The brokers' metadata dates from before the pause. Watch how they find out what has changed.
 }
-narration-power-loss = { CAPITAL_NODE($nodes) } lost power, along with any unflushed records.
+narration-power-loss = { CAPITAL_NODE($nodes) } lost power, so any unflushed records are gone.
 narration-power-loss-text = Kafka rarely flushes to disk, and relies on replication for durability. { COUNT($nodes) ->
     [1] Watch where the broker's log ends after a restart.
    *[other] Watch where the brokers' logs end after a restart.
@@ -345,10 +345,10 @@ narration-txn-failed-text = It can't be committed.
 narration-txn-ending = { $node } is ending its transaction.
 narration-txn-ending-text = The coordinator records the decision first, and then has a marker written to each partition.
 narration-txn-committed = The transaction has been committed.
-narration-txn-committed-text = It isn't blocking any consumers. Its commit marker takes up one offset in each partition
-    it wrote to.
+narration-txn-committed-text = The transaction isn't blocking any consumers. Its commit marker takes up one offset in
+    each partition it wrote to.
 narration-txn-aborted = The transaction has been aborted.
-narration-txn-aborted-text = Its records stay in the log, but read_committed consumers skip them.
+narration-txn-aborted-text = The aborted records stay in the log, but read_committed consumers skip them.
 narration-txn-ready = { $node } is ready.
 narration-txn-ready-text = The producer can now begin a transaction.
 

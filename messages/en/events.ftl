@@ -15,7 +15,7 @@ event-acted = { $command ->
     [roll] A restart of { NODE($nodes) } began.
     [pause] { event-actors } paused.
     [resume] { event-actors } resumed.
-    [power-loss] { event-actors } lost power, along with any unflushed data.
+    [power-loss] { event-actors } lost power. Any unflushed data is gone.
     [lose-disk] The disk on { NODE($nodes) } was wiped.
     [slow-disk] { $value ->
         [0] Disk speed on { NODE($nodes) } returned to normal.
@@ -84,7 +84,7 @@ event-acted = { $command ->
     [delete-topic] An operator asked to delete topic { $name }.
     [elect] { event-election-asked }
     [elect-each] { event-election-asked }
-    [reassign] An operator asked to reassign { $name } to the replica list { $value }.
+    [reassign] An operator asked to reassign { $name } to replicas { $value }.
     [reassign-plan] An operator asked to reassign { AND($name) }.
     [reassign-cancel] An operator asked to cancel the reassignment of { AND($name) }.
     [reassign-verify] An operator verified the reassignment of { AND($name) }.
@@ -166,8 +166,8 @@ event-answered = { $error ->
 ## Replicating
 
 event-copied = Broker { $broker } replicated { $what } from broker { $leader }. The leader does not know that yet.
-event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }. This was its first fetch in the epoch,
-    and told broker { $leader } where its log ends.
+event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }. This first fetch of the epoch told
+    broker { $leader } where the follower's log ends.
 event-fetched-more = Broker { $broker } fetched from offset { $fetch_offset }, which told broker { $leader } that the
     follower's log end offset had advanced from { $knew } to { $fetch_offset }.
 event-fetched-less = Broker { $broker } fetched from offset { $fetch_offset }, which told broker { $leader } that the
@@ -255,7 +255,7 @@ event-config-owner = { $is_topic ->
     [true] { $resource }
    *[false] all brokers
 }
-event-replicas-changed = The replicas of { $partition } changed from { JOIN($from, separator: ",") } to
+event-replicas-changed = The replica list of { $partition } changed from { JOIN($from, separator: ",") } to
     { JOIN($to, separator: ",") }.
 event-replica-deleted = Broker { $broker } deleted its replica of { $partition }, which is no longer assigned to it.
 event-log-removed = Broker { $broker } removed the directory of its deleted { $partition } replica, freeing the disk

@@ -21,9 +21,9 @@ narration-awaited = { COUNT($brokers) ->
    *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
 }
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] Broker { $brokers } had them all, but it crashed, so it will be dropped from the eligible leader replicas (ELR)
-        when it returns.
-   *[other] Brokers { AND($brokers) } had them all, but they crashed, so each will be dropped from the eligible leader
+    [1] Broker { $brokers } had them all but crashed, so it will be dropped from the eligible leader replicas (ELR) when
+        it returns.
+   *[other] Brokers { AND($brokers) } had them all but crashed, so each will be dropped from the eligible leader
         replicas (ELR) when it returns.
 } Once the ELR is empty, the last known leader is elected.
 narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader.
@@ -44,7 +44,7 @@ narration-turn-to-it = { $has_followers ->
     [true] Followers and clients switch to the new leader.
    *[false] Clients switch to the new leader.
 }
-narration-nothing-lost = It has every safe record, so nothing was lost. { $has_followers ->
+narration-nothing-lost = The new leader has every safe record, so nothing was lost. { $has_followers ->
     [true] Followers and clients switch to it.
    *[false] Clients switch to it.
 }
@@ -245,7 +245,7 @@ narration-departure = { $why ->
 }
 narration-change-lost = { $records ->
     [1] Record { $name } in { $partition } was lost.
-   *[other] { $records } records in { $partition } were lost in the same way, most recently record { $name }.
+   *[other] { $records } records in { $partition } were lost in the same way. The most recent is record { $name }.
 } { $cause }
 narration-change-leaderless = { $why ->
     [none] Broker { $other } lost leadership of { $partitions }. No other replica could be elected.
@@ -265,8 +265,8 @@ narration-change-controller = { CAPITAL_NODE($node) } was elected active control
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } truncated { OFFSETS($first, $count) } from { $partitions } to match the
         leader's log.
-    [power-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions }, which had not been flushed
-        when the power failed.
+    [power-loss] { CAPITAL_NODE($node) } lost unflushed { OFFSETS($first, $count) } of { $partitions } when the power
+        failed.
     [disk-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } along with its disk.
    *[other] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions }.
 }
