@@ -66,7 +66,7 @@ pub fn live_sender(session: &Session) -> Option<SteadySender> {
 }
 
 /// Whether the user's steady sending has ended because its streams have sent all the records that they may.
-pub(crate) fn has_run_out(session: &Session) -> bool {
+pub fn has_run_out(session: &Session) -> bool {
     let history = session.history();
     let cluster = &history.world().cluster;
     let has_sent_enough = |client| u64::from(cluster.sent_by(client)) >= limits::RECORDS;

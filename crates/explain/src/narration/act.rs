@@ -291,6 +291,9 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let node = situation.processes.first();
     let acks_of = |acks| acks_arg(&name::acks(acks));
+    let stopped = || caption_of(message!("narration-steady-stopped"), message!("narration-steady-stopped-text"));
+    // Steady sending can reach its record limit while the line that started it is still the last act.
+    let has_run_out = || view::steady::has_run_out(situation.session);
     Some(match command {
         Command::Producer { config, .. } => {
             // `linger` is in ms, and sentences take durations in µs.
@@ -300,6 +303,7 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
         Command::Consumer { .. } => {
             caption_of(message!("narration-add-consumer", node), message!("narration-add-consumer-text"))
         }
+        Command::Produce(produce) if produce.is_endless && has_run_out() => stopped(),
         Command::Produce(produce) => {
             let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
             let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
@@ -313,9 +317,8 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
             }
             caption_of(message!("narration-produce", topic, count, every, acks), text)
         }
-        Command::Rate { every: None, .. } if view::steady::is_live(situation.session) => {
-            caption_of(message!("narration-steady-stopped"), message!("narration-steady-stopped-text"))
-        }
+        Command::Rate { every: None, .. } if view::steady::is_live(situation.session) => stopped(),
+        Command::Rate { every: Some(_), .. } if has_run_out() => stopped(),
         Command::Rate { every, .. } => {
             caption_of(message!("narration-rate", node, every), message!("narration-rate-text", every))
         }

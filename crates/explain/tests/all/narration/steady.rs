@@ -272,6 +272,7 @@ fn a_stream_that_reaches_its_limit_says_so_and_can_be_started_again() {
     user.position = user.view.act(user.position, &format!("{lines}\nrun 11s")).unwrap().position;
     let ended_at = |user: &mut User| user.view.board(user.position, &Viewport::default()).sending_ended_at;
     assert_eq!((sending(&mut user), ended_at(&mut user)), (None, Some(100_000)));
+    assert_eq!(english(&user.narration().headline), "The producer has stopped sending.");
     assert_eq!(sending(user.requests(&at_rate("1", 5), 1)), Some(("1".into(), 5)));
     assert_eq!(ended_at(user.keeps_sending(None, 1)), None);
 }
