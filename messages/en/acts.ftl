@@ -122,7 +122,7 @@ narration-add-consumer = You added { $node }, a consumer.
 narration-add-consumer-text = It won't read anything until it's assigned a partition or subscribes to a topic.
 narration-produce = { $count ->
     [1] Your record is being sent to { $topic } with acks={ $acks }
-   *[other] Your { $count } records are being sent to { $topic } with acks={ $acks }
+   *[other] Your { $count } records are sent to { $topic } with acks={ $acks }
 }{ $every ->
     [none] {"."}
    *[other] , one every { DURATION($every) }.

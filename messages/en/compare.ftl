@@ -108,8 +108,8 @@ compare-note-rewritten = “{ $line }” was run as “{ $changed }”.
 compare-note-unchanged = The change could not be applied to “{ $line }” ({ $reason }).
 compare-note-late = “{ $line }” ran { DURATION($delay) } later because an earlier action took longer.
 compare-note-refused = “{ $line }” failed with { $error }.
-compare-note-no-retry = “{ $line }” ran, but no record was resent. In this run it dropped a different message, or none
-    at all.
+compare-note-no-retry = “{ $line }” ran, but no record was resent. In this run it dropped a different message, or
+    none at all.
 compare-note-no-copy = “{ $line }” ran, but broker { $broker } has no replica.
 compare-more-notes = { $count ->
     [one] { $count } more note is not shown.

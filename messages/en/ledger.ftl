@@ -54,16 +54,16 @@ remedy-rule = rule { $name }
 remedy-rule-reason = Kafka always applies this rule.
 remedy-acks-all = the record is only acknowledged once every in-sync replica has it. Until then the producer retries,
     with the next leader if necessary.
-remedy-acks = the producer waits for a response, so it notices the failure and retries.
-remedy-min-insync-replicas = the write is rejected unless at least { $value } replicas are in sync, so another complete
-    replica can take over.
+remedy-acks = the producer waits for a response and retries when the write fails.
+remedy-min-insync-replicas = the write is rejected unless at least { $value } replicas are in sync, which leaves
+    another complete replica to take over.
 remedy-clean-election = the partition stays offline until a replica that has the record returns.
 remedy-replication-factor = two other brokers also have the record, and one of them becomes the leader.
 remedy-flush = each record is flushed to disk as it is appended.
 remedy-elr = a replica that left the ISR with every committed record can be elected instead of one that has lost
     records.
-remedy-newest-version = this version has eligible leader replicas, so a replica that left the ISR with every committed
-    record can be elected instead of one that has lost records.
+remedy-newest-version = this version's eligible leader replicas (ELR) let a replica that left the ISR with every
+    committed record be elected instead of one that has lost records.
 remedy-idempotence = the leader recognises the batch by its sequence number and doesn't append it again. With
     librdkafka, the application must then replace any producer that reports a fatal error.
 

@@ -310,7 +310,8 @@ narration-departure = { $why ->
 # en: beadf678
 narration-change-lost = { $records ->
     [1] Se perdió el registro { $name } de { $partition }.
-   *[other] Se perdieron { $records } registros de { $partition }, todos del mismo modo.
+   *[other] Se perdieron { $records } registros de { $partition }, todos del mismo modo. El más reciente es el
+        registro { $name }.
 } { $cause }
 # en: 049aef27
 narration-change-leaderless = { $why ->

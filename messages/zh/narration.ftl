@@ -295,7 +295,7 @@ narration-departure = { $why ->
 # en: beadf678
 narration-change-lost = { $records ->
     [1] { $partition } 的记录 { $name } 丢失了。
-   *[other] { $partition } 有 { $records } 条记录丢失，原因都相同。
+   *[other] { $partition } 有 { $records } 条记录丢失，原因都相同。最新的一条是记录 { $name }。
 }{ $cause }
 # en: 049aef27
 narration-change-leaderless = { $why ->
