@@ -31,13 +31,13 @@ test('by keyboard alone the leader is crashed, the new one is seen, the old one 
     assert.match(await focused(page), /^entry Crash/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
-    await playUntilLogged(page, /Leader 1 → 2/);
+    await playUntilLogged(page, /Leadership moved from broker 1 to broker 2/);
     assert.match(await focused(page), /^st-who .*broker 1/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     assert.match(await focused(page), /^entry Start/);
     await page.keyboard.press('Enter');
-    await playUntilLogged(page, /ISR 2, 3 → .*1/);
+    await playUntilLogged(page, /ISR from 2,3 to [\d,]*1/);
     assert.match(await of(page, 'text'), /crash b1\n[\s\S]*start b1/);
   });
 });

@@ -47,10 +47,10 @@ for (const [device, options, use] of [
     await t.test('the same crash loses nothing with acks=all, and records with acks=1', async () => {
       await press('3 logs');
       await press('Keep sending', 'switch');
-      await see('The producer sends 15 records a second to 3 partitions.');
+      await see('The producer is sending 15 records per second to 3 partitions.');
       await playFor(page, 3000);
       await press('Crash: broker 1');
-      await see('Broker 1 is down. Broker 2 leads orders-0 now.');
+      await see('Broker 1 is down. Broker 2 is now the leader of orders-0.');
       await playUntil(page, page.locator('.writes span'));
       assert.match(await page.locator('.writes span').textContent(), /^([7-9]|\d\d)\ss$/);
       assert.match(await captionText(), /Nothing was lost\./);
@@ -71,17 +71,17 @@ for (const [device, options, use] of [
       const chosen = page.getByRole('group', { name: 'Starting cluster' }).getByRole('button', { pressed: true });
       assert.equal(await chosen.textContent(), '3 racks');
       await press('Keep sending', 'switch');
-      await see('The producer sends 30 records a second to 6 partitions.');
+      await see('The producer is sending 30 records per second to 6 partitions.');
       await press('More ways to send');
       await press('15');
-      await see('The producer sends 15 records a second to 6 partitions.');
+      await see('The producer is sending 15 records per second to 6 partitions.');
       await page.keyboard.press('Escape');
       if (options.hasTouch) await press(/settings\s▾$/);
       await press('+ topic');
       await see('You created the topic payments.');
       await playUntil(page, page.getByRole('button', { name: 'Try: take rack a down' }));
       await press('Try: take rack a down');
-      await see('Rack a is down. The controller has not noticed yet.');
+      await see("Rack a is down. The controller hasn't noticed yet.");
       assert.match(await of(page, 'text'), /^produce payments .* endless=true/m);
     });
     assert.deepEqual(problems, []);

@@ -36,13 +36,13 @@ describe('free play', () => {
     const page = await openFreePlay({ reducedMotion: false });
     await sendRecord(page);
     for (const [suggestion, told] of [
-      ['crash the leader', 'Broker 2 leads now.'],
-      ['start broker 1 again', 'Broker 1 is in sync again.'],
+      ['crash the leader', 'Broker 2 is now the leader.'],
+      ['start broker 1 again', 'Broker 1 is back in sync.'],
       ['risk a record with acks=1', 'Only broker 2 has record E.'],
-      ['crash the leader now', 'Broker 1 leads now. Record E is lost.'],
-      ['start broker 2 again', 'Broker 2 cuts off what only it had.'],
-      ['crash the followers', 'Brokers 2 and 3 are not in sync any more.'],
-      ['send with acks=all', 'Refused: too few copies are in sync.'],
+      ['crash the leader now', 'Broker 1 is now the leader. Record E is lost.'],
+      ['start broker 2 again', 'Broker 2 has truncated the records no other broker had.'],
+      ['crash the followers', 'Brokers 2 and 3 are no longer in sync.'],
+      ['send with acks=all', 'The write was rejected because too few replicas are in sync.'],
     ] as const) {
       await page.until(() => page.buttons('.caption').includes(`Try: ${suggestion}`));
       await page.press(`Try: ${suggestion}`);
@@ -79,9 +79,9 @@ describe('a story', () => {
   it('says that a record is refused, and in the end that the producer gave up', async () => {
     const page = await embed(`${THREE}\nstop b2 b3\nrun 10s`);
     await sendRecord(page);
-    await page.untilText('#headline', 'Refused: too few copies are in sync.');
+    await page.untilText('#headline', 'The write was rejected because too few replicas are in sync.');
     expect([page.record(1, 2), page.record(1, 3)]).toEqual([expect.anything(), undefined]);
-    await page.untilText('#headline', /given up|was refused/);
+    await page.untilText('#headline', /given up|request was rejected/);
   });
 
   it('calls nothing acknowledged with acks=0, on the stage or in its internals', async () => {

@@ -23,10 +23,13 @@ const toSee = [
   ],
   [
     "Broker 2 has the batch, but broker 1 doesn't know yet.",
-    'Broker 2 appended records ord-1042, ord-1043 and ord-1044 (offsets 42–44), copied from broker 1.',
+    'Broker 2 replicated records ord-1042, ord-1043 and ord-1044 (offsets 42–44) from broker 1.',
   ],
-  ['All three records are now committed.', 'High watermark 42 → 45'],
-  ['The producer gets its acknowledgement.', 'order-service was told offsets 42–44'],
+  ['All three records are now committed.', 'The high watermark advanced from 42 to 45'],
+  [
+    'The producer gets its acknowledgement.',
+    'order-service got an acknowledgement for records ord-1042, ord-1043 and ord-1044 (offsets 42–44)',
+  ],
 ];
 
 const headline = (page) => page.getByRole('heading', { level: 2 }).first();

@@ -65,7 +65,7 @@ test('in a column the figures of a comparison are one press away', async (t) => 
   const { page } = await openEmbed(site, inColumn(COMPARISON), desktop);
   t.after(() => page.close());
   await control(page, 'Figures').click();
-  assert.equal(await page.getByText('Sends that succeeded').filter({ visible: true }).count(), 2);
+  assert.equal(await page.getByText('Successful sends').filter({ visible: true }).count(), 2);
 });
 
 test('on a phone both verdicts come before the stages, and only the loss is red', async (t) => {
@@ -79,7 +79,7 @@ test('on a phone both verdicts come before the stages, and only the loss is red'
     [true, true],
   );
   assert.deepEqual(await page.locator('.what-if-outcome [data-lost]').allTextContents(), [
-    'Record m1 is lost, although its send succeeded.',
+    'Record m1 was lost, even though the send succeeded.',
   ]);
 });
 

@@ -94,7 +94,7 @@ it.each(['cut b3-b1', 'slow-disk b3 by=60s', 'slow b1-b3 by=60s', 'hold-replica 
     store.send({ kind: 'act', line });
     store.send({ kind: 'send-record', partition: 'orders-0' });
     expect(secondsUntil(onScreen, /Record D is safe/)).toBeLessThan(20);
-    expect(onScreen().caption?.text).toMatch(/^The leader took broker 3 out of the ISR/);
+    expect(onScreen().caption?.text).toMatch(/^The leader removed broker 3 from the ISR/);
   },
 );
 
@@ -197,7 +197,7 @@ it('narrates the acts of a story that has no captions', () => {
     store.send({ kind: 'go', position: onScreen().timeline.end.position });
     return onScreen().caption?.headline;
   };
-  expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe('Broker 2 leads now. Record x is in data-0 twice.');
+  expect(headlineAtEnd(`${setUp}\n${acts}`)).toBe('Broker 2 is now the leader. Record x is in data-0 twice.');
   expect(headlineAtEnd(`${setUp}\nsay own "My own words."\n${acts}`)).toBe('My own words.');
 });
 
@@ -246,7 +246,7 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
     const acks = sendLine?.match(/acks[=-](\w+)/)?.[1] ?? 'all';
     expect([store.state.draft.acks, board.freePlay?.acks], where).toEqual([acks, acks]);
     expect(caption?.text.match(/acks=(\w+)/)?.[1] ?? acks, where).toSatisfy(
-      (named) => named === acks || /Fewer than|never finds out/.test(where),
+      (named) => named === acks || /With fewer than|will never find out/.test(where),
     );
     if (/(is|are) lost\.$/.test(caption?.headline ?? ''))
       expect([acks, board.tally?.lost !== 0], where).toEqual(['1', true]);
@@ -316,7 +316,7 @@ it('lets a story that the user takes over keep sending in real time, and come to
     return (onScreen().time - time) / 1e6;
   };
   expect(secondsIn(4000)).toSatisfy((seconds: number) => seconds > 3 && seconds <= 4);
-  expect(onScreen().caption?.headline).toContain('15 records a second');
+  expect(onScreen().caption?.headline).toContain('15 records per second');
   store.send({ kind: 'draft', change: { acks: '1' } });
   store.send({ kind: 'keep-sending', isOn: true, rate: 60 });
   expect(onScreen().board.sending).toEqual({ acks: '1', rate: 60 });

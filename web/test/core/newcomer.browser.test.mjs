@@ -108,8 +108,8 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         await within(4, told(/K✓ written/));
         await playFor(page, 2000);
         await press('Crash: broker 1');
-        await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
-        await within(8, headline(page, 'Broker 2 leads now. Record K is lost.'));
+        await within(0, headline(page, 'You crashed the leader. No new leader has been elected yet.'));
+        await within(8, headline(page, 'Broker 2 is now the leader. Record K is lost.'));
         assert.ok(await isInViewport(page.locator('.st-panel')), 'every log is in sight');
       },
     );
@@ -119,7 +119,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       await within(0, recordOn(page, 1, 10));
       await within(6, rowOf(page, 1).locator('.st-truncated', { hasText: 'K' }));
       assert.equal(await recordOn(page, 1, 10).count(), 0);
-      await within(6, headline(page, 'Broker 1 is in sync again.'));
+      await within(6, headline(page, 'Broker 1 is back in sync.'));
     });
 
     await t.test('Play plays when everything has come to rest', async () => {

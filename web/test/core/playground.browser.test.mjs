@@ -140,6 +140,6 @@ test('on a phone the tabs show one panel at a time, and produce sends', async ()
     assert.ok(await page.locator('[name=key]').isVisible());
     await control(page, 'Send').tap();
     await openTab(page, 'Events');
-    await playUntilLogged(page, /because every in-sync replica has it/);
+    await playUntilLogged(page, /once every in-sync replica had it/);
   });
 });

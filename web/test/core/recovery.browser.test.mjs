@@ -100,7 +100,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
   assert.match(await sought.evaluate((element) => element.text), /\ncrash b2\n/);
   await broken.getByRole('button', { name: 'Close' }).first().click();
   await control(broken, 'Play').click();
-  await playUntil(page, broken.locator('.log').getByText(/because every in-sync replica has it/));
+  await playUntil(page, broken.locator('.log').getByText(/once every in-sync replica had it/));
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -78,7 +78,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await playFor(page, 1000);
       await press('Crash: broker 2');
       await see(rowOf(page, 3).locator('[data-partition="orders-1"][data-standing="leads"]'));
-      await see(headline(page, 'orders-1: Broker 3 leads now.'));
+      await see(headline(page, 'orders-1: Broker 3 is now the leader.'));
     });
 
     await lesson('with min.insync.replicas=3 one crash is enough for a refusal', async () => {
@@ -89,7 +89,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Crash: broker 3');
       await see(page.getByRole('img', { name: /too few, needs 3$/ }));
       await press('Send a record');
-      await see(headline(page, 'Refused: too few copies are in sync.'));
+      await see(headline(page, 'The write was rejected because too few replicas are in sync.'));
       await see(told(/Dretrying/));
       await see(rowOf(page, 1).locator('.st-refusal'));
       await see(
@@ -142,7 +142,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await see(isr('1, 2, 3, 4'));
         await press('More partitions');
         await see(page.locator('.st-stepper', { hasText: '2 partitions' }));
-        await see(headline(page, 'The topic orders has 2 partitions now.'));
+        await see(headline(page, 'The topic orders now has 2 partitions.'));
         await press('Fewer partitions (starts over)');
         await see(headline(page, /^Kafka can't remove a partition/));
         await see(page.locator('.st-stepper', { hasText: '4 replicas' }));

@@ -91,7 +91,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.keyboard.press('Enter');
     await page
       .locator('.log')
-      .getByText(/Leader 1 → 2/)
+      .getByText(/Leadership moved from broker 1 to broker 2/)
       .waitFor();
     await tabTo(/^A producer sent 3 records/);
     await page.keyboard.press('ArrowRight');

@@ -49,7 +49,9 @@ describe('the first story', () => {
       told += page.text('.happened');
     }
     expect(new Set(headlines).size).toBeGreaterThanOrEqual(6);
-    expect(told).toMatch(/was told offsets 42–44 for .* because every in-sync replica has them \(acks=all\)/);
+    expect(told).toMatch(
+      /acknowledgement for .* \(offsets 42–44\) .* once every in-sync replica had them \(acks=all\)/,
+    );
     expect(page.headline).toBe('All three logs are now identical.');
     await page.press('Next: crash broker 1');
     playFor(8000);
@@ -122,7 +124,7 @@ run 3s`;
     const page = await openStory(eventful);
     const told = await goToMark(page, /^A producer got an acknowledgement for 1 record at 0\.\d+ s\.$/);
     expect(told).toSatisfy((seconds: number) => seconds > 0 && seconds < 0.2);
-    expect(page.text('.log')).toContain('was told offset 0');
+    expect(page.text('.log')).toMatch(/got an acknowledgement for record \S+ \(offset 0\)/);
     const refused = await goToMark(page, /^A broker rejected records/);
     expect(refused).toBeGreaterThan(40);
     expect(page.text('.log')).toContain('NOT_ENOUGH_REPLICAS');

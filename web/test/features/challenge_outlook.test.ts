@@ -56,5 +56,5 @@ it('a broken part of the goal decides at once, and is explained by its own quest
   expect([kind, reason?.goal, seconds < 1]).toEqual(['decided', 1, true]);
   expect(reason?.sentences).toEqual(['You have not made the move “Crash broker 2”.']);
   expect(reason?.mistake.join(' ')).toMatch(/“Crash broker 1”.*“Broker 1 stays up”/);
-  expect(tryMove('crash b2', [[leadership]]).reason?.sentences).toEqual(['Broker 1 leads t-0.']);
+  expect(tryMove('crash b2', [[leadership]]).reason?.sentences).toEqual(['Broker 1 is the leader of t-0.']);
 });

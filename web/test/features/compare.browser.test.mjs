@@ -14,7 +14,7 @@ const site = await openSite();
 after(() => site.close());
 
 const STORY = 'acks_1_record_is_lost_when_its_leader_dies';
-const OUTCOMES = ['Record m1 is lost, although its send succeeded.', 'No record is lost or stored twice.'];
+const OUTCOMES = ['Record m1 was lost, even though the send succeeded.', 'No records were lost or duplicated.'];
 
 /** @param {Page | Locator} within */
 const clock = async (within) => (await within.locator('.what-if .clock').textContent()) ?? '';
@@ -90,7 +90,7 @@ test('a change is chosen from the menu; its link and embeds show the same compar
   assert.ok(upper.left === lower.left && upper.bottom <= lower.top && lower.right <= phone.viewport.width);
   await control(small.page, /choose a different change/).tap();
   await control(small.page.getByRole('listitem').filter({ hasText: 'Replicas per partition' }), '1 replica').tap();
-  await small.page.getByText(/broker 2 holds no copy/).waitFor();
+  await small.page.getByText(/broker 2 has no replica/).waitFor();
   assert.deepEqual(small.problems, []);
   await small.page.close();
 

@@ -100,5 +100,5 @@ it('runs a story on the newest version of Kafka, while the page names the older 
   expect(page.text('.older-kafka')).toContain('This cluster runs Kafka 3.9.');
   const panel = await whatIfOf(page);
   await panel.press('Kafka 4.3');
-  expect(panel.texts('.what-if-outcome').at(-1)).toContain('No record is lost or stored twice.');
+  expect(panel.texts('.what-if-outcome').at(-1)).toContain('No records were lost or duplicated.');
 });

@@ -46,7 +46,7 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
     await control(page, 'Close Inspect').click();
     await member.press('Enter');
     await entry(page, /^Crash/).click();
-    await headline(page, 'app is down, but still counts as a member').waitFor();
+    await headline(page, 'app is down, but is still a member of its group').waitFor();
     await member.press('Enter');
     await entry(page, /^Start/).click();
     await playUntil(page, page.locator('[data-kind="group"]').getByText('reads orders-0'));

@@ -11,7 +11,7 @@ it('gets three controllers, which vote, go on without one and stop without two',
   await page.choose({ kind: 'cluster' }, '3');
   await page.pressOnStage('Crash: controller 1');
   await page.until(() => /\bvote for me\b/.test(page.stageText('speech')));
-  await page.untilText('#headline', /Controller [23] is active/);
+  await page.untilText('#headline', /Controller [23] is the active controller/);
   await page.pressOnStage('Crash: controller 2');
   await page.untilText('#headline', /no majority/i);
   await sendRecord(page);
@@ -26,7 +26,7 @@ it('lets a member wait for a transaction, and 100 internal partitions leave the 
   await page.choose({ kind: 'cluster' }, /^Add a group member/);
   await page.until(() => marks().includes('saved 3'));
   await page.choose({ kind: 'cluster' }, /^Add a transactional producer/);
-  await page.untilText('#headline', 'has a transaction open');
+  await page.untilText('#headline', 'has an open transaction');
   await sendRecord(page);
   await page.until(() => marks().includes('held by writer-1'));
   expect(marks()).toMatch(/member-1 (reads|at) 3/);

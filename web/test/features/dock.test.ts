@@ -29,14 +29,14 @@ it('inspects what is selected: a replica, a record, a controller and a broker', 
   await page.openTab('Selection');
   expect(page.text('.inspector')).toContain('partitionLeaderEpoch');
   await page.choose({ kind: 'controller', node: 'c1' });
-  expect(page.text('.inspector')).toContain('does not make it a partition leader');
+  expect(page.text('.inspector')).toContain('only brokers can be partition leaders');
   await page.choose({ kind: 'broker', id: 1 });
-  expect(page.text('.inspector')).toContain('It does not lead orders.placed-1, which broker 2 leads.');
+  expect(page.text('.inspector')).toContain('It is not the leader of orders.placed-1 (led by broker 2).');
 });
 
 it('opens the rule behind an event, with its source and what goes wrong without it', async () => {
   const page = await openDetails();
-  const event = 'High watermark 42 → 45';
+  const event = 'The high watermark advanced from 42 to 45';
   await goTo(page, event);
   const line = page.texts('.log li').findIndex((text) => text.includes(event));
   await page.dispatch(page.all('.log .rule-sign')[line], ['click']);
@@ -68,14 +68,16 @@ it('finds a lost record in the ledger, with its cause and the setting that would
   expect(rowOfM1()).toMatch(/order-service 1 orders.placed-0, was @ 1 success after 5\.7 ms.*lost/);
 
   await page.press('m1', '.ledger');
-  expect(page.text('.became')).toMatch(/Broker 1 crashed before broker 2 had copied it.*Its producer reported success/);
-  expect(page.text('.became')).toContain('Broker 1 truncated it from its log at 11.248 s, when it followed epoch 1');
-  expect(page.text('.kept-with')).toContain('This would have changed it:');
+  expect(page.text('.became')).toMatch(
+    /Broker 1 crashed before broker 2 had replicated the record.*The producer reported success/,
+  );
+  expect(page.text('.became')).toContain('Broker 1 truncated it from its log at 11.248 s, as a follower in epoch 1');
+  expect(page.text('.kept-with')).toContain('This would have prevented it:');
   expect(page.texts('.remedies code')).toContain('acks=all');
   await page.press('m2', '.ledger');
-  expect(page.text('.became')).toMatch(/Committed at .* Read by reporting\./);
+  expect(page.text('.became')).toMatch(/It was committed at .* It was read by reporting\./);
   await page.openTab('Selection');
-  expect(page.text('.inspector')).toContain('Record m2 (offset 1) of orders.placed-0');
+  expect(page.text('.inspector')).toContain('Record m2 (offset 1) in orders.placed-0');
 
   await page.openTab('Ledger');
   await page.send({ kind: 'start' });

@@ -39,7 +39,7 @@ test('on a phone the ledger is whole, with time in reach', async () => {
     await slider(page).press('End');
     await ledger(page).getByRole('button', { name: 'b2' }).tap();
     await ledger(page)
-      .getByText(/somebody asked for an unclean election/)
+      .getByText(/an unclean election was requested/)
       .waitFor();
     await ledger(page).locator('code', { hasText: 'min.insync.replicas=2' }).waitFor();
     assert.ok(await slider(page).isVisible());

@@ -72,7 +72,7 @@ describe('a storyboard', () => {
     const texts = textsOf(
       parseXml(renderPicture(englishWords, captureStoryboard(englishWords, camera, wholeRun(camera)), 'light').svg),
     );
-    expect(texts).toContain('Broker 2 leads now.');
+    expect(texts).toContain('Broker 2 is now the leader.');
     expect(new Set(texts.filter((text) => text.startsWith('producer')))).toEqual(new Set(['producer']));
   });
 });

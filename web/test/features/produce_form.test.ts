@@ -20,9 +20,9 @@ const send = (page: Page) => page.press('Send', '.produce');
 const error = (page: Page) => page.text('.produce [role=alert]');
 
 it.each([
-  ['0', 'With acks=0 no broker ever answers'],
-  ['1', 'because the leader wrote it (acks=1)'],
-  ['all', 'because every in-sync replica has it (acks=all)'],
+  ['0', 'With acks=0, brokers send no acknowledgement'],
+  ['1', 'once the leader had written it (acks=1)'],
+  ['all', 'once every in-sync replica had it (acks=all)'],
 ])('appends a record with acks=%s, whose producer is told what that promises', async (acks, told) => {
   const page = await openForm();
   await page.fill('Key', 'ord-7');
@@ -77,7 +77,7 @@ it('counts keys on with their leading zeros', async () => {
   await send(page);
   expect(page.value('Key')).toBe('order-011');
   await page.openTab('Events');
-  await page.untilText('.log', 'was told offset');
+  await page.untilText('.log', /got an acknowledgement for .* \(offset/);
   await page.openTab('Ledger');
   expect(page.buttons('.ledger')).toEqual(expect.arrayContaining(['order-008', 'order-009', 'order-010']));
 });
@@ -114,7 +114,7 @@ it('says where a key leads, and sends many records with headers at a rate', asyn
     'produce orders.placed key="ord-{n}" first=7 value=OrderPlaced headers=source:test count=3 rate=100 acks=all',
   );
   expect(page.value('Key')).toBe('ord-10');
-  expect(page.headline).toContain('Your 3 records go to orders.placed with acks=all, one every 10 ms.');
+  expect(page.headline).toContain('Your 3 records are sent to orders.placed with acks=all, one every 10 ms.');
   await page.fill('Number of records', 'many');
   await send(page);
   expect(error(page)).toContain('cannot read many');

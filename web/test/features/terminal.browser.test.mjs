@@ -71,7 +71,7 @@ test("a tool's output wraps, explains the field that has the focus, and is copie
   await withConsole(options, async ({ page, button }) => {
     const output = page.locator('.output');
     await output.getByText('Isr: 1,2,3').first().focus();
-    await page.locator('.meaning').getByText('acks=all waits for these').waitFor();
+    await page.locator('.meaning').getByText('Writes with acks=all wait for them').waitFor();
     assert.ok(await output.evaluate((pre) => pre.scrollWidth <= pre.clientWidth), 'long lines wrap');
     await button('Copy').click();
     await page.locator('.meaning').getByText('Copied.').waitFor();
@@ -130,7 +130,7 @@ test('by touch: suggestions build a command, and its missing plan is written in 
     await button('Leader: 3').tap();
     await page
       .locator('.meaning')
-      .getByText(/^Broker 3 leads/)
+      .getByText(/^Broker 3 is the leader/)
       .waitFor();
   });
 });

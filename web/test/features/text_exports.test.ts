@@ -55,7 +55,7 @@ describe('an interval of the first story', () => {
   it('has a note where the high watermark moved, after the fetch that moved it', () => {
     const run = openStory('the_life_of_a_batch');
     const lines = diagramOf(run).split('\n');
-    const noteIndex = lines.findIndex((line) => line.includes('High watermark 42'));
+    const noteIndex = lines.findIndex((line) => line.replaceAll('<br/>', ' ').includes('watermark advanced from 42'));
     expect(lines[noteIndex]).toMatch(/^ {4}Note over n\d+: /);
     const fetches = lines.slice(0, noteIndex).filter((line) => line.includes('fetch at 45, orders.placed-0'));
     // One fetch from each follower.
@@ -71,7 +71,7 @@ describe('an interval of the first story', () => {
       /\n\nOne follower is not enough\.\nWith acks=all, the leader waits for every replica in the ISR\./,
     );
     expect(text).toMatch(
-      /\n\d+\.\d{3} {2}orders\.placed-0: High watermark 42 → 45: records .* \(offsets 42–44\) are committed/,
+      /\n\d+\.\d{3} {2}orders\.placed-0: The high watermark advanced from 42 to 45, so .* \(offsets 42–44\) are now committed/,
     );
     const times = lines.flatMap((line) => line.match(/^(\d+\.\d{3}) {2}/)?.[1] ?? []).map(Number);
     expect(times.length).toBeGreaterThan(20);

@@ -65,7 +65,7 @@ test('by keyboard a term opens its meaning, a sentence its rule, and a refusal i
 
 test('on a phone a tap opens the rule and a tap beside it closes it', async () => {
   await withDetails(site, phone, async (page) => {
-    await goTo(page, /High watermark 42 → 45/);
+    await goTo(page, /The high watermark advanced from 42 to 45/);
     await page.getByRole('button', { name: 'Show the rule behind this' }).last().tap();
     const rule = page.getByRole('dialog', { name: 'The rule' });
     await rule.waitFor();
@@ -80,7 +80,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
   const story = '<highwater-playground story="every_replica_down_then_back"></highwater-playground>';
   const { page } = await openEmbed(site, story, phone);
   await waitForEngine(page);
-  await goTo(page, /none in epoch/);
+  await goTo(page, /lost its leader/);
   await page.getByRole('tab', { name: 'Why' }).tap();
   const chain = page.locator('.why');
   await unfoldSteps(chain);

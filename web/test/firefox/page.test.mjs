@@ -49,9 +49,9 @@ test('free play: a record becomes safe, the leader is replaced and comes back', 
   await firefox.click(button('Send a record'));
   await told('Record D is safe.');
   await firefox.click(button('Crash: broker 1'));
-  await told('Broker 2 leads now.');
+  await told('Broker 2 is now the leader.');
   await firefox.click(button('Start it again: broker 1'));
-  await told('Broker 1 is in sync again.');
+  await told('Broker 1 is back in sync.');
   const copies = await firefox.run(() =>
     [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('[aria-label^="Offset 3,"]')].map(
       (record) => {
@@ -94,17 +94,18 @@ test('the main path of the page', async () => {
   await firefox.click(within('[role=tab][data-name=Produce]'));
   await firefox.press(within('[name=key]'), 'x');
   await firefox.click(button('Send'));
-  await until(
-    async () => /because every in-sync replica has it/.test(await text('.log')),
-    'the record is acknowledged',
-  );
+  await until(async () => /once every in-sync replica had it/.test(await text('.log')), 'the record is acknowledged');
   assert.match(await of('text'), /produce orders\.placed key=ord-1045x/);
   assert.match(await text('.why'), /orders\.placed-0/);
 
   await firefox.click(within('.st-who'));
   await until(async () => /Crash/.test(await text('dialog.menu')), 'the menu of broker 1');
   await firefox.click(button('Crash .kill[^]*'));
-  await until(async () => /Leader 1 → 2/.test(await text('.log')), 'another leader is elected', 120_000);
+  await until(
+    async () => /Leadership moved from broker 1 to broker 2/.test(await text('.log')),
+    'another leader is elected',
+    120_000,
+  );
   await firefox.run(() => document.querySelector('highwater-playground').pause());
   assert.equal(await firefox.run(() => document.documentElement.dataset.problems), '');
 });

@@ -100,7 +100,7 @@ async function ledger(site) {
   await page.getByRole('tab', { name: 'Ledger' }).click();
   await page.getByLabel('Position in the run').press('End');
   await page.getByRole('region', { name: 'Durability ledger' }).getByRole('button', { name: 'm1' }).click();
-  await page.getByText('This would have changed it:').waitFor();
+  await page.getByText('This would have prevented it:').waitFor();
   await settled(page);
   const picture = await page.screenshot();
   await page.close();

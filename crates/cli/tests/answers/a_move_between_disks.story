@@ -2,7 +2,7 @@
 # remarks
 # on it, but `explain` says "The move is complete". Right: say that nothing was moved.
 # ask: explain
-# must-not: The move is complete
+# must-not: The reassignment is complete
 # must: Nothing was moved
 # must: log_dirs are not modelled
 cluster brokers=3 kafka=3.6

@@ -2,8 +2,8 @@
 # Source: ReplicationControlManager.handleBrokerShutdown; KIP-966.
 # ask: explain
 # must: Broker 2 dropped out of the ELR of t-0\.
-# must: Broker 1 dropped out of the ELR of t-0: it had not stopped cleanly
-# must-not: Broker 2 is back, but may not lead.\s+It did not stop cleanly
+# must: Broker 1 dropped out of the ELR of t-0 because it had not shut down cleanly
+# must-not: Broker 2 is back, but isn't eligible to be leader.\s+It didn't shut down cleanly
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 produce t a

@@ -1,6 +1,6 @@
 # Retention deletes the last record that was sent.
 # ask: explain
-# must: Record m4 was committed, and is now deleted
+# must: Record m4 was committed, and has since been deleted
 cluster brokers=3 offsets.topic.num.partitions=1 log.retention.check.interval.ms=10000
 topic t assignment=1,2,3 retention.ms=30000
 consumer app group.id=g auto.offset.reset=earliest enable.auto.commit=false

@@ -3,7 +3,7 @@
 # ask: explain
 # must: twice|duplicate
 # must: Record x is in data-0 twice
-# must: not idempotent
+# must: isn't idempotent
 cluster brokers=3
 topic data assignment=1,2,3 min.insync.replicas=2
 producer plain acks=all enable.idempotence=false

@@ -1,8 +1,8 @@
 # Retold from https://github.com/IBM/sarama/issues/1965:
 # why are there more records than were sent, after brokers were restarted?
 # ask: explain
-# must: Record r\d is in data-0 twice|records of data-0 are duplicated
-# must: app got no acknowledgement and retried\. It is not idempotent
+# must: Record r\d is in data-0 twice|records in data-0 are duplicated
+# must: app got no acknowledgement and retried\. It isn't idempotent
 cluster brokers=3
 topic data assignment=1,2,3 min.insync.replicas=2
 producer app acks=all enable.idempotence=false

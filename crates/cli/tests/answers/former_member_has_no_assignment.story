@@ -3,8 +3,8 @@
 # must: hasn't assigned t-0 to any member
 # must-not: The partition is assigned to a
 # ask: explain
-# must: removed a from its group: it got no heartbeat
-# must: a left its group: its application had not called poll
+# must: removed a from its group after receiving no heartbeat
+# must: a left its group because the application had not called poll
 cluster brokers=3 offsets.topic.num.partitions=1
 topic t partitions=1 replication-factor=3
 consumer a group.id=g auto.offset.reset=earliest max.poll.interval.ms=20000 session.timeout.ms=10000

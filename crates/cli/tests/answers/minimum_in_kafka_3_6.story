@@ -2,7 +2,7 @@
 # Source: Partition.appendRecordsToLeader and maybeIncrementLeaderHW in 3.6.
 # ask: explain
 # must: min.insync.replicas=3 is higher than the replication factor of small-0
-# must-not: treated as|stands still
+# must-not: treated as|can't advance
 # ask: why small-0
 # must: acks=all writes are always rejected
 # must: accepts and commits writes

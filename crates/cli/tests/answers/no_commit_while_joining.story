@@ -3,7 +3,7 @@
 # must: a currently has no partitions assigned
 # must-not: will commit its offsets
 # ask: explain
-# must: b left its group: .*max.poll.interval.ms|removed b from its group: .*max.poll.interval.ms
+# must: b left its group because .*max.poll.interval.ms|removed b from its group because .*max.poll.interval.ms
 cluster brokers=3 offsets.topic.num.partitions=1
 topic t partitions=3 replication-factor=3
 consumer a group.id=g group.protocol=classic auto.offset.reset=earliest max.poll.interval.ms=60000

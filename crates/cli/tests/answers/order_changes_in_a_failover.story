@@ -1,8 +1,8 @@
 # Retold from https://github.com/oleksiyk/kafka/issues/63:
 # why is the order of records changed after a leader failed?
 # ask: explain
-# must: record early is behind late
-# must: app is not idempotent
+# must: Record early is out of order in mytopic-0\. It was overtaken by record late
+# must: app isn't idempotent
 # ask: why app
 # must: Why is record early out of order
 # must: broker 1 responded with NOT_LEADER_OR_FOLLOWER

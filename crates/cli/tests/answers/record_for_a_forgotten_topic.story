@@ -1,7 +1,7 @@
 # From strimzi-kafka-operator issue 11179. With the controllers' disks the topic is gone, and every broker has halted.
 # ask: explain
-# must: No leader is there to take your record
-# must-not: on its way|waits for every copy
+# must: There is no leader to accept your record
+# must-not: on its way|waits for every in-sync replica
 cluster brokers=3 controllers=3
 topic t assignment=1,2,3
 producer p

@@ -1,7 +1,7 @@
 # The only controller is restarted.
 # Right: "The only controller is down", and later "Controller 1 is active again". There are no others.
 # ask: explain
-# must-not: 1 of 1|The others copy
+# must-not: 1 of the 1|The other controllers replicate
 cluster brokers=1 controllers=1
 topic orders assignment=1
 begin

@@ -2,7 +2,7 @@
 # have no leader. Right: nothing can move, and the partition has no leader until broker 1 returns.
 # ask: explain
 # must-not: how briefly
-# must: no other broker can lead it
+# must: no other broker can take it over
 cluster brokers=3
 topic orders assignment=1
 begin

@@ -9,7 +9,7 @@ use view::ledger::LedgerCounts;
 use view::session::SessionView;
 
 const FREE_PLAY: &str = scenario::free_play::STORY;
-const NO_HARM: &str = "No record is lost or stored twice.";
+const NO_HARM: &str = "No records were lost or duplicated.";
 
 thread_local!(static CATALOG: Catalog = Catalog::english());
 
@@ -64,7 +64,7 @@ fn compare_both_ways(story: &str, variants: [&str; 2], changes: [&str; 2], expec
             let end = side.story.lines().last().unwrap();
             let (digest, counts) = run_alone(&format!("{}\n{end}", stories[variant]));
             assert_eq!(run_alone(&side.story), (digest, counts), "{}", side.story);
-            assert_eq!(counts.lost_though_promised > 0, expected[variant].contains("is lost, although"));
+            assert_eq!(counts.lost_though_promised > 0, expected[variant].contains("was lost, even though"));
             assert_eq!(counts.duplicated > 0, expected[variant].contains("more than once"));
         }
         assert!(report.difference_time.is_some());
@@ -78,15 +78,18 @@ fn acks_1_loses_what_only_the_crashed_leader_had_and_acks_all_sends_it_again() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\nproducer app acks=?
 produce t warm from=app\nrun 1s\nbegin\nhold b1>b2:fetch\nhold b1>b3:fetch\nrun 1s
 produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
-    let lost = "Record D is lost, although its send succeeded.";
+    let lost = "Record D was lost, even though the send succeeded.";
     let report = compare_both_ways(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
-    assert_eq!(english(&report.headline), "The same acts. One change decides what is lost.");
+    assert_eq!(english(&report.headline), "With the same actions, one change decides what is lost.");
     assert_eq!([0, 1].map(|side| english(&report.sides[side].label)), ["acks=1", "acks=all"]);
     // linger.ms is 5 ms; the new leader is named when the session of 9 s has ended.
     assert!((1_005_000..1_007_000).contains(&report.difference_time.unwrap()));
     let [at_once, later] = fact(&report, "First difference");
-    assert!(at_once.contains("because the leader wrote it") && later.contains("s later: app was told"), "{later}");
-    let [short, long] = fact(&report, "Longest wait of a send");
+    assert!(
+        at_once.contains("once the leader had written it") && later.contains("s later: app got an acknowledgement"),
+        "{later}"
+    );
+    let [short, long] = fact(&report, "Slowest send");
     assert!(short.starts_with("5.") && short.ends_with(" ms, for record D"), "{short}");
     let seconds: f64 = long.strip_suffix(" s, for record D").unwrap().parse().unwrap();
     assert!((8.0..12.5).contains(&seconds), "{long}");
@@ -99,14 +102,14 @@ begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
     let failed = "The producer got an error for record D.";
     let report =
         compare_both_ways(story, ["1", "2"], ["min.insync.replicas=1", "min.insync.replicas=2"], [NO_HARM, failed]);
-    assert_eq!(fact(&report, "Sends that succeeded"), ["1 of 1", "0 of 1"]);
+    assert_eq!(fact(&report, "Successful sends"), ["1 of 1", "0 of 1"]);
 }
 
 #[test]
 fn a_single_copy_is_lost_with_its_disk() {
     let story = "cluster brokers=3\ntopic t assignment=?\nproducer app
 begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2\nrun 15s";
-    let lost = "Record D is lost, although its send succeeded.";
+    let lost = "Record D was lost, even though the send succeeded.";
     let report = compare_both_ways(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
     assert_eq!(report.partition.as_deref(), Some("t-1"));
     assert_eq!(fact(&report, "Time without a leader")[0], "none");
@@ -114,7 +117,7 @@ begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2
 
 /// Story lines in which the response for record D is dropped on its way to the producer.
 const LOST_ANSWER: &str = "produce t warm from=app\nrun 1s\nbegin\nproduce t D from=app\nlose b1>app\nrun 5s";
-const TWICE: &str = "Record D is stored more than once.";
+const TWICE: &str = "Record D was stored more than once.";
 
 #[test]
 fn without_idempotence_a_retry_is_a_duplicate() {
@@ -137,7 +140,7 @@ begin\nstop b2\nrun 5s\nproduce t D from=app\nrun 1s\ncrash b1\nrun 1s\nstart b2
         story,
         ["false", "true"],
         changes,
-        [NO_HARM, "Record D is lost, although its send succeeded."],
+        [NO_HARM, "Record D was lost, even though the send succeeded."],
     );
     assert_eq!(fact(&report, "Time without a leader")[1], "none");
 }
@@ -148,7 +151,7 @@ fn without_a_rule_its_invariant_breaks() {
     let changes = ["duplicates-are-recognised=on", "duplicates-are-recognised=off"];
     let broken = format!("{TWICE} The invariant I-23 was violated.");
     let report = compare_both_ways(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
-    assert!(english(&report.summary).ends_with("is not Kafka."));
+    assert!(english(&report.summary).ends_with("no longer behaves like Kafka."));
 }
 
 #[test]
@@ -170,9 +173,9 @@ run 5s";
     assert_eq!(english(&min_isr.sides[1].label), "min.insync.replicas=2");
     assert_eq!(
         notes(&min_isr)[0],
-        "“config topic t min.insync.replicas=3” is played as “config topic t min.insync.replicas=2”."
+        "“config topic t min.insync.replicas=3” was run as “config topic t min.insync.replicas=2”."
     );
-    assert_eq!(english(&report(story, "copies=1").sides[1].label), "1 copy");
+    assert_eq!(english(&report(story, "copies=1").sides[1].label), "1 replica");
 }
 
 #[test]
@@ -182,25 +185,25 @@ step b3>b1:fetch\nproduce t D\nlose b1>producer\nrun 1s";
     assert_eq!(
         notes(&report(story, "copies=2")),
         [
-            "“step b3>b1:fetch” is left out: cannot step b3>b1:fetch: no message is held on this connection.",
-            "“hold b3>b1:fetch only=requests” is played, but broker 3 holds no copy."
+            "“step b3>b1:fetch” was skipped (cannot step b3>b1:fetch: no message is held on this connection).",
+            "“hold b3>b1:fetch only=requests” ran, but broker 3 has no replica."
         ]
     );
     assert_eq!(
         notes(&report(story, "acks=0")),
-        ["“lose b1>producer” is left out: with acks=0 there is no answer to lose."]
+        ["“lose b1>producer” was skipped because there is no response to lose with acks=0."]
     );
     // With acks=1 the answer has arrived long before it is to be lost.
     let slow = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nrun 1s\nslow b2-b1 by=1s\nbegin
 produce t D\nrun 500ms\nlose b1>producer\nrun 5s";
-    assert!(notes(&report(slow, "acks=1"))[0].contains("no record is sent again"));
+    assert!(notes(&report(slow, "acks=1"))[0].contains("no record was resent"));
     let unclean = shipped("unclean_election_loses_committed_records");
     assert_eq!(
         notes(&report(unclean, "unclean.leader.election.enable=true")),
-        ["“elect unclean orders.placed-0” is answered with ELECTION_NOT_NEEDED."]
+        ["“elect unclean orders.placed-0” failed with ELECTION_NOT_NEEDED."]
     );
     let clean = report(unclean, "unclean.leader.election.enable=false");
-    assert_eq!(notes(&clean), ["“elect unclean orders.placed-0” is left out, because it would undo the change."]);
+    assert_eq!(notes(&clean), ["“elect unclean orders.placed-0” was skipped because it would undo the change."]);
     assert_eq!(clean.sides.iter().map(|side| side.harmed).collect::<Vec<_>>(), [true, false]);
 }
 
@@ -217,7 +220,7 @@ fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed(
     let acts = "run to 3.2s steps=1\nproduce orders value=order from=producer-acks-1\nrun 200ms\ncrash b1";
     let text = format!("{FREE_PLAY}{acts}\n");
     let compared = report(&text, "acks=all");
-    assert_eq!(outcomes(&compared), ["Record D is lost, although its send succeeded.", NO_HARM]);
+    assert_eq!(outcomes(&compared), ["Record D was lost, even though the send succeeded.", NO_HARM]);
     assert_eq!(report(&format!("{text}run to 15s steps=1\n"), "acks=all"), compared);
     let [first, second] = [0, 1].map(|side| {
         let rows = SessionView::open(&compared.sides[side].story).unwrap().ledger(9).rows;
@@ -245,7 +248,7 @@ produce t D\nrun 2s";
     let crash = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t warm\nsettle\nbegin\ncrash b1\nrun 12s";
     assert_eq!(report(crash, "enable.idempotence=false").difference_time, None);
     let report = report(story, "copies=2");
-    assert_eq!(english(&report.headline), "The same outcome, but one producer waits longer.");
+    assert_eq!(english(&report.headline), "The outcome is the same, but the producer waits longer in one run.");
     let [slow, quick] = fact(&report, "First difference");
     assert!(slow.contains(" ms later: ") && slow.ends_with(&quick), "{slow} / {quick}");
 }
@@ -270,7 +273,7 @@ finish
     let unfinished = report(&story.replace("run 1s\nfinish\n", ""), "acks=all");
     assert!(unfinished.sides.iter().all(|side| side.story.ends_with("\nrun to 50s\n")));
     let report = report(story, "acks=all");
-    assert_eq!(outcomes(&report), ["Record D is lost, although its send succeeded.", NO_HARM]);
+    assert_eq!(outcomes(&report), ["Record D was lost, even though the send succeeded.", NO_HARM]);
     assert!(report.sides[1].story.contains("\ncrash b1\n") && notes(&report).is_empty());
 }
 
@@ -332,7 +335,7 @@ fn limits_racks_splits_and_throttles_are_played_in_the_second_run() {
         assert!(report.sides[1].story.lines().any(|played| played.trim() == line), "{line}\n{}", report.sides[1].story);
     }
     // With two copies broker 3 has nothing to store, so it does not halt, and there is nobody to start.
-    assert!(notes(&report).iter().any(|note| note.starts_with("“start rack=c” is left out")), "{:?}", notes(&report));
+    assert!(notes(&report).iter().any(|note| note.starts_with("“start rack=c” was skipped")), "{:?}", notes(&report));
     let acks = self::report(story, "acks=1");
     assert!(acks.sides[1].story.contains(" size=400KB ") && notes(&acks).is_empty(), "{:?}", notes(&acks));
 }
@@ -369,5 +372,5 @@ fn the_overtaken_record_is_named_and_not_the_one_that_overtook_it() {
         hold p>b1\nproduce t early from=p\nproduce t late from=p\nrun 10ms\nstep p>b1\nrun 10ms\n\
         config topic t min.insync.replicas=1\nrun 1s\nrelease all\nsettle\nexpect t-0 log=warm,late,early";
     let [original, _] = outcomes(&report(story, "enable.idempotence=true"));
-    assert!(original.contains("early is stored after a record that was sent later"), "{original}");
+    assert!(original.contains("early was overtaken by a record that was sent later"), "{original}");
 }

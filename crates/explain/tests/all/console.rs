@@ -20,8 +20,12 @@ fn the_sentence_depends_on_the_value() {
     let catalog = Catalog::english();
     let spans = spans("\tLeader: none\tReplicas: 3,1\tIsr: \norders:0:42\n");
     let meanings = spans.iter().filter_map(|span| span.meaning.as_ref()).map(|meaning| catalog.format(meaning));
-    let parts =
-        ["partition is offline", "The first, 3, is", "No replica is in sync", "Offset 42 in partition 0 of orders"];
+    let parts = [
+        "so it is offline",
+        "The first one, broker 3, is",
+        "No replica is in sync",
+        "Offset 42 in partition 0 of orders",
+    ];
     assert_eq!(meanings.zip(parts).filter(|(meaning, part)| meaning.contains(part)).count(), parts.len());
 }
 

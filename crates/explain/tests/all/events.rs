@@ -51,10 +51,10 @@ fn an_event_gives_its_numbers_and_its_consequence() {
     assert_eq!(
         lines([moved(45, 3), moved(43, 1), proposed, offline]),
         [
-            "High watermark 42 → 45: offsets 42–44 are committed, and consumers may read them.",
-            "High watermark 42 → 43: offset 42 is committed, and consumers may read it.",
-            "Broker 1 asked the controller for ISR 1, 3 → 1, 2: broker 3 had not caught up for 31.2 s and is at 42; broker 2 has reached the high watermark.",
-            "Leader 1 → none in epoch 3. No replica may lead: the partition is offline.",
+            "The high watermark advanced from 42 to 45, so offsets 42–44 are now committed and readable.",
+            "The high watermark advanced from 42 to 43, so offset 42 is now committed and readable.",
+            "Broker 1 asked the controller to change the ISR from 1,3 to 1,2, because broker 3 (log end offset 42) had not caught up for 31.2 s and broker 2 had reached the high watermark.",
+            "The partition lost its leader, broker 1, in epoch 3. No replica was eligible to take over, so it is offline.",
         ]
     );
 }
@@ -71,8 +71,8 @@ fn a_refusal_explains_its_error_and_names_its_subjects() {
     assert_eq!(
         lines([refused("NOT_ENOUGH_REPLICAS"), refused("UNHEARD_OF")]),
         [
-            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
-            "Broker 1 refused Produce from shop. UNHEARD_OF.",
+            "Broker 1 rejected the Produce request from shop. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
+            "Broker 1 rejected the Produce request from shop. UNHEARD_OF.",
         ]
     );
     assert_eq!(
@@ -97,7 +97,7 @@ fn one_response_to_several_followers_is_one_line() {
     };
     assert_eq!(
         lines([response(3), response(2)]),
-        ["Broker 1 answered brokers 2 and 3 with offsets 42–44 and its high watermark, 42."]
+        ["Broker 1 responded to brokers 2 and 3 with offsets 42–44 and a high watermark of 42."]
     );
 }
 
@@ -111,14 +111,17 @@ fn records_given_to_one_producer_at_once_are_one_line() {
             "crash b1"
         ]),
         [
-            "one was given 2 records for t, keys k1 and k2.",
-            "other was given a record for t, key k3.",
+            "one was given 2 records with keys k1 and k2 to send to t.",
+            "other was given a record with key k3 to send to t.",
             "Broker 1 crashed."
         ]
     );
     assert_eq!(
         act_lines(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
-        ["producer was given 7 records for t, keys a and b.", "producer is given 100 records for t, 10 a second."]
+        [
+            "producer was given 7 records with keys a and b to send to t.",
+            "producer started sending 100 records to t at 10 per second."
+        ]
     );
 }
 
@@ -128,7 +131,10 @@ fn a_users_text_is_never_taken_for_a_missing_value() {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
     let first = &log(&session.events_between(0, end, 1))[0];
-    assert_eq!(Catalog::english().format(&first.message), "producer was given a record for none, key { $none }.");
+    assert_eq!(
+        Catalog::english().format(&first.message),
+        "producer was given a record with key { $none } to send to none."
+    );
 }
 
 #[test]
@@ -142,14 +148,14 @@ fn an_act_is_a_sentence_and_is_not_told_twice() {
         ]),
         [
             "An operator asked to set min.insync.replicas to 2 for t.",
-            "Each append of broker 1 now takes 20 ms longer.",
+            "Appends on broker 1 were slowed by 20 ms each.",
             "The connections between one and broker 1 were reset.",
-            "An operator asked for 3 partitions of t."
+            "An operator asked to increase t to 3 partitions."
         ]
     );
     let mut session = SessionView::open("cluster brokers=1\nbegin\ncrash b1").unwrap();
     let events = session.events_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event);
-    assert_eq!(lines(events), ["Broker 1 crashed. Nobody else knows yet."]);
+    assert_eq!(lines(events), ["Broker 1 crashed. The rest of the cluster does not know yet."]);
 }
 
 #[test]
@@ -194,11 +200,11 @@ fn records_are_named_as_on_the_stage_all_along_their_way() {
     for part in [
         "producer sent record A to broker 1",
         "Broker 1 appended record A (offset 0).",
-        "Broker 1 answered broker 2 with 5 records from B to F (offsets 1–5)",
-        "Broker 2 appended records x and y (offsets 6–7), copied",
-        "record A (offset 0) is committed",
-        "producer was told offset 0 for record A,",
-        "consumer read record A (offset 0).",
+        "Broker 1 responded to broker 2 with 5 records from B to F (offsets 1–5)",
+        "Broker 2 replicated records x and y (offsets 6–7) from",
+        "record A (offset 0) is now committed",
+        "producer got an acknowledgement for record A (offset 0) after",
+        "consumer read record A (offset 0),",
         "Broker 2 appended record new (offset 8).",
         "does not have record old (offset 8)",
     ] {
@@ -227,18 +233,18 @@ fn limits_and_what_follows_from_them_are_in_the_log() {
         capacity b2 off\nstart b2\nrun 5s\nreassign t-0 replicas=1,3 throttle=2MB/s\nrun 5s\nreassign verify t-0\nsplit rack=a b3\nrun 1s",
     );
     for part in [
-        "An operator limited the disk of broker 1 and broker 2 to 10 MB/s.",
-        "The disk space of broker 2 was set to 1.5 MB.",
-        "producer was given 5 records for t. Each value was 600 KB.",
+        "An operator limited the disk bandwidth of broker 1 and broker 2 to 10 MB/s.",
+        "The disk space on broker 2 was set to 1.5 MB.",
+        "producer was given 5 records to send to t. Each value was 600 KB.",
         "Broker 2 halted because its disk had no room for an append (1.2 MB of 1.5 MB used).",
         "because the log exceeded retention.bytes.",
         "Broker 2 started log recovery",
         "Broker 2 discarded its log, which ended at offset 2,",
-        "An operator asked to move t-0 to the replicas 1, 3. The throttle was 2 MB/s.",
+        "An operator asked to reassign t-0 to replicas 1, 3. The throttle was 2 MB/s.",
         "Broker 3's follower throttle was set to 2 MB/s.",
         "Broker 1's leader throttle was cleared.",
-        "An operator verified the move of t-0.",
-        "The network was split: broker 1 and broker 2 on one side, broker 3 on the other.",
+        "An operator verified the reassignment of t-0.",
+        "The network was split, with broker 1 and broker 2 on one side and broker 3 on the other.",
     ] {
         assert!(log.contains(part), "{part}\n\n{log}");
     }
@@ -255,7 +261,7 @@ fn a_follower_that_never_caught_up_has_no_time_of_lag() {
         out_of_sync: vec![OutOfSyncView { broker: 3, log_end_offset: -1, behind_for: -1 }],
         caught_up: Vec::new(),
     };
-    assert!(lines([proposed])[0].ends_with("broker 3 had not once caught up with this leader's log end."));
+    assert!(lines([proposed])[0].ends_with("broker 3 had never caught up to this leader's log end offset."));
 }
 
 #[test]

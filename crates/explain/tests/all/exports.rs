@@ -49,7 +49,7 @@ fn a_note_stands_over_the_process_that_its_sentence_is_about() {
 fn an_act_stands_over_the_process_that_it_is_done_to() {
     let lines =
         diagram("cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nstop b3\nrun 1s\npower-loss b2\nrun 1s", false);
-    for (words, over) in [("got SIGTERM", "Note over [broker 3]: "), ("lost power", "Note over [broker 2]: ")] {
+    for (words, over) in [("received SIGTERM", "Note over [broker 3]: "), ("lost power", "Note over [broker 2]: ")] {
         assert!(lines.iter().any(|line| line.contains(words) && line.starts_with(over)), "{lines:#?}");
     }
 }

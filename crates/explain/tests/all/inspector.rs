@@ -33,7 +33,11 @@ fn notes(story: &str, viewport: &Viewport, selection: Selection) -> Vec<String> 
 fn a_broker_says_what_it_leads_follows_and_does_not_host() {
     assert_eq!(
         notes(CLUSTER, &Viewport::default(), Selection::Broker { id: 1 }),
-        ["Broker 1 leads a-0.", "It does not lead b-0, which broker 2 leads.", "It has no replica of c-0."]
+        [
+            "Broker 1 is the leader of a-0.",
+            "It is not the leader of b-0 (led by broker 2).",
+            "It has no replica of c-0."
+        ]
     );
 }
 
@@ -41,8 +45,8 @@ fn a_broker_says_what_it_leads_follows_and_does_not_host() {
 fn partitions_outside_the_viewport_are_counted() {
     let story = "cluster brokers=1\ntopic t partitions=50\nbegin";
     let visible = |count| Viewport { expanded_topics: vec!["t".into()], page_size: count, ..Viewport::default() };
-    assert_eq!(notes(story, &visible(1), Selection::Broker { id: 1 }), ["Broker 1 leads t-0 and 49 more."]);
-    assert_eq!(notes(story, &visible(0), Selection::Broker { id: 1 }), ["Broker 1 leads 50 partitions."]);
+    assert_eq!(notes(story, &visible(1), Selection::Broker { id: 1 }), ["Broker 1 is the leader of t-0 and 49 more."]);
+    assert_eq!(notes(story, &visible(0), Selection::Broker { id: 1 }), ["Broker 1 is the leader of 50 partitions."]);
 }
 
 #[test]
@@ -52,8 +56,8 @@ fn a_deposed_leader_that_has_not_heard_of_it_is_not_called_the_leader() {
         &Viewport::default(),
         Selection::Broker { id: 1 },
     );
-    assert_eq!(said[0], "Broker 1 leads nothing.");
-    assert!(said.last().unwrap().starts_with("It still believes that it leads a-0"), "{said:?}");
+    assert_eq!(said[0], "Broker 1 is not the leader of any partition.");
+    assert!(said.last().unwrap().starts_with("It still thinks it is the leader of a-0"), "{said:?}");
 }
 
 #[test]

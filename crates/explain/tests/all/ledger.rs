@@ -30,11 +30,11 @@ const CLUSTER: &str = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t fi
 fn a_record_that_only_the_old_leader_had_is_lost_and_then_truncated() {
     let acts = "cut b1-b2\ncut b1-b3\nproduce t k acks=1\nrun 100ms\ncrash b1\nrun until t-0 leader=2\nheal b1-b2\nheal b1-b3\nstart b1\nrun 20s";
     let (problems, steps) = history_of_newest(&format!("{CLUSTER}{acts}"));
-    assert!(problems[0].contains("Broker 1 crashed before broker 2 had copied it"), "{problems:?}");
-    assert!(problems[0].ends_with("Its producer reported success, and never learns of the loss."), "{problems:?}");
+    assert!(problems[0].contains("Broker 1 crashed before broker 2 had replicated the record"), "{problems:?}");
+    assert!(problems[0].ends_with("The producer reported success and will never learn of the loss."), "{problems:?}");
     for step in [
-        "at offset 1 in epoch 0.",
-        "No log holds it now.",
+        "(offset 1, epoch 0).",
+        "It is no longer in any log.",
         "It was never committed.",
         "Broker 1 truncated it from its log",
     ] {
@@ -46,8 +46,8 @@ fn a_record_that_only_the_old_leader_had_is_lost_and_then_truncated() {
 fn a_committed_record_is_in_the_page_cache_of_every_replica() {
     let (problems, steps) = history_of_newest(&format!("{CLUSTER}produce t k acks=all\nsettle\ncrash b3"));
     assert_eq!(problems, [""; 0]);
-    assert!(steps.contains("In the page cache only, on brokers 1, 2 and 3 (down)"), "{steps}");
-    assert!(steps.ends_with("the high watermark had passed it. Consumers may read it; none has."), "{steps}");
+    assert!(steps.contains("On brokers 1, 2 and 3 (down), it is only in the page cache"), "{steps}");
+    assert!(steps.ends_with("when the high watermark passed it. Consumers can read it, but none has yet."), "{steps}");
 }
 
 #[test]
@@ -64,8 +64,8 @@ fn the_totals_say_how_many_lost_records_were_acknowledged() {
     };
     assert_eq!(english(0, 0), "3 records: 3 committed");
     assert_eq!(english(2, 2), "5 records: 3 committed, 2 lost");
-    assert_eq!(english(2, 1), "5 records: 3 committed, 2 lost, 1 of them acknowledged");
-    assert_eq!(english(1, 0), "4 records: 3 committed, 1 lost, none of them acknowledged");
+    assert_eq!(english(2, 1), "5 records: 3 committed, 2 lost (1 of them acknowledged)");
+    assert_eq!(english(1, 0), "4 records: 3 committed, 1 lost (not acknowledged)");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
     assert_eq!(english(LossCause::DiskLost { brokers: vec![1], leader: None, epoch: None }), "Broker 1 lost its disk.");
     assert_eq!(
         english(LossCause::Unflushed { brokers: vec![1, 2, 3], leader: Some(1), epoch: Some(2) }),
-        "Brokers 1, 2 and 3 lost power before flushing it to disk. Then broker 1 was elected in epoch 2, without it."
+        "Brokers 1, 2 and 3 lost power before flushing the record to disk. Broker 1 was then elected in epoch 2 without the record."
     );
 }
 

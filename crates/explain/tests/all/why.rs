@@ -91,15 +91,15 @@ fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
     let cause = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(
         english(Fact::Lost { cause, committed: false, ago: 1_000_000 }),
-        "The record was lost 1 s ago. Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it."
+        "The record was lost 1 s ago. Broker 1 crashed before broker 2 had replicated the record. Broker 2 was elected without it in epoch 1."
     );
     // Each way is a list of settings that would have kept the record. `promised`: the producer reported success.
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
         english(Fact::KeptWith { ways, promised: true })
-            .starts_with("This would have changed it: acks=all, because the producer")
+            .starts_with("This would have prevented it: acks=all, because the record is only acknowledged")
     );
-    assert!(english(Fact::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
+    assert!(english(Fact::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting needs to change"));
 }
 
 #[test]

@@ -190,7 +190,8 @@ impl Trial<'_> {
         all.iter().for_each(|message| self.try_sentence(message, None, false, since));
         if is_unsent {
             let text = english(&all);
-            self.note("refused command", text.contains("refused") && !text.contains("You asked"), &text);
+            let claims_a_request = text.contains("You asked") || text.contains("You requested");
+            self.note("refused command", text.contains("rejected") && !claims_a_request, &text);
         }
     }
 }

@@ -32,16 +32,14 @@ const FAULTS_PER_SEED: usize = 4;
 const WAITS: [u64; 6] = [1, 3, 4, 7, 12, 12];
 const LAST_WAITS: [u64; 3] = [12, 40, 64];
 /// A headline that has none of these says that all is well.
-const WORDS_OF_TROUBLE: [&str; 13] = [
+const WORDS_OF_TROUBLE: [&str; 11] = [
     "lost",
     "wait",
     "no leader",
-    "Nobody leads",
     "can't serve",
     "No new",
-    "not noticed",
+    "hasn't noticed",
     "rejected",
-    "Refused",
     "halted",
     "majority",
     "no active controller",

@@ -8,44 +8,48 @@ use super::user::User;
 use super::{ENGLISH, english, narration_at};
 
 /// The first caption after the user has crashed a leader.
-const CRASHED_LEADER: &str = "You crashed the leader. No new one is named yet. | The controller misses its heartbeats, and \
-    waits until its session ends. That wait is shortened here.";
+const CRASHED_LEADER: &str = "You crashed the leader. No new leader has been elected yet. | The leader's heartbeats \
+    have stopped, and the controller is waiting for its session to expire. Playback shortens the wait.";
 
 #[test]
 fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     let mut user = User::new();
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.acts("produce orders value=v", 3).assert_captions(&[
-        "Your record is on its way to the leader. | With acks=all the producer waits for every copy in sync.",
-        "Only broker 1 has record D. | With acks=all the producer waits until the followers have fetched it.",
-        "Brokers 1 and 2 have record D. | A follower tells the leader that it has a record by fetching the next one.",
-        "Brokers 1, 2 and 3 have record D. | A follower tells the leader that it has a record by fetching the next one.",
-        "Record D is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
+        "Your record is on its way to the leader. | With acks=all, the producer waits for every in-sync replica.",
+        "Only broker 1 has record D. | With acks=all, the producer waits until the followers have fetched it.",
+        "Brokers 1 and 2 have record D. | The leader learns that a follower has a record when that follower fetches the next offset.",
+        "Brokers 1, 2 and 3 have record D. | The leader learns that a follower has a record when that follower fetches the next offset.",
+        "Record D is safe. | Every in-sync replica has the record, so the high watermark has moved past it and consumers can read it.",
     ]);
     user.takes_suggestion("crash the leader", 12).assert_captions(&[
         CRASHED_LEADER,
-        "Broker 2 leads now. | Followers, producers and consumers turn to it.",
-        "Broker 2 leads now. | It has every record that was safe, so nothing is lost. Followers and clients turn to it.",
+        "Broker 2 is now the leader. | Followers and clients switch to the new leader.",
+        "Broker 2 is now the leader. | The new leader has every safe record, so nothing was lost. Followers and clients switch to it.",
     ]);
     user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
-        "Broker 1 is back. | It registers with the controller, and learns its role.",
-        "Broker 1 is back, as a follower. | Broker 2 leads. A copy counts as in sync once its fetch shows that it has caught up.",
-        "Broker 1 is in sync again. | Broker 2 keeps leading.",
+        "Broker 1 is back. | It registers with the controller to find out its role.",
+        "Broker 1 is back as a follower. | Broker 2 is the leader. A follower rejoins the ISR once its fetches show it has caught up.",
+        "Broker 1 is back in sync. | Broker 2 is still the leader.",
     ]);
     user.takes_suggestion("risk a record with acks=1", 5).assert_last_caption(
-        "Only broker 2 has record E. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
+        "Only broker 2 has record E. | With acks=1, the producer is done. If this broker crashes now, the record is lost.",
     );
     user.takes_suggestion("crash the leader now", 12).assert_last_caption(
-        "Broker 1 leads now. Record E is lost. | Only broker 2 had it. The producer reported success (acks=1), and never finds out.",
+        "Broker 1 is now the leader. Record E is lost. | Only broker 2 had it. The producer reported success (acks=1) and will never find out.",
     );
     user.takes_suggestion("start broker 2 again", 5)
-        .assert_last_caption("Broker 2 is in sync again. | What only it had is gone for good.");
-    assert!(user.captions.iter().any(|caption| caption.starts_with("Broker 2 cuts off what only it had.")));
-    assert!(user.changes().contains(&"Broker 2 cut offset 4 off orders-0, to match the leader's log.".into()));
+        .assert_last_caption("Broker 2 is back in sync. | The records it never replicated are gone for good.");
+    assert!(
+        user.captions
+            .iter()
+            .any(|caption| caption.starts_with("Broker 2 has truncated the records no other broker had."))
+    );
+    assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
     user.takes_suggestion("crash the followers", 12)
-        .assert_last_caption("Brokers 2 and 3 are not in sync any more. | Fewer than 2 copies");
+        .assert_last_caption("Brokers 2 and 3 are no longer in sync. | With fewer than 2 replicas");
     user.takes_suggestion("send with acks=all", 3)
-        .assert_last_caption("Refused: too few copies are in sync. | acks=all needs 2");
+        .assert_last_caption("The write was rejected because too few replicas are in sync. | acks=all requires 2");
     user.takes_suggestion("start broker 3 again", 5).takes_suggestion("start broker 2 again", 5);
     assert_eq!(user.suggestion().action, Action::Cluster { index: 1 });
 }
@@ -71,7 +75,7 @@ fn a_record_like_an_earlier_one_is_told_briefly() {
     user.sends("0", "all", 3).assert_last_caption("Record F is safe.");
     assert_eq!(
         user.captions[0],
-        "Record F is being written. | With acks=all the producer waits for every copy in sync."
+        "Record F is being written. | With acks=all, the producer waits for every in-sync replica."
     );
     assert!(!user.narration().is_quick && !user.sends("0", "0", 0).narration().is_quick);
 }
@@ -82,7 +86,7 @@ fn an_old_session_is_named_only_while_it_runs() {
     user.acts("crash b3", 1).acts("start b3", 2);
     assert_eq!(
         user.captions,
-        ["Broker 3 is back. | It registers with the controller, once its old session has ended."]
+        ["Broker 3 is back. | It can't register with the controller until its old session expires."]
     );
 }
 
@@ -107,50 +111,55 @@ fn captions_that_differ_in_one_sentence_merge_only_within_milliseconds() {
 #[test]
 fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     let mut user = User::new();
-    user.acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12).assert_last_caption("Nobody leads.");
-    assert!(user.captions.last().unwrap().contains("drops out of the eligible leader replicas (ELR)"));
+    user.acts("crash b1", 12).acts("crash b2", 12).acts("crash b3", 12).assert_last_caption("There is no leader, so");
+    assert!(user.captions.last().unwrap().contains("will be dropped from the eligible leader replicas (ELR)"));
     // A second user continues from the same state, and starts only broker 2.
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
-    user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
+    user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 is now the leader.");
 
-    other
-        .acts("start b2", 5)
-        .assert_last_caption("Broker 2 is back, but may not lead. orders-0 has no leader. | It did not stop cleanly");
-    other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 leads now.");
+    other.acts("start b2", 5).assert_last_caption(
+        "Broker 2 is back, but isn't eligible to be leader. orders-0 has no leader. | It didn't shut down cleanly",
+    );
+    other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 is now the leader.");
 }
 
 #[test]
 fn a_caption_names_its_partition_when_there_are_several() {
     let mut user = User::new();
     user.acts("create-partitions orders 3 assignment=2,3,1/3,1,2", 3)
-        .assert_last_caption("The topic orders has 3 partitions now.");
-    assert!(user.captions.iter().all(|caption| !caption.contains("leads now")), "{:#?}", user.captions);
-    assert_eq!(
-        user.changes(),
-        ["The controller created orders-1, led by broker 2.", "The controller created orders-2, led by broker 3."]
-    );
-    user.acts("crash b2", 12).assert_last_caption("orders-1: Broker 3 leads now.");
-    assert_eq!(user.captions[0], format!("orders-1: {CRASHED_LEADER}"));
-    assert_eq!(user.narration().partition.unwrap(), "orders-1");
-    let why = "the controller got no heartbeat from it for a whole session.";
+        .assert_last_caption("The topic orders now has 3 partitions.");
+    assert!(user.captions.iter().all(|caption| !caption.contains("is now the leader")), "{:#?}", user.captions);
     assert_eq!(
         user.changes(),
         [
-            format!("Broker 3 was elected leader of orders-1. Broker 2 had to give way: {why}"),
-            format!("Broker 2 left the ISR of orders-0, orders-1 and orders-2: {why}"),
+            "The controller created orders-1 with broker 2 as the leader.",
+            "The controller created orders-2 with broker 3 as the leader."
+        ]
+    );
+    user.acts("crash b2", 12).assert_last_caption("orders-1: Broker 3 is now the leader.");
+    assert_eq!(user.captions[0], format!("orders-1: {CRASHED_LEADER}"));
+    assert_eq!(user.narration().partition.unwrap(), "orders-1");
+    let why = "the controller received no heartbeat from it within the session timeout.";
+    assert_eq!(
+        user.changes(),
+        [
+            format!("Broker 3 was elected leader of orders-1. Broker 2 was replaced because {why}"),
+            format!("Broker 2 left the ISR of orders-0, orders-1 and orders-2 because {why}"),
         ]
     );
 }
 
 #[test]
 fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
-    for (fault, obstacle) in [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "whose disk is slow")]
+    for (fault, obstacle) in
+        [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "which has a slow disk")]
     {
         let mut user = User::new();
         user.acts(fault, 0).acts("produce orders value=v", 50).assert_last_caption(
-            "Record D is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
+            "Record D is safe. | The leader removed broker 3 from the ISR for not catching up within 30 s (replica.lag.time.max.ms).",
         );
-        let wait = format!("The leader waits for broker 3, {obstacle}. A follower that has not caught up for 30 s");
+        let wait =
+            format!("The leader is waiting for broker 3, {obstacle}. A follower that doesn't catch up within 30 s");
         assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
     }
 }
@@ -177,29 +186,29 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
     let mut user = User::new();
     user.acts("config topic orders min.insync.replicas=3", 1)
         .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
-    user.acts("stop b3", 5).assert_last_caption("Broker 3 is not in sync any more. | Fewer than 3 copies are in sync");
-    user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 take 2 s longer now.");
-    user.acts("elect preferred orders-0", 1).assert_last_caption("The request was refused. | ELECTION_NOT_NEEDED");
+    user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. | With fewer than 3 replicas in sync");
+    user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
+    user.acts("elect preferred orders-0", 1).assert_last_caption("The request was rejected. | ELECTION_NOT_NEEDED");
 }
 
 #[test]
 fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
     let mut user = User::new();
     user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 2", 1);
-    user.assert_last_caption("The topic orders has 2 partitions now.");
+    user.assert_last_caption("The topic orders now has 2 partitions.");
 }
 
 #[test]
 fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
     let mut user = User::new();
     user.acts("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5);
-    for words in ["will be lost on its way", "sends the record again"] {
+    for words in ["will be lost in transit", "is resending the record"] {
         assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
     }
     user.assert_last_caption("Record D is in the log twice.");
     User::new()
         .acts("lose b1>producer\nproduce orders value=v", 5)
-        .assert_last_caption("Record D was sent again, and written once.");
+        .assert_last_caption("Record D was resent, but written only once.");
 }
 
 #[test]
@@ -213,14 +222,14 @@ fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
 fn a_pattern_is_not_taken_for_the_name_of_a_topic() {
     let mut user = User::new();
     user.acts("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic 'ord.*' --partitions 2", 1);
-    user.assert_last_caption("The topic orders has 2 partitions now.");
+    user.assert_last_caption("The topic orders now has 2 partitions.");
 }
 
 #[test]
 fn a_command_of_kafka_that_did_nothing_is_not_told_as_done() {
     User::new()
         .acts("kafka-server-start.sh server-1.properties", 1)
-        .assert_last_caption("The tool has failed. | It printed: “cannot start b1: it is already running");
+        .assert_last_caption("The tool failed. | It printed: “cannot start b1: it is already running");
 }
 
 #[test]
@@ -259,8 +268,8 @@ fn the_narration_is_the_same_however_one_got_to_a_position() {
 #[test]
 fn a_request_without_an_answer_is_told_as_such_once_its_time_is_up() {
     let mut user = User::new();
-    user.acts("pause c1", 0).acts("create-partitions orders 2", 61).assert_last_caption("The request got no answer.");
-    assert!(!user.captions[0].contains("no answer"), "{:#?}", user.captions);
+    user.acts("pause c1", 0).acts("create-partitions orders 2", 61).assert_last_caption("The request got no response.");
+    assert!(!user.captions[0].contains("no response"), "{:#?}", user.captions);
 }
 
 #[test]
@@ -273,7 +282,7 @@ fn a_full_disk_a_recovery_and_the_copying_after_it_are_narrated() {
     assert_ne!(ENGLISH.format(&user.suggestion().words), "start broker 3 again");
     user.acts("capacity b3 100MB\nbandwidth b3 1MB/s only=disk", 0)
         .assert_last_caption("You limited the disk bandwidth of broker 3 to 1 MB/s.");
-    user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is in sync again.");
+    user.takes_suggestion("start broker 3 again", 20).assert_last_caption("Broker 3 is back in sync.");
     for words in [
         "Broker 3 is recovering its logs. Writes to orders-0 are still waiting. | It didn't shut down cleanly, so it has to scan 3.5 MB at 1 MB/s before",
         "Broker 3 is still copying orders-0, limited by broker 3's disk (1 MB/s).",
@@ -289,7 +298,7 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
     assert!(crashed.starts_with("orders-0: You crashed rack a. No new leader"), "{crashed}");
     assert!(crashed.contains("1 partition has no replicas except on brokers 1 and 2."), "{crashed}");
-    user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power.");
+    user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power, so");
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
     user().acts("split rack=a rack=b,c1", 0).assert_last_caption(

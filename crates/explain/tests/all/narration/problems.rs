@@ -50,7 +50,7 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     user.keeps_sending(Some("1"), 1).acts("cut b3-b1", 1).keeps_sending(Some("all"), 7).assert_last_caption(
         "The link between brokers 1 and 3 is cut. Writes to 2 partitions are waiting for a follower that can't fetch. |",
     );
-    assert!(user.captions[0].starts_with("The producer sends with acks=all. The link"), "{:#?}", user.captions);
+    assert!(user.captions[0].starts_with("The producer is using acks=all. The link"), "{:#?}", user.captions);
     let problems = user.board().problems;
     let kinds = [ProblemKind::Stalled, ProblemKind::Blocked, ProblemKind::Fault];
     assert_eq!(Vec::from_iter(problems.iter().map(|it| it.kind)), kinds);
@@ -120,7 +120,7 @@ fn the_fix_that_why_names_elects_a_leader() {
 fn no_retry_is_promised_with_acks_0() {
     let mut user = User::new();
     user.acts("crash b1", 0).sends("0", "0", 12);
-    assert!(user.captions.iter().all(|caption| !caption.contains("tries again")), "{:#?}", user.captions);
+    assert!(user.captions.iter().all(|caption| !caption.contains("retr")), "{:#?}", user.captions);
 }
 
 #[test]
@@ -195,7 +195,7 @@ fn a_past_loss_stays_in_the_caption_below_a_new_outage() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("heal b1", 3).acts("crash b2", 1);
     let lost = user.board().tally.unwrap().lost;
-    user.assert_last_caption("Broker 2 is down. The controller has not noticed yet. |");
+    user.assert_last_caption("Broker 2 is down. The controller hasn't noticed yet. |");
     assert!(
         user.captions.last().unwrap().ends_with(&format!("{lost} records were lost earlier.")),
         "{:#?}",

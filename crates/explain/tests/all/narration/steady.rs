@@ -19,13 +19,13 @@ const SECOND: i64 = 1_000_000;
 fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
     let mut user = User::of(CLUSTERS[1]);
     user.takes_suggestion("keep sending with acks=all", 4).assert_captions(&[
-        "The producer sends 15 records a second to 3 partitions. | With acks=all the producer waits for every copy in sync.",
+        "The producer is sending 15 records per second to 3 partitions. | With acks=all, the producer waits for every in-sync replica.",
     ]);
     user.takes_suggestion("crash broker 1", 25)
-        .assert_last_caption("Broker 1 is down. Broker 2 leads orders-0 now. | Writes waited up to");
+        .assert_last_caption("Broker 1 is down. Broker 2 is now the leader of orders-0. | Writes waited up to");
     assert_eq!(
         user.captions[0],
-        "Broker 1 is down. The controller has not noticed yet. | Writes to one partition are waiting for a leader. With \
+        "Broker 1 is down. The controller hasn't noticed yet. | Writes to 1 partition are waiting for a leader. With \
          acks=all, writes to 2 partitions are waiting for a follower that is down."
     );
     assert!(user.captions.last().unwrap().ends_with("Nothing was lost. 3 partitions are under-replicated."));
@@ -37,12 +37,12 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
     assert!(wait.to - wait.from > 7 * SECOND, "{wait:?}");
     assert_eq!(steady.answered[5..10], [0; 5]);
 
-    user.takes_suggestion("start broker 1 again", 6).assert_last_caption("Broker 1 is back, and in sync.");
+    user.takes_suggestion("start broker 1 again", 6).assert_last_caption("Broker 1 is back and in sync.");
     user.takes_suggestion("switch to acks=1", 4).takes_suggestion("crash a leader", 14);
     let lost = user.view.ledger(0).counts.lost;
     let told = if lost == 1 { "One record is lost.".into() } else { format!("{lost} records are lost.") };
     let caption = user.captions.last().unwrap();
-    assert!(lost > 0 && caption.contains(&told) && caption.contains("never finds out"), "{lost}: {caption}");
+    assert!(lost > 0 && caption.contains(&told) && caption.contains("will never find out"), "{lost}: {caption}");
     let words = ENGLISH.format(&user.suggestion().words);
     assert_eq!(user.takes_suggestion(&words, 6).suggestion().action, Action::Cluster { index: 2 });
 }
@@ -52,7 +52,7 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
 fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).acts("crash b4", 4);
-    let words = "Writes to one partition are waiting for a leader. With acks=all, writes to 2 partitions are";
+    let words = "Writes to 1 partition are waiting for a leader. With acks=all, writes to 2 partitions are";
     assert!(user.captions.last().unwrap().contains(words), "{:#?}", user.captions);
 }
 
@@ -93,7 +93,7 @@ fn a_topic_and_a_broker_are_added_while_it_sends() {
     let mut user = User::of(CLUSTERS[2]);
     user.keeps_sending(Some("all"), 1).requests(&Request::AddTopic, 0).requests(&Request::AddTopic, 5);
     user.assert_last_caption(
-        "You created the topic shipments. The producer sends 30 records a second to 12 partitions.",
+        "You created the topic shipments. The producer is sending 30 records per second to 12 partitions.",
     );
     let board = user.view.board(user.position, &Viewport::default());
     let mut added = board.partitions.iter().filter(|partition| partition.topic == "payments");
@@ -132,11 +132,11 @@ fn steady_sending_and_the_consumer_reach_added_partitions() {
     let mut user = User::new();
     user.keeps_sending(Some("all"), 1);
     add_two_partitions(&mut user);
-    user.assert_last_caption("The producer sends 15 records a second to 3 partitions.");
+    user.assert_last_caption("The producer is sending 15 records per second to 3 partitions.");
     // Kafka's producer does not notice by itself before metadata.max.age.ms, five minutes.
     user.acts("create-partitions orders 4", 4).sends("by-key", "all", 1).assert_last_caption(
-        "The producer sends 15 records a second to 3 partitions. | The producer has yet to learn that the topic has \
-         grown by one partition.",
+        "The producer is sending 15 records per second to 3 partitions. | The producer doesn't know yet that the topic has \
+         gained 1 partition.",
     );
     let board = user.view.board(user.position, &Viewport::default());
     let are_used = board.partitions.iter().map(|partition| partition.replicas[0].log_end_offset > 5);
@@ -174,7 +174,7 @@ fn a_crash_that_loses_nothing_with_acks_1_is_called_luck() {
     // The followers have copied the first record long before the second is due.
     user.acts("produce orders a rate=1 endless=true from=producer-acks-1\nrun 900ms\ncrash b1", 15);
     let caption = user.captions.last().unwrap();
-    assert!(caption.contains("Nothing was lost. With acks=1 that was luck."), "{caption}");
+    assert!(caption.contains("Nothing was lost. With acks=1, that was down to luck."), "{caption}");
 }
 
 #[test]
@@ -184,7 +184,10 @@ fn what_if_stops_the_sending_and_names_the_acts_in_sentences() {
     let result = what_if(&user.view.text(), "acks=all");
     let sides = result.report.unwrap().sides;
     assert_eq!((sides[0].harmed, sides[1].harmed), (true, false));
-    assert_eq!(ENGLISH.format(&result.acts[0].sentence), "Steady sending to orders began, with acks=1.");
+    assert_eq!(
+        ENGLISH.format(&result.acts[0].sentence),
+        "A producer started sending continuously to orders with acks=1."
+    );
     assert!(ENGLISH.format(&result.acts[1].sentence).ends_with(" crashed."));
 }
 
@@ -208,7 +211,7 @@ fn after_story(lines: &str) -> User {
 fn the_chosen_rate_outlasts_a_pause_other_acks_and_another_topic() {
     let mut user = User::of(CLUSTERS[2]);
     assert_eq!(sending(user.keeps_sending(Some("all"), 1)), Some(("all".into(), 30)));
-    user.requests(&at_rate("all", 60), 1).assert_last_caption("The producer sends 60 records a second to 6");
+    user.requests(&at_rate("all", 60), 1).assert_last_caption("The producer is sending 60 records per second to 6");
     assert_eq!(user.view.action_lines(&at_rate("all", 60)), None);
     assert_eq!(sending(user.keeps_sending(None, 1)), None);
     assert_eq!(sending(user.keeps_sending(Some("1"), 1)), Some(("1".into(), 60)));
@@ -232,8 +235,8 @@ fn any_story_can_keep_sending_with_each_acks() {
         for acks in ["all", "1", "0", "all"] {
             // Another producer takes the place of one that has crashed, so that stays down and in the headline.
             let headline = match lines.contains("crash") {
-                true => format!("The producer sends with acks={acks}. producer-acks-1 is down. |"),
-                false => "The producer sends 15 records a second to 2 partitions. |".into(),
+                true => format!("The producer is using acks={acks}. producer-acks-1 is down. |"),
+                false => "The producer is sending 15 records per second to 2 partitions. |".into(),
             };
             user.keeps_sending(Some(acks), 1).assert_last_caption(&headline);
             assert_eq!(sending(&mut user), Some((acks.into(), 15)), "{lines}");
@@ -251,7 +254,7 @@ fn any_story_can_keep_sending_with_each_acks() {
 fn a_storys_own_stream_is_played_as_a_story_until_the_user_takes_charge() {
     let mut user = after_story("topic t assignment=1,2,3/2,3,1\nbegin\nproduce t k partition=1 rate=8 endless=true");
     assert_eq!((sending(&mut user), user.view.timeline(0).steady.unwrap().live), (None, vec![]));
-    user.keeps_sending(Some("all"), 1).assert_last_caption("The producer sends 8 records a second. |");
+    user.keeps_sending(Some("all"), 1).assert_last_caption("The producer is sending 8 records per second. |");
     let steady = user.view.timeline(0).steady.unwrap();
     assert_eq!((steady.periods[0].from, steady.live[0].from), (0, SECOND));
 }
@@ -262,7 +265,7 @@ fn a_cluster_with_many_topics_sends_to_the_one_in_view_and_keeps_the_rate() {
     let mut user = after_story(&topics.join("\n"));
     let request = Request::KeepSending { acks: Some("all".into()), rate: None, topic: Some("t39".into()) };
     assert!(user.lines_of(&request).contains("produce t39 "));
-    user.requests(&request, 1).assert_last_caption("The producer sends 15 records a second to 15 partitions.");
+    user.requests(&request, 1).assert_last_caption("The producer is sending 15 records per second to 15 partitions.");
 }
 
 #[test]
