@@ -50,7 +50,7 @@ const openings = [
       const tab = page.getByRole('tab', { name: 'Selection' });
       if (await tab.isVisible()) await tab.click();
     },
-    place: (page) => page.getByRole('region', { name: /^Record \S+ \(offset 41\) of / }),
+    place: (page) => page.getByRole('region', { name: /^Record \S+ \(offset 41\) in / }),
   },
   {
     name: 'menu of the cluster',

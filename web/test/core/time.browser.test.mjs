@@ -99,7 +99,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.keyboard.press(' ');
     await page
       .locator('.log')
-      .getByText(/was told offsets 42–44/)
+      .getByText(/got an acknowledgement for .* \(offsets 42–44\)/)
       .waitFor();
     // Time keys work from a mark as well.
     const told = await of(page, 'position');

@@ -108,7 +108,7 @@ test('beside the stage a long answer is shown from its top, folded between its s
     .getByRole('button', { name: /^Offset 3, / })
     .first()
     .press('Enter');
-  const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) of orders\.placed-0$/ });
+  const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) in orders\.placed-0$/ });
   await inspector.getByRole('button', { name: 'What result did the producer get?' }).click();
   const why = page.getByRole('region', { name: /^Why doesn't the producer have a result for record \S+ yet/ });
   await unfoldSteps(why);
