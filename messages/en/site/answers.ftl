@@ -7,7 +7,8 @@ the_life_of_a_batch =
     read the record.
 acks_0_1_and_all_wait_for_different_things =
     With acks=0, the producer doesn’t wait at all. With acks=1, it waits for the leader to append the record, and with
-    acks=all, it waits for every in-sync replica. By default, none of them waits for a flush to disk.
+    acks=all, it waits for every in-sync replica. By default, none of these options waits for the record to be flushed
+    to disk.
 high_watermark_waits_for_the_slowest_in_sync_replica =
     Consumers can read a record once the high watermark has passed it, which means that all the in-sync replicas (the
     ISR) have it. A majority isn’t enough, so the slowest replica in the ISR sets the pace.
@@ -24,13 +25,13 @@ produce_to_a_follower_finds_the_leader =
     No, only the leader accepts writes. Any other replica responds with NOT_LEADER_OR_FOLLOWER and identifies the
     current leader, and the Java producer then retries on that broker.
 replication_factor_one =
-    Only if you can do without the partition while its broker is down, and can afford to lose its records if the disk
-    fails. With one replica, even acks=all waits only for the leader, and Kafka never creates a replacement replica
-    automatically.
+    Only if you can tolerate the partition being offline while its broker is down, and can afford to lose its records if
+    the disk fails. With one replica, even acks=all waits only for the leader, and Kafka never creates a replacement
+    replica automatically.
 more_copies_survive_more_and_cost_more =
     With min.insync.replicas=2, a partition with three replicas still accepts writes after one failure, and one with
-    five replicas tolerates more. Each extra replica means sending all the data over the network and storing it one more
-    time.
+    five replicas tolerates more. However, each extra replica is another full copy of the data that has to be sent over
+    the network and stored.
 acks_1_record_is_lost_when_its_leader_dies =
     No. The leader acknowledges a record before any other replica has it. If the leader crashes before a follower has
     fetched the record, the record is lost and the producer never finds out.
@@ -50,12 +51,12 @@ old_leader_truncates_its_divergent_tail =
     and fetches the rest from the new leader.
 isolated_leader_is_a_zombie_until_it_learns =
     Two brokers can both believe they are the leader, but only one of them can commit records. The isolated broker still
-    acknowledges acks=1 writes, which are lost when it learns about the new epoch. Any acks=all writes sent to it time
-    out.
+    acknowledges acks=1 writes, but discards them when it learns about the new epoch. Any acks=all writes sent to it
+    time out.
 response_lost_record_kept =
     The record was stored, but the acknowledgement was lost, so the record was sent again. With enable.idempotence,
-    which is on by default, the leader recognises the producer’s own retries. It never recognises a second send() call
-    from the application as a duplicate.
+    which is on by default, the leader recognises the producer’s own retries. However, a second send() call from the
+    application is never treated as a duplicate.
 a_retry_after_a_lost_answer_is_recognised =
     The producer gives its records sequence numbers, and the leader remembers the numbers of each producer’s last five
     batches. A retried batch is acknowledged with its original offset instead of being written again, even after a
@@ -77,9 +78,9 @@ a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time =
     replica.lag.time.max.ms, as in this story. The leader removes a lagging follower after 30 to 45 s. Until then, the
     follower holds back the high watermark.
 a_follower_that_caught_up_joins_the_isr_again =
-    The follower keeps fetching until its fetch offset has reached both the high watermark and the leader’s current
-    epoch. The leader then asks the controller to add it to the in-sync replicas (the ISR), and the controller records
-    the change.
+    The follower keeps fetching until its fetch offset has reached both the high watermark and the start of the leader’s
+    current epoch. The leader then asks the controller to add it to the in-sync replicas (the ISR), and the controller
+    records the change.
 a_slow_disk_makes_a_follower_lag =
     An acks=all write is only as fast as the slowest in-sync replica, so one follower with a slow disk delays every
     write. That follower stays in the ISR as long as it catches up within replica.lag.time.max.ms.
@@ -89,7 +90,7 @@ a_paused_follower_is_fenced_first =
     complete.
 slow_follower_cannot_become_leader =
     Only if it is still in the ISR, or is eligible because it has every committed record. Otherwise, the controller
-    skips it. By default, Kafka leaves the partition offline rather than elect such a replica.
+    skips it, and by default Kafka would rather leave the partition offline than elect it.
 min_isr_refuses_before_the_append =
     The partition has fewer in-sync replicas than min.insync.replicas, so the leader rejects writes with acks=all.
     Nothing was written, and a retry will succeed once enough followers have rejoined the ISR.
@@ -99,8 +100,8 @@ appended_then_stuck_below_min_isr =
     back.
 before_3_7_an_error_came_after_the_append =
     Yes. If the error is NOT_ENOUGH_REPLICAS_AFTER_APPEND, the record is already in the log. In Kafka 3.6 and earlier,
-    the leader committed it even as the only in-sync replica, so consumers could read a record that the producer thought
-    had failed.
+    the leader committed the record even if no other replica was in sync, so consumers could read a record that the
+    producer thought had failed.
 min_isr_equal_to_replication_factor_stops_writes_at_one_failure =
     With three replicas, that setting leaves no headroom, so a single restart blocks all writes with acks=all. With
     min.insync.replicas=2, writes continue, and an acknowledged record still survives the loss of one broker.
@@ -110,7 +111,7 @@ consumer_lag_is_not_replication_lag =
     an outage.
 a_group_reads_again_what_it_could_not_commit =
     A consumer that takes over a partition starts from the group’s last committed offset. Commits are written to
-    __consumer_offsets, and they can fail unnoticed while the consumer keeps reading. Everything it read after the last
+    __consumer_offsets, and they can fail unnoticed while the consumer keeps reading. Everything read since the last
     successful commit is then delivered again.
 a_new_leader_does_not_rebalance_a_group =
     No. Consumers are assigned partitions rather than brokers, so they continue from the same offset on the new leader.
@@ -121,33 +122,33 @@ one_copy_of_the_offsets_topic_stops_a_group =
     created, you have to add replicas with a reassignment.
 an_offset_out_of_range_is_reset =
     Usually, the records at that offset have been deleted, because retention doesn’t wait for consumers. After
-    OFFSET_OUT_OF_RANGE, auto.offset.reset determines where the consumer resumes. With the default value, it also skips
-    the records that still exist.
+    OFFSET_OUT_OF_RANGE, auto.offset.reset determines where the consumer resumes. With the default value, the consumer
+    also skips the records that still exist.
 a_consumer_reads_from_the_follower_in_its_rack =
     Yes. Consumers can read from a replica in their own rack if they set client.rack and the brokers set
-    replica.selector.class. A follower only serves records below its own high watermark, so they arrive slightly later.
+    replica.selector.class. A follower only serves records below its own high watermark, so records reach the consumer
+    slightly later.
 read_committed_stops_at_the_last_stable_offset =
     With isolation.level=read_committed, a consumer can’t read past the last stable offset, which is where the oldest
     open transaction starts. All later records are held back until that transaction’s marker has been replicated.
 a_commit_marker_leaves_a_lag_of_1 =
     Every transaction ends with a marker, which takes up an offset but is never delivered to the application. If the
-    application commits the offset of its last record plus 1, it stays one offset behind. If it commits the consumer’s
-    position instead, the lag drops to 0.
+    application commits the offset of its last record plus 1, the lag stays at 1. If it commits the consumer’s position
+    instead, the lag drops to 0.
 an_abandoned_transaction_blocks_read_committed =
     A producer crashed with a transaction still open, and all later records in the partition are stuck behind it,
     regardless of which producer wrote them. The coordinator aborts the transaction after transaction.timeout.ms, which
     is 60 s by default.
 a_lost_marker_leaves_a_hanging_transaction =
-    Find the transaction with kafka-transactions find-hanging, then abort it with the same tool. It will never time out,
-    because the coordinator considers it finished even though the partition has lost its marker.
+    Find the transaction with kafka-transactions find-hanging, then abort it with the same tool. The transaction will
+    never time out, because the coordinator considers it finished even though its marker is missing from the partition.
 exactly_once_covers_output_and_offsets =
     Exactly-once covers what a transaction writes to a single Kafka cluster. The output records and the consumed offsets
     are either committed together or not at all. A record can still be processed twice, so side effects such as emails
     or database writes can be repeated.
 controlled_shutdown_moves_leaders_first =
     The broker first contacts the controller, which elects new leaders for its partitions and removes it from every ISR.
-    Producers only need to retry, and they don’t have to wait for the broker’s session to expire as they would after a
-    crash.
+    Producers just retry, without having to wait for the broker’s session to expire as they would after a crash.
 rolling_restart_with_no_headroom =
     Wait until there are no under-replicated partitions. It isn’t enough for the previous broker to be running again.
     Until it has rejoined every ISR, stopping the next broker can take a partition below min.insync.replicas and block
@@ -160,8 +161,8 @@ preferred_leader_takes_over_again =
     Not right away, because it comes back as a follower. If it is the preferred leader (the first replica in the
     assignment), a preferred leader election makes it the leader again once it has rejoined the ISR.
 leadership_drifts_and_is_rebalanced =
-    Every time a broker restarts, other brokers take over as leader for its partitions, and they stay the leaders when
-    it comes back. The controller moves leadership back to the preferred leaders every five minutes
+    Every time a broker restarts, other brokers take over leadership of its partitions and keep it after the broker
+    comes back. The controller moves leadership back to the preferred leaders every five minutes
     (leader.imbalance.check.interval.seconds).
 a_partition_moves_by_adding_before_it_removes =
     A reassignment first adds the new replica, which copies the log like any other follower. The old replica is only
@@ -236,20 +237,22 @@ a_controller_returns_with_a_longer_log =
     never committed, it truncates them.
 combined_nodes_lose_two_of_three =
     Not if each node is both a broker and a controller. The surviving node may have every record, but one controller out
-    of three isn’t a majority, so there is no active controller to elect it leader.
+    of three isn’t a majority, so there is no active controller to make that node the leader.
 a_topic_whose_creation_timed_out_exists =
     Not necessarily. A timeout only means that the outcome is unknown, and it doesn’t roll anything back. The change may
-    be sitting in the controller’s log, and can still take effect when a majority of the controllers is back.
+    already be in the controller’s log, in which case it can still take effect once a majority of the controllers are
+    back.
 without_truncation_by_epoch_a_follower_throws_away_committed_records =
-    A follower learns the high watermark one fetch late, so truncating to it could discard committed records. The
-    follower could then be elected leader without them. Since Kafka 0.11, followers compare leader epochs instead.
+    A follower’s high watermark is one fetch behind the leader’s, so truncating to that point could discard committed
+    records. The follower could then be elected leader without them. Since Kafka 0.11, followers compare leader epochs
+    instead.
 without_the_epoch_in_the_answer_a_fork_stays_in_the_logs =
     The leader may never have seen the follower’s last epoch, in which case an offset alone doesn’t show where the logs
     diverge. The follower would truncate too little, and the two logs would differ permanently.
 without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates =
-    The epoch ensures that a leader only counts followers that know it has been elected. Otherwise, a follower with
-    stale metadata could count towards committing a record, truncate that record to match a previous leader, and then be
-    elected without it.
+    The epoch ensures that a leader only counts fetches from followers that know about its election. Otherwise, a
+    follower with stale metadata could help commit a record, then truncate that record to match a previous leader, and
+    later be elected without it.
 without_the_epoch_start_test_a_lagging_replica_joins_the_isr =
     A new leader’s high watermark can lag behind what the previous leader committed. If reaching the high watermark were
     enough, a follower could join the ISR and be elected while it was still missing acknowledged records.
@@ -261,11 +264,11 @@ without_waiting_for_unknown_followers_a_new_leader_commits_alone =
     A new leader doesn’t know which records a follower has until that follower fetches. If the leader committed records
     without waiting, an in-sync replica could be missing an acknowledged record and still be elected next.
 without_the_leaving_member_a_shrink_commits_too_early =
-    Until the controller confirms the change, that replica is still in the ISR and can be elected. If it were elected,
-    any records committed without it would be lost.
+    Until the controller confirms the change, the departing replica is still in the ISR and can be elected. If it were
+    elected, any records committed without it would be lost.
 without_the_joining_member_an_expansion_commits_too_early =
     The controller may add the replica to the ISR before the leader gets the confirmation, and from then on the replica
-    can be elected. The leader therefore starts waiting for it as soon as it proposes the change.
+    can be elected. As soon as the leader proposes the change, it therefore starts waiting for that replica.
 without_broker_epochs_a_restarted_broker_joins_on_old_merits =
     Broker epochs distinguish a restarted broker from its previous incarnation. Without them, a delayed request to
     expand the ISR could add a broker that had lost its log in the meantime.
@@ -286,11 +289,11 @@ without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads =
     A broker that didn’t shut down cleanly may have lost records it hadn’t flushed. Kafka removes it from the ELR so
     that it isn’t elected ahead of a replica that still has those records.
 without_emptying_the_elr_a_stale_replica_leads =
-    Once enough replicas are in sync, the leader starts committing records again, and the replicas in the ELR don’t
-    receive them. If those replicas stayed eligible, one of them could become the leader without the new records.
+    Once enough replicas are in sync, the leader resumes committing records without waiting for the replicas in the ELR.
+    If those replicas stayed eligible, one of them could become the leader without the new records.
 without_forgetting_empty_epochs_a_follower_diverges_for_ever =
-    If a broker was the leader but never wrote anything, it has an epoch that the next leader has never seen. If it kept
-    that epoch, every fetch response would tell it to truncate, and it would never get back in sync.
+    A broker that was the leader but never wrote any records is left with an epoch that the next leader has never seen.
+    If the broker kept that epoch, every fetch response would tell it to truncate, so it would never get back in sync.
 without_the_test_of_the_last_known_leader_a_fenced_broker_leads =
     A fenced broker hasn’t yet reported that it is ready. If it were elected, clients would be sent to a leader that
     doesn’t respond.
@@ -333,11 +336,11 @@ a_deleted_key_comes_back =
     A replica was down when the key’s tombstone was written, and was still down when the tombstone was removed after
     delete.retention.ms. That replica keeps the old value and serves it once it becomes the leader.
 one_disk_fails_and_its_broker_lives =
-    If a broker has several log.dirs, a disk failure only takes the replicas on that disk offline, and other brokers
-    take over those partitions. The broker only halts if that was its last disk or the one that held the metadata log.
+    If a broker has several log.dirs, a disk failure takes only that disk’s replicas offline, and other brokers take
+    over those partitions. The broker only halts if that was its last disk or the one that held the metadata log.
 one_disk_fills_while_the_other_is_empty =
     A broker places each new replica on the disk with the fewest replicas, regardless of their size, and it never moves
-    them automatically. To move a replica to another disk, run a reassignment with log_dirs.
+    replicas automatically. To move one to another disk, run a reassignment with log_dirs.
 a_topic_that_created_itself_has_one_replica =
     If auto.create.topics.enable is on, a topic is created automatically when a client requests one that doesn’t exist.
     It gets the brokers’ default settings, and default.replication.factor is 1.
