@@ -30,8 +30,8 @@ details-producer = The producer is idempotent unless you set acks=0, acks=1, ret
 
 details-console-producer = Its defaults are retries=3, request.timeout.ms=1500 and linger.ms=1000.
 
-details-consumer = Use `consume` to assign it partitions or, if it has a group.id, `subscribe` to have it join its
-    group.
+details-consumer = Use `consume` to assign partitions to the consumer. If it has a group.id, you can use `subscribe`
+    instead to have it join the group.
 
 details-produce = The Java client then takes care of metadata, partitioning, batching and retries.
 
@@ -118,8 +118,8 @@ argument-given-partition-elr = the eligible leader replicas
 argument-given-partition-last-known-elr = the last known leader, if the partition has no leader
 argument-given-partition-adding = the replicas being added by an ongoing reassignment
 argument-given-partition-removing = the replicas being removed by an ongoing reassignment
-argument-given-partition-offline = the replicas on a failed log directory, which is always the last in the broker's
-    log.dirs
+argument-given-partition-offline = the replicas in a failed log directory; this is always the last directory in the
+    broker's log.dirs
 
 command-restore = Puts the cluster into the state described by the `given` lines.
 details-restore = Each partition starts with three records, and replicas outside the ISR and ELR are missing the last
@@ -130,8 +130,8 @@ argument-restore-down = the brokers that are down after a clean shutdown
 details-hold-replica = The broker keeps fetching its other partitions. Use this to simulate a backlog or a throttle. The
     hold survives a restart, and ends if the replica becomes the leader.
 
-details-isolate = Clients can still reach it. If you isolate a rack, the brokers in that rack can still reach each
-    other.
+details-isolate = Clients can still reach the isolated process. If you isolate a rack, the brokers in that rack can
+    still reach each other.
 
 details-split = A process that is in neither group can still reach both.
 
@@ -183,7 +183,7 @@ command-run = Advances simulated time by the given duration.
 command-run-to = Advances simulated time to the given point.
 details-run-to = The playground writes these lines to record the time of each of your actions.
 argument-run-to-time = the time to run to, measured from `begin`
-argument-run-to-steps = how many of the steps scheduled for exactly that time to run
+argument-run-to-steps = the number of steps to run from those scheduled for exactly that time
 
 command-run-until = Runs until all the given facts are true, and fails if that takes too long.
 
@@ -194,15 +194,15 @@ command-begin = Marks the end of the setup.
 details-begin = Playback starts here, at time zero.
 
 command-say = Shows a caption, which stays on screen until the next one.
-argument-say-headline = what is true now, in at most 12 words
+argument-say-headline = a headline of up to 12 words that describes the current state
 argument-say-text = the reason, or what to watch for next
 
 command-focus = Highlights or reveals parts of the stage while the preceding caption is shown.
 
 command-draw = Selects the layers to draw from this point on, so that a lesson can build up its diagram step by step.
 
-command-show-until = Keeps playback running under the preceding caption until the given facts are true, so that the
-    diagram matches the caption.
+command-show-until = Keeps playback running, with the preceding caption on screen, until the given facts are true, so
+    that the diagram matches the caption.
 details-show-until = The command doesn't advance time itself, so the lines after it must do that. It fails if the story
     reaches the next caption first.
 
@@ -330,25 +330,25 @@ argument-compare-label = the bar's label; default: its settings
 argument-compare-assignment = the topic's replica assignment
 argument-compare-replication-factor = the topic's replication factor
 
-command-mark = Adds a label to the sweep's time axis at the point where a condition first becomes true, assuming the
-    action hasn't happened yet.
+command-mark = Adds a label to the sweep's time axis at the point where a condition would first become true if the
+    action hadn't happened yet.
 argument-mark-text = a short label
 argument-mark-condition = a condition, as in `expect`; the label is omitted from any bar in which it is never true
 
 command-expect-outcomes = Lists all the outcomes expected in the bar for the preceding `compare` line.
-details-expect-outcomes = Only `check` verifies them.
-argument-expect-outcomes-outcome = the outcomes from left to right; between two outcomes, you can give the time or time
-    range at which the second starts, measured from `sweep`
+details-expect-outcomes = The outcomes are verified only by `check`.
+argument-expect-outcomes-outcome = the outcomes from left to right; between two outcomes, you can specify when the
+    second one starts, as a time or a time range measured from `sweep`
 
 command-verb = Adds a button that runs the given story lines from the point where playback has stopped.
-details-verb = The button is disabled whenever one of its lines can't be run. If a wait times out, the time still
-    passes, but the line doesn't fail.
+details-verb = The button is disabled whenever one of its lines can't be run. If a wait times out, simulated time still
+    advances, but the line doesn't fail.
 argument-verb-label = the button's label
 argument-verb-if = a condition, as in `expect`, that must be true for the button to be enabled
 argument-verb-limit = how many times the button can be pressed; default: 1
 argument-verb-group = a group name; pressing any verb in the group counts towards the limit
 
-command-option = Adds an option to a choice. Selecting it runs the story with different settings.
+command-option = Adds an option that the reader can select to run the story with different settings.
 details-option = Each value overrides the setting on every line that sets it, so the story as written must match one
     option of each choice.
 argument-option-choice = the name of the choice; use the same name for all its options
@@ -412,7 +412,7 @@ details-solution = A long solution can be split across several `solution` lines.
 argument-lines = story lines, separated by `;`
 
 command-trap = Describes an approach that looks tempting but must not solve the challenge.
-details-trap = It is used only by `check`.
+details-trap = This line is used only by `check`.
 
 command-ending = Lists story lines that put the player's moves to the test. The goals are evaluated after these lines
     have run.
