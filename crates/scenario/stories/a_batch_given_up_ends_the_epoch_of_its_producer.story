@@ -60,15 +60,15 @@ run 20ms
    0.021126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.021126  b1 (leader) orders.placed-0: hw 1 → 2
    0.021126  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.021126    -- k1 is committed, and the answer does not get back.
+   0.021126    -- Record k1 is committed, but the response can't get back.
    0.521033  b3 (follower) orders.placed-0: hw 1 → 2
    0.521460  b2 (follower) orders.placed-0: hw 1 → 2
    5.020000  order-service begins epoch 1 of producer 0
    5.020000  order-service is told: 1 record to orders.placed-0 failed, TimeoutException
-   5.020000    -- After 5 s the producer gives up. k1 is there.
+   5.020000    -- The producer gives up after 5 s, although k1 was written.
    5.020000  > heal b1>order-service
    5.020000  b1>order-service is whole
-   5.220000    -- k2 is stored, and the producer counts from 0 again.
+   5.220000    -- Record k2 is stored, and the sequence restarts at 0.
    5.220000  > produce orders.placed k2 from=order-service
    5.220000  order-service sends 1 record of orders.placed-0 to b1
    5.220374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -79,7 +79,7 @@ run 20ms
    5.221126  b1 (leader) orders.placed-0: hw 2 → 3
    5.221126  b1 answers the produce of order-service to orders.placed-0: NONE
    5.221425  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   5.221425    -- k2 is acknowledged, with sequence number 0.
+   5.221425    -- Record k2 is acknowledged with sequence number 0.
    5.521425  > produce orders.placed k1 from=order-service
    5.521425  order-service sends 1 record of orders.placed-0 to b1
    5.521799  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
@@ -92,7 +92,7 @@ run 20ms
    5.522551  b1 (leader) orders.placed-0: hw 3 → 4
    5.522551  b1 answers the produce of order-service to orders.placed-0: NONE
    5.522850  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
-   5.522850    -- The application sends k1 again, and now it is there twice.
+   5.522850    -- The application resends k1, and now it is in the log twice.
    6.022458  b3 (follower) orders.placed-0: hw 3 → 4
    6.022885  b2 (follower) orders.placed-0: hw 3 → 4
-   6.022885    -- The first k1 failed, and was stored all the same.
+   6.022885    -- The first attempt at k1 failed, but it was stored anyway.

@@ -36,7 +36,7 @@ expect c1 FencedBrokerCount=0 ActiveBrokerCount=3
 describe orders
 run 20ms
 ---
-   0.000000    -- Broker 3 leads orders-0, and is to go for good.
+   0.000000    -- Broker 3, the leader of orders-0, is being decommissioned.
    0.200000  > stop b3
    0.200416  c1 lets b3 shut down
    0.200416  c1 orders-0: isr 3,1,2 → 1,2
@@ -48,7 +48,7 @@ run 20ms
    2.251914  c1 fences b3
    2.252247  b3 stops
   11.755642  c1 fences b3
-  12.252247    -- Broker 1 leads, and the partition is one copy short.
+  12.252247    -- Broker 1 takes over, and the partition is under-replicated.
   12.452247  > reassign orders-0 replicas=1,2,4
   12.452708  c1 orders-0: replicas 3,1,2 → 1,2,4,3
   12.452960  b4 is follower of orders-0 in epoch 1: leo 0, hw 0
@@ -69,7 +69,7 @@ run 20ms
   12.654969  > unregister b3 as=removal
   12.655430  c1 forgets b3
   12.655799  admin has the answer to UnregisterBroker
-  12.655810    -- Broker 3 is unregistered: the controller has forgotten it.
+  12.655810    -- Broker 3 is unregistered, and the controller no longer tracks it.
   12.655810  > describe orders
 Topic: orders	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders	Partition: 0	Leader: 1	Replicas: 1,2,4	Isr: 1,2,4	Elr: 	LastKnownElr: 

@@ -30,7 +30,7 @@ focus b1
 expect c1 GlobalTopicCount=1
 run 20ms
 ---
-   0.000000    -- orders is about to be deleted, but billing still reads it.
+   0.000000    -- The orders topic is about to be deleted while billing reads it.
    0.020000  > delete-topic orders
    0.020461  c1 deletes orders
    0.020823  b1 deletes its replica of orders-0
@@ -41,11 +41,11 @@ run 20ms
    0.022255  b1 has had topic orders created, because billing asked for it
    0.022255  b1 is leader of orders-0 in epoch 0: leo 0, hw 0
    0.119547  billing resets orders-0: position 2 → 0
-   4.020000    -- The topic is back, without its records.
+   4.020000    -- The topic is back, but without its records.
    4.040000  > close billing
    4.040000  billing stops
    4.040000  > delete-topic orders
    4.040461  c1 deletes orders
    4.040823  b1 deletes its replica of orders-0
    4.040830  admin has the answer to DeleteTopics
-   8.040000    -- With its last client closed, the topic stays deleted.
+   8.040000    -- Once its last client is closed, the topic stays deleted.

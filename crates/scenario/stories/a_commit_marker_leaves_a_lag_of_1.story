@@ -69,7 +69,7 @@ run 20ms
    0.028245  b1 (leader) orders-0: hw 0 → 3
    0.028245  b1 answers the produce of shop to orders-0: NONE
    0.028544  shop is told: 3 records acknowledged, from 0 of orders-0
-   0.028544    -- o1 to o3 take offsets 0, 1 and 2.
+   0.028544    -- Records o1 to o3 are written at offsets 0, 1 and 2.
    0.048544  > transaction commit shop
    0.048815  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
    0.049104  b3 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
@@ -90,9 +90,9 @@ run 20ms
    0.050412  b1 hears that b3 is at 4 of orders-0 (knew 3)
    0.050708  b1 hears that b2 is at 4 of orders-0 (knew 3)
    0.050708  b1 (leader) orders-0: hw 3 → 4
-   0.050708    -- The commit takes an offset too.
+   0.050708    -- The commit takes up an offset too.
    0.050982  app reads orders-0 from 0, position 4
-   0.050982    -- The application is given three records, and never the marker.
+   0.050982    -- The application receives three records, but never the marker.
    0.051042  b2 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
    0.051331  b3 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
    0.051331  b3 (follower) __transaction_state-0: hw 2 → 3
@@ -110,7 +110,7 @@ run 20ms
    0.072001  b3 hears that b2 is at 6 of __consumer_offsets-0 (knew 5)
    0.072001  b3 (leader) __consumer_offsets-0: hw 5 → 6
    0.072001  group billing has committed 3 of orders-0
-   0.072278    -- The lag is 1, and nothing is left to read.
+   0.072278    -- The lag is 1, but there is nothing left to read.
    0.072278  > groups describe billing
 
 GROUP           TOPIC           PARTITION  CURRENT-OFFSET  LOG-END-OFFSET  LAG             CONSUMER-ID            HOST            CLIENT-ID
@@ -178,7 +178,7 @@ billing         orders          0          3               4               1    
    0.098606  b3 hears that b2 is at 7 of __consumer_offsets-0 (knew 6)
    0.098606  b3 (leader) __consumer_offsets-0: hw 6 → 7
    0.098606  group billing has committed 5 of orders-0
-   0.098883    -- One more transaction, and the lag is 1 again.
+   0.098883    -- After another transaction, the lag is 1 again.
    0.118883  > commit by=app
    0.119229  b3 appends 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0
    0.119432  b1 copies 7 of __consumer_offsets-0: leo 8, hw 7, epoch 0

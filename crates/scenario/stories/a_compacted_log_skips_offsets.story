@@ -37,17 +37,17 @@ expect till received=3
 expect b1.prices-0 leo=5 values=jam:7,tea:6
 run 20ms
 ---
-   0.000000    -- Five records give prices for two keys.
+   0.000000    -- Five records hold the prices for two keys.
    0.020000  > config topic prices cleanup.policy=compact
    0.020461  c1 sets cleanup.policy=compact
    0.020830  admin has the answer to IncrementalAlterConfigs
    0.490997  b1 compacts prices-0 below 4: records removed: 2, expired tombstones among them: 0
    0.491117  b2 compacts prices-0 below 4: records removed: 2, expired tombstones among them: 0
-   2.020000    -- Compaction has removed the two older prices of tea.
-   2.040000    -- The old price of jam is still there.
+   2.020000    -- Compaction has removed the two older prices for tea.
+   2.040000    -- The old price for jam is still there.
    2.060000  > consumer till
    2.060000  till starts
    2.060000  > consume prices-0 by=till
    2.062468  till reads prices-0 from 0, position 4
    2.063085  till reads prices-0 from 4, position 5
-   2.063085    -- A consumer gets offsets 1, 3 and 4.
+   2.063085    -- A consumer receives offsets 1, 3 and 4.

@@ -31,21 +31,21 @@ say follower-later "The consumer in rack c gets the record a little later." "Tha
 expect b3.orders.placed-0 hw=2
 run 20ms
 ---
-   0.000000    -- Three brokers in three racks. Both consumers have read k0.
+   0.000000    -- Each broker is in its own rack. Both consumers have read k0.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.035577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.035577    -- Broker 3 has k1, and does not hand it out.
+   0.035577    -- Broker 3 has k1, but won't serve it yet.
    0.045830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.045830  b1 (leader) orders.placed-0: hw 1 → 2
    0.045830  b1 answers the produce of order-service to orders.placed-0: NONE
    0.046104  anywhere reads orders.placed-0 from 1, position 2
-   0.046104    -- The consumer at the leader reads k1 before rack c does.
+   0.046104    -- The consumer that reads from the leader gets k1 first.
    0.046129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    0.556033  b3 (follower) orders.placed-0: hw 1 → 2
    0.556278  in-rack-c reads orders.placed-0 from 1, position 2
-   0.556278    -- The consumer in rack c reads it a little later.
+   0.556278    -- The consumer in rack c gets the record a little later.

@@ -32,19 +32,19 @@ expect old role=follower
 expect quorum topics=orders
 run 1s
 ---
-   0.000000    -- Three controllers run, and two are about to crash.
+   0.000000    -- Three controllers are running, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
    1.000000  > topic drafts partitions=6 replication-factor=1 as=creation
    1.025772  c1 appends metadata: leo 18 → 25
-   1.025772    -- The topic drafts is in one log of three.
+   1.025772    -- The drafts topic is in only one of the three logs.
    4.025772  c1 is resigned in quorum epoch 1
    4.026134  b1 gets NOT_CONTROLLER from c1
    5.241700  c1 is unattached in quorum epoch 2
    5.241700  c1 is prospective in quorum epoch 2
   61.000000  admin loses the connection of its request
- 101.025772    -- Controller 1 has stepped down, and keeps the topic.
+ 101.025772    -- Controller 1 has stepped down, but its log still has the topic.
  101.025772  > crash old
  101.025772  c1 crashes
  101.025772  > start second third
@@ -69,10 +69,10 @@ run 1s
  103.445494  b1 truncates metadata: leo 31 → 18
  103.465249  b2 learns that c3 leads the quorum
  103.466028  b2 truncates metadata: leo 31 → 18
- 103.466807    -- The new leader's log goes on without the topic.
+ 103.466807    -- The new leader's log continues without the topic.
  103.466807  > start old
  103.466807  c1 starts
  103.467657  c1 is follower in quorum epoch 2
  103.468375  c1 truncates metadata: leo 31 → 18
  103.469093  c1 copies metadata: leo 18 → 19
- 103.469093    -- Controller 1 follows, and no log has the new topic.
+ 103.469093    -- Controller 1 is a follower, and the new topic is gone.

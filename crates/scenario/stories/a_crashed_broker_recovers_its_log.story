@@ -55,7 +55,7 @@ run 20ms
    0.020475  c1 orders-0: isr 1,2,3 → 1,3
    0.020475  c1 fences b2
    0.020855  b2 stops
-   0.020855    -- Broker 2 has shut down, with its whole log flushed.
+   0.020855    -- Broker 2 has flushed its whole log and shut down.
    9.125904  c1 fences b2
   10.020855  > start b2
   10.020855  b2 starts
@@ -68,19 +68,19 @@ run 20ms
   10.535043    -- Broker 2 is back in sync.
   11.535043  > crash b3
   11.535043  b3 crashes
-  11.535043    -- Broker 3 crashes, with none of its log flushed.
+  11.535043    -- Broker 3 crashes without having flushed any of its log.
   21.510904  c1 orders-0: isr 1,2,3 → 1,2
   21.510904  c1 fences b3
   22.535043  > start b3
   22.535043  b3 starts
   22.535459  c1 registers b3, broker epoch 22
   22.547290  b3 recovers its logs: 8.000672MB to scan
-  22.547290    -- Broker 3 is starting, and must read its log back first.
-  34.547290    -- Broker 3 is still recovering, and serves nobody.
+  22.547290    -- Broker 3 is starting, but has to recover its log first.
+  34.547290    -- Broker 3 is still recovering and can't serve requests.
   42.548970  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
   42.548970  b3 (follower) orders-0: hw 0 → 8
   42.548970  b3 has recovered its logs
   42.549386  c1 unfences b3
   43.049679  b1 asks for isr 1,2 → 1,2,3 of orders-0
   43.050132  c1 orders-0: isr 1,2 → 1,2,3
-  43.050132    -- Broker 3 has read its log, and is back in sync.
+  43.050132    -- Broker 3 has recovered its log and is back in sync.

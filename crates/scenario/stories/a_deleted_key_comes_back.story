@@ -65,7 +65,7 @@ run 20ms
    3.077939  b1 (leader) prices-0: hw 1 → 2
    3.077939  b1 answers the produce of shop to prices-0: NONE
    3.078238  shop is told: 1 record acknowledged, from 1 of prices-0
-   4.072565    -- While broker 2 is down, tea is deleted.
+   4.072565    -- The key “tea” is deleted while broker 2 is down.
    4.092565  > produce prices jam value=5 from=shop
    4.097565  shop sends 1 record of prices-0 to b1
    4.097939  b1 appends 2 of prices-0: leo 3, hw 3, epoch 1
@@ -73,7 +73,7 @@ run 20ms
    4.097939  b1 answers the produce of shop to prices-0: NONE
    4.098238  shop is told: 1 record acknowledged, from 2 of prices-0
    4.393547  b1 compacts prices-0 below 2: records removed: 1, expired tombstones among them: 0
-   6.092565    -- Broker 1's cleaner removes the price.
+   6.092565    -- Broker 1's log cleaner removes the old price.
    6.112565  > produce prices oil value=9 from=shop
    6.117565  shop sends 1 record of prices-0 to b1
    6.117939  b1 appends 3 of prices-0: leo 4, hw 4, epoch 1
@@ -81,7 +81,7 @@ run 20ms
    6.117939  b1 answers the produce of shop to prices-0: NONE
    6.118238  shop is told: 1 record acknowledged, from 3 of prices-0
    6.393547  b1 compacts prices-0 below 3: records removed: 1, expired tombstones among them: 1
-   8.112565    -- A later pass removes the tombstone too.
+   8.112565    -- A later compaction pass removes the tombstone too.
    8.132565  > start b2
    8.132565  b2 starts
   11.756102  c1 fences b2
@@ -99,7 +99,7 @@ run 20ms
   12.148762  b1 hears that b2 is at 4 of prices-0 (knew 3)
   12.148762  b1 asks for isr 1 → 1,2 of prices-0
   12.149215  c1 prices-0: isr 1 → 1,2
-  12.149595    -- Broker 2 is back in sync, and still has tea.
+  12.149595    -- Broker 2 is back in sync, but still has the deleted key.
   12.169595  > elect preferred prices-0
   12.170056  c1 prices-0: leader b1 → b2 in epoch 2, partition epoch 3
   12.170418  b1 is follower of prices-0 in epoch 2: leo 4, hw 4
@@ -112,4 +112,4 @@ run 20ms
   12.173560  till reads prices-0 from 0, position 1
   12.174190  till reads prices-0 from 1, position 3
   12.174820  till reads prices-0 from 3, position 4
-  12.174820    -- After a clean election, a consumer reads tea again.
+  12.174820    -- After a clean election, a consumer reads the deleted key “tea”.

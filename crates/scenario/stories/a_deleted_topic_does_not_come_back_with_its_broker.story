@@ -38,19 +38,19 @@ expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1
 run 1s
 ---
-   0.000000    -- Three brokers hold three records.
+   0.000000    -- All three brokers have the same three records.
    1.000000  > stop b3
    1.000416  c1 orders-0: isr 1,2,3 → 1,2
    1.000416  c1 fences b3
    1.000749  b3 stops
-   1.000796    -- Broker 3 is down, with its copy on disk.
+   1.000796    -- Broker 3 is down, with its replica still on disk.
    2.000796  > delete-topic orders as=deletion
    2.001257  c1 deletes orders
    2.001619  b1 deletes its replica of orders-0
    2.001626  admin has the answer to DeleteTopics
    2.001637  b2 deletes its replica of orders-0
    2.001637  > print deletion
-   2.001637    -- The cluster has no topic now, though broker 3 is down.
+   2.001637    -- The topic is deleted, even though broker 3 is down.
    3.001637  > topic orders assignment=1,2,3
    3.002098  c1 creates orders with 1 partitions
    3.002098  c1 orders-0: isr none → 1,2
@@ -58,7 +58,7 @@ run 1s
    3.002460  b1 is leader of orders-0 in epoch 0: leo 0, hw 0
    3.002467  admin has the answer to CreateTopics
    3.002478  b2 is follower of orders-0 in epoch 0: leo 0, hw 0
-   3.002478    -- A new topic has the same name, and is empty.
+   3.002478    -- The topic is recreated with the same name, and it is empty.
    3.002478  > produce orders new-0 from=shop
    3.002896  b1 hears that b2 is at 0 of orders-0 (knew -1)
    3.007478  shop sends 1 record of orders-0 to b1
@@ -85,4 +85,4 @@ run 1s
   11.635092  b1 hears that b3 is at 1 of orders-0 (knew 0)
   12.135548  b1 asks for isr 1,2 → 1,2,3 of orders-0
   12.136001  c1 orders-0: isr 1,2 → 1,2,3
-  12.136889    -- Broker 3 is back, and has only new-0.
+  12.136889    -- Broker 3 is back, and it only has new-0.

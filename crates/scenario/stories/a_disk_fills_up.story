@@ -54,19 +54,19 @@ focus orders-0
 expect orders-0 log=o3,o4,o5
 run 20ms
 ---
-   0.000000    -- Each disk holds 5.5 MB, and 5 MB are used.
+   0.000000    -- Each disk holds 5.5 MB, of which 5 MB is used.
    0.020000  > produce orders o5 size=1MB from=shop
    0.020000  shop sends 1 record of orders-0 to b1
    0.020374  b1 cannot append to orders-0: disk full, 5.00042MB of 5.5MB used
    0.020374  b1 answers the produce of shop to orders-0: KAFKA_STORAGE_ERROR
    0.020374  b1 halts
-   0.020374    -- o5 does not fit, and broker 1 halts.
+   0.020374    -- Record o5 doesn't fit, so broker 1 halts.
    9.128385  c1 orders-0: isr 1,2,3 → 2,3
    9.128385  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.128385  c1 fences b1
    9.128718  b3 is follower of orders-0 in epoch 1: leo 5, hw 5
    9.128765  b2 is leader of orders-0 in epoch 1: leo 5, hw 5
-   9.128765    -- Broker 2 takes over, as after any crash.
+   9.128765    -- Broker 2 takes over, as it would after any crash.
    9.129079  b2 hears that b3 is at 5 of orders-0 (knew -1)
    9.684447  shop sends 1 record of orders-0 to b2
    9.684718  b2 cannot append to orders-0: disk full, 5.00042MB of 5.5MB used
@@ -129,7 +129,7 @@ run 20ms
   30.977922  c1 orders-0: isr 1,3 → 1,2,3
   31.477540  b1 (follower) orders-0: hw 5 → 6
   31.477795  b2 (follower) orders-0: hw 5 → 6
-  31.477795    -- With larger disks the brokers return, and o5 is written.
+  31.477795    -- The brokers restart with larger disks, and o5 is written.
   31.497795  > config topic orders retention.bytes=3000000
   31.498256  c1 sets retention.bytes=3000000
   31.498625  admin has the answer to IncrementalAlterConfigs
@@ -139,4 +139,4 @@ run 20ms
   60.410830  b1 deletes segments of orders-0 by size: 3 with 3.000252MB
   60.410950  b2 deletes of orders-0: log start 0 → 3
   60.410950  b2 deletes segments of orders-0 by size: 3 with 3.000252MB
-  65.410950    -- The oldest records are deleted, and only 3 MB are used.
+  65.410950    -- The oldest records are deleted, leaving only 3 MB in use.

@@ -47,11 +47,11 @@ expect b2.orders.placed-0 hw=2
    0.025673  producer is told: 1 record acknowledged, from 1 of orders.placed-0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   1.020000    -- k1 is not committed: broker 3 holds the high watermark back.
-  29.020000    -- Near the lag limit, broker 3 is still in the ISR.
+   1.020000    -- Broker 3 holds back the high watermark, so k1 isn't committed.
+  29.020000    -- Broker 3 is near the lag limit, but still in the ISR.
   44.489886  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
   44.490339  c1 orders.placed-0: isr 1,2,3 → 1,2
   44.490701  b1 has isr 1,2 of orders.placed-0
   44.490701  b1 (leader) orders.placed-0: hw 1 → 2
-  44.490701    -- Broker 3 is out of the ISR. The high watermark moves.
+  44.490701    -- Broker 3 leaves the ISR, and the high watermark advances.
   44.592636  b2 (follower) orders.placed-0: hw 1 → 2

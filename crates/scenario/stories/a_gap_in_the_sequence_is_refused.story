@@ -55,7 +55,7 @@ focus orders.placed-0@0 orders.placed-0@5 sequences
 show for 10ms
 run 20ms
 ---
-   0.000000    -- The log is empty: no producer has written yet.
+   0.000000    -- The log is empty, as no producer has written to it yet.
    0.020000  > request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
    0.020000  admin sends 1 record of orders.placed-0 to b1
    0.020319  b1 appends 0 of orders.placed-0: leo 1, hw 0, epoch 0
@@ -72,7 +72,7 @@ run 20ms
    0.021071  b1 (leader) orders.placed-0: hw 0 → 1
    0.021096  b3 copies 1 of orders.placed-0: leo 2, hw 0, epoch 0
    0.021148  admin has the answer to Produce
-   0.021148    -- Records A and B are taken, with numbers 0 and 1.
+   0.021148    -- Records A and B are accepted as sequence numbers 0 and 1.
    0.021349  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.021405  b2 copies 1 of orders.placed-0: leo 2, hw 0, epoch 0
    0.021823  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
@@ -81,7 +81,7 @@ run 20ms
    0.321148  admin sends 1 record of orders.placed-0 to b1
    0.321467  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.321722  admin has the answer to Produce
-   0.321722    -- C is refused as out of order.
+   0.321722    -- Record C is rejected as out of order.
    0.521552  b3 (follower) orders.placed-0: hw 0 → 2
    0.522157  b2 (follower) orders.placed-0: hw 0 → 2
    0.621722  > request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=three
@@ -99,14 +99,14 @@ run 20ms
    0.922615  b1 has 2..4 of producer 7, epoch 0, already: at 2 of orders.placed-0
    0.922615  b1 answers the produce of admin to orders.placed-0: NONE
    0.922870  admin has the answer to Produce
-   0.922870    -- G to I are acknowledged, and are in no log.
+   0.922870    -- Records G to I are acknowledged, but not written.
    1.122700  b3 (follower) orders.placed-0: hw 2 → 5
    1.123127  b2 (follower) orders.placed-0: hw 2 → 5
    1.222870  > request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
    1.222870  admin sends 2 records of orders.placed-0 to b1
    1.223189  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    1.223444  admin has the answer to Produce
-   1.223444    -- J and K are refused as out of order.
+   1.223444    -- Records J and K are rejected as out of order.
    1.523444  > request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=1 sequence=0 as=new-epoch
    1.523444  admin sends 1 record of orders.placed-0 to b1
    1.523763  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
@@ -121,7 +121,7 @@ run 20ms
    1.524515  b1 hears that b2 is at 6 of orders.placed-0 (knew 5)
    1.524515  b1 (leader) orders.placed-0: hw 5 → 6
    1.524592  admin has the answer to Produce
-   1.524592    -- L counts from 0 again, and M is refused.
+   1.524592    -- Record L restarts the sequence at 0, and M is rejected.
    2.024422  b3 (follower) orders.placed-0: hw 5 → 6
    2.024849  b2 (follower) orders.placed-0: hw 5 → 6
-   2.024849    -- Six records: numbers 0 to 4, then 0 again.
+   2.024849    -- The log has six records, numbered 0 to 4 and then 0.

@@ -50,7 +50,7 @@ run until billing.orders-0 saved=5
 say lesson "The group has saved offset 5, again on only one broker." "With three replicas of __consumer_offsets, another broker would take over within seconds. That limits redelivery to a few records, but can't rule it out."
 run 20ms
 ---
-   0.000000    -- Two members share one partition, so one of them reads.
+   0.000000    -- Two members share one partition, so only one of them reads.
    0.000000  > produce orders o{n} count=2 from=shop
    0.005673  shop sends 2 records of orders-0 to b1
    0.006047  b1 appends 0..1 of orders-0: leo 2, hw 0, epoch 0
@@ -60,15 +60,15 @@ run 20ms
    0.006799  b1 answers the produce of shop to orders-0: NONE
    0.007098  shop is told: 2 records acknowledged, from 0 of orders-0
    0.007404  app-1 reads orders-0 from 0, position 2
-   0.007404    -- app-1 has read o0 and o1. The group has saved 0.
+   0.007404    -- Consumer app-1 has read o0 and o1.
    0.507133  b2 (follower) orders-0: hw 0 → 2
    4.999723  b3 appends 3 of __consumer_offsets-0: leo 4, hw 4, epoch 0
    4.999723  b3 (leader) __consumer_offsets-0: hw 3 → 4
    4.999723  group billing has committed 2 of orders-0
-   4.999723    -- A commit is a record in another topic.
+   4.999723    -- An offset commit is a record in another topic.
    5.199723  > crash b3
    5.199723  b3 crashes
-   5.399723    -- The coordinator is gone, and no other broker has its log.
+   5.399723    -- The coordinator is down, and no other broker has its log.
    5.399723  > produce orders o{n} first=2 count=3 from=shop
    5.404723  shop sends 3 records of orders-0 to b1
    5.405097  b1 appends 2..4 of orders-0: leo 5, hw 2, epoch 0
@@ -84,10 +84,10 @@ run 20ms
   14.855165  c1 __consumer_offsets-0: leader b3 → none in epoch 1, partition epoch 1
   14.855165  c1 fences b3
   14.917984  app-1 fails to commit: RetriableCommitFailedException (COORDINATOR_NOT_AVAILABLE)
-  15.406123    -- app-1 has read all five. The committed offset is still 2.
+  15.406123    -- Consumer app-1 has read five records, but committed only two.
   15.406123  > crash app-1
   15.406123  app-1 crashes
-  15.906123    -- app-1 has crashed, and its position is gone with it.
+  15.906123    -- Consumer app-1 has crashed and lost its position.
   15.906123  > start b3
   15.906123  b3 starts
   15.906539  c1 __consumer_offsets-0: elr 3 → none
@@ -100,18 +100,18 @@ run 20ms
   15.919119  b3 is leader of __consumer_offsets-0 in epoch 2: leo 4, hw 4
   15.919119  b3 (leader) __consumer_offsets-0: hw 3 → 4
   15.924119  b3 coordinates group billing, members: 2
-  15.924119    -- Broker 3 is back, and coordinates the group again.
+  15.924119    -- Broker 3 is back as the group's coordinator.
   25.924119  group billing: app-1 session-expired
   25.924119  group billing is PreparingRebalance in epoch 1
   28.175022  b3 appends 4 of __consumer_offsets-0: leo 5, hw 5, epoch 2
   28.175022  b3 (leader) __consumer_offsets-0: hw 4 → 5
   28.175022  group billing is Stable in epoch 2
   28.175267  app-2 gets orders-0
-  28.175267    -- app-2 gets the partition, and asks where to begin.
+  28.175267    -- Consumer app-2 gets the partition and asks where to start.
   28.175818  app-2 starts orders-0 at 2
   28.177046  app-2 reads orders-0 from 2, position 5
-  28.177046    -- app-2 reads o2 to o4, which app-1 had read already.
+  28.177046    -- Consumer app-2 reads o2 to o4, which app-1 had already read.
   33.175573  b3 appends 5 of __consumer_offsets-0: leo 6, hw 6, epoch 2
   33.175573  b3 (leader) __consumer_offsets-0: hw 5 → 6
   33.175573  group billing has committed 5 of orders-0
-  33.175573    -- The group has saved 5, again on one broker only.
+  33.175573    -- The group has saved offset 5, again on only one broker.

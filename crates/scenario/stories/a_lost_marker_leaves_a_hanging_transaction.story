@@ -41,7 +41,7 @@ say aborted "An abort marker ends the transaction, unblocking app." "The admin t
 expect orders-0 log=p1,o1,abort read-committed=o1
 run 20ms
 ---
-   0.000000    -- Both replicas have p1. Its transaction is open.
+   0.000000    -- Both replicas have p1, whose transaction is still open.
    0.020000  > transaction commit pay
    0.020479  b3 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
    0.020682  b1 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
@@ -58,7 +58,7 @@ run 20ms
    0.021943  b3 hears that b1 is at 4 of __transaction_state-0 (knew 3)
    0.021943  b3 (leader) __transaction_state-0: hw 3 → 4
    0.021943  b3 records transaction pay-1: CompleteCommit, epoch 1
-   0.021943    -- The transaction commits. Only broker 1 has the marker.
+   0.021943    -- The transaction commits, but only broker 1 has the marker.
    0.041943  > stop b1
    0.042396  c1 lets b1 shut down
    0.042396  c1 __transaction_state-0: isr 3,1 → 3
@@ -95,7 +95,7 @@ run 20ms
   11.524218  b2 (leader) orders-0: hw 1 → 2
   11.524218  b2 answers the produce of shop to orders-0: NONE
   11.524498  shop is told: 1 record acknowledged, from 1 of orders-0
-  11.524498    -- Broker 2 leads now, and its log has no marker.
+  11.524498    -- Broker 2 is now the leader, and its log has no marker.
   11.755547  c1 fences b1
   36.524498    -- The transaction hangs, and app is stuck at offset 0.
   36.524498  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
@@ -106,4 +106,4 @@ orders	0        	1000      	0            	-1              	0          	120      
   36.544751  b2 (leader) orders-0: hw 2 → 3
   36.544954  admin has the answer to WriteTxnMarkers
   36.545044  app reads orders-0 from 0, position 3
-  36.545044    -- An abort marker ends the transaction, and app goes on.
+  36.545044    -- An abort marker ends the transaction, unblocking app.

@@ -36,12 +36,12 @@ expect b3 PartitionCount=1 LeaderCount=1
 describe orders
 run 20ms
 ---
-   0.000000    -- Two brokers hold all replicas, and a third is coming.
+   0.000000    -- Two brokers hold all the replicas, and a third is joining.
    0.200000  > add-broker b3
    0.200000  b3 starts
    0.200416  c1 registers b3, broker epoch 11
    0.212663  c1 unfences b3
-   0.213043    -- Broker 3 runs, and has no replica.
+   0.213043    -- Broker 3 is running, but it has no replicas.
  310.213043    -- Five minutes later, broker 3 is still empty.
  310.413043  > reassign orders-1 replicas=3,1
  310.413504  c1 orders-1: replicas 2,1 → 3,1,2
@@ -58,7 +58,7 @@ run 20ms
  310.415656  b3 is leader of orders-1 in epoch 1: leo 2, hw 2
  310.415685  b1 is follower of orders-1 in epoch 1: leo 2, hw 2
  310.415703  b2 deletes its replica of orders-1
- 310.415703    -- After a reassignment, broker 3 leads orders-1.
+ 310.415703    -- After a reassignment, broker 3 is the leader of orders-1.
  310.415703  > describe orders
 Topic: orders	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 2	Configs: min.insync.replicas=1
 	Topic: orders	Partition: 0	Leader: 1	Replicas: 1,2	Isr: 1,2	Elr: 	LastKnownElr: 

@@ -51,7 +51,7 @@ settle
    0.000000    -- Each member of the group reads one partition.
    0.200000  > crash b1
    0.200000  b1 crashes
-   0.400000    -- The leader of orders-0 is gone. app-1 keeps the partition.
+   0.400000    -- The leader of orders-0 is down, but app-1 stays assigned.
    4.498365  b3 appends 4 of __consumer_offsets-0: leo 5, hw 4, epoch 0
    4.498437  b3 appends 5 of __consumer_offsets-0: leo 6, hw 4, epoch 0
    4.498654  b2 copies 4 of __consumer_offsets-0: leo 5, hw 4, epoch 0
@@ -63,7 +63,7 @@ settle
    7.603278  c1 orders-1: isr 2,3,1 → 2,3
    7.603278  c1 __consumer_offsets-0: isr 3,2,1 → 3,2
    7.603278  c1 fences b1
-   7.603278    -- Broker 2 leads orders-0 now.
+   7.603278    -- Broker 2 is now the leader of orders-0.
    7.603278  > produce orders a2 partition=0 from=shop
    7.603611  b3 is follower of orders-0 in epoch 1: leo 2, hw 2
    7.603611  b3 (leader) __consumer_offsets-0: hw 4 → 6
@@ -79,7 +79,7 @@ settle
    8.004038  b2 (follower) __consumer_offsets-0: hw 4 → 6
    8.123028  b3 (follower) orders-0: hw 2 → 3
    8.258429  app-1 reads orders-0 from 2, position 3
-   8.258429    -- app-1 reads on from broker 2, and gets a2.
+   8.258429    -- Consumer app-1 switches to broker 2 and reads a2.
    8.258429  > start b1
    8.258429  b1 starts
    8.258882  c1 registers b1, broker epoch 19
@@ -120,7 +120,7 @@ settle
   10.000000  b2 (follower) __consumer_offsets-0: hw 6 → 8
   10.000000  > crash b3
   10.000000  b3 crashes
-  10.200000    -- Broker 1 is back, and now the coordinator is gone.
+  10.200000    -- Broker 1 is back, but now the coordinator is down.
   17.738278  c1 orders-0: isr 1,2,3 → 1,2
   17.738278  c1 orders-1: isr 1,2,3 → 1,2
   17.738278  c1 __consumer_offsets-0: isr 1,2,3 → 1,2
@@ -129,7 +129,7 @@ settle
   17.738640  b1 is follower of __consumer_offsets-0 in epoch 1: leo 8, hw 8
   17.738658  b2 is leader of __consumer_offsets-0 in epoch 1: leo 8, hw 8
   17.743658  b2 coordinates group billing, members: 2
-  17.743658    -- Broker 2 coordinates, and the generation is still 1.
+  17.743658    -- Broker 2 is the new coordinator, and nothing is rebalanced.
   17.785723  b2 hears that b1 is at 8 of __consumer_offsets-0 (knew -1)
   18.032658  b2 appends 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
   18.032992  b1 copies 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
@@ -168,7 +168,7 @@ settle
   21.275415  b2 (leader) __consumer_offsets-0: hw 13 → 14
   21.275415  group billing is Stable in epoch 2
   21.275695  app-1 gets orders-0, orders-1
-  21.275695    -- Only now, when app-2 has left, does a partition move.
+  21.275695    -- A partition moves only after app-2 has left the group.
   21.276325  app-1 starts orders-0 at 3
   21.276325  app-1 starts orders-1 at 2
   21.775749  b1 (follower) __consumer_offsets-0: hw 13 → 14

@@ -60,10 +60,10 @@ say cancelled "The reassignment is cancelled, leaving only brokers 1 and 2." "Ca
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---
-   0.000000    -- Broker 3 has a replica, and broker 4 has none.
+   0.000000    -- Broker 3 has a replica, and broker 4 doesn't.
    0.020000  > reassign orders.placed-0 replicas=1,2,4
    0.020461  c1 orders.placed-0: replicas 1,2,3 → 1,2,4,3
-   0.020461    -- For a while there are four replicas.
+   0.020461    -- For a while, the partition has four replicas.
    0.020461  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,4,3	Isr: 1,2,3	Adding Replicas: 4	Removing Replicas: 3	Elr: 	LastKnownElr: 
@@ -78,7 +78,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.022342  c1 orders.placed-0: isr 1,2,3 → 1,2,4
    0.022342  c1 orders.placed-0: leader b1 → b1 in epoch 1, partition epoch 2
    0.022342  c1 orders.placed-0: replicas 1,2,4,3 → 1,2,4
-   0.022342    -- Broker 4 is in the ISR, and broker 3 has no replica.
+   0.022342    -- Broker 4 joins the ISR, and broker 3's replica is removed.
    0.022342  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,4	Isr: 1,2,4	Elr: 	LastKnownElr: 
@@ -87,13 +87,13 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.022704  b1 is leader of orders.placed-0 in epoch 1: leo 20, hw 20
    0.022704  b1 has isr 1,2,4 of orders.placed-0
    0.022722  b2 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
-   0.022722    -- Broker 4 is now the preferred leader, but broker 1 leads.
+   0.022722    -- Broker 4 is the preferred leader, but broker 1 still leads.
    0.022722  > reassign orders.placed-0 replicas=4,2,1
    0.023183  c1 orders.placed-0: replicas 1,2,4 → 4,2,1
    0.023183  > elect preferred orders.placed-0
    0.023552  admin has the answer to AlterPartitionReassignments
    0.023644  c1 orders.placed-0: leader b1 → b4 in epoch 2, partition epoch 4
-   0.023644    -- After the election, broker 4 leads.
+   0.023644    -- After the election, broker 4 is the leader.
    0.023644  > reassign orders.placed-0 replicas=2,1
    0.024002  b4 is leader of orders.placed-0 in epoch 2: leo 20, hw 20
    0.024013  admin has the answer to ElectLeaders
@@ -106,7 +106,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.024569  b4 deletes its replica of orders.placed-0
    0.025175  b1 is follower of orders.placed-0 in epoch 3: leo 20, hw 20
    0.025287  b2 is leader of orders.placed-0 in epoch 3: leo 20, hw 20
-   0.025287    -- A move to broker 3 is stuck: that broker is down.
+   0.025287    -- A reassignment is stuck, because broker 3 is down.
    0.025287  > stop b3
    0.025703  c1 fences b3
    0.026036  b3 stops
@@ -117,7 +117,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.026497  > reassign cancel orders.placed-0
    1.026958  c1 orders.placed-0: leader b2 → b2 in epoch 4, partition epoch 7
    1.026958  c1 orders.placed-0: replicas 2,1,3 → 2,1
-   1.026958    -- The move is cancelled: only brokers 1 and 2 have replicas.
+   1.026958    -- The reassignment is cancelled, leaving only brokers 1 and 2.
    1.026958  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 2	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 2,1	Isr: 1,2	Elr: 	LastKnownElr: 

@@ -49,7 +49,7 @@ expect b3.orders.placed-0 leo=3 hw=3
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2
 run 20ms
 ---
-   0.000000    -- All three are in sync. Broker 3 is about to freeze.
+   0.000000    -- All three replicas are in sync, but broker 3 will soon freeze.
    0.020000  > pause b3
    0.020000  b3 is paused
    0.040000  > produce orders.placed k1 from=order-service
@@ -57,19 +57,19 @@ run 20ms
    0.045343  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.045677  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.046095  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
-   0.046095    -- Broker 2 has k1. Broker 3 is paused.
+   0.046095    -- Broker 2 has k1, but broker 3 is paused.
    8.724092  c1 orders.placed-0: isr 1,2,3 → 1,2
    8.724092  c1 fences b3
-   8.724092    -- The controller fences broker 3, and takes it out of the ISR.
+   8.724092    -- The controller fences broker 3 and removes it from the ISR.
    8.724454  b1 (leader) orders.placed-0: hw 2 → 3
    8.724454  b1 answers the produce of order-service to orders.placed-0: NONE
    8.724728  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   8.724728    -- Broker 1 hears of it, and k1 is committed.
+   8.724728    -- Broker 1 learns of the change, and k1 is committed.
    9.059213  b2 (follower) orders.placed-0: hw 2 → 3
   10.724728  > resume b3
   10.724728  b3 goes on
   10.724728  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
-  10.724728    -- Broker 3 runs again, and copies k1.
+  10.724728    -- Broker 3 resumes and copies k1.
   10.724981  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
   10.725145  c1 unfences b3
   11.225184  b3 (follower) orders.placed-0: hw 2 → 3

@@ -35,10 +35,10 @@ expect b3 PartitionCount=0
 describe orders
 run 20ms
 ---
-   0.000000    -- orders has one replica, and should have three.
+   0.000000    -- The orders topic has one replica, but it should have three.
    0.020000  > reassign orders-0 replicas=1,2,3
    0.020461  c1 orders-0: replicas 1 → 1,2,3
-   0.020461    -- A reassignment adds brokers 2 and 3 to the list.
+   0.020461    -- A reassignment adds brokers 2 and 3 to the replica list.
    0.020794  b3 is follower of orders-0 in epoch 0: leo 0, hw 0
    0.020830  admin has the answer to AlterPartitionReassignments
    0.020841  b2 is follower of orders-0 in epoch 0: leo 0, hw 0
@@ -54,7 +54,7 @@ run 20ms
    0.022011  b1 hears that b2 is at 4 of orders-0 (knew 0)
    0.522763  b1 asks for isr 1,3 → 1,2,3 of orders-0
    0.523216  c1 orders-0: isr 1,3 → 1,2,3
-   0.524046    -- All three are in sync: the replication factor is 3.
+   0.524046    -- All three replicas are in sync, and the replication factor is 3.
    0.524046  > describe orders
 Topic: orders	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
@@ -66,7 +66,7 @@ Topic: orders	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFacto
    1.024887  b2 is follower of orders-0 in epoch 1: leo 4, hw 4
    1.025285  b3 deletes its replica of orders-0
    1.025578  b1 is leader of orders-0 in epoch 1: leo 4, hw 4
-   1.025578    -- A shorter list lowers the replication factor to 2.
+   1.025578    -- A shorter replica list lowers the replication factor to 2.
    1.025578  > describe orders
 Topic: orders	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 2	Configs: min.insync.replicas=1
 	Topic: orders	Partition: 0	Leader: 1	Replicas: 1,2	Isr: 1,2	Elr: 	LastKnownElr: 

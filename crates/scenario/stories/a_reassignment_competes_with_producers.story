@@ -59,7 +59,7 @@ show until b1.archive-0 isr=1,2
 expect time since=throttled at=5s..
 run 20ms
 ---
-   0.000000    -- Broker 1 can send 1 MB a second.
+   0.000000    -- Broker 1 can send 1 MB per second.
    0.020000  > produce orders o1 from=shop
    0.020673  shop sends 1 record of orders-0 to b1
    0.021133  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
@@ -68,7 +68,7 @@ run 20ms
    0.021971  b1 (leader) orders-0: hw 0 → 1
    0.021971  b1 answers the produce of shop to orders-0: NONE
    0.022270  shop is told: 1 record acknowledged, from 0 of orders-0
-   0.022270    -- o1 is acknowledged in a few milliseconds.
+   0.022270    -- Record o1 is acknowledged within a few milliseconds.
    0.122270  > reassign archive-0 replicas=1,2
    0.122731  c1 archive-0: replicas 1 → 1,2
    0.123100  admin has the answer to AlterPartitionReassignments
@@ -77,12 +77,12 @@ run 20ms
    0.522723  b1 hears that b2 is at 0 of archive-0 (knew -1)
    1.571633  b2 copies 0 of archive-0: leo 1, hw 1, epoch 0
    1.571633  b2 (follower) archive-0: hw 0 → 1
-   1.571633    -- A reassignment gives broker 2 a copy of archive.
+   1.571633    -- A reassignment adds a replica of archive on broker 2.
    1.572051  b1 hears that b2 is at 1 of archive-0 (knew 0)
    1.971633  > produce orders o2 from=shop
    1.971633  shop sends 1 record of orders-0 to b1
    1.972093  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
-   1.972093    -- Broker 1 has o2, and the producer waits.
+   1.972093    -- Broker 1 has o2, but the producer is still waiting.
    2.620961  b2 copies 1 of archive-0: leo 2, hw 2, epoch 0
    2.620961  b2 (follower) archive-0: hw 1 → 2
    2.621379  b1 hears that b2 is at 2 of archive-0 (knew 1)
@@ -94,7 +94,7 @@ run 20ms
    3.670793  b1 hears that b2 is at 3 of archive-0 (knew 2)
    3.670793  b1 answers the produce of shop to orders-0: NONE
    3.671092  shop is told: 1 record acknowledged, from 1 of orders-0
-   3.671092    -- o2 took more than a second.
+   3.671092    -- Writing o2 took more than a second.
    3.691092  > reassign archive-0 replicas=1,2 throttle=200KB/s
    3.691553  c1 sets leader.replication.throttled.replicas=0:1
    3.691553  c1 sets follower.replication.throttled.replicas=0:2
@@ -106,7 +106,7 @@ run 20ms
    3.694288  c1 sets the follower throttle of b2: 200KB/s
    3.694871  admin has the answer to IncrementalAlterConfigs
    3.695973  admin has the answer to AlterPartitionReassignments
-   3.695973    -- A throttle limits the move to 200 KB a second.
+   3.695973    -- A throttle limits the reassignment to 200 KB per second.
    4.719703  b2 copies 3 of archive-0: leo 4, hw 4, epoch 0
    4.719703  b2 (follower) archive-0: hw 3 → 4
    5.220455  b2 (follower) orders-0: hw 1 → 2
@@ -118,7 +118,7 @@ run 20ms
    8.697271  b1 (leader) orders-0: hw 2 → 3
    8.697271  b1 answers the produce of shop to orders-0: NONE
    8.697570  shop is told: 1 record acknowledged, from 2 of orders-0
-   8.697570    -- o3 is sent during a pause, and is quick again.
+   8.697570    -- Record o3 is sent during a pause, so latency is low again.
    9.197605  b2 (follower) orders-0: hw 2 → 3
   10.199527  b1 hears that b2 is at 4 of archive-0 (knew 3)
   11.248437  b2 copies 4 of archive-0: leo 5, hw 5, epoch 0
@@ -129,4 +129,4 @@ run 20ms
   16.255707  b1 hears that b2 is at 6 of archive-0 (knew 5)
   16.255707  b1 asks for isr 1 → 1,2 of archive-0
   16.256160  c1 archive-0: isr 1 → 1,2
-  16.256160    -- The move is complete: broker 2 has all of archive.
+  16.256160    -- The reassignment is complete, and broker 2 has all of archive.

@@ -45,7 +45,7 @@ expect orders-0 isr=1,3
 expect shop latency=10s..16s
 run 20ms
 ---
-   0.000000    -- Three brokers are running, and all are in sync.
+   0.000000    -- Three brokers are running, and all of them are in sync.
    0.020000  > stop b3
    0.020416  c1 orders-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3
@@ -98,7 +98,7 @@ run 20ms
    0.026010  b1 (leader) orders-0: hw 6 → 7
    0.026010  b1 answers the produce of shop to orders-0: NONE
    0.026309  shop is told: 1 record acknowledged, from 6 of orders-0
-   0.026309    -- While broker 3 is down, six records are written.
+   0.026309    -- Six records are written while broker 3 is down.
    0.526344  b2 (follower) orders-0: hw 6 → 7
    9.131693  c1 fences b3
   10.026309  > start b3
@@ -107,13 +107,13 @@ run 20ms
   10.038556  b3 is follower of orders-0 in epoch 0: leo 1, hw 1
   10.038556  b3 (follower) orders-0: hw 0 → 1
   10.038972  c1 unfences b3
-  10.038972    -- Broker 3 runs again, but is far behind.
+  10.038972    -- Broker 3 is running again, but it is far behind.
   12.038972  > stop b2
   12.039447  c1 orders-0: isr 1,2 → 1
   12.039447  c1 orders-0: elr none → 2
   12.039447  c1 fences b2
   12.039827  b2 stops
-  12.039827    -- Broker 2 is stopped next, and one replica is left in sync.
+  12.039827    -- Broker 2 is stopped next, leaving only one replica in sync.
   12.139827  > produce orders o7 from=shop
   12.139827  shop sends 1 record of orders-0 to b1
   12.140201  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
@@ -130,7 +130,7 @@ run 20ms
   13.667015  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   14.536956  shop sends 1 record of orders-0 to b1
   14.537330  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  15.139827    -- o7 cannot be written, and the producer tries again.
+  15.139827    -- Record o7 is rejected, and the producer keeps retrying.
   15.282348  b3 copies 2 of orders-0: leo 3, hw 3, epoch 0
   15.282348  b3 (follower) orders-0: hw 2 → 3
   15.282601  b1 hears that b3 is at 3 of orders-0 (knew 2)
@@ -181,4 +181,4 @@ run 20ms
   26.273968  b1 (leader) orders-0: hw 7 → 8
   26.273968  b1 answers the produce of shop to orders-0: NONE
   26.274267  shop is told: 1 record acknowledged, from 7 of orders-0
-  26.274267    -- Broker 3 has caught up, and o7 is written at last.
+  26.274267    -- Broker 3 has caught up, and o7 is finally written.

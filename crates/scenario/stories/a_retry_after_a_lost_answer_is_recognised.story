@@ -50,11 +50,11 @@ run 20ms
 say end "Records k1 and k2 are each stored once." "Both were sent twice. If the application called send() again, though, that would be a new record with a new sequence number."
 focus orders.placed-0@1 orders.placed-0@2
 ---
-   0.000000    -- An idempotent producer numbers its records: w0 has number 0.
+   0.000000    -- An idempotent producer gives each record a sequence number.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.025374    -- k1 carries sequence number 1.
+   0.025374    -- Record k1 has sequence number 1.
    0.025374  > lose b1>order-service
    0.025374  b1>order-service is about to lose the next message
    0.025577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -63,19 +63,19 @@ focus orders.placed-0@1 orders.placed-0@2
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.026126  b1 (leader) orders.placed-0: hw 1 → 2
    0.026126  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.026126    -- k1 is committed, and the answer sets out.
+   0.026126    -- Record k1 is committed, and the response is on its way.
    0.026425  b1>order-service is whole
    0.112121  order-service sends 1 record of orders.placed-0 to b1
    0.112495  b1 has 1 of producer 0, epoch 0, already: at 1 of orders.placed-0
    0.112495  b1 answers the produce of order-service to orders.placed-0: NONE
    0.112794  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.112794    -- k1 is acknowledged, and stored once.
+   0.112794    -- Record k1 is acknowledged and stored only once.
    0.526033  b3 (follower) orders.placed-0: hw 1 → 2
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    1.126460  > produce orders.placed k2 from=order-service
    1.131460  order-service sends 1 record of orders.placed-0 to b1
    1.131834  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   1.131834    -- k2 has number 2.
+   1.131834    -- Record k2 has sequence number 2.
    1.131834  > lose b1>order-service
    1.131834  b1>order-service is about to lose the next message
    1.132037  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -90,7 +90,7 @@ focus orders.placed-0@1 orders.placed-0@2
    9.931693  c1 orders.placed-0: isr 1,2,3 → 2,3
    9.931693  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.931693  c1 fences b1
-   9.931693    -- Broker 2 leads. It has copied k2, and with it the number.
+   9.931693    -- The new leader, broker 2, has k2 and its sequence number.
    9.932026  b3 is follower of orders.placed-0 in epoch 1: leo 3, hw 2
    9.932073  b2 is leader of orders.placed-0 in epoch 1: leo 3, hw 2
    9.932387  b2 hears that b3 is at 3 of orders.placed-0 (knew -1)
@@ -99,5 +99,5 @@ focus orders.placed-0@1 orders.placed-0@2
   10.245561  b2 has 2 of producer 0, epoch 0, already: at 2 of orders.placed-0
   10.245561  b2 answers the produce of order-service to orders.placed-0: NONE
   10.245778  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  10.245778    -- Broker 2 acknowledges k2, and has it once.
-  10.265778    -- k1 and k2 are stored once each.
+  10.245778    -- Broker 2 acknowledges k2 without storing a duplicate.
+  10.265778    -- Records k1 and k2 are each stored once.

@@ -55,13 +55,13 @@ run 20ms
    0.020374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.020708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.021126    -- Broker 2 has o1 already. Broker 3 is one record behind.
+   0.021126    -- Broker 2 already has o1, but broker 3 is one record behind.
    0.520577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.520830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.520830  b1 (leader) orders.placed-0: hw 1 → 2
    0.520830  b1 answers the produce of order-service to orders.placed-0: NONE
    0.521129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.521129    -- o1 is acknowledged when broker 3 has it too.
+   0.521129    -- Record o1 is acknowledged once broker 3 has it too.
    0.521460  b2 (follower) orders.placed-0: hw 1 → 2
    1.021033  b3 (follower) orders.placed-0: hw 1 → 2
    1.121129  > produce orders.placed o2 acks=1 from=order-service
@@ -86,7 +86,7 @@ run 20ms
    1.321746  order-service-acks-1 is told: 1 record acknowledged, from 4 of orders.placed-0
    1.321806  b2 copies 4 of orders.placed-0: leo 5, hw 2, epoch 0
    1.322224  b1 hears that b2 is at 5 of orders.placed-0 (knew 4)
-   1.421129    -- Broker 3 is three records behind, and still in the ISR.
+   1.421129    -- Broker 3 is three records behind, but still in the ISR.
    1.622909  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    1.623162  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
    1.623162  b1 (leader) orders.placed-0: hw 2 → 3

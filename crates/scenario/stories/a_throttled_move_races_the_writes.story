@@ -49,7 +49,7 @@ expect b1 leader-throttle=none
 expect b2 follower-throttle=none
 run 20ms
 ---
-   0.000000    -- Broker 1 has two records, and broker 2 has no copy.
+   0.000000    -- Broker 1 has two records, and broker 2 has no replica yet.
    0.020000  > reassign clicks-0 replicas=2 throttle=500KB/s
    0.020461  c1 sets leader.replication.throttled.replicas=0:1
    0.020461  c1 sets follower.replication.throttled.replicas=0:2
@@ -65,7 +65,7 @@ run 20ms
    0.024892  b2 is follower of clicks-0 in epoch 0: leo 0, hw 0
    0.024892  > produce clicks c{n} first=2 count=40 size=1MB rate=1 from=web
    0.024892  web sends 1 record of clicks-0 to b1
-   0.024892    -- The move begins, with a throttle of 500 KB a second.
+   0.024892    -- The reassignment starts, throttled to 500 KB per second.
    0.025266  b1 appends 2 of clicks-0: leo 3, hw 3, epoch 0
    0.025266  b1 (leader) clicks-0: hw 2 → 3
    0.025266  b1 answers the produce of web to clicks-0: NONE
@@ -91,7 +91,7 @@ run 20ms
    3.025266  b1 (leader) clicks-0: hw 5 → 6
    3.025266  b1 answers the produce of web to clicks-0: NONE
    3.025565  web is told: 1 record acknowledged, from 5 of clicks-0
-   3.524892    -- Broker 2 has copied c1, and yet it falls further behind.
+   3.524892    -- Broker 2 has copied c1, but it is falling further behind.
    4.024892  web sends 1 record of clicks-0 to b1
    4.025266  b1 appends 6 of clicks-0: leo 7, hw 7, epoch 0
    4.025266  b1 (leader) clicks-0: hw 6 → 7
@@ -122,7 +122,7 @@ run 20ms
 Status of partition reassignment:
 Reassignment of partition clicks-0 is still in progress.
 
-   7.524892    -- At this rate the move never ends.
+   7.524892    -- At this rate, the reassignment will never finish.
    7.544892  > reassign clicks-0 replicas=2 throttle=3MB/s
    7.545722  admin has the answer to IncrementalAlterConfigs
    7.546494  c1 sets the leader throttle of b1: 3MB/s
@@ -132,7 +132,7 @@ Reassignment of partition clicks-0 is still in progress.
    7.548077  c1 sets the follower throttle of b2: 3MB/s
    7.548660  admin has the answer to IncrementalAlterConfigs
    7.549762  admin has the answer to AlterPartitionReassignments
-   7.549762    -- The throttle is raised to 3 MB a second.
+   7.549762    -- The throttle is raised to 3 MB per second.
    8.024892  web sends 1 record of clicks-0 to b1
    8.025266  b1 appends 10 of clicks-0: leo 11, hw 11, epoch 0
    8.025266  b1 (leader) clicks-0: hw 10 → 11
@@ -181,7 +181,7 @@ Reassignment of partition clicks-0 is still in progress.
   10.419167  c1 clicks-0: leader b1 → b2 in epoch 1, partition epoch 2
   10.419167  c1 clicks-0: replicas 2,1 → 2
   10.419167  > rate web 0
-  10.419167    -- Broker 2 has caught up, and leads.
+  10.419167    -- Broker 2 has caught up and is now the leader.
   10.419529  b1 deletes its replica of clicks-0
   10.419547  b2 is leader of clicks-0 in epoch 1: leo 13, hw 13
   11.419167  > reassign verify clicks-0=2
@@ -199,4 +199,4 @@ Clearing topic-level throttles on topic clicks
   11.422838  c1 sets leader.replication.throttled.replicas=
   11.422838  c1 sets follower.replication.throttled.replicas=
   11.423207  admin has the answer to IncrementalAlterConfigs
-  11.423218    -- Neither broker is throttled any more.
+  11.423218    -- The throttle has been removed from both brokers.

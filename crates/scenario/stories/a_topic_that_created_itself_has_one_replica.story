@@ -25,7 +25,7 @@ focus refunds-0
 expect refunds-0 isr=1,2,3
 run 20ms
 ---
-   0.000000    -- orders was created with care, and has three replicas.
+   0.000000    -- The orders topic was created explicitly, with three replicas.
    0.020000  > produce refunds r0 from=shop
    0.020827  c1 creates refunds with 1 partitions
    0.020827  c1 refunds-0: isr none → 2
@@ -37,7 +37,7 @@ run 20ms
    0.112166  b2 (leader) refunds-0: hw 0 → 1
    0.112166  b2 answers the produce of shop to refunds-0: NONE
    0.112383  shop is told: 1 record acknowledged, from 0 of refunds-0
-   0.112383    -- Asking for refunds has created it, with one replica.
+   0.112383    -- Asking for the refunds topic has created it, with one replica.
    0.132383  > reassign refunds-0 replicas=1,2,3
    0.132844  c1 refunds-0: replicas 2 → 1,2,3
    0.133177  b3 is follower of refunds-0 in epoch 0: leo 0, hw 0
@@ -58,4 +58,4 @@ run 20ms
    0.636655  > config topic refunds min.insync.replicas=2
    0.637116  c1 sets min.insync.replicas=2
    0.637485  admin has the answer to IncrementalAlterConfigs
-   0.637496    -- A reassignment gives it three replicas.
+   0.637496    -- A reassignment gives the topic three replicas.

@@ -34,13 +34,13 @@ expect refunds-0 leader=2 isr=2,3
 list-topics
 run 1s
 ---
-   0.000000    -- Three controllers run, and two are about to crash.
+   0.000000    -- Three controllers are running, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
    1.000000  > topic refunds assignment=2,3 as=creation
    1.025772  c1 appends metadata: leo 18 → 20
-   1.025772    -- The topic refunds is written, and not committed.
+   1.025772    -- The refunds topic is in the metadata log, but not committed.
    4.025772  c1 is resigned in quorum epoch 1
    4.026134  b1 gets NOT_CONTROLLER from c1
    5.241700  c1 is unattached in quorum epoch 2
@@ -48,11 +48,11 @@ run 1s
   61.000000  admin loses the connection of its request
  101.025772  > print creation
 Error while executing topic command : Call(callName=createTopics, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)
- 101.025772    -- Controller 1 keeps refunds in its log, without a majority.
+ 101.025772    -- Controller 1 has no majority, but keeps refunds in its log.
  102.025772  > start second
  102.025772  c2 starts
  102.025772  c2 is follower in quorum epoch 1
- 102.025772    -- Controller 2 returns, with a shorter log.
+ 102.025772    -- Controller 2 comes back with a shorter log.
  102.026623  c2 is unattached in quorum epoch 2
  102.293694  c2 answers the pre-vote of c1 in epoch 2: granted
  102.294072  c1 is candidate in quorum epoch 3
@@ -72,7 +72,7 @@ Error while executing topic command : Call(callName=createTopics, deadlineMs=…
  102.441569  b1 learns that c1 leads the quorum
  102.461837  b2 learns that c1 leads the quorum
  102.462692  b2 is leader of refunds-0 in epoch 0: leo 0, hw 0
- 102.462692    -- The topic refunds exists.
+ 102.462692    -- The refunds topic exists after all.
  102.462692  > list-topics
 orders
 refunds

@@ -52,8 +52,8 @@ expect b2.orders.placed-0 flushed=0 leo=6
 expect b3.orders.placed-0 flushed=0 leo=6
 run 600ms
 ---
-   0.000000    -- Three producers: acks=0, acks=1 and acks=all.
-   0.020000    -- acks=0: done when it is sent.
+   0.000000    -- Three producers use acks=0, acks=1 and acks=all.
+   0.020000    -- With acks=0, a write is complete once it is sent.
    0.020000  > produce orders.placed k0 from=fire-and-forget
    0.025000  fire-and-forget sends 1 record of orders.placed-0 to b1
    0.025000  fire-and-forget calls 1 record sent to orders.placed-0 done
@@ -65,7 +65,7 @@ run 600ms
    0.026126  b1 (leader) orders.placed-0: hw 3 → 4
    0.526033  b3 (follower) orders.placed-0: hw 3 → 4
    0.526460  b2 (follower) orders.placed-0: hw 3 → 4
-   0.625000    -- acks=1: done when the leader has it.
+   0.625000    -- With acks=1, a write is complete once the leader has it.
    0.625000  > produce orders.placed k1 from=leader-only
    0.630000  leader-only sends 1 record of orders.placed-0 to b1
    0.630343  b1 appends 4 of orders.placed-0: leo 5, hw 4, epoch 0
@@ -78,7 +78,7 @@ run 600ms
    0.631095  b1 (leader) orders.placed-0: hw 4 → 5
    1.131002  b3 (follower) orders.placed-0: hw 4 → 5
    1.131429  b2 (follower) orders.placed-0: hw 4 → 5
-   1.230617    -- acks=all: done when every in-sync replica has it.
+   1.230617    -- With acks=all, a write waits for every in-sync replica.
    1.230617  > produce orders.placed k2 from=every-replica
    1.235617  every-replica sends 1 record of orders.placed-0 to b1
    1.235958  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
@@ -89,6 +89,6 @@ run 600ms
    1.236710  b1 (leader) orders.placed-0: hw 5 → 6
    1.236710  b1 answers the produce of every-replica to orders.placed-0: NONE
    1.236983  every-replica is told: 1 record acknowledged, from 5 of orders.placed-0
-   1.236983    -- k2 is acknowledged, and no broker has flushed it.
+   1.236983    -- Record k2 is acknowledged, but no broker has flushed it.
    1.736617  b3 (follower) orders.placed-0: hw 5 → 6
    1.737044  b2 (follower) orders.placed-0: hw 5 → 6

@@ -62,13 +62,13 @@ expect metrics-0 leo=3 hw=3
 expect sensor sent=4 acknowledged=4 failed=0
 run 20ms
 ---
-   0.000000    -- acks=0: the producer asks for no answer.
+   0.000000    -- With acks=0, the producer doesn't ask for a response.
    0.020000  > produce metrics r1 from=sensor
    0.025000  sensor sends 1 record of metrics-0 to b2
    0.025000  sensor calls 1 record sent to metrics-0 done
-   0.025000    -- r1 counts as done before any broker has it.
+   0.025000    -- Record r1 counts as done before any broker has it.
    0.025271  b2 appends 1 of metrics-0: leo 2, hw 1, epoch 0
-   0.025271    -- r1 has arrived.
+   0.025271    -- Record r1 has arrived.
    0.025560  b3 copies 1 of metrics-0: leo 2, hw 1, epoch 0
    0.025605  b1 copies 1 of metrics-0: leo 2, hw 1, epoch 0
    0.025921  b2 hears that b3 is at 2 of metrics-0 (knew 1)
@@ -82,19 +82,19 @@ run 20ms
    0.626094  b1 is leader of metrics-0 in epoch 1: leo 2, hw 2
    0.626101  admin has the answer to ElectLeaders
    0.626112  b2 is follower of metrics-0 in epoch 1: leo 2, hw 2
-   0.626112    -- Broker 1 leads now.
+   0.626112    -- Broker 1 is now the leader.
    0.626318  b1 hears that b3 is at 2 of metrics-0 (knew -1)
    0.626530  b1 hears that b2 is at 2 of metrics-0 (knew -1)
    0.646112  > produce metrics r2 from=sensor
    0.651112  sensor sends 1 record of metrics-0 to b2
    0.651112  sensor calls 1 record sent to metrics-0 done
-   0.651112    -- r2 counts as done, and is on its way to a follower.
-   0.671112    -- No log has r2, and the producer takes it for sent.
+   0.651112    -- Record r2 counts as sent, but it is heading for a follower.
+   0.671112    -- Record r2 is lost, but the producer still lists it as sent.
    0.971112  > produce metrics r3 from=sensor
    0.976112  sensor sends 1 record of metrics-0 to b1
    0.976112  sensor calls 1 record sent to metrics-0 done
    0.976486  b1 appends 2 of metrics-0: leo 3, hw 2, epoch 1
-   0.976486    -- r3 finds broker 1, and follows r1 in the log.
+   0.976486    -- Record r3 reaches broker 1 and is appended right after r1.
    0.976689  b3 copies 2 of metrics-0: leo 3, hw 2, epoch 1
    0.976820  b2 copies 2 of metrics-0: leo 3, hw 2, epoch 1
    0.976942  b1 hears that b3 is at 3 of metrics-0 (knew 2)

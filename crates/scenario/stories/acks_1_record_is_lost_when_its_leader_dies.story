@@ -76,7 +76,7 @@ say end "The producer was told that m1 was written, but it's lost." "You can see
 focus order-service orders.placed-0
 run 20ms
 ---
-   0.000000    -- Three copies, and a producer that waits for one.
+   0.000000    -- There are three replicas, but the producer waits for only one.
    0.020000    -- The network between broker 1 and its followers stalls.
    0.020000  > hold b1>b2:fetch
    0.020000  b1>b2:fetch is held
@@ -87,17 +87,17 @@ run 20ms
    0.625374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.625374  b1 answers the produce of order-service to orders.placed-0: NONE
    0.625673  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.625673    -- The producer is told that m1 is written.
+   0.625673    -- The producer gets an acknowledgement for m1.
    0.725673  > crash b1
    0.725673  b1 crashes
    0.725673  > release all
    0.725673  b1>b2:fetch is whole
    0.725673  b1>b3:fetch is whole
-   0.725673    -- Nobody knows yet that broker 1 is gone.
+   0.725673    -- Broker 1 has crashed, but the cluster hasn't noticed yet.
    9.227441  c1 orders.placed-0: isr 1,2,3 → 2,3
    9.227441  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.227441  c1 fences b1
-   9.227441    -- Broker 2 leads, in epoch 1.
+   9.227441    -- Broker 2 is the new leader, in epoch 1.
    9.227774  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    9.227821  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    9.228135  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
@@ -109,7 +109,7 @@ run 20ms
   10.234451  b2 (leader) orders.placed-0: hw 1 → 2
   10.234451  b2 answers the produce of careful to orders.placed-0: NONE
   10.234731  careful is told: 1 record acknowledged, from 1 of orders.placed-0
-  10.234731    -- Offset 1 is another record now: m2.
+  10.234731    -- Offset 1 now holds a different record, m2.
   10.234744  reporting reads orders.placed-0 from 1, position 2
   10.734740  b3 (follower) orders.placed-0: hw 1 → 2
   11.234744  > start b1
@@ -120,11 +120,11 @@ run 20ms
   11.247189  b1 (follower) orders.placed-0: hw 0 → 1
   11.247642  c1 unfences b1
   11.247912  b1 truncates orders.placed-0: leo 2 → 1
-  11.247912    -- Broker 1 cuts m1: the last copy is gone.
+  11.247912    -- Broker 1 truncates its log, removing the last copy of m1.
   11.248301  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   11.248635  b1 copies 1 of orders.placed-0: leo 2, hw 2, epoch 1
   11.248635  b1 (follower) orders.placed-0: hw 1 → 2
   11.249024  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   11.249024  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   11.249499  c1 orders.placed-0: isr 2,3 → 1,2,3
-  11.249879    -- The producer was told that m1 is written. It is lost.
+  11.249879    -- The producer was told that m1 was written, but it's lost.

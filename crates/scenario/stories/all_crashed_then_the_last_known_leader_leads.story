@@ -57,7 +57,7 @@ expect b2.orders.placed-0@2 key=c2 epoch=0
 expect b3.orders.placed-0@2 key=c2 epoch=0
 run 20ms
 ---
-   0.000000    -- Three in sync. They will crash one after the other.
+   0.000000    -- Three in-sync replicas are about to crash one by one.
    0.020000  > crash b3
    0.020000  b3 crashes
    9.227441  c1 orders.placed-0: isr 1,2,3 → 1,2
@@ -71,7 +71,7 @@ run 20ms
   17.117441  producer sends 1 record of orders.placed-0 to b1
   17.117815  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
   17.117815  b1 answers the produce of producer to orders.placed-0: NONE
-  17.117815    -- Broker 1 is alone, and only it has c2.
+  17.117815    -- Broker 1 is alone and has the only copy of c2.
   17.118114  producer is told: 1 record acknowledged, from 2 of orders.placed-0
   23.117815  > crash b1
   23.117815  b1 crashes
@@ -79,7 +79,7 @@ run 20ms
   30.622441  c1 orders.placed-0: elr 2 → 1,2
   30.622441  c1 orders.placed-0: leader b1 → none in epoch 1, partition epoch 3
   30.622441  c1 fences b1
-  30.622441    -- Nobody is up. Brokers 1 and 2 are eligible to lead.
+  30.622441    -- All brokers are down, and brokers 1 and 2 are eligible leaders.
   30.622441  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: none	Replicas: 1,2,3	Isr: 	Elr: 1,2	LastKnownElr: 1
@@ -89,12 +89,12 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   31.634688  b3 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   31.634688  b3 (follower) orders.placed-0: hw 0 → 2
   31.635104  c1 unfences b3
-  31.635104    -- Broker 3 is starting, but is not eligible to lead.
+  31.635104    -- Broker 3 is starting, but it isn't eligible for election.
   31.635104  > start b2
   31.635104  b2 starts
   31.635579  c1 orders.placed-0: elr 1,2 → 1
   31.635579  c1 registers b2, broker epoch 21
-  31.635579    -- Broker 2 is back, and is no longer eligible.
+  31.635579    -- Broker 2 is back, but it is no longer eligible.
   31.647669  b2 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   31.647669  b2 (follower) orders.placed-0: hw 0 → 2
   31.648144  c1 unfences b2
@@ -105,13 +105,13 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   32.648144  b1 starts
   32.648597  c1 orders.placed-0: elr 1 → none
   32.648597  c1 registers b1, broker epoch 24
-  32.648597    -- Broker 1 is starting, and is not eligible either.
+  32.648597    -- Broker 1 is starting, and it isn't eligible either.
   32.660589  b1 is offline of orders.placed-0 in epoch 1: leo 3, hw 2
   32.660589  b1 (follower) orders.placed-0: hw 0 → 2
   32.661042  c1 unfences b1
   32.661042  c1 orders.placed-0: isr none → 1
   32.661042  c1 orders.placed-0: leader none → b1 in epoch 2, partition epoch 6, unclean
-  32.661042    -- Broker 1, the last known leader, leads in epoch 2.
+  32.661042    -- Broker 1, the last known leader, is elected in epoch 2.
   32.661375  b3 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
   32.661404  b1 is leader of orders.placed-0 in epoch 2: leo 3, hw 2
   32.661422  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
@@ -129,4 +129,4 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   33.162926  b2 (follower) orders.placed-0: hw 2 → 3
   33.163344  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
   33.163797  c1 orders.placed-0: isr 1,3 → 1,2,3
-  33.164627    -- Every record is there, even c2.
+  33.164627    -- Every record has survived, even c2.

@@ -41,7 +41,7 @@ expect orders-0 log=o1,p1,o2,o3,abort read-committed=o1,o2,o3 last-stable-offset
 expect app received=3
 run 20ms
 ---
-   0.000000    -- Two producers share a partition. pay has not begun its transaction yet.
+   0.000000    -- The pay producer shares a partition with another producer.
    0.020000  > transaction begin pay
    0.020000  pay beginTransaction(): ok
    0.020000  > produce orders p1 from=pay
@@ -61,7 +61,7 @@ run 20ms
    0.028245  b1 (leader) orders-0: hw 1 → 2
    0.028245  b1 answers the produce of pay to orders-0: NONE
    0.028544  pay is told: 1 record acknowledged, from 1 of orders-0
-   0.028544    -- pay has a transaction open at offset 1.
+   0.028544    -- The pay producer has an open transaction at offset 1.
    0.048544  > crash pay
    0.048544  pay crashes
    0.048544  > produce orders o{n} count=2 first=2 from=shop
@@ -76,12 +76,12 @@ run 20ms
    0.054639  b1 (leader) orders-0: hw 2 → 4
    0.054639  b1 answers the produce of shop to orders-0: NONE
    0.054913  shop is told: 2 records acknowledged, from 2 of orders-0
-   0.054913    -- pay has crashed, and the shop's records wait behind it.
+   0.054913    -- The pay producer has crashed, blocking the shop's records.
    0.527375  b3 (follower) __transaction_state-0: hw 1 → 2
    0.527493  b1 (follower) __transaction_state-0: hw 1 → 2
    0.554546  b3 (follower) orders-0: hw 2 → 4
    0.554973  b2 (follower) orders-0: hw 2 → 4
-   2.054913    -- pay is gone, and its transaction stays open.
+   2.054913    -- The pay producer is gone, but its transaction stays open.
    2.054913  > kafka-transactions describe pay-1
 CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	TransactionTimeoutMs	CurrentTransactionStartTimeMs	TransactionDurationMs	TopicPartitions	
 2            	pay-1          	1000      	0            	Ongoing         	15000               	645                          	2029                 	orders-0       	
@@ -92,7 +92,7 @@ CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	Transact
   19.399178  b2 hears that b1 is at 3 of __transaction_state-0 (knew 2)
   19.399178  b2 (leader) __transaction_state-0: hw 2 → 3
   19.399178  b2 records transaction pay-1: PrepareAbort, epoch 1, timed out
-  19.399178    -- __transaction_state says abort, and a marker is on its way.
+  19.399178    -- The abort is recorded in __transaction_state.
   19.399596  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
   19.399596  4 of orders-0 is a marker: abort
   19.399799  b3 copies 4 of orders-0: leo 5, hw 4, epoch 0
@@ -101,7 +101,7 @@ CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	Transact
   19.400348  b1 hears that b2 is at 5 of orders-0 (knew 4)
   19.400348  b1 (leader) orders-0: hw 4 → 5
   19.400621  app reads orders-0 from 1, position 5
-  19.400621    -- The marker is replicated, and app goes on.
+  19.400621    -- The marker is replicated, and app resumes reading.
   19.400682  b2 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
   19.400971  b3 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
   19.400971  b3 (follower) __transaction_state-0: hw 2 → 3

@@ -32,7 +32,7 @@ expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 run 1s
 ---
-   0.000000    -- Controller 1 is active, and about to be cut off.
+   0.000000    -- Controller 1 is active, but it is about to be cut off.
    1.000000  > isolate old
    1.000000  c1>c2 is cut
    1.000000  c2>c1 is cut
@@ -44,7 +44,7 @@ run 1s
    1.000000  b2>c1 is cut
    1.000000  c1>b3 is cut
    1.000000  b3>c1 is cut
-   2.000000    -- Controller 1 still takes itself for the leader.
+   2.000000    -- Controller 1 still thinks it is the leader.
    2.734687  c3 is prospective in quorum epoch 1
    2.735016  c2 answers the pre-vote of c3 in epoch 1: has-leader
    2.735070  c2 is prospective in quorum epoch 1
@@ -58,7 +58,7 @@ run 1s
    2.736645  c3 copies metadata: leo 18 → 19
    2.736974  c2 commits metadata: hw 19
    2.736974  c2 is the active controller in epoch 2
-   2.736974    -- The other two have elected a leader of their own.
+   2.736974    -- The other two controllers have elected a new leader.
    4.229690  c1 is resigned in quorum epoch 1
    4.781271  b3 learns that c2 leads the quorum
    4.781610  b1 learns that c2 leads the quorum
@@ -77,7 +77,7 @@ run 1s
    5.451744  b1 (leader) orders-0: hw 1 → 2
    5.451744  b1 answers the produce of shop to orders-0: NONE
    5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
-   5.452043    -- Controller 1 has six records that nobody else has.
+   5.452043    -- Controller 1 has six records that the others don't.
    5.452043  > heal all
    5.452043  c1>c2 is whole
    5.452043  c2>c1 is whole
@@ -94,4 +94,4 @@ run 1s
    5.454499  c1 copies metadata: leo 18 → 24
    5.951651  b3 (follower) orders-0: hw 1 → 2
    5.952078  b2 (follower) orders-0: hw 1 → 2
-   5.952078    -- Controller 1 follows, with the same log as the others.
+   5.952078    -- Controller 1 is now a follower, and its log matches the others.

@@ -56,15 +56,15 @@ run 20ms
   32.494472  b1 answers the produce of shop to orders-0: NONE
   32.494771  shop is told: 2 records acknowledged, from 4 of orders-0
   32.994806  b2 (follower) orders-0: hw 4 → 6
-  32.994806    -- The log starts at offset 4, and offset 2 is gone.
+  32.994806    -- The log now starts at offset 4, so offset 2 is gone.
   33.194806  > start report
   33.194806  report starts
   33.197420  report starts orders-0 at 2
   33.199262  report resets orders-0: position 2 → 4
   33.199876  report reads orders-0 from 4, position 6
-  33.199876    -- report resets to the log start, and reads c0 and c1.
+  33.199876    -- The report consumer resets to the start of the log.
   33.399876  > start app
   33.399876  app starts
   33.402439  app starts orders-0 at 2
   33.404290  app resets orders-0: position 2 → 6
-  33.604290    -- app jumps to the end, and never sees c0 and c1.
+  33.604290    -- The app consumer jumps to the end, skipping c0 and c1.

@@ -43,7 +43,7 @@ settle
 expect orders.placed-0 isr=1,2,3 elr= hw=2
 run 20ms
 ---
-   0.000000    -- Both followers lose their connection, and are still in the ISR.
+   0.000000    -- Both followers are cut off, but they are still in the ISR.
    0.000000  > cut b2-b1
    0.000000  b1>b2 is cut
    0.000000  b2>b1 is cut
@@ -53,14 +53,14 @@ run 20ms
    0.020000  > request produce b1 orders.placed-0 value=v1 acks=all timeout=10s
    0.020000  admin sends 1 record of orders.placed-0 to b1
    0.020319  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.020319    -- Record A is appended: the ISR still has three members.
+   0.020319    -- Record A is appended, because the ISR still has three members.
    3.989886  b1 asks for isr 1,2,3 → 1 of orders.placed-0
    3.990339  c1 orders.placed-0: isr 1,2,3 → 1
    3.990339  c1 orders.placed-0: elr none → 2,3
-   3.990701    -- The leader is alone in the ISR. The high watermark stands still.
+   3.990701    -- The ISR shrinks to the leader, and the high watermark is stuck.
   10.020319  b1 answers the produce of admin to orders.placed-0: REQUEST_TIMED_OUT
   10.020574  admin has the answer to Produce
-  10.020574    -- The request times out, but the record is there.
+  10.020574    -- The request times out, but the record is in the log.
   10.020574  > heal all
   10.020574  b1>b2 is whole
   10.020574  b2>b1 is whole

@@ -37,7 +37,7 @@ run 20ms
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.025374    -- k1 is only in the leader's log. Both links are cut.
+   0.025374    -- Both links are cut, so only the leader has k1.
   10.489886  b1 asks for isr 1,2,3 → 1 of orders.placed-0
   10.490339  c1 orders.placed-0: isr 1,2,3 → 1
   10.490701  b1 has isr 1 of orders.placed-0
@@ -45,4 +45,4 @@ run 20ms
   10.490701  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS_AFTER_APPEND
   10.490975  reporting reads orders.placed-0 from 1, position 2
   10.491000  order-service is told: 1 record to orders.placed-0 failed, NOT_ENOUGH_REPLICAS_AFTER_APPEND
-  10.491000    -- The producer gets an error. The consumer gets k1.
+  10.491000    -- The producer gets an error, but the consumer receives k1.

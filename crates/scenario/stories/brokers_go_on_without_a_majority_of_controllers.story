@@ -39,7 +39,7 @@ show for 10ms
 expect orders-0 leader=1 isr=1,2 hw=3
 run 1s
 ---
-   0.000000    -- Three controllers run, and two are about to crash.
+   0.000000    -- Three controllers are running, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
@@ -49,7 +49,7 @@ run 1s
    5.370057  b2 gets NOT_CONTROLLER from c1
    5.445618  c1 is unattached in quorum epoch 2
    5.445618  c1 is prospective in quorum epoch 2
-   5.445618    -- No controller is active.
+   5.445618    -- There is no active controller.
    5.445618  > produce orders b from=shop
    5.450618  shop sends 1 record of orders-0 to b1
    5.450992  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
@@ -60,7 +60,7 @@ run 1s
    5.451744  b1 (leader) orders-0: hw 1 → 2
    5.451744  b1 answers the produce of shop to orders-0: NONE
    5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
-   5.452043    -- The brokers go on with what they know: record b is written.
+   5.452043    -- Record b is still written, using the brokers' cached metadata.
    5.951651  b3 (follower) orders-0: hw 1 → 2
    5.952078  b2 (follower) orders-0: hw 1 → 2
    6.452043  > crash b3
@@ -72,7 +72,7 @@ run 1s
    6.453114  b1 hears that b2 is at 3 of orders-0 (knew 2)
   11.452362  b1 answers the produce of admin to orders-0: REQUEST_TIMED_OUT
   11.452617  admin has the answer to Produce
-  18.452043    -- Broker 3 is dead, and stays in the ISR.
+  18.452043    -- Broker 3 is down, but it stays in the ISR.
   19.452043  > start second
   19.452043  c2 starts
   19.452043  c2 is follower in quorum epoch 1
@@ -87,7 +87,7 @@ run 1s
   19.934224  c2 copies metadata: leo 18 → 25
   19.934697  c1 commits metadata: hw 25
   19.934697  c1 is the active controller in epoch 3
-  19.934697    -- A second controller makes a majority again.
+  19.934697    -- A second controller restores the majority.
   20.135599  b1 learns that c1 leads the quorum
   20.139114  b2 learns that c1 leads the quorum
   28.959697  c1 appends metadata: leo 42 → 45

@@ -29,13 +29,13 @@ say elected "Broker 3 is now the leader." "A cluster of three combined nodes can
 expect orders-0 leader=3 isr=2,3 log=a
 run 1s
 ---
-   0.000000    -- Each node is a broker and a controller.
+   0.000000    -- Each node is both a broker and a controller.
    1.000000  > crash b1 b2
    1.000000  c1 crashes
    1.000000  b1 crashes
    1.000000  c2 crashes
    1.000000  b2 crashes
-   1.000000    -- Two nodes are gone, and two votes with them.
+   1.000000    -- Two nodes have crashed, taking two votes with them.
    2.734346  c3 is prospective in quorum epoch 1
   16.000000    -- The dead broker is still the leader.
   16.000000  > request produce b3 orders-0 value=b acks=1 as=refused
@@ -59,7 +59,7 @@ run 1s
   17.278138  b2 learns that c3 leads the quorum
   17.278460  c3 commits metadata: hw 17
   17.278460  c3 is the active controller in epoch 2
-  17.278460    -- Node 2 is starting, and the quorum is already back.
+  17.278460    -- Node 2 is still starting, but the quorum is already back.
   17.279118  b2 is follower of orders-0 in epoch 0: leo 1, hw 0
   26.303460  c3 appends metadata: leo 34 → 39
   26.303723  c2 copies metadata: leo 34 → 39
@@ -86,4 +86,4 @@ run 1s
   27.832684  c2 copies metadata: leo 44 → 45
   27.833044  c3 commits metadata: hw 45
   27.833044  c3 orders-0: isr 3 → 2,3
-  27.833702    -- Now broker 3 leads.
+  27.833702    -- Broker 3 is now the leader.

@@ -46,7 +46,7 @@ settle
 expect orders.placed-0 leo=6 hw=6 isr=1,2,3
 run 20ms
 ---
-   0.000000    -- One consumer, on a slow connection to the leader.
+   0.000000    -- A consumer has a slow connection to the leader.
    0.000000  > consume orders.placed-0 from=earliest by=reporting
    0.000000  > produce orders.placed o1 from=order-service
    0.000673  order-service sends 1 record of orders.placed-0 to b1
@@ -108,11 +108,11 @@ run 20ms
    0.505460  b2 (follower) orders.placed-0: hw 4 → 5
    0.802468  reporting reads orders.placed-0 from 0, position 1
    1.003085  reporting reads orders.placed-0 from 1, position 2
-   1.003085    -- Consumer lag 3, replication lag 0.
+   1.003085    -- Consumer lag is 3, but replication lag is 0.
    1.203702  reporting reads orders.placed-0 from 2, position 3
    1.404319  reporting reads orders.placed-0 from 3, position 4
    1.604936  reporting reads orders.placed-0 from 4, position 5
-   1.904936    -- No lag of either kind.
+   1.904936    -- There is now no lag of either kind.
    1.904936  > cut b3-b1
    1.904936  b1>b3 is cut
    1.904936  b3>b1 is cut
@@ -123,7 +123,7 @@ run 20ms
    1.925609  order-service is told: 1 record acknowledged, from 5 of orders.placed-0
    1.925644  b2 copies 5 of orders.placed-0: leo 6, hw 5, epoch 0
    1.926062  b1 hears that b2 is at 6 of orders.placed-0 (knew 5)
-   2.924936    -- Replication lag 1, consumer lag 0.
+   2.924936    -- Replication lag is 1, but consumer lag is 0.
    2.924936  > heal b3-b1
    2.924936  b1>b3 is whole
    2.924936  b3>b1 is whole

@@ -43,12 +43,12 @@ expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0,1@1
 expect order-service acknowledged=2 failed=0
 run 20ms
 ---
-   0.000000    -- Broker 1 leads, and is about to be stopped.
+   0.000000    -- The leader, broker 1, is about to be stopped.
    0.020000  > stop b1
    0.020453  c1 lets b1 shut down
    0.020453  c1 orders.placed-0: isr 1,2,3 → 2,3
    0.020453  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
-   0.020453    -- Broker 1 is shutting down, and broker 2 already leads.
+   0.020453    -- Broker 1 is shutting down, and broker 2 has already taken over.
    0.020786  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020815  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020833  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
@@ -67,7 +67,7 @@ run 20ms
    0.528204  b3 (follower) orders.placed-0: hw 1 → 2
    2.072083  c1 fences b1
    2.072445  b1 stops
-   2.072445    -- Broker 1 is down, and writes have gone on.
+   2.072445    -- Broker 1 is down, and writes have continued.
    2.072445  > start b1
    2.072445  b1 starts
   12.076973  c1 registers b1, broker epoch 17
@@ -80,4 +80,4 @@ run 20ms
   12.090077  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   12.090077  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   12.090552  c1 orders.placed-0: isr 2,3 → 1,2,3
-  12.090552    -- Broker 1 is back, as a follower.
+  12.090552    -- Broker 1 is back as a follower.

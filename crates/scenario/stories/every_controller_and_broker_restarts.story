@@ -35,7 +35,7 @@ expect orders-0 isr=1,2,3 log=a hw=1
 expect third role=follower
 run 1s
 ---
-   0.000000    -- Three brokers and three controllers run. All will be killed.
+   0.000000    -- All three brokers and all three controllers are about to be killed.
    1.000000  > crash old second third b1 b2 b3
    1.000000  c1 crashes
    1.000000  c2 crashes
@@ -70,7 +70,7 @@ run 1s
    5.260674  c2 copies metadata: leo 18 → 19
    5.261147  c1 commits metadata: hw 19
    5.261147  c1 is the active controller in epoch 3
-   5.261147    -- A controller is active again. The brokers are still starting.
+   5.261147    -- A controller is active again, but the brokers are still starting.
    5.261147  > start third
    5.261147  c3 starts
    5.261147  c3 is follower in quorum epoch 1
@@ -139,4 +139,4 @@ run 1s
   16.595234  c2 copies metadata: leo 57 → 58
   16.595596  c1 commits metadata: hw 58
   16.595596  c1 orders-0: isr 1,3 → 1,2,3
-  16.596091    -- The partition is back, with its record.
+  16.596091    -- The partition is back online, with its record intact.

@@ -61,7 +61,7 @@ expect orders.placed-0 leader=2 epoch=2 partition-epoch=6 elr= leo=2 hw=2
 expect b1.orders.placed-0 leo=2 hw=2
 run 20ms
 ---
-   0.000000    -- Three are in sync. They will be stopped one after the other.
+   0.000000    -- Three in-sync replicas are about to be stopped one by one.
    0.020000  > stop b3
    0.020416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3
@@ -72,7 +72,7 @@ run 20ms
    0.041224  c1 orders.placed-0: elr none → 2
    0.041224  c1 fences b2
    0.041604  b2 stops
-   0.041604    -- Broker 2 is out of the ISR, but may still lead.
+   0.041604    -- Broker 2 has left the ISR, but can still be elected.
    0.041604  > request produce b1 orders.placed-0 value=refused acks=all as=all
    0.041604  admin sends 1 record of orders.placed-0 to b1
    0.041923  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
@@ -82,7 +82,7 @@ run 20ms
    0.042497  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.042497  b1 answers the produce of admin to orders.placed-0: NONE
    0.042752  admin has the answer to Produce
-   0.042752    -- Record A (acks=all) is refused. B (acks=1) is not committed.
+   0.042752    -- Record A (acks=all) is rejected, and B (acks=1) isn't committed.
    0.042752  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1	Elr: 2	LastKnownElr: 
@@ -94,7 +94,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    6.043567  b1 is offline of orders.placed-0 in epoch 1: leo 3, hw 2
    6.094020  c1 fences b1
    6.094382  b1 stops
-   6.094382    -- Nobody leads.
+   6.094382    -- The partition has no leader.
    6.094382  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: none	Replicas: 1,2,3	Isr: 	Elr: 1,2	LastKnownElr: 1
@@ -107,7 +107,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   16.106629  b3 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   16.106629  b3 (follower) orders.placed-0: hw 0 → 2
   16.107045  c1 unfences b3
-  17.107045    -- Broker 3 is up, and may not lead.
+  17.107045    -- Broker 3 is up, but it can't be elected.
   17.107045  > start b2
   17.107045  b2 starts
   17.107520  c1 registers b2, broker epoch 25
@@ -117,7 +117,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   17.120085  c1 orders.placed-0: isr none → 2
   17.120085  c1 orders.placed-0: elr 1,2 → 1
   17.120085  c1 orders.placed-0: leader none → b2 in epoch 2, partition epoch 4
-  17.120085    -- Broker 2 leads: it was eligible.
+  17.120085    -- Broker 2 is eligible, so it becomes the leader.
   17.120418  b3 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
   17.120465  b2 is leader of orders.placed-0 in epoch 2: leo 2, hw 2
   17.120779  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
@@ -134,7 +134,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   17.153699  b1 (follower) orders.placed-0: hw 0 → 2
   17.154152  c1 unfences b1
   17.154422  b1 truncates orders.placed-0: leo 3 → 2
-  17.154422    -- Broker 1 returns, and cuts B.
+  17.154422    -- Broker 1 comes back and truncates B.
   17.154811  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   17.154811  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   17.155286  c1 orders.placed-0: isr 2,3 → 1,2,3

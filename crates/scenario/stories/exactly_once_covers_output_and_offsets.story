@@ -48,7 +48,7 @@ say covers "The invoice and the offset each have a commit marker." "They were co
 focus invoices-0 __consumer_offsets-0
 run 20ms
 ---
-   0.000000    -- The order o1 has been read. There is no invoice yet.
+   0.000000    -- Order o1 has been read, but there is no invoice yet.
    0.020000  > transaction copy writer of=reader to=invoices
    0.020000  writer beginTransaction(): ok
    0.022105  b3 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
@@ -141,7 +141,7 @@ run 20ms
    0.653688  b3 (leader) __transaction_state-0: hw 5 → 6
    0.653688  b3 records transaction billing-1: Empty, epoch 2
    0.654071  writer initTransactions(): ok
-   0.654071    -- Its restart aborts the old transaction.
+   0.654071    -- Restarting the application aborts the old transaction.
    1.053453  b3 (follower) invoices-0: hw 1 → 2
    1.053571  b1 (follower) invoices-0: hw 1 → 2
    1.153722  b1 (follower) __transaction_state-0: hw 5 → 6
@@ -158,7 +158,7 @@ run 20ms
    5.401178  reader gets orders-0
    5.401801  reader finds no committed offset of orders-0
    5.403035  reader reads orders-0 from 0, position 1
-   5.403035    -- With nothing saved, o1 is read a second time.
+   5.403035    -- No offset was saved, so o1 is read a second time.
    5.423035  > transaction copy writer of=reader to=invoices
    5.423035  writer beginTransaction(): ok
    5.423035  > transaction commit writer
@@ -236,5 +236,5 @@ run 20ms
    5.433336  b3 hears that b2 is at 10 of __transaction_state-0 (knew 9)
    5.433336  b3 (leader) __transaction_state-0: hw 9 → 10
    5.433336  b3 records transaction billing-1: CompleteCommit, epoch 3
-   5.433336    -- The log has the invoice twice. One copy counts.
+   5.433336    -- The invoice is in the log twice, but only one copy counts.
    5.453336    -- The invoice and the offset each have a commit marker.

@@ -56,7 +56,7 @@ focus orders.placed-0 order-service
 show for 10ms
 run 20ms
 ---
-   0.000000    -- Broker 1 is alone in the ISR, one too few.
+   0.000000    -- Broker 1 is alone in the ISR, which is one replica short.
    0.000000  > hold order-service>b1
    0.000000  order-service>b1 is held
    0.020000  > produce orders.placed p1 from=order-service
@@ -70,10 +70,10 @@ run 20ms
    0.020000  > produce orders.placed p5 from=order-service
    0.020000  order-service sends 1 record of orders.placed-0 to b1
    0.020000  > produce orders.placed p6 from=order-service
-   0.040000    -- p1 to p5 are sent, and none is in the log.
+   0.040000    -- Records p1 to p5 are in flight, and none is written yet.
    0.040000  > step order-service>b1
    0.040000  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-   0.060000    -- p1 has to be sent again. p2 to p5 are still held.
+   0.060000    -- Record p1 needs a retry, while p2 to p5 are still held.
    0.060000  > heal b2-b1
    0.060000  b1>b2 is whole
    0.060000  b2>b1 is whole
@@ -94,7 +94,7 @@ run 20ms
    0.561086  b2 (follower) orders.placed-0: hw 1 → 2
    0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
    0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
-   0.561957    -- The controller has changed the ISR to brokers 1, 2, 3.
+   0.561957    -- The controller has expanded the ISR to brokers 1, 2 and 3.
    0.561957  > release order-service>b1
    0.561957  order-service>b1 is whole
    0.561957  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
@@ -102,7 +102,7 @@ run 20ms
    0.562107  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562182  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562257  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562257    -- Broker 1 writes p1 first. p2 to p5 are not written.
+   0.562257    -- Broker 1 writes p1 first, after rejecting p2 to p5.
    0.562460  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562591  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562713  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
@@ -165,7 +165,7 @@ run 20ms
    0.682538  b1 (leader) orders.placed-0: hw 7 → 8
    0.682538  b1 answers the produce of order-service to orders.placed-0: NONE
    0.682837  order-service is told: 1 record acknowledged, from 7 of orders.placed-0
-   0.682837    -- p2 to p6 follow, in the order of their numbers.
+   0.682837    -- Records p2 to p6 follow in sequence order.
    1.182445  b3 (follower) orders.placed-0: hw 7 → 8
    1.182872  b2 (follower) orders.placed-0: hw 7 → 8
-   1.182872    -- All six are stored once, in the order they were sent.
+   1.182872    -- All six records are stored once, in the order they were sent.

@@ -85,20 +85,20 @@ run 20ms
    0.001346  > step b2>b1:fetch
    0.001346  b1 hears that b2 is at 0 of orders.placed-0 (knew -1)
    0.001680  b2 copies 0..1 of orders.placed-0: leo 2, hw 0, epoch 0
-   0.006346    -- Broker 2 has a0 and a1. Every high watermark is 0.
+   0.006346    -- Broker 2 has a0 and a1, but every high watermark is 0.
    0.006346  > step b2>b1:fetch
    0.006346  b1 hears that b2 is at 2 of orders.placed-0 (knew 0)
-   0.011346    -- Broker 2 asks for offset 2, and its fetch waits.
+   0.011346    -- Broker 2's fetch for offset 2 is parked at the leader.
    0.011346  > step b3>b1:fetch
    0.011346  b1 hears that b3 is at 0 of orders.placed-0 (knew -1)
    0.011549  b3 copies 0..1 of orders.placed-0: leo 2, hw 0, epoch 0
    0.016346  > step b3>b1:fetch
    0.016346  b1 hears that b3 is at 2 of orders.placed-0 (knew 0)
    0.016346  b1 (leader) orders.placed-0: hw 0 → 2
-   0.021346    -- High watermark 2 at the leader, 0 at both followers.
+   0.021346    -- The leader's high watermark is 2, but the followers' is 0.
    0.506680  b2 (follower) orders.placed-0: hw 0 → 2
    0.516549  b3 (follower) orders.placed-0: hw 0 → 2
-   0.521346    -- Now the high watermark is 2 at both followers too.
+   0.521346    -- Both followers now have a high watermark of 2 as well.
    0.621346  > produce orders.placed b2 from=order-service
    0.621346  order-service sends 1 record of orders.placed-0 to b1
    0.621720  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -125,7 +125,7 @@ run 20ms
    0.651346  b1 hears that b3 is at 4 of orders.placed-0 (knew 2)
    0.651346  b1 (leader) orders.placed-0: hw 2 → 3
    0.651549  b3 copies 4 of orders.placed-0: leo 5, hw 2, epoch 0
-   0.656346    -- High watermark 3 at the leader, still 2 at broker 3.
+   0.656346    -- The leader's high watermark is 3, but broker 3's is still 2.
    0.656346  > release b2>b1:fetch
    0.656346  b2>b1:fetch is whole
    0.656346  > release b3>b1:fetch
@@ -139,4 +139,4 @@ run 20ms
    0.657098  b1 (leader) orders.placed-0: hw 4 → 5
    1.156549  b3 (follower) orders.placed-0: hw 2 → 5
    1.157432  b2 (follower) orders.placed-0: hw 3 → 5
-   1.157432    -- Nothing is held any more, and all three agree.
+   1.157432    -- With the fetches released, all three replicas agree.

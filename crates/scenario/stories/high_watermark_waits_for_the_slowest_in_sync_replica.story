@@ -36,19 +36,19 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s
 ---
-   0.000000    -- Broker 3 is in the ISR, like the other two.
+   0.000000    -- Broker 3 is in the ISR, even though it is far away.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.026126    -- Two replicas have k1, and it is not committed.
+   0.026126    -- Two replicas have k1, but it isn't committed yet.
    0.225577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.225577    -- Broker 3 has k1 now. The leader cannot know.
+   0.225577    -- Broker 3 now has k1, but the leader doesn't know yet.
    0.425830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.425830  b1 (leader) orders.placed-0: hw 1 → 2
    0.425830  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.425830    -- The slowest asked for offset 2: the leader's high watermark passes k1.
+   0.425830    -- The high watermark finally moves past k1.
    0.426129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    1.126033  b3 (follower) orders.placed-0: hw 1 → 2

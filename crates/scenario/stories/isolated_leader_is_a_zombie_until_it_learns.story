@@ -64,7 +64,7 @@ expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=3 hw=3
 say end "The logs match again, but record A is gone." "It was acknowledged with acks=1 and then lost. Record C was acknowledged with acks=all and is in every log."
 run 20ms
 ---
-   0.000000    -- Broker 1 leads, and is about to be cut off.
+   0.000000    -- The leader, broker 1, is about to be cut off.
    0.020000  > isolate b1
    0.020000  c1>b1 is cut
    0.020000  b1>c1 is cut
@@ -75,7 +75,7 @@ run 20ms
    8.902441  c1 orders.placed-0: isr 1,2,3 → 2,3
    8.902441  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    8.902441  c1 fences b1
-   8.902441    -- Two brokers believe that they lead.
+   8.902441    -- Two brokers now think they are the leader.
    8.902774  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
    8.902821  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
    8.903135  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
@@ -84,7 +84,7 @@ run 20ms
    9.403140  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    9.403140  b1 answers the produce of admin to orders.placed-0: NONE
    9.403395  admin has the answer to Produce
-   9.403395    -- With acks=1 the zombie acknowledges record A.
+   9.403395    -- With acks=1, the zombie leader acknowledges record A.
    9.403395  > request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
    9.403395  admin sends 1 record of orders.placed-0 to b1
    9.403395  > request produce b2 orders.placed-0 value=b2 acks=all as=real
@@ -96,7 +96,7 @@ run 20ms
    9.404435  b2 (leader) orders.placed-0: hw 2 → 3
    9.404435  b2 answers the produce of admin to orders.placed-0: NONE
    9.404638  admin has the answer to Produce
-   9.404638    -- C is committed at broker 2. B waits at broker 1.
+   9.404638    -- Broker 2 has committed C, while B waits on broker 1.
    9.404638  > request fetch b1 orders.placed-0 offset=0 epoch=0 as=old-at-1
    9.404638  > request fetch b2 orders.placed-0 offset=0 epoch=0 as=old-at-2
    9.404638  > request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3
@@ -107,7 +107,7 @@ run 20ms
    9.904724  b3 (follower) orders.placed-0: hw 2 → 3
   14.403714  b1 answers the produce of admin to orders.placed-0: REQUEST_TIMED_OUT
   14.403969  admin has the answer to Produce
-  14.403969    -- The write of B times out.
+  14.403969    -- The request to write B times out.
   14.403969  > heal b1
   14.403969  c1>b1 is whole
   14.403969  b1>c1 is whole
@@ -117,13 +117,13 @@ run 20ms
   14.403969  b3>b1 is whole
   14.404331  c1 unfences b1
   14.404693  b1 is follower of orders.placed-0 in epoch 1: leo 4, hw 2
-  14.404693    -- Broker 1 is connected again, learns of epoch 1, and follows.
+  14.404693    -- Broker 1 reconnects, learns of epoch 1 and becomes a follower.
   14.405416  b1 truncates orders.placed-0: leo 4 → 2
-  14.405416    -- Broker 1 cuts records A and B.
+  14.405416    -- Broker 1 truncates records A and B.
   14.405805  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   14.406139  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
   14.406139  b1 (follower) orders.placed-0: hw 2 → 3
   14.406528  b2 hears that b1 is at 3 of orders.placed-0 (knew 2)
   14.406528  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   14.407003  c1 orders.placed-0: isr 2,3 → 1,2,3
-  14.407383    -- One history again, without record A.
+  14.407383    -- The logs match again, but record A is gone.

@@ -44,7 +44,7 @@ expect shop lost=1
 expect orders-0 leo=2
 run 20ms
 ---
-   0.000000    -- Kafka 3.9, and three acknowledged records on three brokers.
+   0.000000    -- This Kafka 3.9 cluster has three acknowledged records.
    0.020000  > isolate b2
    0.020000  c1>b2 is cut
    0.020000  b2>c1 is cut
@@ -61,11 +61,11 @@ run 20ms
    7.890839  b3>b1 is cut
   15.893140  c1 orders-0: isr 1,3 → 1
   15.893140  c1 fences b3
-  15.893140    -- Brokers 2 and 3 are cut off, and out of the ISR.
+  15.893140    -- Brokers 2 and 3 are cut off and have left the ISR.
   16.893140  > power-loss b1
   16.893140  b1 truncates orders-0: leo 3 → 2
   16.893140  b1 loses power
-  16.893140    -- Broker 1 loses power, and its copy of m2.
+  16.893140    -- Broker 1 loses power, and its copy of m2 is gone.
   23.897097  c1 orders-0: leader b1 → none in epoch 1, partition epoch 3
   23.897097  c1 fences b1
   24.897097  > start b1
@@ -76,7 +76,7 @@ run 20ms
   24.909995  c1 unfences b1
   24.909995  c1 orders-0: leader none → b1 in epoch 2, partition epoch 4
   24.910357  b1 is leader of orders-0 in epoch 2: leo 2, hw 2
-  24.910357    -- Broker 1 leads again, without m2.
+  24.910357    -- Broker 1 is the leader again, but it no longer has m2.
   25.910357  > heal b2
   25.910357  c1>b2 is whole
   25.910357  b2>c1 is whole
@@ -103,4 +103,4 @@ run 20ms
   26.491693  c1 unfences b2
   26.656688  b1 asks for isr 1,3 → 1,2,3 of orders-0
   26.657141  c1 orders-0: isr 1,3 → 1,3,2
-  26.657141    -- The others have cut m2. The ELR would have kept it.
+  26.657141    -- The other brokers truncate m2, which the ELR would have kept.

@@ -43,7 +43,7 @@ settle
 describe orders.placed
 run 20ms
 ---
-   0.000000    -- Three partitions, three leaders, one each.
+   0.000000    -- Each of the three brokers leads one partition.
    0.020000  > roll b1
    0.020453  c1 lets b1 shut down
    0.020453  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -71,7 +71,7 @@ run 20ms
   12.590186  c1 orders.placed-2: isr 3,2 → 1,2,3
   12.590552  c1 orders.placed-0: isr 2,3 → 1,2,3
   12.591407  c1 orders.placed-1: isr 2,3 → 1,2,3
-  12.591407    -- After its restart, broker 1 is in sync but leads nothing.
+  12.591407    -- After its restart, broker 1 is in sync but leads no partitions.
   12.591407  > roll b2
   12.591882  c1 lets b2 shut down
   12.591882  c1 orders.placed-0: isr 1,2,3 → 1,3
@@ -105,7 +105,7 @@ run 20ms
   25.162285  c1 orders.placed-1: isr 1,3 → 1,2,3
   25.162435  c1 orders.placed-0: isr 1,3 → 1,2,3
   25.163034  c1 orders.placed-2: isr 1,3 → 1,2,3
-  25.163034    -- Now broker 2 leads nothing, and broker 3 leads two.
+  25.163034    -- Now broker 2 leads no partitions, and broker 3 leads two.
   25.163034  > roll b3
   25.163450  c1 lets b3 shut down
   25.163450  c1 orders.placed-0: isr 1,2,3 → 1,2
@@ -139,7 +139,7 @@ run 20ms
   37.732435  c1 orders.placed-0: isr 1,2 → 1,2,3
   37.732759  c1 orders.placed-1: isr 1,2 → 1,2,3
   37.733250  c1 orders.placed-2: isr 1,2 → 1,2,3
-  37.733250    -- After the last restart broker 1 leads two, broker 3 none.
+  37.733250    -- Broker 1 ends up leading two partitions, and broker 3 none.
   37.733250  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 3	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 

@@ -42,7 +42,7 @@ say end "Neither application saw an error." "With enable.idempotence=true, p1 wo
 focus orders-0@4 python-app
 run 20ms
 ---
-   0.000000    -- Two producers, each with its default settings.
+   0.000000    -- Two producers are running with their default settings.
    0.020000  > hold b1>b3:fetch
    0.020000  b1>b3:fetch is held
    0.020000  > produce orders j1 from=java-app
@@ -54,13 +54,13 @@ run 20ms
    0.027000  python-app sends 1 record of orders-0 to b1
    0.027343  b1 appends 3 of orders-0: leo 4, hw 2, epoch 0
    0.027677  b2 copies 3 of orders-0: leo 4, hw 2, epoch 0
-   0.027677    -- Broker 2 has j1 and p1. Both producers still wait.
+   0.027677    -- Broker 2 has j1 and p1, but both producers are still waiting.
    0.028095  b1 hears that b2 is at 4 of orders-0 (knew 3)
    0.047677  > crash b1
    0.047677  b1 crashes
    0.047677  > release all
    0.047677  b1>b3:fetch is whole
-   0.047677    -- Broker 1 crashes without an answer.
+   0.047677    -- Broker 1 crashes before it can respond.
    8.300264  c1 orders-0: isr 1,2,3 → 2,3
    8.300264  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
    8.300264  c1 fences b1
@@ -82,6 +82,6 @@ run 20ms
    8.919690  b2 (leader) orders-0: hw 4 → 5
    8.919690  b2 answers the produce of python-app to orders-0: NONE
    8.919970  python-app is told: 1 record acknowledged, from 4 of orders-0
-   8.919970    -- j1 is in the log once, and p1 twice.
+   8.919970    -- The log has one copy of j1, but two of p1.
    9.419979  b3 (follower) orders-0: hw 4 → 5
    9.519970    -- Neither application saw an error.

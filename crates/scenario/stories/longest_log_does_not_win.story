@@ -54,7 +54,7 @@ expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 isr=1,2,3
 expect orders.placed-0@2 key=z2 epoch=1
 run 20ms
 ---
-   0.000000    -- Three logs of two records, all committed.
+   0.000000    -- All three logs have the same two committed records.
    0.020000  > hold b1>b2:fetch
    0.020000  b1>b2:fetch is held
    0.620000  > produce orders.placed x{n} first=2 count=3 acks=1
@@ -71,21 +71,21 @@ run 20ms
    1.230951  b1 appends 5..9 of orders.placed-0: leo 10, hw 2, epoch 0
    1.230951  b1 answers the produce of producer to orders.placed-0: NONE
    1.231250  producer is told: 5 records acknowledged, from 5 of orders.placed-0
-   1.330951    -- The logs end at 10, 2 and 5.
+   1.330951    -- The logs now end at offsets 10, 2 and 5.
    1.330951  > crash b1
    1.330951  b1 crashes
    1.330951  > release all
    1.330951  b1>b2:fetch is whole
    1.330951  b1>b3:fetch is whole
-   1.330951    -- Broker 1 crashes. One of the other two will lead.
+   1.330951    -- Broker 1 crashes, and one of the other two will take over.
    9.227441  c1 orders.placed-0: isr 1,2,3 → 2,3
    9.227441  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.227441  c1 fences b1
-   9.227441    -- Broker 2 leads, with the shortest log.
+   9.227441    -- Broker 2 is elected, even though it has the shortest log.
    9.227774  b3 is follower of orders.placed-0 in epoch 1: leo 5, hw 2
    9.227821  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
    9.228424  b3 truncates orders.placed-0: leo 5 → 2
-   9.228424    -- Broker 3 had more, and cuts it.
+   9.228424    -- Broker 3 truncates the extra records it had.
    9.228424  > produce orders.placed z2 acks=all
    9.228424  producer-acks-all starts
    9.228785  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
@@ -104,7 +104,7 @@ run 20ms
   10.344376  b1 (follower) orders.placed-0: hw 0 → 2
   10.344829  c1 unfences b1
   10.345099  b1 truncates orders.placed-0: leo 10 → 2
-  10.345099    -- Broker 1 cuts its log back to two records.
+  10.345099    -- Broker 1 truncates its log to two records.
   10.345488  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   10.345822  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
   10.345822  b1 (follower) orders.placed-0: hw 2 → 3

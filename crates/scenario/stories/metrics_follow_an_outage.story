@@ -42,7 +42,7 @@ expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=1
 expect b2 UnderReplicatedPartitions=0
 run 3s
 ---
-   0.000000    -- All three are in sync, and nothing is worth an alert.
+   0.000000    -- All three replicas are in sync, so there's nothing to alert on.
    1.000000  > cut b3-b1:fetch
    1.000000  b1>b3:fetch is cut
    1.000000  b3>b1:fetch is cut
@@ -56,7 +56,7 @@ run 3s
   14.394953  b1 has isr 1,2 of orders.placed-0
   14.394953  b1 (leader) orders.placed-0: hw 1 → 2
   14.394953  b1 answers the produce of order-service to orders.placed-0: NONE
-  14.394953    -- Broker 3 cannot fetch, and is out of sync.
+  14.394953    -- Broker 3 can't fetch and has fallen out of sync.
   14.395252  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
   14.526012  b2 (follower) orders.placed-0: hw 1 → 2
   19.394953  > stop b2
@@ -64,7 +64,7 @@ run 3s
   19.395428  c1 orders.placed-0: elr none → 2
   19.395428  c1 fences b2
   19.395808  b2 stops
-  19.395808    -- Broker 2 is stopped too: too few are in sync.
+  19.395808    -- Broker 2 stops too, leaving too few replicas in sync.
   24.395808  > stop b1
   24.396261  c1 lets b1 shut down
   24.396261  c1 orders.placed-0: isr 1 → none
@@ -74,7 +74,7 @@ run 3s
   24.396623  b1 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   26.447891  c1 fences b1
   26.448253  b1 stops
-  26.448253    -- Broker 1 is stopped as well, and nobody leads.
+  26.448253    -- Broker 1 stops as well, and the partition has no leader.
   28.631693  c1 fences b2
   31.448253  > heal b3-b1:fetch
   31.448253  b1>b3:fetch is whole
@@ -106,4 +106,4 @@ run 3s
   36.475386  c1 unfences b1
   36.976045  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   36.976520  c1 orders.placed-0: isr 2,3 → 1,2,3
-  36.977476    -- All are back, but the preferred leader follows.
+  36.977476    -- All brokers are back, but the preferred leader is a follower.

@@ -56,18 +56,18 @@ run 20ms
    0.020416  c1 orders.placed-0: elr none → 3
    0.020416  c1 fences b3
    0.020749  b3 stops
-   0.020749    -- Two of three are in sync: too few.
+   0.020749    -- Only two replicas are in sync, which isn't enough.
    0.020749  > request produce b1 orders.placed-0 value=refused acks=all as=all
    0.020749  admin sends 1 record of orders.placed-0 to b1
    0.021068  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
    0.021323  admin has the answer to Produce
-   0.021323    -- Record A with acks=all is refused, before anything is written.
+   0.021323    -- Record A, sent with acks=all, is rejected before it is written.
    0.021323  > request produce b1 orders.placed-0 value=x1 acks=1 as=one
    0.021323  admin sends 1 record of orders.placed-0 to b1
    0.021642  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021642  b1 answers the produce of admin to orders.placed-0: NONE
    0.021897  admin has the answer to Produce
-   0.021897    -- B is acknowledged, but not committed.
+   0.021897    -- Record B is acknowledged, but not committed.
    0.021976  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.022394  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    1.021897  > produce orders.placed m2 from=order-service
@@ -83,7 +83,7 @@ run 20ms
    2.554085  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
    3.424026  order-service sends 1 record of orders.placed-0 to b1
    3.424400  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-   4.021897    -- The order service tries m2 again and again.
+   4.021897    -- The order service keeps retrying m2.
    4.021897  > start b3
    4.021897  b3 starts
    4.377428  order-service sends 1 record of orders.placed-0 to b1
@@ -124,6 +124,6 @@ run 20ms
   10.571603  b1 (leader) orders.placed-0: hw 2 → 3
   10.571603  b1 answers the produce of order-service to orders.placed-0: NONE
   10.571902  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  10.571902    -- m2 is written at last, after the restart.
+  10.571902    -- After the restart, m2 is finally written.
   11.071510  b3 (follower) orders.placed-0: hw 2 → 3
   11.071937  b2 (follower) orders.placed-0: hw 2 → 3

@@ -41,12 +41,12 @@ show for 10ms
 expect orders.placed-0 leo=3 hw=3 isr=1,2,3 elr=
 run 20ms
 ---
-   0.000000    -- The ISR is down to the leader.
+   0.000000    -- The ISR has shrunk to just the leader.
    0.020000  > produce orders.placed k2 from=careful
    0.025000  careful sends 1 record of orders.placed-0 to b1
    0.025374  b1 answers the produce of careful to orders.placed-0: NOT_ENOUGH_REPLICAS
    0.025673  careful is told: 1 record to orders.placed-0 failed, NOT_ENOUGH_REPLICAS
-   0.025673    -- k2 with acks=all is refused, and nothing was written.
+   0.025673    -- With acks=all, k2 is rejected and nothing is written.
    0.025673  > request produce b1 orders.placed-0 value=raw acks=all
    0.025673  admin sends 1 record of orders.placed-0 to b1
    0.025992  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
@@ -56,7 +56,7 @@ run 20ms
    0.051590  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 0
    0.051590  b1 answers the produce of producer to orders.placed-0: NONE
    0.051864  producer is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.051864    -- k3 with acks=1 is acknowledged, but not committed.
+   0.051864    -- With acks=1, k3 is acknowledged but not committed.
    0.071864  > heal all
    0.071864  b1>b2 is whole
    0.071864  b2>b1 is whole
@@ -75,4 +75,4 @@ run 20ms
    0.073403  c1 orders.placed-0: isr 1,3 → 1,2,3
    0.572726  b3 (follower) orders.placed-0: hw 1 → 3
    0.573284  b2 (follower) orders.placed-0: hw 1 → 3
-   0.573284    -- The ISR is complete again: the high watermark moves.
+   0.573284    -- The ISR is back to full size, and the high watermark advances.

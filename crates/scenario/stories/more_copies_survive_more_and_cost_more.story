@@ -38,7 +38,7 @@ expect three-0 isr=1 leo=2 hw=2
 expect five-0 isr=1,4,5 hw=3
 run 20ms
 ---
-   0.000000    -- One topic has three copies, the other five.
+   0.000000    -- One topic has three replicas, and the other has five.
    0.000221  b1 hears that b5 is at 0 of five-0 (knew -1)
    0.000278  b1 hears that b4 is at 0 of five-0 (knew -1)
    0.020000  > produce three k0 from=order-service
@@ -73,7 +73,7 @@ run 20ms
    0.527162  b3 (follower) five-0: hw 0 → 1
    0.527885  b2 (follower) three-0: hw 0 → 1
    0.527885  b2 (follower) five-0: hw 0 → 1
-   0.527885    -- One topic stores k0 three times, the other five times.
+   0.527885    -- Record k0 has three copies in one topic, five in the other.
    0.547885  > stop b3
    0.548301  c1 three-0: isr 1,2,3 → 1,2
    0.548301  c1 five-0: isr 1,2,3,4,5 → 1,2,4,5
@@ -103,7 +103,7 @@ run 20ms
    1.055094  b2 (follower) three-0: hw 1 → 2
    1.055094  b2 (follower) five-0: hw 1 → 2
    1.055100  b4 (follower) five-0: hw 1 → 2
-   1.055100    -- With one broker down, both topics take k1.
+   1.055100    -- With one broker down, both topics accept k1.
    1.075100  > stop b2
    1.075575  c1 three-0: isr 1,2 → 1
    1.075575  c1 three-0: elr none → 2
@@ -126,4 +126,4 @@ run 20ms
    1.082384  order-service is told: 1 record acknowledged, from 2 of five-0
    1.582001  b5 (follower) five-0: hw 2 → 3
    1.582421  b4 (follower) five-0: hw 2 → 3
-   2.075955    -- With two down, only the topic with five copies takes k2.
+   2.075955    -- With two brokers down, only the five-replica topic accepts k2.

@@ -32,7 +32,7 @@ expect orders.placed-1@4 key=b4 batch=0
 expect orders.placed-2@0 key=c0
 run 20ms
 ---
-   0.000000    -- Three partitions, three leaders.
+   0.000000    -- Each of the three partitions has its own leader.
    0.020000  > produce orders.placed key=a{n} count=3 partition=0 from=order-service
    0.020000  > produce orders.placed key=b{n} count=5 partition=1 from=order-service
    0.020000  > produce orders.placed key=c0 partition=2 from=order-service
@@ -70,4 +70,4 @@ run 20ms
    0.527489  b1 (follower) orders.placed-1: hw 0 → 5
    0.527721  b1 (follower) orders.placed-2: hw 0 → 1
    0.527976  b2 (follower) orders.placed-2: hw 0 → 1
-   0.527976    -- Broker 1 answers fetches and sends its own.
+   0.527976    -- Broker 1 both serves fetches and sends its own.

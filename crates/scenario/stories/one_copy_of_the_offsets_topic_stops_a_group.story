@@ -45,7 +45,7 @@ focus __consumer_offsets-0
 expect __consumer_offsets-0 replicas=3,1,2 reassigning=false
 run 20ms
 ---
-   0.000000    -- orders has three replicas, and __consumer_offsets has one.
+   0.000000    -- While orders has three replicas, __consumer_offsets has one.
    0.200000  > crash b3
    0.200000  b3 crashes
    9.979974  c1 orders-0: isr 1,2,3 → 1,2
@@ -64,12 +64,12 @@ run 20ms
    9.986399  shop is told: 2 records acknowledged, from 2 of orders-0
    9.986512  app fails to commit: RetriableCommitFailedException (COORDINATOR_NOT_AVAILABLE)
   10.486434  b2 (follower) orders-0: hw 2 → 4
-  10.986399    -- Producers go on, but the group has no coordinator.
+  10.986399    -- Producers keep writing, but the group has no coordinator.
   10.986399  > crash app
   10.986399  app crashes
   10.986399  > start app
   10.986399  app starts
-  25.986399    -- app has restarted, and reads nothing.
+  25.986399    -- After a restart, the app consumer can't read anything.
   25.986399  > start b3
   25.986399  b3 starts
   25.986815  c1 __consumer_offsets-0: elr 3 → none
@@ -102,7 +102,7 @@ run 20ms
   76.005641  b3 appends 4 of __consumer_offsets-0: leo 5, hw 5, epoch 2
   76.005641  b3 (leader) __consumer_offsets-0: hw 4 → 5
   76.005641  group billing has committed 4 of orders-0
-  76.005918    -- Broker 3 is back, and app reads on from its last commit.
+  76.005918    -- Broker 3 is back, and app resumes from its last commit.
   76.205918  > reassign __consumer_offsets-0 replicas=3,1,2
   76.206379  c1 __consumer_offsets-0: replicas 3 → 3,1,2
   76.206741  b1 is follower of __consumer_offsets-0 in epoch 2: leo 0, hw 0

@@ -33,14 +33,14 @@ expect orders-0 isr=1,2
 expect b1.orders-0 log=o0 dir=/data/2
 run 20ms
 ---
-   0.000000    -- Broker 1 has two disks, and leads a partition on each.
+   0.000000    -- Broker 1 has two disks and leads a partition on each.
    0.020000  > fail-disk b1 /data/2
    3.995201  b1 cannot write to /data/2: disk broken, replicas there: 1
    3.995654  c1 orders-0: isr 1,2 → 2
    3.995654  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 3
    3.996034  b2 is leader of orders-0 in epoch 1: leo 1, hw 1
-   3.996034    -- /data/2 has broken, and broker 2 now leads orders.
-   4.016034    -- Broker 1 is still up, and still leads clicks.
+   3.996034    -- The /data/2 disk has failed, and broker 2 now leads orders.
+   4.016034    -- Broker 1 is still up, and still the leader of clicks.
    4.036034  > stop b1
    4.036487  c1 lets b1 shut down
    4.036487  c1 clicks-0: isr 1,2 → 2
@@ -67,4 +67,4 @@ run 20ms
   16.106129  b2 asks for isr 2 → 1,2 of orders-0
   16.106604  c1 clicks-0: isr 2 → 1,2
   16.107459  c1 orders-0: isr 2 → 1,2
-  16.205850    -- With a new disk and a restart, the replica is back.
+  16.205850    -- After a disk replacement and a restart, the replica is back.

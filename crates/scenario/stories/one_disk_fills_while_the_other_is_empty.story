@@ -29,7 +29,7 @@ expect b1.videos-0 dir=/data/2 log=v0,v1,v2
 expect videos-0 leader=1 epoch=0
 run 20ms
 ---
-   0.000000    -- Three new replicas took the two disks in turn.
+   0.000000    -- Three new replicas were placed on the two disks in turn.
    0.020000  > produce photos p{n} count=3 size=900KB from=shop
    0.102094  shop sends 1 record of photos-0 to b1
    0.102094  shop sends 1 record of photos-0 to b1
@@ -62,9 +62,9 @@ run 20ms
    0.104263  shop is told: 1 record acknowledged, from 0 of videos-0
    0.104338  shop is told: 1 record acknowledged, from 1 of videos-0
    0.104413  shop is told: 1 record acknowledged, from 2 of videos-0
-   0.104413    -- /data/1 is nearly full, and /data/2 is empty.
+   0.104413    -- The /data/1 disk is nearly full, while /data/2 is empty.
    0.124413  > move-replica b1 videos-0 /data/2
    0.124987  admin has the answer to AlterReplicaLogDirs
    0.277732  b1 has moved videos-0 to /data/2
    1.277732  b1 removes the directory of videos-0
-   3.124413    -- A plan with log_dirs has moved videos to /data/2.
+   3.124413    -- A reassignment plan with log_dirs has moved videos to /data/2.

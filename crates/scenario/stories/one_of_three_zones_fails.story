@@ -47,11 +47,11 @@ expect orders-0 isr=2,3,4
 expect payments-0 isr=1,2,3 log=p0,p1
 run 20ms
 ---
-   0.000000    -- Four brokers are in three zones, which Kafka calls racks.
+   0.000000    -- Four brokers span three zones, which Kafka calls racks.
    0.020000  > crash rack=a
    0.020000  b1 crashes
    0.020000  b2 crashes
-   0.020000    -- Zone a is down, with brokers 1 and 2.
+   0.020000    -- Zone a goes down, taking brokers 1 and 2 with it.
    9.130109  c1 payments-0: isr 1,2,3 → 2,3
    9.130109  c1 payments-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.130109  c1 fences b1
@@ -65,7 +65,7 @@ run 20ms
    9.140361  b4 is follower of orders-0 in epoch 1: leo 1, hw 1
    9.140442  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
    9.140442  b3 is leader of payments-0 in epoch 2: leo 1, hw 1
-   9.140442    -- Broker 3 leads both partitions, and no record is lost.
+   9.140442    -- Broker 3 now leads both partitions, with no data lost.
    9.140631  b3 hears that b4 is at 1 of orders-0 (knew -1)
   10.140442  > produce orders o1 from=shop
   10.146792  shop sends 1 record of orders-0 to b3
@@ -75,7 +75,7 @@ run 20ms
   10.147757  b3 (leader) orders-0: hw 1 → 2
   10.147757  b3 answers the produce of shop to orders-0: NONE
   10.148140  shop is told: 1 record acknowledged, from 1 of orders-0
-  10.148140    -- The topic orders accepts o1.
+  10.148140    -- The orders topic accepts o1.
   10.248140  > produce payments p1 from=till
   10.254380  till sends 1 record of payments-0 to b3
   10.254726  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
@@ -88,7 +88,7 @@ run 20ms
   10.941861  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
   11.690095  till sends 1 record of payments-0 to b3
   11.690441  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  12.248140    -- p1 cannot be written to payments, and its producer tries again.
+  12.248140    -- The payments topic rejects p1, and its producer keeps retrying.
   12.268140  > start rack=a
   12.268140  b1 starts
   12.268140  b2 starts

@@ -57,7 +57,7 @@ say end "Record m2 is back on all three brokers." "Setting min.insync.replicas=2
 focus orders.placed-0@2
 run 20ms
 ---
-   0.000000    -- Three records on three brokers, all acknowledged.
+   0.000000    -- All three brokers have three acknowledged records.
    0.020000  > isolate b2
    0.020000  c1>b2 is cut
    0.020000  b2>c1 is cut
@@ -67,7 +67,7 @@ run 20ms
    0.020000  b3>b2 is cut
    8.625233  c1 orders.placed-0: isr 1,2,3 → 1,3
    8.625233  c1 fences b2
-   8.625233    -- Broker 2 is cut off, fenced and out of the ISR.
+   8.625233    -- Broker 2 is cut off, fenced and removed from the ISR.
    8.625233  > isolate b3
    8.625233  c1>b3 is cut
    8.625233  b3>c1 is cut
@@ -76,7 +76,7 @@ run 20ms
   16.510233  c1 orders.placed-0: isr 1,3 → 1
   16.510233  c1 orders.placed-0: elr none → 3
   16.510233  c1 fences b3
-  16.510233    -- Broker 3 is cut off too, but stays eligible to lead.
+  16.510233    -- Broker 3 is cut off too, but stays eligible for leadership.
   17.510233  > power-loss b1
   17.510233  b1 truncates orders.placed-0: leo 3 → 2
   17.510233  b1 loses power
@@ -89,7 +89,7 @@ run 20ms
   27.645233  b1 starts
   27.645686  c1 orders.placed-0: elr 1,3 → 3
   27.645686  c1 registers b1, broker epoch 21
-  27.645686    -- Broker 1 is the first back, and may not lead.
+  27.645686    -- Broker 1 comes back first, but it can't be elected.
   27.657678  b1 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   27.657678  b1 (follower) orders.placed-0: hw 0 → 2
   27.658131  c1 unfences b1
@@ -102,7 +102,7 @@ run 20ms
   28.658131  b3>b2 is whole
   28.658891  b2 is offline of orders.placed-0 in epoch 1: leo 3, hw 3
   28.891693  c1 unfences b2
-  29.891693    -- Broker 2 is back, and may not lead either.
+  29.891693    -- Broker 2 is back, but it can't be elected either.
   29.891693  > heal b3
   29.891693  c1>b3 is whole
   29.891693  b3>c1 is whole
@@ -112,7 +112,7 @@ run 20ms
   29.892026  c1 orders.placed-0: isr none → 3
   29.892026  c1 orders.placed-0: elr 3 → none
   29.892026  c1 orders.placed-0: leader none → b3 in epoch 2, partition epoch 5
-  29.892026    -- Broker 3 is back, and leads.
+  29.892026    -- Broker 3 comes back and is elected leader.
   29.892359  b3 is leader of orders.placed-0 in epoch 2: leo 3, hw 3
   29.892388  b1 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
   29.892406  b2 is follower of orders.placed-0 in epoch 2: leo 3, hw 3
@@ -125,4 +125,4 @@ run 20ms
   29.893206  c1 orders.placed-0: isr 3 → 2,3
   30.393697  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   30.394113  c1 orders.placed-0: isr 2,3 → 1,2,3
-  30.395296    -- m2 is on all three again.
+  30.395296    -- Record m2 is back on all three brokers.

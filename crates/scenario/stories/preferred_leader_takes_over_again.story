@@ -52,13 +52,13 @@ settle
 describe orders.placed
 run 20ms
 ---
-   0.000000    -- Broker 2 leads since broker 1 crashed.
+   0.000000    -- Broker 2 has been the leader since broker 1 crashed.
    0.000000  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 2,3	Elr: 	LastKnownElr: 
    0.020000  > elect preferred orders.placed-0
    0.020830  admin has the answer to ElectLeaders
-   1.020000    -- Broker 2 still leads: the preferred leader is not in sync.
+   1.020000    -- The preferred leader isn't in sync, so broker 2 remains leader.
    1.020000  > start b1
    1.020000  b1 starts
    1.020453  c1 registers b1, broker epoch 16
@@ -71,13 +71,13 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.033557  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
    1.033557  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
    1.034032  c1 orders.placed-0: isr 2,3 → 1,2,3
-   1.034032    -- Broker 1 is back, and follows.
+   1.034032    -- Broker 1 is back as a follower.
    1.034412  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
    1.034412  > elect preferred orders.placed-0
    1.034873  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
-   1.034873    -- Broker 1 leads again, in epoch 2.
+   1.034873    -- Broker 1 is the leader again, in epoch 2.
    1.035206  b3 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
    1.035235  b1 is leader of orders.placed-0 in epoch 2: leo 2, hw 2
    1.035242  admin has the answer to ElectLeaders
@@ -96,12 +96,12 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.042554  b1 (leader) orders.placed-0: hw 2 → 3
    1.042554  b1 answers the produce of order-service to orders.placed-0: NONE
    1.042853  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   1.042853    -- c2 is written at broker 1.
+   1.042853    -- Record c2 is written to broker 1.
    1.042853  > elect preferred orders.placed-0
    1.043683  admin has the answer to ElectLeaders
    1.542461  b3 (follower) orders.placed-0: hw 2 → 3
    1.542888  b2 (follower) orders.placed-0: hw 2 → 3
-   2.042853    -- The preferred leader leads, and the epoch stays 2.
+   2.042853    -- The preferred leader already leads, so the epoch stays at 2.
    2.042853  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 

@@ -44,17 +44,17 @@ settle
 expect b2.orders.placed-0 leo=2 hw=2 epochs=0@0,1@1
 run 20ms
 ---
-   0.000000    -- Broker 2 leads. Brokers 1 and 3 follow.
+   0.000000    -- Broker 2 is the leader, and brokers 1 and 3 follow it.
    0.000000  > request produce b3 orders.placed-0 value=wrong-door acks=1
    0.000000  admin sends 1 record of orders.placed-0 to b3
    0.000443  b3 answers the produce of admin to orders.placed-0: NOT_LEADER_OR_FOLLOWER
    0.000797  admin has the answer to Produce
-   0.000797    -- Record A is refused, and is in no log.
+   0.000797    -- Record A is rejected and isn't written anywhere.
    0.020797  > elect preferred orders.placed-0
    0.021258  c1 orders.placed-0: leader b2 → b1 in epoch 1, partition epoch 2
    0.021591  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.021620  b1 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
-   0.021620    -- Broker 1 leads now, in epoch 1.
+   0.021620    -- Broker 1 is now the leader, in epoch 1.
    0.021627  admin has the answer to ElectLeaders
    0.021638  b2 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.021638  > produce orders.placed k1 from=order-service
@@ -67,7 +67,7 @@ run 20ms
    0.027575  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027778  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
    0.027874  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.027874    -- k1 is written at broker 1, on the second try.
+   0.027874    -- Record k1 reaches broker 1 on the second attempt.
    0.027909  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
    0.028031  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.028327  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)

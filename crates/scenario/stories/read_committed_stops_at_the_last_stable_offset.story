@@ -63,7 +63,7 @@ focus orders.placed-0@4 orders.placed-0@5 orders.placed-0@6
 show for 10ms
 run 20ms
 ---
-   0.000000    -- Two consumers, at the end of the log.
+   0.000000    -- Two consumers have reached the end of the log.
    0.020000  > request produce b1 orders.placed-0 value=t{n} first=1 count=2 acks=all producer-id=900 transactional=true as=opened
    0.020000  admin sends 2 records of orders.placed-0 to b1
    0.020319  b1 appends 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
@@ -88,7 +88,7 @@ run 20ms
    0.027452  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027725  eager reads orders.placed-0 from 3, position 4
    0.027751  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.027751    -- Four records are committed. careful has read only the first.
+   0.027751    -- The careful consumer has read 1 of 4 committed records.
    0.527359  b3 (follower) orders.placed-0: hw 3 → 4
    0.527786  b2 (follower) orders.placed-0: hw 3 → 4
    0.627751  > hold b2>b1:fetch
@@ -97,7 +97,7 @@ run 20ms
    0.627751  b3>b1:fetch is held
    1.227751  > request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
    1.228070  b1 appends 4 of orders.placed-0: leo 5, hw 4, epoch 0
-   1.328070    -- Fetches are held, so only the leader has the marker.
+   1.328070    -- Fetches are held, so only the leader has the commit marker.
    1.328070  > release b2>b1:fetch
    1.328070  b2>b1:fetch is whole
    1.328070  > release b3>b1:fetch
@@ -110,7 +110,7 @@ run 20ms
    1.329077  admin has the answer to WriteTxnMarkers
    1.329095  eager reads orders.placed-0 from 4, position 5
    1.329096  careful reads orders.placed-0 from 1, position 5
-   1.329096    -- The marker is committed, and careful reads on.
+   1.329096    -- The marker is committed, so the careful consumer resumes.
    1.828729  b3 (follower) orders.placed-0: hw 4 → 5
    1.829156  b2 (follower) orders.placed-0: hw 4 → 5
    1.929096  > request produce b1 orders.placed-0 value=u5 acks=all producer-id=900 producer-epoch=1 transactional=true as=second
@@ -136,9 +136,9 @@ run 20ms
    1.931766  admin has the answer to WriteTxnMarkers
    1.931784  eager reads orders.placed-0 from 6, position 7
    1.931785  careful reads orders.placed-0 from 5, position 7
-   1.931785    -- A second transaction is aborted. Its record C stays in the log.
+   1.931785    -- A second transaction aborts, but record C stays in the log.
    1.931785  > request fetch b1 orders.placed-0 offset=5 isolation=read_committed as=looked
    1.932359  admin has the answer to Fetch
    2.431418  b3 (follower) orders.placed-0: hw 6 → 7
    2.431845  b2 (follower) orders.placed-0: hw 6 → 7
-   2.431845    -- Offsets 4, 5 and 6 hold nothing for careful to read.
+   2.431845    -- The careful consumer gets nothing for offsets 4, 5 and 6.

@@ -46,14 +46,14 @@ expect notes-0 leo=2 hw=2 isr=1 leader=1
 expect orders.placed-0 leader=2 isr=1,2,3
 run 20ms
 ---
-   0.000000    -- notes has one copy, orders.placed has three.
+   0.000000    -- The notes topic has one replica, and orders.placed has three.
    0.020000  > produce notes n1 from=order-service
    0.025000  order-service sends 1 record of notes-0 to b1
    0.025374  b1 appends 1 of notes-0: leo 2, hw 2, epoch 0
    0.025374  b1 (leader) notes-0: hw 1 → 2
    0.025374  b1 answers the produce of order-service to notes-0: NONE
    0.025673  order-service is told: 1 record acknowledged, from 1 of notes-0
-   0.025673    -- With one replica, acks=all is done when the leader has n1.
+   0.025673    -- With one replica, acks=all only waits for the leader.
    0.525673  > produce orders.placed k1 from=order-service
    0.530673  order-service sends 1 record of orders.placed-0 to b1
    0.531047  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -72,7 +72,7 @@ run 20ms
    8.805838  c1 orders.placed-0: isr 1,2,3 → 2,3
    8.805838  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    8.805838  c1 fences b1
-   8.805838    -- notes is offline. orders.placed goes on under broker 2.
+   8.805838    -- The notes topic is offline. Broker 2 takes over orders.placed.
    8.806171  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
    8.806218  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 1
    8.806532  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
@@ -93,4 +93,4 @@ run 20ms
   10.319006  b1 (follower) orders.placed-0: hw 0 → 2
   10.319395  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   10.319870  c1 orders.placed-0: isr 2,3 → 1,2,3
-  10.320826    -- Broker 1 is back, and so is notes.
+  10.320826    -- Broker 1 is back, and the notes topic is online again.

@@ -63,17 +63,17 @@ run 20ms
    0.025374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025374  > lose b1>once
    0.025374  b1>once is about to lose the next message
-   0.025374    -- k1 is in the leader's log, and the producer waits.
+   0.025374    -- The leader has appended k1, and the producer is waiting.
    0.025577  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025708  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025830  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
    0.026126  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
    0.026126  b1 (leader) orders.placed-0: hw 2 → 3
    0.026126  b1 answers the produce of once to orders.placed-0: NONE
-   0.026126    -- k1 is committed, and the answer sets out.
+   0.026126    -- Record k1 is committed, and the response is on its way.
    0.026425  b1>once is whole
    0.026724  once is told: 1 record to orders.placed-0 failed, NETWORK_EXCEPTION
-   0.026724    -- The producer reports failure. The record is there.
+   0.026724    -- The producer reports a failure, but the record was written.
    0.526033  b3 (follower) orders.placed-0: hw 2 → 3
    0.526460  b2 (follower) orders.placed-0: hw 2 → 3
    0.626724  > produce orders.placed k1 from=once
@@ -86,7 +86,7 @@ run 20ms
    0.633523  b1 (leader) orders.placed-0: hw 3 → 4
    0.633523  b1 answers the produce of once to orders.placed-0: NONE
    0.633822  once is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.633822    -- The application sends k1 again, and it is stored again.
+   0.633822    -- The application resends k1, and it is stored a second time.
    1.133430  b3 (follower) orders.placed-0: hw 3 → 4
    1.133857  b2 (follower) orders.placed-0: hw 3 → 4
    1.733857  > produce orders.placed k2 from=again
@@ -100,7 +100,7 @@ run 20ms
    1.739952  b1 hears that b2 is at 5 of orders.placed-0 (knew 4)
    1.739952  b1 (leader) orders.placed-0: hw 4 → 5
    1.739952  b1 answers the produce of again to orders.placed-0: NONE
-   1.739952    -- The other producer's k2 is committed at offset 4.
+   1.739952    -- The other producer's record, k2, is committed at offset 4.
    1.740226  b1>again is whole
    1.841471  again sends 1 record of orders.placed-0 to b1
    1.841814  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
@@ -113,7 +113,7 @@ run 20ms
    1.842566  b1 (leader) orders.placed-0: hw 5 → 6
    1.842566  b1 answers the produce of again to orders.placed-0: NONE
    1.842840  again is told: 1 record acknowledged, from 5 of orders.placed-0
-   1.842840    -- It retries by itself, and k2 is stored twice.
+   1.842840    -- The client retries automatically, and k2 is stored twice.
    2.342473  b3 (follower) orders.placed-0: hw 5 → 6
    2.342900  b2 (follower) orders.placed-0: hw 5 → 6
-   2.342900    -- The log has k1 at two offsets, and k2 twice.
+   2.342900    -- The log now has two copies each of k1 and k2.

@@ -71,7 +71,7 @@ run 20ms
    0.026875  b1 (leader) orders.placed-0: hw 1 → 2
    0.026875  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027174  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.027174    -- Broker 3 is down, and m1 is written all the same.
+   0.027174    -- Broker 3 is down, but m1 is still written.
    0.027174  > cut b3-b1:fetch
    0.027174  b1>b3:fetch is cut
    0.027174  b3>b1:fetch is cut
@@ -92,7 +92,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   11.044057  c1 orders.placed-0: elr none → 2
   11.044057  c1 fences b2
   11.044437  b2 stops
-  11.044437    -- Broker 2 is stopped, too early.
+  11.044437    -- Broker 2 is stopped too early.
   11.044437  > request produce b1 orders.placed-0 value=refused acks=all
   11.044437  admin sends 1 record of orders.placed-0 to b1
   11.044756  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
@@ -110,7 +110,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   11.749878  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
   12.576825  order-service sends 1 record of orders.placed-0 to b1
   12.577199  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-  13.045011    -- m2 waits while broker 2 is restarted.
+  13.045011    -- Record m2 has to wait while broker 2 restarts.
   13.447140  order-service sends 1 record of orders.placed-0 to b1
   13.447514  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
   14.400542  order-service sends 1 record of orders.placed-0 to b1
@@ -146,7 +146,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.498660  b1 (leader) orders.placed-0: hw 2 → 3
   22.498660  b1 answers the produce of order-service to orders.placed-0: NONE
   22.498959  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  22.498959    -- Broker 2 is in sync again, and m2 is written.
+  22.498959    -- Broker 2 is back in sync, and m2 is written.
   22.498959  > heal b3-b1:fetch
   22.498959  b1>b3:fetch is whole
   22.498959  b3>b1:fetch is whole
@@ -155,7 +155,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.499618  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
   22.499618  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   22.500071  c1 orders.placed-0: isr 1,2 → 1,2,3
-  22.500071    -- All three are in sync: only now does broker 2 shut down.
+  22.500071    -- Now that all three are in sync, broker 2 can shut down.
   22.500071  > roll b2
   22.500546  c1 orders.placed-0: isr 1,2,3 → 1,3
   22.500546  c1 fences b2

@@ -76,7 +76,7 @@ expect orders.placed-0 leader=3 epoch=3 isr=1,2,3 elr= leo=4 hw=4
 expect b2.orders.placed-0@3 key=k2
 run 20ms
 ---
-   0.000000    -- Broker 2 is in sync, but has a slow disk.
+   0.000000    -- Broker 2 is in sync, but it has a slow disk.
    0.020000  > slow-disk b2 by=25s
    0.020000  b2: 25s more per append
    0.020000  > produce orders.placed k1 from=order-service
@@ -84,7 +84,7 @@ run 20ms
    0.025374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025577  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.025830  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
-   0.025830    -- Broker 3 has k1. Broker 2 is one record behind.
+   0.025830    -- Broker 3 has k1, but broker 2 is one record behind.
   10.025830  > produce orders.placed k2 from=billing
   10.030830  billing sends 1 record of orders.placed-0 to b1
   10.031173  b1 appends 3 of orders.placed-0: leo 4, hw 2, epoch 0
@@ -94,7 +94,7 @@ run 20ms
   25.026126  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   25.026126  b1 (leader) orders.placed-0: hw 2 → 3
   25.026126  b1 answers the produce of order-service to orders.placed-0: NONE
-  25.026126    -- k1 is committed. k2 still waits.
+  25.026126    -- Record k1 is committed, but k2 is still waiting.
   25.026425  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
   25.045056  b3 (follower) orders.placed-0: hw 2 → 3
   43.187092  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
@@ -110,7 +110,7 @@ run 20ms
   52.174647  c1 orders.placed-0: elr none → 1
   52.174647  c1 orders.placed-0: leader b1 → b3 in epoch 1, partition epoch 2
   52.174647  c1 fences b1
-  52.174647    -- Broker 3 leads. Broker 2 lacks k2, and is not in sync.
+  52.174647    -- Broker 2 isn't in sync, so broker 3 is elected.
   52.174980  b3 is leader of orders.placed-0 in epoch 1: leo 4, hw 3
   52.174980  > stop b3
   52.175027  b2 is follower of orders.placed-0 in epoch 1: leo 3, hw 2
@@ -123,7 +123,7 @@ run 20ms
   52.175882  b2 is offline of orders.placed-0 in epoch 2: leo 3, hw 2
   52.226145  c1 fences b3
   52.226478  b3 stops
-  52.226478    -- Broker 3 is stopped too. Broker 2 is up, and nobody leads.
+  52.226478    -- Broker 3 stops too. Broker 2 is up, but there's no leader.
   52.226478  > slow-disk b2 by=0ms
   52.226478  b2: 0us more per append
   53.226478  > start b3
@@ -135,7 +135,7 @@ run 20ms
   61.242137  c1 orders.placed-0: isr none → 3
   61.242137  c1 orders.placed-0: elr 1,3 → 1
   61.242137  c1 orders.placed-0: leader none → b3 in epoch 3, partition epoch 4
-  61.242137    -- Broker 3 is back, and leads in epoch 3.
+  61.242137    -- Broker 3 is back and becomes the leader in epoch 3.
   61.242137  > start b1
   61.242137  b1 starts
   61.242470  b3 is leader of orders.placed-0 in epoch 3: leo 4, hw 3
@@ -158,4 +158,4 @@ run 20ms
   61.755086  b1 (follower) orders.placed-0: hw 3 → 4
   61.755387  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   61.755803  c1 orders.placed-0: isr 2,3 → 1,2,3
-  61.756866    -- With a healthy disk, broker 2 is in sync again.
+  61.756866    -- With a healthy disk, broker 2 is back in sync.

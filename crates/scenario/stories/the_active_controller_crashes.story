@@ -33,10 +33,10 @@ expect old role=follower uncommitted-topics=none
 expect orders-0 leader=1 epoch=0 partition-epoch=0
 run 1s
 ---
-   0.000000    -- Three controllers, and one of them is active.
+   0.000000    -- One of the three controllers is active.
    1.000000  > crash old
    1.000000  c1 crashes
-   1.000000    -- The active controller is gone.
+   1.000000    -- The active controller has crashed.
    1.000000  > produce orders b from=shop
    1.005000  shop sends 1 record of orders-0 to b1
    1.005374  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
@@ -63,7 +63,7 @@ run 1s
    2.736645  c3 copies metadata: leo 18 → 19
    2.736974  c2 commits metadata: hw 19
    2.736974  c2 is the active controller in epoch 2
-   2.736974    -- Controller 2 is elected: two of three are a majority.
+   2.736974    -- Controller 2 is elected with a majority of two out of three.
    2.755529  b3 learns that c2 leads the quorum
    2.756064  b1 learns that c2 leads the quorum
    2.756399  b2 learns that c2 leads the quorum
@@ -76,10 +76,10 @@ MaxFollowerLag:         20
 MaxFollowerLagTimeMs:   -1
 CurrentVoters:          [{"id": 3001, "endpoints": ["CONTROLLER://c1:9093"]}, {"id": 3002, "endpoints": ["CONTROLLER://c2:9093"]}, {"id": 3003, "endpoints": ["CONTROLLER://c3:9093"]}]
 CurrentObservers:       [{"id": 1, "directoryId": "QQjQYKQoSMJ4mjHBRS6-IQ"}, {"id": 2, "directoryId": "QSEPB-t8qZL9tXO0Z84rHA"}, {"id": 3, "directoryId": "JGYoqzMm8TLDs9gYdj25Jw"}]
-   3.757288    -- The quorum goes on without the old controller.
+   3.757288    -- The quorum carries on without the old controller.
    3.757288  > start old
    3.757288  c1 starts
    3.757288  c1 is resigned in quorum epoch 1
    3.758006  c1 is follower in quorum epoch 2
    3.758988  c1 copies metadata: leo 18 → 20
-   3.758988    -- Controller 1 is back, and follows the new leader.
+   3.758988    -- Controller 1 is back and follows the new leader.

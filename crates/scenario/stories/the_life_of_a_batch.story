@@ -138,7 +138,7 @@ describe orders.placed
 run 100ms
 say end "All three replicas have the 46 records that were sent." "After one crash and two elections, all three logs end with ord-1045. No record was lost, and the consumer didn't read any twice."
 ---
-   0.000000    -- Three copies, one leader.
+   0.000000    -- Three replicas, one leader.
    0.020000    -- Two fetches are already waiting.
    0.040000    -- The order service sends three records in one batch.
    0.040000  > produce orders.placed key=ord-1042 value="OrderPlaced evt-7001" headers=source:order-service partition=0 from=order-service
@@ -146,34 +146,34 @@ say end "All three replicas have the 46 records that were sent." "After one cras
    0.040000  > produce orders.placed key=ord-1044 value="OrderPlaced evt-7003" headers=source:order-service partition=0 from=order-service
    0.045000  order-service sends 3 records of orders.placed-0 to b1
    0.045441  b1 appends 42..44 of orders.placed-0: leo 45, hw 42, epoch 0
-   0.045441    -- The leader has the records. Nobody may read them yet.
+   0.045441    -- The leader has the records, but they can't be read yet.
    0.045662  b2 copies 42..44 of orders.placed-0: leo 45, hw 42, epoch 0
-   0.045662    -- Broker 2 has copied them, but broker 1 cannot know that yet.
+   0.045662    -- Broker 2 has the batch, but broker 1 doesn't know yet.
    0.045825  b3 copies 42..44 of orders.placed-0: leo 45, hw 42, epoch 0
    0.045938  b1 hears that b2 is at 45 of orders.placed-0 (knew 42)
    0.045938    -- One follower is not enough.
    0.046305  b1 hears that b3 is at 45 of orders.placed-0 (knew 42)
    0.046305  b1 (leader) orders.placed-0: hw 42 → 45
    0.046305  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.046305    -- Now all three are committed.
+   0.046305    -- All three records are now committed.
    0.046658  order-service is told: 3 records acknowledged, from 42 of orders.placed-0
-   0.046658    -- The producer is told.
+   0.046658    -- The producer gets its acknowledgement.
    0.046701  reporting reads orders.placed-0 from 42, position 45
    0.046701    -- The reporting consumer reads up to the high watermark.
-   0.056701    -- The followers hear of it last.
+   0.056701    -- The followers are the last to find out.
    0.546159  b2 (follower) orders.placed-0: hw 42 → 45
    0.546689  b3 (follower) orders.placed-0: hw 42 → 45
-   0.546689    -- Three logs, one history.
+   0.546689    -- All three logs are now identical.
    0.646689  > crash b1
    0.646689  b1 crashes
-   0.646689    -- Nobody knows yet that broker 1 is gone.
+   0.646689    -- Broker 1 has crashed, but the cluster hasn't noticed yet.
    1.646689  > produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
-   2.646689    -- An order comes in, and waits.
+   2.646689    -- A new order arrives and has to wait.
    9.732362  c1 orders.placed-0: isr 1,2,3 → 2,3
    9.732362  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.732362  c1 orders.placed-1: isr 2,3,1 → 2,3
    9.732362  c1 fences b1
-   9.732362    -- Broker 2 leads, in epoch 1.
+   9.732362    -- Broker 2 is the new leader, in epoch 1.
    9.732625  b3 is follower of orders.placed-0 in epoch 1: leo 45, hw 45
    9.732629  b2 is leader of orders.placed-0 in epoch 1: leo 45, hw 45
   10.009176  b2 hears that b3 is at 45 of orders.placed-0 (knew -1)
@@ -184,9 +184,9 @@ say end "All three replicas have the 46 records that were sent." "After one cras
   10.027157  b2 (leader) orders.placed-0: hw 45 → 46
   10.027157  b2 answers the produce of order-service to orders.placed-0: NONE
   10.027424  order-service is told: 1 record acknowledged, from 45 of orders.placed-0
-  10.027424    -- Writing goes on at 45.
+  10.027424    -- Writes resume at offset 45.
   10.362024  reporting reads orders.placed-0 from 45, position 46
-  10.362024    -- The consumer reads on, from broker 2.
+  10.362024    -- The consumer continues reading from broker 2.
   10.527411  b3 (follower) orders.placed-0: hw 45 → 46
   11.362024  > start b1
   11.362024  b1 starts
@@ -204,7 +204,7 @@ say end "All three replicas have the 46 records that were sent." "After one cras
   11.374318  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1
   11.374652  c1 orders.placed-0: isr 2,3 → 1,2,3
   11.375253  c1 orders.placed-1: isr 2,3 → 1,2,3
-  11.375520    -- Three in sync. The leader is still broker 2.
+  11.375520    -- All three replicas are in sync, and broker 2 remains leader.
   11.375520  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
@@ -212,10 +212,10 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.395520  > elect preferred orders.placed-0
   11.395993  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
   11.396213  b1 is leader of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.396213    -- A preferred election: broker 1 leads again, in epoch 2.
+  11.396213    -- A preferred election makes broker 1 the leader in epoch 2.
   11.396256  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
   11.396260  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.396260    -- In epoch 2, the old leader refuses the requests that waited.
+  11.396260    -- In epoch 2, the old leader rejects its pending requests.
   11.396260  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
@@ -223,4 +223,4 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.396371  admin has the answer to ElectLeaders
   11.396536  b1 hears that b2 is at 46 of orders.placed-0 (knew -1)
   11.396736  b1 hears that b3 is at 46 of orders.placed-0 (knew -1)
-  11.496260    -- One leader, three copies, and 46 records as they were sent.
+  11.496260    -- All three replicas have the 46 records that were sent.

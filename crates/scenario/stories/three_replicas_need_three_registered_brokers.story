@@ -34,13 +34,13 @@ expect refunds-0 isr=1,2
 describe refunds
 run 20ms
 ---
-   0.000000    -- Two brokers run, and a new topic asks for three replicas.
+   0.000000    -- A new topic asks for three replicas on a two-broker cluster.
    0.000418  b1 hears that b2 is at 0 of orders-0 (knew -1)
    0.200000  > topic payments replication-factor=3 as=first
    0.200830  admin has the answer to CreateTopics
    0.200830  > print first
 Error while executing topic command : Unable to replicate the partition 3 time(s): The target replication factor of 3 cannot be reached because only 2 broker(s) are registered or some brokers have all their log directories cordoned.
-   0.200830    -- The controller refuses with INVALID_REPLICATION_FACTOR.
+   0.200830    -- The controller returns INVALID_REPLICATION_FACTOR.
    0.400830  > add-broker b3
    0.400830  b3 starts
    0.401246  c1 registers b3, broker epoch 9
@@ -67,7 +67,7 @@ Error while executing topic command : Unable to replicate the partition 3 time(s
    0.616307  admin has the answer to CreateTopics
    0.616321  b1 is follower of refunds-0 in epoch 0: leo 0, hw 0
    0.616379  b2 is leader of refunds-0 in epoch 0: leo 0, hw 0
-   0.616379    -- Broker 3 is down, and still gets a replica of refunds.
+   0.616379    -- Broker 3 is down, but it still gets a replica of refunds.
    0.616379  > describe refunds
 Topic: refunds	TopicId: xI3bQTYPtARWb9Vf3jzInA	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: refunds	Partition: 0	Leader: 2	Replicas: 2,1,3	Isr: 2,1	Elr: 	LastKnownElr: 

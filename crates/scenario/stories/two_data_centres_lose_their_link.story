@@ -49,7 +49,7 @@ expect orders-0 leader=3 isr=3,4 log=o0,o1,o2
 expect b1 state=down
 run 20ms
 ---
-   0.000000    -- Each of two sites has two replicas.
+   0.000000    -- Each of the two sites has two replicas.
    1.000000  > split rack=east,c1,c2 rack=west,c3
    1.000000  c1>c3 is cut
    1.000000  c3>c1 is cut
@@ -92,7 +92,7 @@ run 20ms
    9.347294  b1 (leader) orders-0: hw 1 → 2
    9.347294  b1 answers the produce of shop to orders-0: NONE
    9.347593  shop is told: 1 record acknowledged, from 1 of orders-0
-   9.347593    -- The east goes on alone, and accepts o1.
+   9.347593    -- The east site continues on its own and accepts o1.
    9.847628  b2 (follower) orders-0: hw 1 → 2
   10.347593  > heal
   10.347593  c1>c3 is whole
@@ -147,16 +147,16 @@ run 20ms
   11.376448  c2 copies metadata: leo 48 → 49
   11.376810  c1 commits metadata: hw 49
   11.376810  c1 orders-0: isr 1,2,3 → 1,2,3,4
-  11.377305    -- The link is back, and the west has caught up.
+  11.377305    -- The link is restored, and the west site has caught up.
   12.377305  > crash rack=east c1 c2
   12.377305  b1 crashes
   12.377305  b2 crashes
   12.377305  c1 crashes
   12.377305  c2 crashes
-  12.377305    -- The east loses two brokers and two controllers.
+  12.377305    -- The east site loses two brokers and two controllers.
   13.377305  > produce orders o2 from=shop
   14.224839  c3 is prospective in quorum epoch 1
-  28.377305    -- Nobody is elected, and nothing can be written.
+  28.377305    -- No leader is elected, and nothing can be written.
   28.397305  > start c2
   28.397305  c2 starts
   28.397305  c2 is follower in quorum epoch 1
@@ -191,4 +191,4 @@ run 20ms
   38.179610  b3 (leader) orders-0: hw 2 → 3
   38.179610  b3 answers the produce of shop to orders-0: NONE
   38.179993  shop is told: 1 record acknowledged, from 2 of orders-0
-  38.179993    -- With a second controller running, the west takes over.
+  38.179993    -- With a second controller running, the west site takes over.

@@ -74,7 +74,7 @@ run 20ms
    0.026095  b1 answers the produce of app to orders.placed-0: NONE
    0.026353  app is told: 1 record acknowledged, from 3 of orders.placed-1
    0.026369  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.026369    -- app's record is in both partitions, web's only in partition 1.
+   0.026369    -- Both partitions have app's record, but only one has web's.
    0.040374  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 (follower) orders.placed-0: hw 2 → 3
@@ -85,7 +85,7 @@ run 20ms
    0.041126  b1 (leader) orders.placed-0: hw 3 → 4
    0.041126  b1 answers the produce of web to orders.placed-0: NONE
    0.041425  web is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.041425    -- Partition 0: app, web. Partition 1: web, app.
+   0.041425    -- Partition 0 has app's record first, and partition 1 has web's.
    0.526289  b3 (follower) orders.placed-1: hw 3 → 4
    0.526407  b1 (follower) orders.placed-1: hw 3 → 4
    0.541033  b3 (follower) orders.placed-0: hw 3 → 4

@@ -67,7 +67,7 @@ expect order-service sent=4 acknowledged=4 failed=0
 say end "Four records were acknowledged, but only two are left." "With min.insync.replicas=2, broker 1 would have rejected records b1 and b2 while it was the only in-sync replica."
 run 20ms
 ---
-   0.000000    -- Brokers 2 and 3 are stopped. Broker 1 goes on alone.
+   0.000000    -- Brokers 2 and 3 are stopped, leaving only broker 1.
    0.020000  > produce orders.placed b1 from=order-service
    0.020000  > produce orders.placed b2 from=order-service
    0.025000  order-service sends 2 records of orders.placed-0 to b1
@@ -91,7 +91,7 @@ run 20ms
   14.787607  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 1
   14.787607  b2 (follower) orders.placed-0: hw 0 → 1
   14.788082  c1 unfences b2
-  15.788082    -- Broker 2 is up. The partition stays offline.
+  15.788082    -- Broker 2 is up, but the partition stays offline.
   15.788082  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: none	Replicas: 1,2,3	Isr: 	Elr: 1	LastKnownElr: 1
@@ -99,7 +99,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   15.788543  c1 orders.placed-0: isr none → 2
   15.788543  c1 orders.placed-0: elr 1 → none
   15.788543  c1 orders.placed-0: leader none → b2 in epoch 2, partition epoch 4, unclean
-  15.788543    -- Broker 2 leads, though it lacks two committed records.
+  15.788543    -- Broker 2 becomes leader despite missing two committed records.
   15.788912  admin has the answer to ElectLeaders
   15.788923  b2 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   15.863408  reporting finds orders.placed-0 truncated: position 3 → 1
@@ -114,7 +114,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   17.079387  b2 answers the produce of order-service to orders.placed-0: NONE
   17.079604  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
   17.079667  reporting reads orders.placed-0 from 1, position 2
-  17.079667    -- c1 is at offset 1, where b1 was.
+  17.079667    -- Record c1 is at offset 1, where b1 used to be.
   18.079667  > start b1
   18.079667  b1 starts
   18.080120  c1 registers b1, broker epoch 23
@@ -123,11 +123,11 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   18.092565  c1 unfences b1
   18.092835  b1 truncates orders.placed-0: leo 3 → 1
   18.092835  b1 (follower) orders.placed-0: hw 3 → 1
-  18.092835    -- Broker 1 returns and cuts b1 and b2.
+  18.092835    -- Broker 1 comes back and truncates records b1 and b2.
   18.093224  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   18.093558  b1 copies 1 of orders.placed-0: leo 2, hw 2, epoch 2
   18.093558  b1 (follower) orders.placed-0: hw 1 → 2
   18.093947  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   18.093947  b2 asks for isr 2 → 1,2 of orders.placed-0
   18.094422  c1 orders.placed-0: isr 2 → 1,2
-  19.094422    -- Four records were acknowledged, and two are left.
+  19.094422    -- Four records were acknowledged, but only two are left.

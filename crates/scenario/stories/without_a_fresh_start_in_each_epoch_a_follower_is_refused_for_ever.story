@@ -53,7 +53,7 @@ run 20ms
    9.416934  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
    9.417303  admin has the answer to ElectLeaders
    9.417331  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.417331    -- Broker 1 leads in epoch 2; broker 3 knows of epoch 0.
+   9.417331    -- Broker 1 leads in epoch 2, but broker 3 doesn't know.
    9.417331  > heal b3-c1:metadata
    9.417331  c1>b3:metadata is whole
    9.417331  b3>c1:metadata is whole
@@ -72,5 +72,5 @@ run 20ms
   53.915701  b1 has isr 1,2 of orders.placed-0
   53.915701  b1 (leader) orders.placed-0: hw 1 → 2
   53.991306  b2 (follower) orders.placed-0: hw 1 → 2
-  69.417997    -- Broker 3 is up and connected, and out of the ISR.
- 189.417997    -- Two minutes later it is still out.
+  69.417997    -- Broker 3 is up and connected, but out of the ISR.
+ 189.417997    -- Two minutes later, the follower still hasn't rejoined.

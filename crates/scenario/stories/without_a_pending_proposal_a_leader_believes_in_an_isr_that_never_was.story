@@ -61,7 +61,7 @@ run 20ms
   43.694739  ! I-14 does not hold for orders.placed-0 (b1, b3): partition_epoch=1
   43.695038  app is told: 1 record acknowledged, from 1 of orders.placed-0
   44.041804  b2 (follower) orders.placed-0: hw 1 → 2
-  45.000000    -- k1 is committed without broker 3, which is in the ISR.
+  45.000000    -- Record k1 is committed without broker 3, which is in the ISR.
   45.000000  > produce orders.placed k2 from=app
   45.005000  app sends 1 record of orders.placed-0 to b1
   45.005374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -71,7 +71,7 @@ run 20ms
   45.006126  b1 answers the produce of app to orders.placed-0: NONE
   45.006425  app is told: 1 record acknowledged, from 2 of orders.placed-0
   45.506460  b2 (follower) orders.placed-0: hw 2 → 3
-  46.000000    -- k2 is acknowledged too. Broker 3 has neither k1 nor k2.
+  46.000000    -- Record k2 is acknowledged too, and broker 3 has neither record.
   46.000000  > crash b1
   46.000000  b1 crashes
   53.816479  c1 orders.placed-0: isr 1,3,2 → 3,2
@@ -85,7 +85,7 @@ run 20ms
   53.817532  b2 truncates orders.placed-0: leo 3 → 1
   53.817532  b2 (follower) orders.placed-0: hw 3 → 1
   53.817916  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  53.916479    -- Broker 3 leads, without k1 and k2.
+  53.916479    -- Broker 3 becomes the leader without k1 and k2.
   53.916479  > release all
   53.916479  c1>b1:metadata is whole
   53.916479  b3>b1:fetch is whole

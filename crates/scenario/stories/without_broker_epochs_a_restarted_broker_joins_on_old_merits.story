@@ -69,7 +69,7 @@ run 20ms
   44.695455  > power-loss b3
   44.695455  b3 truncates orders.placed-0: leo 2 → 0
   44.695455  b3 loses power
-  44.695455    -- Broker 3 had caught up, and loses its log with the power.
+  44.695455    -- After catching up, broker 3 loses its log in a power cut.
   52.681693  c1 fences b3
   54.695455  > hold b3>b1:fetch
   54.695455  b3>b1:fetch is held
@@ -78,7 +78,7 @@ run 20ms
   54.695871  c1 registers b3, broker epoch 16
   54.707702  b3 is follower of orders.placed-0 in epoch 0: leo 0, hw 0
   54.708118  c1 unfences b3
-  54.708118    -- Broker 3 starts again, with an empty log.
+  54.708118    -- Broker 3 restarts with an empty log.
   54.708118  > release b1>c1:alter-partition
   54.708118  b1>c1:alter-partition is whole
   54.708118  c1 orders.placed-0: isr 1,2 → 1,2,3
@@ -88,7 +88,7 @@ run 20ms
   54.708118  ! I-17 does not hold for orders.placed-0 (b3): registered_broker_epoch=16 fetched_broker_epoch=3
   54.708480  b1 has isr 1,2,3 of orders.placed-0
   54.708480  ! I-09 does not hold for orders.placed-0 (b1, b3): offset=0 high_watermark=2
-  54.808118    -- The controller takes it: broker 3 is in the ISR, and empty.
+  54.808118    -- The controller adds broker 3 to the ISR despite its empty log.
   54.808118  > stop b1
   54.808571  c1 lets b1 shut down
   54.808571  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -104,6 +104,6 @@ run 20ms
   54.810008  b3 hears that b2 is at 0 of orders.placed-0 (knew -1)
   56.860201  c1 fences b1
   56.860563  b1 stops
-  59.808118    -- Broker 1 hands over to broker 3: k0 and k1 are lost.
+  59.808118    -- Broker 1 hands over to broker 3, losing k0 and k1.
   59.808118  > release all
   59.808118  b3>b1:fetch is whole

@@ -51,7 +51,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 leads partition 0, in epoch 0.
+   0.000000    -- Broker 3 is the leader of partition 0, in epoch 0.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
    0.000000  > produce orders.placed k1 acks=1 partition=0
@@ -74,7 +74,7 @@ run 20ms
    8.806212  b1 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    8.806230  b2 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
    8.806230  > step b1>b2:fetch
-   8.816230    -- Broker 2 still has k1, and the leader's answer is held.
+   8.816230    -- Broker 2 still has k1, and the leader's response is being held.
    8.816230  > start b3
    8.816230  b3 starts
    8.816646  c1 registers b3, broker epoch 18
@@ -95,7 +95,7 @@ run 20ms
    9.332515  b1 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
    9.333320  b3 hears that b1 is at 1 of orders.placed-0 (knew -1)
   10.333184  b2 truncates orders.placed-0: leo 2 → 1
-  10.333184    -- Broker 3 leads again, in epoch 2, and broker 2 cuts k1.
+  10.333184    -- Broker 3 leads again in epoch 2, and broker 2 truncates k1.
   10.333184  > produce orders.placed k2 from=app partition=0
   10.339046  app sends 1 record of orders.placed-0 to b3
   10.339525  b3 appends 1 of orders.placed-0: leo 2, hw 0, epoch 2
@@ -120,7 +120,7 @@ run 20ms
   12.333933  b3 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
   12.333962  b1 is leader of orders.placed-0 in epoch 3: leo 2, hw 2
   12.333980  b2 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
-  12.333980    -- k2 is committed, and broker 1 leads once more.
+  12.333980    -- Record k2 is committed, and broker 1 is the leader again.
   12.333980  > step b1>b2:fetch
   12.333980  b2 truncates orders.placed-0: leo 2 → 1
   12.333980  b2 (follower) orders.placed-0: hw 2 → 1
@@ -129,7 +129,7 @@ run 20ms
   12.333980  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
   12.333980  ! I-13 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   12.334398  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  12.343980    -- Broker 2 cuts k2, which is committed.
+  12.343980    -- Broker 2 truncates k2, even though it is committed.
   12.343980  > crash b1
   12.343980  b1 crashes
   20.065850  c1 orders.placed-0: isr 1,2 → 2
@@ -146,6 +146,6 @@ run 20ms
   20.066230  ! I-12 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   20.066230  ! I-16 does not hold for orders.placed-0 (b2): high_watermark=1 reached_before=2
   20.066230  ! I-20 does not hold for orders.placed-0 (b2): offset=1 record=1
-  20.165850    -- Broker 2 leads, without k2.
+  20.165850    -- Broker 2 becomes the leader without k2.
   20.165850  > release all
   20.165850  b1>b2:fetch is whole

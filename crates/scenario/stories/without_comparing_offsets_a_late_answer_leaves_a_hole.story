@@ -41,7 +41,7 @@ expect finding I-01 I-07 I-09 I-10
 release all
 run 20ms
 ---
-   0.000000    -- Broker 1 leads partition 0, in epoch 1.
+   0.000000    -- Broker 1 is the leader of partition 0, in epoch 1.
    0.000000  > hold b1>b3:fetch
    0.000000  b1>b3:fetch is held
    0.600000  > produce orders.placed k1 acks=1 partition=0
@@ -60,7 +60,7 @@ run 20ms
    0.622881  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 1
    0.622881  b1 answers the produce of producer to orders.placed-0: NONE
    0.623180  producer is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.717507    -- Broker 2 asked for offset 2. The answer, k2, is held.
+   0.717507    -- Broker 2 requested offset 2, but the response with k2 is held.
    0.717507  > elect preferred orders.placed-0
    0.717968  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
    0.718301  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
@@ -69,7 +69,7 @@ run 20ms
    0.718348  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
    0.719021  b2 truncates orders.placed-0: leo 2 → 1
    0.719405  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-   0.818348    -- Broker 3 now leads partition 0, and broker 2 has cut k1.
+   0.818348    -- Broker 3 now leads partition 0, and broker 2 has truncated k1.
    0.818348  > stop b3
    0.818764  c1 lets b3 shut down
    0.818764  c1 orders.placed-0: isr 1,2,3 → 1,2
@@ -86,7 +86,7 @@ run 20ms
    0.819562  b1 (leader) orders.placed-0: hw 1 → 3
    0.819562  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
    0.819562  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
-   0.829144    -- The old answer puts k2 at offset 2. Offset 1 is empty.
+   0.829144    -- The stale response puts k2 at offset 2, leaving offset 1 empty.
    0.829144  > release all
    0.829144  b1>b2:fetch is whole
    0.829144  b1>b3:fetch is whole

@@ -40,7 +40,7 @@ run 20ms
   43.694953  b1 (leader) orders.placed-0: hw 1 → 2
   43.694953  b1 answers the produce of app to orders.placed-0: NONE
   43.695252  app is told: 1 record acknowledged, from 1 of orders.placed-0
-  43.695252    -- k1 is acknowledged by broker 1 alone.
+  43.695252    -- Record k1 is acknowledged, but only broker 1 has it.
   43.695252  > crash b1
   43.695252  b1 crashes
   43.695252  > release all
@@ -58,4 +58,4 @@ run 20ms
   52.682387  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
   52.682387  b2 asks for isr 2 → 2,3 of orders.placed-0
   52.682862  c1 orders.placed-0: isr 2 → 2,3
-  55.695252    -- Broker 2 leads all the same, without k1.
+  55.695252    -- Broker 2 is elected anyway, even though it doesn't have k1.

@@ -58,7 +58,7 @@ run 20ms
   10.518305  b1 asks for isr 1 → 1,3 of orders.placed-0
   10.518758  c1 orders.placed-0: isr 1 → 1,3
   10.518758  ! I-03 does not hold for orders.placed-0 (b2): partition_epoch=3 min_isr=2
-  10.518758    -- Two are in sync again, and broker 2 is still eligible.
+  10.518758    -- Two replicas are in sync again, but broker 2 is still eligible.
   10.518758  > produce orders.placed k1 from=app
   10.519120  b1 has isr 1,3 of orders.placed-0
   10.519120  ! I-14 does not hold for orders.placed-0 (b1, b2): partition_epoch=3
@@ -96,4 +96,4 @@ run 20ms
   32.475113  ! I-12 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   32.475113  ! I-16 does not hold for orders.placed-0 (b2): high_watermark=1 reached_before=2
   32.475113  ! I-20 does not hold for orders.placed-0 (b2): offset=1 record=1
-  37.461693    -- Broker 2 leads, without k1.
+  37.461693    -- Broker 2 becomes the leader without k1.

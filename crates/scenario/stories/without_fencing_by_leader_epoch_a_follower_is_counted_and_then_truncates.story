@@ -67,14 +67,14 @@ run 20ms
    8.914409  > elect preferred orders.placed-0
    8.914870  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
    8.915232  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-   8.915232    -- Broker 1 leads in epoch 2. Each broker knows another epoch.
+   8.915232    -- Broker 1 leads in epoch 2, but each broker's epoch is different.
    8.915239  admin has the answer to ElectLeaders
    9.004001  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
    9.589886  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
    9.590006  b2 asks for isr 1,2,3 → 1,2 of orders.placed-0
    9.590339  c1 orders.placed-0: isr 1,2,3 → 1,3
    9.590481  c1 refuses the isr that b2 asks for of orders.placed-0: FENCED_LEADER_EPOCH
-   9.865232    -- Broker 3 fetches, and stays in the ISR; broker 2 has left.
+   9.865232    -- Broker 3 fetches and stays in the ISR, unlike broker 2.
    9.865232  > produce orders.placed k1 acks=all
    9.865232  producer-acks-all starts
    9.967152  producer-acks-all sends 1 record of orders.placed-0 to b1
@@ -92,7 +92,7 @@ run 20ms
   10.016532  ! I-11 does not hold for orders.placed-0 (b1, b3): log_end_offset=1 high_watermark=2
   10.016532  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
   10.016893  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
-  10.115232    -- Broker 3 hears of epoch 1, and cuts k1.
+  10.115232    -- Broker 3 learns of epoch 1 and truncates k1.
   10.115232  > crash b1
   10.115232  b1 crashes
   17.912441  c1 orders.placed-0: isr 1,3 → 3
@@ -109,4 +109,4 @@ run 20ms
   22.116289  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
   22.116289  b3 asks for isr 3 → 2,3 of orders.placed-0
   22.116705  c1 orders.placed-0: isr 3 → 2,3
-  23.115232    -- Broker 3 leads, without k1.
+  23.115232    -- Broker 3 becomes the leader without k1.

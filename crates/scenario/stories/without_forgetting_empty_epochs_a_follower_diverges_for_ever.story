@@ -56,7 +56,7 @@ run 20ms
   12.571382  admin has the answer to ElectLeaders
   12.571410  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   12.571508  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-  12.571508    -- Broker 1 leads again, in epoch 2.
+  12.571508    -- Broker 1 is the leader again, in epoch 2.
   12.571998  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
   12.572251  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
   12.671508  > produce orders.placed k1 acks=1
@@ -73,5 +73,5 @@ run 20ms
   18.069780  b1 has isr 1,3 of orders.placed-0
   18.069780  b1 (leader) orders.placed-0: hw 1 → 2
   18.183262  b3 (follower) orders.placed-0: hw 1 → 2
-  19.671508    -- Broker 2 keeps fetching, and is out of the ISR.
-  26.671508    -- Broker 2 still lacks k1, and stays out of the ISR.
+  19.671508    -- Broker 2 keeps fetching, but has dropped out of the ISR.
+  26.671508    -- Broker 2 is still missing k1 and stays out of the ISR.

@@ -29,13 +29,13 @@ focus orders.placed-0 app
 show for 10ms
 run 20ms
 ---
-   0.000000    -- An idempotent producer has written w0, with number 0.
+   0.000000    -- An idempotent producer has written w0.
    0.020000  > produce orders.placed k1 from=app
    0.025000  app sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025374  > lose b1>app
    0.025374  b1>app is about to lose the next message
-   0.025374    -- k1 is at offset 1, and the producer is waiting.
+   0.025374    -- Record k1 is at offset 1, and the producer is waiting.
    0.025577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
@@ -55,7 +55,7 @@ run 20ms
    0.113247  b1 (leader) orders.placed-0: hw 2 → 3
    0.113247  b1 answers the produce of app to orders.placed-0: NONE
    0.113546  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.113546    -- k1 stands in the log twice, with the same number.
+   0.113546    -- Record k1 is in the log twice, with the same sequence number.
    0.613154  b3 (follower) orders.placed-0: hw 2 → 3
    0.613581  b2 (follower) orders.placed-0: hw 2 → 3
-   0.613581    -- k1 is written twice, on all three brokers.
+   0.613581    -- All three brokers now have k1 twice.

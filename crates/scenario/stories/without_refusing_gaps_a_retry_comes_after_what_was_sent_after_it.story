@@ -37,7 +37,7 @@ say end "Nothing failed and nothing was lost, but the order is wrong." "A real l
 show for 10ms
 run 20ms
 ---
-   0.000000    -- Broker 1 is alone in the ISR, too few for acks=all.
+   0.000000    -- Broker 1 is alone in the ISR, which isn't enough for acks=all.
    0.000000  > hold app>b1
    0.000000  app>b1 is held
    0.020000  > produce orders.placed p1 from=app
@@ -46,7 +46,7 @@ run 20ms
    0.020000  app sends 1 record of orders.placed-0 to b1
    0.040000  > step app>b1
    0.040000  b1 answers the produce of app to orders.placed-0: NOT_ENOUGH_REPLICAS
-   0.060000    -- p1 has to be sent again. p2 is still on its way.
+   0.060000    -- Record p1 needs a retry, while p2 is still in flight.
    0.060000  > heal b2-b1
    0.060000  b1>b2 is whole
    0.060000  b2>b1 is whole
@@ -89,7 +89,7 @@ run 20ms
    0.563536  b1 (leader) orders.placed-0: hw 3 → 4
    0.563536  b1 answers the produce of app to orders.placed-0: NONE
    0.563835  app is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.563835    -- p2 is at offset 2, p1 behind it.
+   0.563835    -- Record p2 is at offset 2, ahead of p1.
    1.063443  b3 (follower) orders.placed-0: hw 3 → 4
    1.063870  b2 (follower) orders.placed-0: hw 3 → 4
-   1.063870    -- No error and no loss, but the wrong order.
+   1.063870    -- Nothing failed and nothing was lost, but the order is wrong.

@@ -29,7 +29,7 @@ expect b2.orders.placed-0@0 key=k0 epoch=0
 expect finding I-07 I-05 I-12 I-13 I-16 I-20
 run 20ms
 ---
-   0.000000    -- Broker 1 leads in epoch 0. It will lose its power.
+   0.000000    -- Broker 1, the leader in epoch 0, is about to lose power.
    0.000000  > power-loss b1
    0.000000  b1 truncates orders.placed-0: leo 1 → 0
    0.000000  b1 loses power
@@ -47,7 +47,7 @@ run 20ms
    1.012445  ! I-16 does not hold for orders.placed-0 (b1): high_watermark=0 reached_before=1
    1.012445  ! I-20 does not hold for orders.placed-0 (b1): offset=0 record=0
    1.012898  c1 unfences b1
-   1.500000    -- It goes on as leader, in epoch 0, with an empty log.
+   1.500000    -- The leader continues in epoch 0 with an empty log.
    1.500000  > produce orders.placed k1 acks=1
    1.500000  producer starts
    1.506234  producer sends 1 record of orders.placed-0 to b1
@@ -55,4 +55,4 @@ run 20ms
    1.506577  b1 answers the produce of producer to orders.placed-0: NONE
    1.506577  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=0
    1.506851  producer is told: 1 record acknowledged, from 0 of orders.placed-0
-   6.500000    -- Offset 0 is k1 at broker 1, but k0 at the others.
+   6.500000    -- Offset 0 holds k1 on broker 1, but k0 on the others.

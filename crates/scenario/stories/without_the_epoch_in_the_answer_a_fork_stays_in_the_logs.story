@@ -62,7 +62,7 @@ run 20ms
   11.484018  b2 (leader) orders.placed-0: hw 1 → 2
   11.484018  b2 answers the produce of producer to orders.placed-0: NONE
   11.484235  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-  12.484018    -- Two histories: k1 at broker 1, k2 at broker 2.
+  12.484018    -- Broker 1 has k1 where broker 2 has k2.
   12.484018  > crash b2
   12.484018  b2 crashes
   21.612206  c1 orders.placed-0: isr 2 → none
@@ -85,7 +85,7 @@ run 20ms
   22.592769  b1 appends 2 of orders.placed-0: leo 3, hw 3, epoch 3
   22.592769  b1 (leader) orders.placed-0: hw 2 → 3
   22.592769  b1 answers the produce of producer to orders.placed-0: NONE
-  22.592769    -- Broker 1 leads again, and writes k3.
+  22.592769    -- Broker 1 becomes the leader again and writes k3.
   22.592769  > start b2
   22.592769  b2 starts
   22.593068  producer is told: 1 record acknowledged, from 2 of orders.placed-0
@@ -100,4 +100,4 @@ run 20ms
   22.606504  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   22.606504  b1 asks for isr 1 → 1,2 of orders.placed-0
   22.606957  c1 orders.placed-0: isr 1 → 1,2
-  27.592769    -- The logs differ at offset 1: k1 against k2.
+  27.592769    -- At offset 1, one log has k1 and the other has k2.

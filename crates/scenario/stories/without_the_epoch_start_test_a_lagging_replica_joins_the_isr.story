@@ -70,7 +70,7 @@ run 20ms
   52.682201  ! I-17 does not hold for orders.placed-0 (b2, b4): log_end_offset=1 high_watermark=1 epoch_start_offset=2
   52.682676  c1 orders.placed-0: isr 2,3 → 2,3,4
   52.682676  ! I-13 does not hold for orders.placed-0 (b4): log_end_offset=1 committed=2
-  53.281859    -- Broker 4 is in the ISR, without k1.
+  53.281859    -- Broker 4 rejoins the ISR without k1.
   53.281859  > crash b2
   53.281859  b2 crashes
   62.816479  c1 orders.placed-0: isr 2,3,4 → 3,4
@@ -83,7 +83,7 @@ run 20ms
   62.816812  b3 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
   62.817306  b3 truncates orders.placed-0: leo 2 → 1
   62.817584  b4 hears that b3 is at 1 of orders.placed-0 (knew -1)
-  62.916479    -- Broker 4 leads, without k1.
+  62.916479    -- Broker 4 becomes the leader without k1.
   62.916479  > release all
   62.916479  b4>b1:fetch is whole
   62.916479  b3>b2:fetch is whole

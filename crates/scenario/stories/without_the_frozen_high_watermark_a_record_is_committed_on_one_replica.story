@@ -47,7 +47,7 @@ run 20ms
    0.006978  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
    0.006978  ! I-15 does not hold for orders.placed-0 (b1): from=1 to=2
    0.007277  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-   1.001604    -- k1 is committed, and on one replica only.
+   1.001604    -- Record k1 is committed, but it is on only one replica.
    1.001604  > crash b1
    1.001604  b1 crashes
   10.027441  c1 orders.placed-0: isr 1 → none
@@ -68,4 +68,4 @@ run 20ms
   10.040861  ! I-12 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   10.040861  ! I-16 does not hold for orders.placed-0 (b2): high_watermark=1 reached_before=2
   10.047441  c1 fences b3
-  15.027441    -- Broker 2 leads, and k1 is lost.
+  15.027441    -- Broker 2 becomes the leader, and k1 is lost.

@@ -28,7 +28,7 @@ expect orders.placed-0@1 key=k2
 expect finding I-25
 run 20ms
 ---
-   0.000000    -- A consumer has read everything that the leader has.
+   0.000000    -- A consumer has read everything the leader has.
    0.000000  > hold b1>b2:fetch
    0.000000  b1>b2:fetch is held
    0.000000  > hold b1>b3:fetch
@@ -39,7 +39,7 @@ run 20ms
    0.605343  b1 answers the produce of producer to orders.placed-0: NONE
    0.605617  producer is told: 1 record acknowledged, from 1 of orders.placed-0
    0.605642  reporting reads orders.placed-0 from 1, position 2
-   1.600000    -- The consumer has read k1. The high watermark is 1.
+   1.600000    -- The consumer has read k1, but the high watermark is still 1.
    1.600000  > crash b1
    1.600000  b1 crashes
    1.600000  > release all
@@ -63,4 +63,4 @@ run 20ms
   10.535500  b3 (follower) orders.placed-0: hw 1 → 2
   10.732347  reporting finds orders.placed-0 truncated: position 2 → 1
   10.732835  reporting reads orders.placed-0 from 1, position 2
-  15.027964    -- k1 is lost, and k2 has its offset.
+  15.027964    -- Record k1 is lost, and k2 has taken its offset.

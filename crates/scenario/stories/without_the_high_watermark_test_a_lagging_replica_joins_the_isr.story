@@ -58,7 +58,7 @@ run 20ms
   43.696067  b1 has isr 1,2,3 of orders.placed-0
   43.696067  ! I-09 does not hold for orders.placed-0 (b1, b3): offset=1 high_watermark=4
   44.034284  b2 (follower) orders.placed-0: hw 1 → 4
-  48.695252    -- Broker 3 is in the ISR again, three records behind.
+  48.695252    -- Broker 3 is back in the ISR, but three records behind.
   48.695252  > crash b1
   48.695252  b1 crashes
   56.056693  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -72,6 +72,6 @@ run 20ms
   56.057746  b2 truncates orders.placed-0: leo 4 → 1
   56.057746  b2 (follower) orders.placed-0: hw 4 → 1
   56.058130  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  56.156693    -- Broker 3 leads, and k1 to k3 are lost.
+  56.156693    -- Broker 3 becomes the leader, and k1 to k3 are lost.
   56.156693  > release all
   56.156693  b1>b3:fetch is whole

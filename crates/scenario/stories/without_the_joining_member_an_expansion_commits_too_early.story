@@ -65,7 +65,7 @@ run 20ms
   43.696161  c1 orders.placed-0: isr 1,2 → 1,2,3
   43.696161  > hold b1>b3:fetch
   43.696161  b1>b3:fetch is held
-  43.696161    -- Broker 3 is in the ISR, and the leader is unaware.
+  43.696161    -- Broker 3 is in the ISR, but the leader doesn't know.
   43.696161  > produce orders.placed k2 from=app
   43.701161  app sends 1 record of orders.placed-0 to b1
   43.701535  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -79,7 +79,7 @@ run 20ms
   43.702287  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=2 committed=3
   43.702586  app is told: 1 record acknowledged, from 2 of orders.placed-0
   44.202621  b2 (follower) orders.placed-0: hw 2 → 3
-  48.696161    -- k2 is acknowledged, though broker 3 is in the ISR without it.
+  48.696161    -- Broker 3 is in the ISR, but k2 is acknowledged without it.
   48.696161  > crash b1
   48.696161  b1 crashes
   56.056693  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -93,7 +93,7 @@ run 20ms
   56.057746  b2 truncates orders.placed-0: leo 3 → 2
   56.057746  b2 (follower) orders.placed-0: hw 3 → 2
   56.058130  b3 hears that b2 is at 2 of orders.placed-0 (knew -1)
-  56.156693    -- Broker 3 leads, without k2.
+  56.156693    -- Broker 3 becomes the leader without k2.
   56.156693  > release all
   56.156693  c1>b1:alter-partition is whole
   56.156693  c1>b1:metadata is whole

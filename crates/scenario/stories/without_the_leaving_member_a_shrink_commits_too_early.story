@@ -60,7 +60,7 @@ run 20ms
   45.007329  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   45.007329  b1 (leader) orders.placed-0: hw 2 → 3
   45.507663  b2 (follower) orders.placed-0: hw 2 → 3
-  46.000000    -- k1 and k2 are acknowledged; broker 3, in the ISR, lacks both.
+  46.000000    -- Broker 3 is in the ISR, but missing two acknowledged records.
   46.000000  > crash b1
   46.000000  b1 crashes
   53.806693  c1 orders.placed-0: isr 1,3,2 → 3,2
@@ -74,7 +74,7 @@ run 20ms
   53.807746  b2 truncates orders.placed-0: leo 3 → 1
   53.807746  b2 (follower) orders.placed-0: hw 3 → 1
   53.808130  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  53.906693    -- Broker 3 leads, and k1 and k2 are lost.
+  53.906693    -- Broker 3 becomes the leader, and k1 and k2 are lost.
   53.906693  > release all
   53.906693  b1>c1:alter-partition is whole
   53.906693  b3>b1:fetch is whole

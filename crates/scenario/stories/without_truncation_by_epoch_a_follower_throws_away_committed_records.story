@@ -46,7 +46,7 @@ run 20ms
    0.026126  b1 (leader) orders.placed-0: hw 1 → 2
    0.026126  b1 answers the produce of app to orders.placed-0: NONE
    0.026425  app is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.026425    -- k1 is on three brokers and acknowledged.
+   0.026425    -- Record k1 is on all three brokers and has been acknowledged.
    0.026425  > isolate b1
    0.026425  c1>b1 is cut
    0.026425  b1>c1 is cut
@@ -66,7 +66,7 @@ run 20ms
    8.807026  ! I-11 does not hold for orders.placed-0 (b1, b3): log_end_offset=1 high_watermark=2
    8.807026  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
    8.807073  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 1
-   8.817026    -- Broker 3 cuts k1, and is still in the ISR.
+   8.817026    -- Broker 3 truncates k1, but it is still in the ISR.
    8.817026  > crash b2
    8.817026  b2 crashes
   17.816693  c1 orders.placed-0: isr 2,3 → 3
@@ -77,6 +77,6 @@ run 20ms
   17.817026  ! I-12 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
   17.817026  ! I-16 does not hold for orders.placed-0 (b3): high_watermark=1 reached_before=2
   17.817026  ! I-20 does not hold for orders.placed-0 (b3): offset=1 record=1
-  17.916693    -- Broker 3 leads, without k1.
+  17.916693    -- Broker 3 becomes the leader without k1.
   17.916693  > release all
   17.916693  b3>b2:fetch is whole

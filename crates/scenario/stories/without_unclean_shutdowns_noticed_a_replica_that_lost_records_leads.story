@@ -27,7 +27,7 @@ expect b1.orders.placed-0 leo=0
 expect finding I-12 I-13 I-16 I-20
 run 20ms
 ---
-   0.000000    -- Three records on three brokers, all acknowledged.
+   0.000000    -- All three brokers have three acknowledged records.
    0.000000  > stop b2
    0.000475  c1 orders.placed-0: isr 1,2,3 → 1,3
    0.000475  c1 fences b2
@@ -44,7 +44,7 @@ run 20ms
    8.806693  c1 orders.placed-0: elr 3 → 1,3
    8.806693  c1 orders.placed-0: leader b1 → none in epoch 1, partition epoch 3
    8.806693  c1 fences b1
-   8.806693    -- Nobody is up. Brokers 1 and 3 are eligible to lead.
+   8.806693    -- All brokers are down, and brokers 1 and 3 are eligible leaders.
    8.806693  > start b1
    8.806693  b1 starts
    8.807146  c1 registers b1, broker epoch 20
@@ -60,4 +60,4 @@ run 20ms
    8.819953  ! I-20 does not hold for orders.placed-0 (b1): offset=0 record=0
    9.941693  c1 fences b2
    9.951693  c1 fences b3
-  13.806693    -- Broker 1 is back and leads, with an empty log.
+  13.806693    -- Broker 1 comes back and is elected with an empty log.

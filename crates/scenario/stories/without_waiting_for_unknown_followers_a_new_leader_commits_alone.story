@@ -30,7 +30,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 1 leads, and is about to crash.
+   0.000000    -- The leader, broker 1, is about to crash.
    0.000000  > crash b1
    0.000000  b1 crashes
    0.000000  > hold b3>b2:fetch
@@ -50,7 +50,7 @@ run 20ms
    8.823505  ! I-11 does not hold for orders.placed-0 (b2, b3): log_end_offset=1 high_watermark=2
    8.823505  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
    8.823722  app is told: 1 record acknowledged, from 1 of orders.placed-0
-  13.817073    -- k1 is committed and acknowledged, and on broker 2 only.
+  13.817073    -- Only broker 2 has k1, yet it's committed and acknowledged.
   13.817073  > crash b2
   13.817073  b2 crashes
   22.316693  c1 orders.placed-0: isr 2,3 → 3
@@ -61,6 +61,6 @@ run 20ms
   22.317026  ! I-12 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
   22.317026  ! I-16 does not hold for orders.placed-0 (b3): high_watermark=1 reached_before=2
   22.317026  ! I-20 does not hold for orders.placed-0 (b3): offset=1 record=1
-  22.416693    -- Broker 3 leads, without k1.
+  22.416693    -- Broker 3 becomes the leader without k1.
   22.416693  > release all
   22.416693  b3>b2:fetch is whole

@@ -35,10 +35,10 @@ focus c1 orders.placed-0
 expect orders.placed-0 leader=2 hw=2
 run 20ms
 ---
-   0.000000    -- The controller is no broker, and leads no partition.
+   0.000000    -- The controller isn't a broker and doesn't lead any partition.
    0.020000  > pause c1
    0.020000  c1 is paused
-   0.020000    -- The controller stands still.
+   0.020000    -- The controller is paused.
    1.020000  > produce orders.placed k1 from=order-service
    1.025000  order-service sends 1 record of orders.placed-0 to b1
    1.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -49,12 +49,12 @@ run 20ms
    1.026126  b1 (leader) orders.placed-0: hw 1 → 2
    1.026126  b1 answers the produce of order-service to orders.placed-0: NONE
    1.026425  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   1.026425    -- k1 is committed and acknowledged without it.
+   1.026425    -- Record k1 is committed and acknowledged as usual.
    1.526033  b3 (follower) orders.placed-0: hw 1 → 2
    1.526460  b2 (follower) orders.placed-0: hw 1 → 2
    2.026425  > crash b1
    2.026425  b1 crashes
-  17.026425    -- Broker 1 is down. Nobody has taken over.
+  17.026425    -- Broker 1 is down, and no other broker has taken over.
   17.046425  > resume c1
   17.046425  c1 goes on
   17.046426  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -62,7 +62,7 @@ run 20ms
   17.046426  c1 fences b1
   17.046759  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
   17.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
-  17.046806    -- The controller runs again, and broker 2 leads.
+  17.046806    -- The controller resumes and elects broker 2.
   17.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
   17.056426  c1 orders.placed-0: isr 2,3 → 3
   17.056426  c1 orders.placed-0: elr none → 2
