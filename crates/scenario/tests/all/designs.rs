@@ -196,7 +196,7 @@ fn a_failed_design_is_told_which_choice_let_the_attack_succeed() {
         ("2, 1, all, forbidden", "min.insync.replicas", false),
         // With one replica this attack fails as well, but a shorter one succeeds.
         ("2, 2, 1, forbidden", "acks", false),
-        ("1, 2, all, forbidden", "Copies", false),
+        ("1, 2, all, forbidden", "Replicas", false),
     ] {
         let mut walk = Walk::new(verbs.clone(), vec![design_labelled(&verbs, design)]);
         let attack = std::iter::from_fn(|| walk.advance().unwrap()).find(|run| run.attack.is_some()).unwrap();

@@ -158,7 +158,7 @@ fn run_time_errors_have_a_code_and_a_location() {
         (
             "cut b1-b2\nproduce t k acks=1\nsettle max=1s",
             Code::NotSettled,
-            "line 5, column 1: still unsettled: t-0 has leo 1 and hw 0, b2 has leo 0 and hw 0 of t-0; \
+            "line 5, column 1: still unsettled: t-0 has leo 1 and hw 0, b2 has leo 0 and hw 0 for t-0; \
              gave up after 1s",
         ),
         ("start b1", Code::NotPossible, "line 3, column 1: cannot start b1: it is already running"),
