@@ -92,20 +92,21 @@ function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layo
   });
 }
 
+/** Of equally important cards, the controller's is the first to give way. */
+export const controllerLast = (cards: readonly Card[]): Card[] =>
+  cards.toSorted((a, b) => Number(a.kind === 'controller') - Number(b.kind === 'controller'));
+
 /** Stacks the cards by their importance into a column. The last one reaches down as far as the rows. */
 function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: StageLayout) {
   if (cards[0]?.isVoter) return { placed: stackVoters(cards, whole, plan, layout), omitted: [] };
   const gap = layout.rowGap;
   // Their count takes as much room as a slim card, so it never stands for a single one that could be slim.
   const countHeight = cards.length > 1 ? slimHeight(layout) + gap : 0;
-  const isController = ({ kind }: Card) => Number(kind === 'controller');
-  const items = cards
-    .toSorted((a, b) => isController(a) - isController(b))
-    .map((card) => ({
-      card,
-      importance: card.importance ?? 0,
-      forms: undefined as ReturnType<typeof formsOf> | undefined,
-    }));
+  const items = controllerLast(cards).map((card) => ({
+    card,
+    importance: card.importance ?? 0,
+    forms: undefined as ReturnType<typeof formsOf> | undefined,
+  }));
   // Measuring a card is costly, so only those that come into question are.
   const forms = (item: (typeof items)[number]) => (item.forms ??= formsOf(item.card, whole, plan, layout));
   const limited = (height: number) => Math.min(height, whole.height - countHeight);

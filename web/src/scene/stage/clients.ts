@@ -11,9 +11,9 @@ import { sum } from '../geometry';
 import { IMPORTANCE, importanceOfRecord } from '../importance';
 import { isFromFreePlay, profileOf } from '../profile';
 import { isSendButtonProducer } from '../replica';
-import { FOCUSABLE, type Popover } from '../shape';
+import type { Popover } from '../shape';
 import { describedClient, describedPartition, isNoteShown, shownNotes, stageOf, worded } from './described';
-import { type Note, notesOf, PRIORITY } from './notes';
+import { type Note, notesOf, PRIORITY, whyNote } from './notes';
 import type { Card, StagePartition } from './plan';
 import { inBoardOrder, offersSteadySending, sendPartition, sendsByKey, userPartitions } from './selection';
 import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
@@ -164,10 +164,7 @@ function sendPopover(frame: Frame, partition: PartitionView, partitions: readonl
 /** The link that asks about a producer's newest record. */
 function whyNotes(frame: Frame, newest: ListedRecord | undefined): Note[] {
   const question = newest?.result.question;
-  if (!question || !frame.canAct) return [];
-  const interaction = { intent: { kind: 'ask', question } } as const;
-  const wordings = [stageLabels(frame.words).why];
-  return [{ part: 'why', wordings, look: 'accent', isHeading: true, attributes: FOCUSABLE, interaction }];
+  return question && frame.canAct ? [whyNote(stageLabels(frame.words).why, question)] : [];
 }
 
 const sendTarget = (frame: Frame, partitions: readonly PartitionView[]) =>

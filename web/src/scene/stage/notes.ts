@@ -8,7 +8,7 @@ import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, LINE_HEIGHT, type Look } from '../../tokens/looks';
 import { bottom, inflate, type Rect, right, sum } from '../geometry';
 import { IMPORTANCE } from '../importance';
-import type { Shape } from '../shape';
+import { FOCUSABLE, type Shape } from '../shape';
 import { fitsIn, printable, shorten, type Type, wrap } from '../typesetting';
 
 export interface Chip {
@@ -53,6 +53,16 @@ export const PRIORITY = { aside: -1, usual: 0, important: 1, outcome: 2, pinned:
 export function notesOf(texts: readonly (string | false | null | undefined)[], style: Partial<Note> = {}): Note[] {
   return texts.flatMap((text) => (text ? { ...style, wordings: [text] } : []));
 }
+
+/** The link to *Why*. `label` is for screen readers, if the text does not say what it asks. */
+export const whyNote = (text: string, question: Question, label?: string): Note => ({
+  part: 'why',
+  wordings: [text],
+  look: 'accent',
+  isHeading: true,
+  attributes: { ...FOCUSABLE, 'aria-label': label },
+  interaction: { intent: { kind: 'ask', question } },
+});
 
 /** One way to set a note. */
 interface Variant {
@@ -135,10 +145,13 @@ const countOf = (notes: readonly Note[]) =>
     ),
   );
 
+const isPinned = ({ priority = PRIORITY.usual }: Note) => priority >= PRIORITY.pinned;
+
 /** A count is no gain in the place of a pinned note, or of one that is as short as itself. */
-function outweighs({ wordings, chips = [], isHeading, priority = PRIORITY.usual }: Note, counter: Note): boolean {
+function outweighs(note: Note, counter: Note): boolean {
+  const { wordings, chips = [], isHeading } = note;
   const isAsShort = chips.length === 0 && (wordings[0]?.length ?? 0) <= (counter.wordings[0]?.length ?? 0);
-  return !isHeading && (isAsShort || priority >= PRIORITY.pinned);
+  return !isHeading && (isAsShort || isPinned(note));
 }
 
 /**
@@ -149,32 +162,18 @@ export function withCount(
   notes: readonly Note[],
   set: (notes: readonly Note[]) => Flow,
   counterOf: (omitted: readonly Note[]) => Note | null,
+  uncounted = set(notes),
 ): Flow {
-  let result = set(notes);
-  // With the count in its place, other notes may fit than without it.
-  const first = result.omitted.length > 0 && counterOf(result.omitted);
-  const beside = first ? set([...notes, first]).omitted.filter((note) => note !== first) : [];
-  const returns = result.omitted.some((note) => !beside.includes(note));
-  if (
-    first &&
-    returns &&
-    counterOf(beside) &&
-    !beside.some((note) => !result.omitted.includes(note) && outweighs(note, first))
-  ) {
-    const again = set(notes.filter((note) => !beside.includes(note)));
-    result = { ...again, omitted: [...beside, ...again.omitted] };
+  // With the count in its place, other notes may fit than without it. So the first round has them all.
+  const omitted: Note[] = [];
+  for (let counter = counterOf(uncounted.omitted); counter !== null; counter = counterOf(omitted)) {
+    const result = set([...notes.filter((note) => !omitted.includes(note)), counter]);
+    const displaced = result.omitted.filter((note) => note !== counter);
+    if (displaced.length === 0 && omitted.length > 0) return { ...result, omitted };
+    if (displaced.some((note) => !uncounted.omitted.includes(note) && outweighs(note, counter))) break;
+    omitted.push(...displaced);
   }
-  for (let counted = 0; result.omitted.length > counted; ) {
-    const before = result.omitted;
-    const counter = counterOf(before);
-    if (counter === null) break;
-    counted = before.length;
-    const next = set([...notes.filter((note) => !before.includes(note)), counter]);
-    const displaced = next.omitted.filter((note) => note !== counter);
-    if (displaced.some((note) => outweighs(note, counter))) break;
-    result = { ...next, omitted: [...before, ...displaced] };
-  }
-  return result;
+  return uncounted;
 }
 
 /** Null if nothing of these notes counts. Its tooltip has them in full. */
@@ -184,36 +183,40 @@ export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
   return count === 0 ? null : moreNote(words, count, listed.map(inFull).join('\n'));
 }
 
+/**
+ * What a card tries, in this order, before it counts notes. Each is tried if a note that it `isFor` is left out, and
+ * is kept if less is lost that way.
+ */
+const FALLBACKS: { isFor(note: Note): boolean | undefined; variantsOf(note: Note): Variant[] }[] = [
+  // What only lacks a line of its own may fit where the count would stand.
+  { isFor: ({ startsLine }) => startsLine, variantsOf: (note) => variantsOf({ ...note, startsLine: false }) },
+  // Errors go without their records, to make room for another error's name or for the tally.
+  {
+    isFor: isPinned,
+    variantsOf: (note) => [...variantsOf(note), ...(note.isError ? variantsOf({ ...note, chips: [] }) : [])],
+  },
+];
+
+/** An error weighs more than other pinned notes. The rest costs one count, however much it is. */
+const lossOf = ({ omitted }: Flow) =>
+  Math.sign(omitted.length) + sum(omitted.filter(isPinned).map(({ isError }) => (isError ? 100 : 2)));
+
 export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
   const { countsIn } = options;
-  let result = withCount(
-    notes,
-    (all) => setWhatFits(all, box, type, options),
-    (omitted) => (countsIn ? counterOf(countsIn, omitted) : null),
-  );
-  if (countsIn && result.omitted.some(({ startsLine }) => startsLine)) {
-    // What only lacks a line of its own may fit where the count stands.
-    const { omitted } = result;
-    const joined = setWhatFits(
-      notes.map((note) => (omitted.includes(note) ? { ...note, startsLine: false } : note)),
-      box,
-      type,
-      options,
-    );
-    if (joined.omitted.length === 0) result = joined;
+  const setterWith = (variants: typeof variantsOf) => (some: readonly Note[]) =>
+    setVariants(some, some.map(variants), box, type, options);
+  let set = setterWith(variantsOf);
+  let result = set(notes);
+  if (countsIn) {
+    for (const fallback of FALLBACKS) {
+      const other = setterWith(fallback.variantsOf);
+      const tried = result.omitted.some(fallback.isFor) ? other(notes) : result;
+      if (lossOf(tried) < lossOf(result)) [set, result] = [other, tried];
+    }
+    result = withCount(notes, set, (omitted) => counterOf(countsIn, omitted), result);
   }
   if (options.isCentred) for (const { rect } of result.shapes) rect.y += (box.height - result.height) / 2;
   return result;
-}
-
-/** Where the records of some errors leave no room for the name of another, errors may go without their records. */
-function setWhatFits(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions): Flow {
-  const errorsIn = (some: readonly Note[]) => some.filter(({ isError }) => isError).length;
-  const usual = setVariants(notes, notes.map(variantsOf), box, type, options);
-  if (errorsIn(usual.omitted) === 0 || errorsIn(notes) === 1) return usual;
-  const orBare = (note: Note) => [...variantsOf(note), ...(note.isError ? variantsOf({ ...note, chips: [] }) : [])];
-  const tight = setVariants(notes, notes.map(orBare), box, type, options);
-  return errorsIn(tight.omitted) < errorsIn(usual.omitted) ? tight : usual;
 }
 
 /** Each note has its variants, the best first. */

@@ -1,7 +1,7 @@
 // The cards beside the tapes. They list no records, which pass too quickly to be read. The first producer's card has
 // the tally, whose entries are also the legend of the marks. Constants are in em.
 
-import type { BrokerView, Question, Tally } from '../../engine/view';
+import type { BrokerView, Tally } from '../../engine/view';
 import { acksInUse } from '../../model/subjects/draft';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
@@ -10,12 +10,12 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Rect, right, sum } from '../geometry';
 import { troubleNotes } from '../overview/summary';
-import { FOCUSABLE, type Shape } from '../shape';
+import type { Shape } from '../shape';
 import { formRect, innerRect, type PlacedCard } from '../stage/card_places';
 import { titleShapes } from '../stage/cards';
 import { readNotes } from '../stage/clients';
 import { describedBroker, describedClient, shownNotes } from '../stage/described';
-import { flow, type Note, notesOf, PRIORITY } from '../stage/notes';
+import { flow, type Note, notesOf, PRIORITY, whyNote } from '../stage/notes';
 import type { Card, StagePlan } from '../stage/plan';
 import { countNotes, STATES, TALLY_LOOKS } from '../stage/tally';
 import { fitsIn, shorten } from '../typesetting';
@@ -46,16 +46,8 @@ function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[]
 /** The link to *Why*: for a stall while there is one, and otherwise for the records that were lost. */
 function whyNotes({ words, board, hidesForecasts }: Frame): Note[] {
   const { whyStalled, whyLost } = overviewLabels(words);
-  const link = (text: string, question: Question) =>
-    notesOf([text], {
-      part: 'why',
-      look: 'accent',
-      isHeading: true,
-      attributes: FOCUSABLE,
-      interaction: { intent: { kind: 'ask', question } },
-    });
-  if (board.stalledCount) return link(whyStalled, { kind: 'problem', about: 'stall' });
-  return board.tally?.states.lost && !hidesForecasts ? link(whyLost, { kind: 'problem', about: 'losses' }) : [];
+  if (board.stalledCount) return [whyNote(whyStalled, { kind: 'problem', about: 'stall' })];
+  return board.tally?.states.lost && !hidesForecasts ? [whyNote(whyLost, { kind: 'problem', about: 'losses' })] : [];
 }
 
 function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: boolean): Note[] {

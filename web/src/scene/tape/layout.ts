@@ -8,7 +8,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { mostImportant } from '../importance';
 import { profileOf } from '../profile';
-import { CARD_SIZE } from '../stage/card_places';
+import { CARD_SIZE, controllerLast } from '../stage/card_places';
 import {
   buttonHeight,
   CARD_GAP,
@@ -289,12 +289,7 @@ function cardsBelow(
   em: number,
 ): CardPlaces {
   const count = line.height === 0 ? 0 : Math.floor(line.width / (CARD.minWidth * em));
-  const isController = ({ kind }: Card) => Number(kind === 'controller');
-  const kept = mostImportant(
-    others.toSorted((a, b) => isController(a) - isController(b)),
-    count,
-    ({ importance = 0 }) => importance,
-  );
+  const kept = mostImportant(controllerLast(others), count, ({ importance = 0 }) => importance);
   const growth = kept.length === 0 ? 0 : clamp(slack - titleHeight, 0, (CARD.maxLine - CARD.line) * em);
   const rect = { ...line, height: sender ? senderBelow + Math.min(slack - growth, titleHeight + CARD.line * em) : 0 };
   const below = { ...line, y: bottom(rect) + CARD_GAP * em, height: CARD.line * em + growth };

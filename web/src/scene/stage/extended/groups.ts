@@ -13,7 +13,7 @@ import { FOCUSABLE, type Shape } from '../../shape';
 import { readNotes } from '../clients';
 import { describedClient, describedPartition, shownNotes, stageOf } from '../described';
 import { isInSight } from '../grid';
-import type { Note } from '../notes';
+import { type Note, whyNote } from '../notes';
 import type { Card, Extension, Member, StagePlan } from '../plan';
 import { isHighlighted, isLayerDrawn } from '../subjects';
 
@@ -46,14 +46,9 @@ function memberOf({ frame, partitions }: StagePlan, { node, notes, isUnwell }: M
 function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): Card {
   const { frame, hasButtons } = plan;
   const labels = layersLabels(frame.words);
-  const why: Note = {
-    part: 'why',
-    wordings: frame.canAct ? [stageLabels(frame.words).why] : [],
-    look: 'accent',
-    isHeading: true,
-    attributes: { ...FOCUSABLE, 'aria-label': labels.whyLag({ name }) },
-    ...(lag.question && { interaction: { intent: { kind: 'ask', question: lag.question } } }),
-  };
+  const { question } = lag;
+  const why =
+    question && frame.canAct ? [whyNote(stageLabels(frame.words).why, question, labels.whyLag({ name }))] : [];
   const line = hasButtons && frame.board.groups?.find((group) => group.name === name)?.addMember;
   const nodes = members.map(({ node }) => node);
   return {
@@ -61,7 +56,7 @@ function groupCard(plan: StagePlan, { name, lag, notes, members }: GroupCard): C
     nodes,
     title: labels.name({ name }),
     entity: { kind: 'group', name },
-    notes: [...shownNotes(frame, [lag], { files }), why, ...shownNotes(frame, notes, { files })],
+    notes: [...shownNotes(frame, [lag], { files }), ...why, ...shownNotes(frame, notes, { files })],
     buttons: line ? [{ label: labels.addMember, description: labels.addMember, line }] : [],
     members: members.map((member) => memberOf(plan, member)),
   };

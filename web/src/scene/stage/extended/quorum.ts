@@ -19,7 +19,7 @@ import { arrowPaths } from '../arrows';
 import { stageOf, worded } from '../described';
 import { foldLabel, foldShape } from '../folds';
 import { buttonHeight, HEADING_LINE } from '../layout';
-import { flow, type Note, notesOf, PRIORITY } from '../notes';
+import { flow, type Note, notesOf, PRIORITY, whyNote } from '../notes';
 import type { Card, Extension, PlacedStage, StageLayout } from '../plan';
 import { commandButtons } from '../rows';
 import { isAnyCaptionAbout, isHighlighted, isLayerDrawn } from '../subjects';
@@ -296,13 +296,7 @@ function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: Q
   const notes: Note[] = [
     { wordings: [labels.log], look: 'strong' },
     quorumState(words, quorum),
-    {
-      part: 'why',
-      wordings: !isActive && frame.canAct ? [stageLabels(words).why] : [],
-      look: 'accent',
-      attributes: { ...FOCUSABLE, 'aria-label': labels.whyState },
-      interaction: { intent: { kind: 'ask', question: { kind: 'quorum' } } },
-    },
+    ...(!isActive && frame.canAct ? [whyNote(stageLabels(words).why, { kind: 'quorum' }, labels.whyState)] : []),
   ];
   const y = (layout.format === 'wide' ? bottom(layout.heading) : first.y) - height;
   return flow(notes, { x: first.x + GAP * layout.em, y, width: first.width - layout.em, height }, layout, {
