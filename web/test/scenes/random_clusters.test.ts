@@ -14,9 +14,18 @@ const DEFAULT_SEEDS = 20;
 const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? DEFAULT_SEEDS}`.split('-').map(Number);
 const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
 
-/** A producer has three errors at once, with long keys. */
-const CROWDED_CARD = 754;
-const seeds = new Set([...Array.from({ length: last - first + 1 }, (_, index) => first + index), CROWDED_CARD]);
+/** Rare cases that every run includes. */
+const RARE = {
+  threeErrorsOnOneCard: 754,
+  namedMemberOnNarrowCard: 1350,
+  manyBrokersWithoutTopic: 1431,
+  tallyBelowTwoErrors: 1560,
+  arrowBetweenRacks: 1612,
+  tallyAfterAbort: 1848,
+  tilesRightBelowName: 1917,
+};
+const inRange = Array.from({ length: last - first + 1 }, (_, index) => first + index);
+const seeds = new Set([...inRange, ...Object.values(RARE)]);
 
 it.each([...seeds])('cluster %i', async (seed) => {
   // A long run must let the test runner hear from this worker.

@@ -10,6 +10,7 @@ import { describedReplica } from '../stage/described';
 import { type Sprite, spriteOf } from '../stage/messages';
 import type { StageWithArrows } from '../stage/rows';
 import { isAboutRecords, isRoutine } from '../stage/speech';
+import type { Placement } from './placement';
 import { clientRoute, fetchRoute } from './routes';
 
 /** In em: how far along its arrow the symbol of a fault stands. */
@@ -30,8 +31,14 @@ interface Way {
 }
 
 /** From each follower to the broker that it fetches from. */
-function fetchWays(stage: StageWithArrows, focus: PartitionView, brokers: readonly DrawnBroker[], street: number) {
+function fetchWays(
+  stage: StageWithArrows,
+  focus: PartitionView,
+  brokers: readonly DrawnBroker[],
+  placement: Placement,
+) {
   const { plan, layout } = stage;
+  const titles = placement.racks.map(({ title }) => title);
   const drawn = (id: number | undefined) => brokers.find(({ broker }) => broker.id === id);
   return focus.replicas.flatMap(({ broker }): Way[] => {
     const follower = drawn(broker);
@@ -40,7 +47,7 @@ function fetchWays(stage: StageWithArrows, focus: PartitionView, brokers: readon
     const from = follower.broker.node;
     const to = leader.broker.node;
     const end = ({ rect, focusTile }: DrawnBroker) => ({ card: rect, tile: focusTile });
-    const route = fetchRoute(end(follower), end(leader), street);
+    const route = fetchRoute(end(follower), end(leader), placement.street, titles);
     const fault = linkState({ links: faultyLinks(plan.frame) }, to, from, 'fetch');
     const look = leader.broker.state === 'down' ? 'faultyWire' : 'fetchWire';
     // The symbol of a fault stands near the follower that it concerns, because arrows share their last stretch.
@@ -78,12 +85,13 @@ export function focusArrows(
   stage: StageWithArrows,
   focus: PartitionView | undefined,
   brokers: readonly DrawnBroker[],
-  street: number,
+  placement: Placement,
 ): { paths: Path[]; sprites: Sprite[] } {
   if (focus === undefined) return { paths: [], sprites: [] };
   const { plan, layout } = stage;
   const { frame } = plan;
-  const ways = [...clientWays(stage, brokers, street), ...fetchWays(stage, focus, brokers, street)];
+  const { street } = placement;
+  const ways = [...clientWays(stage, brokers, street), ...fetchWays(stage, focus, brokers, placement)];
   // In narrow streets a message would hide the tiles, and while a wait is shortened it would only flicker.
   const messages = street < layout.small || frame.skipsWait ? [] : frame.board.messages;
   const sprites = messages.flatMap((message) => {

@@ -41,6 +41,8 @@ const MIN_DISK_WIDTH = 5.5;
 const DISK_LABEL_WIDTH = 5.6;
 /** Between the name, the button and the tiles. */
 const GAP = 0.3;
+/** Below the name on a tight card, so that the dot on a tile's corner stays clear of the letters. */
+const TIGHT_GAP = 0.1;
 /** A lower card has tighter corners. */
 const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
 /** In lines of the name: a higher header has a second line. */
@@ -60,7 +62,7 @@ function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small
   const button = hasButton
     ? { x: right(inner) - BUTTON.width * em, y: inner.y, width: BUTTON.width * em, height: buttonHeight(em) }
     : null;
-  if (inner.height < line + MIN_TARGET) {
+  if (inner.height < line + TIGHT_GAP * em + MIN_TARGET) {
     const header = { ...inner, width: Math.min(inner.width, ID_WIDTH * em) };
     const height = Math.max(MIN_TARGET, inner.height);
     const tiles = {
@@ -74,7 +76,7 @@ function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small
   const hasSecondLine = inner.height >= 2 * line + 2 * MIN_TARGET && troubleNotes(plan, broker).length > 0;
   const height = button?.height ?? line + (hasSecondLine ? LINE_HEIGHT * small : 0);
   const header = { ...inner, width: inner.width - (button ? button.width + GAP * em : 0), height };
-  const top = bottom(header) + (isRoomy ? GAP * em : 0);
+  const top = bottom(header) + (isRoomy ? GAP : TIGHT_GAP) * em;
   return { header, button, tiles: { ...inner, y: top, height: bottom(inner) - top }, fontSize, line };
 }
 

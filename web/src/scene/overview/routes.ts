@@ -1,7 +1,7 @@
 // The ways of arrows through the streets between the brokers' cards, which hold no text. Fetches use the street below a
 // card and clients the one above it, so that the two never share a line.
 
-import { bottom, middle, type Point, type Rect } from '../geometry';
+import { bottom, middle, overlaps, type Point, type Rect } from '../geometry';
 import { type Route, roundedRoute } from '../route';
 
 /** A broker's card, and the tile in it that an arrow is about, if that is drawn. */
@@ -28,16 +28,19 @@ function footOf({ card, tile }: End): Point {
   return { x: middle(tile).x, y: isInLastLine ? bottom(tile) + CLEARANCE : bottom(card) };
 }
 
-/** From a follower to its leader. */
-export function fetchRoute(follower: End, leader: End, street: number): Route {
+/** From a follower to its leader. Where a rack's title is in the way, it passes along that rack's left edge. */
+export function fetchRoute(follower: End, leader: End, street: number, titles: readonly Rect[]): Route {
   const from = footOf(follower);
   const to = footOf(leader);
   const fromY = bottom(follower.card) + FETCH_LINE.below * street;
   const toY = bottom(leader.card) + FETCH_LINE.below * street;
   const isFromRight = follower.card.x > leader.card.x;
-  const x = isFromRight
+  const besideLeader = isFromRight
     ? leader.card.x + leader.card.width + FETCH_LINE.beside * street
     : leader.card.x - FETCH_LINE.beside * street;
+  const way = { x: besideLeader, y: Math.min(fromY, toY), width: 0, height: Math.abs(toY - fromY) };
+  const title = titles.find((each) => overlaps(each, way));
+  const x = title ? title.x - FETCH_LINE.beside * street : besideLeader;
   const crossing = [
     { x, y: fromY },
     { x, y: toY },

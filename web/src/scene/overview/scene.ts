@@ -189,7 +189,7 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
   const speech = speechOf(plan);
   const cards = placeCards(plan, layout, speech);
   const stage = { plan, layout, ...cards, grids: [], panels: [], arrows: [], freeStretches: [], speechOf: speech };
-  const { paths, sprites } = focusArrows(stage, focus, drawn, placement.street);
+  const { paths, sprites } = focusArrows(stage, focus, drawn, placement);
   const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
   const layer = (children: Shape[], attributes = {}): Shape => ({ part: 'layer', rect: whole, children, attributes });
   const shapes: Shape[] = [

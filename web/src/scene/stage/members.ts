@@ -7,6 +7,7 @@ import { inflate, middle, type Rect, right, sum } from '../geometry';
 import { allot, byImportance, IMPORTANCE } from '../importance';
 import { CORNER_RADIUS, routeVia } from '../route';
 import type { Path, Shape } from '../shape';
+import { shorten } from '../typesetting';
 import { arrowPaths } from './arrows';
 import { flow, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, Member, PlacedStage, StageLayout } from './plan';
@@ -76,12 +77,19 @@ export function placeMembers(
 
 /** Of a line of cards, beside the usual 1. */
 const SHARE_WITH_MEMBER = 1.4;
+/** In characters. On a narrow card a member's name is shortened, and its state becomes a sign, before they are hidden. */
+const NAME_LENGTHS = [12, 6];
 
 /** A card without room for buttons and members' cards. A group names its most important members, and counts all. */
 export function withoutMembers(words: Words, { members, buttons: _, ...card }: Card): Card {
   if (members === undefined) return card;
   const top = Math.max(IMPORTANCE.trouble, ...members.map(({ importance }) => importance));
-  const named = members.flatMap(({ importance, brief }) => (importance === top ? brief : []));
+  const orShorter = (note: Note): Note => {
+    const [text = ''] = note.wordings;
+    const shorter = note.isAttached ? ['!'] : NAME_LENGTHS.map((most) => shorten(text, (it) => it.length <= most));
+    return { ...note, wordings: [...new Set([...note.wordings, ...shorter])] };
+  };
+  const named = members.flatMap(({ importance, brief }) => (importance === top ? brief.map(orShorter) : []));
   const count = notesOf([stageLabels(words).memberCount({ count: members.length })], { priority: PRIORITY.important });
   const harmed = members.flatMap(({ read }) => read.filter(({ look }) => look === 'loss' || look === 'fault'));
   const widthShare = named.length > 0 ? SHARE_WITH_MEMBER : undefined;

@@ -6,7 +6,7 @@ import { isInternal, partitionId, topicsOf } from '../../model/subjects/partitio
 import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
-import { byImportance, IMPORTANCE, importanceOfPartition, importanceOfProcess } from '../importance';
+import { byImportance, IMPORTANCE, importanceOfPartition, importanceOfProcess, mostImportant } from '../importance';
 import { stageOf } from './described';
 import type { StagePartition } from './plan';
 import { isHighlighted, isLayerDrawn } from './subjects';
@@ -132,7 +132,9 @@ export function brokersOnStage(frame: Frame, partitions: readonly PartitionView[
   if (partitions.length > 0 && !isLayerDrawn(frame, 'followers'))
     return all.filter(({ id }) => partitions.some(({ leader, assigned }) => id === (leader ?? assigned[0])));
   if (frame.picture === 'tape' || (all.length <= MAX_STAGE_BROKERS && frame.picture === undefined)) return all;
-  const ids = partitions[0]?.assigned ?? all.slice(0, MAX_STAGE_BROKERS).map(({ id }) => id);
+  if (partitions[0] === undefined)
+    return mostImportant(all, MAX_STAGE_BROKERS, ({ node }) => importanceOfProcess(frame, node));
+  const ids = partitions[0].assigned;
   const isPicked = frame.picture !== undefined && frame.openPartition !== null;
   return all.filter(({ id, node }) => ids.includes(id) || (!isPicked && isHighlighted(frame, node)));
 }
