@@ -47,13 +47,29 @@ export function wrap(text: string, fits: Fits): string[] {
 
 /** The share of a shortened name that comes from its beginning. */
 const HEAD_SHARE = 0.4;
+const MIN_LENGTH_WITH_HEAD = 7;
 
-/** Cuts the middle out of a name so that it fits. More of its end stays, because that tells neighbours apart. */
+/** A name without some of its words, the longest first. Each keeps the last word, and the last digit. */
+function withFewerWords(name: string): string[] {
+  const [first = '', ...rest] = name.split(/(?<=[-_.…])(?=.)/);
+  const endings = rest.map((_, index) => rest.slice(index).join(''));
+  const telling = endings.filter((it) => it.length > 2 && !it.includes('…') && /\d/.test(it) === /\d/.test(name));
+  const all = telling.flatMap((ending) => [`${first.slice(0, -1)}…${ending}`, `…${ending}`]);
+  return all.sort((a, b) => b.length - a.length);
+}
+
+/**
+ * Cuts words out of a name so that it fits, or else letters out of its middle. More of its end stays, because that
+ * tells neighbours apart.
+ */
 export function shorten(name: string, fits: Fits): string {
   if (fits(name)) return name;
+  const ofWholeWords = withFewerWords(name).find(fits);
+  if (ofWholeWords !== undefined) return ofWholeWords;
   const characters = [...name];
   const withLength = (length: number) => {
-    const head = Math.floor(HEAD_SHARE * length);
+    // Before a number, a letter or two say less than another digit.
+    const head = length < MIN_LENGTH_WITH_HEAD && /\d$/.test(name) ? 0 : Math.floor(HEAD_SHARE * length);
     const start = characters.slice(0, head).join('');
     const end = characters.slice(head - length).join('');
     // The engine has already cut the middle out of a very long key.

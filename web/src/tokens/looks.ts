@@ -65,11 +65,13 @@ export const boxLooks = {
   lostAndTruncated: { ...record, fill: 'card', stroke: 'error', dashed: true, colour: 'error', struck: true },
   refused: { ...record, fill: 'card', stroke: 'error', colour: 'error' },
   fold: { fill: 'hatch', colour: 'quiet' },
+  uncommittedFold: { fill: 'card', stroke: 'accent', strokeWidth: 1.5, colour: 'accent' },
   lostFold: { fill: 'error 14% card', stroke: 'error', colour: 'error' },
   divergingFold: { fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
   hole: { strokeWidth: 2, stroke: 'warning', dashed: true, colour: 'warning', bold: true },
   slot: { stroke: 'wire', strokeWidth: 1.5, dashed: true },
   litSlot: { stroke: 'ink', strokeWidth: 1.5, dashed: true },
+  stressed: { fill: 'ink', colour: 'paper', bold: true },
   band: { fill: 'card', stroke: 'wire', colour: 'ink' },
   otherBand: { fill: 'ink', colour: 'paper' },
 

@@ -80,6 +80,11 @@ describe('a compacted log', () => {
     expect(partsOf(row, 'fold').map(({ text, look }) => [text, look])).toEqual([['299\ngone', 'cleaned']]);
   });
 
+  it('has room for three survivors on a phone', async () => {
+    const phone = (await atEnd(COMPACTED.replace('count=300', 'count=30')))[2];
+    expect(textsOf(firstRow(phone), 'record')).toEqual(['milk 1', 'tea 29', 'jam 5']);
+  });
+
   it('shows its gaps while it is short', async () => {
     expect(textOf((await atCaption('a_compacted_log_skips_offsets', 'compacted'))[0] ?? [])).toContain('tea gone');
     expect(textOf((await atCaption('a_deleted_key_comes_back', 'missed'))[0] ?? [])).toContain('still here');
@@ -114,6 +119,33 @@ it('a throttle is two bars on one scale', async () => {
     expect((throttle ?? 0) / (written ?? 1)).toBeCloseTo(0.5, 0.5);
     expect(textOf(shapes).match(/500 KB/g)).toHaveLength(1);
   }
+});
+
+it('six records behind is drawn longer than four', async () => {
+  const lagsAt = async (at: string) =>
+    (await atCaption('a_throttled_move_races_the_writes', at)).map(
+      (shapes) => (partsOf(shapes, 'next')[0]?.rect.x ?? 0) - (partsOf(shapes, 'fetch')[0]?.rect.x ?? 0),
+    );
+  const [four, six] = [await lagsAt('behind'), await lagsAt('never')];
+  for (const [screen, length] of six.entries())
+    expect(length, `${four} ${six}`).toBeGreaterThan(1.2 * (four[screen] ?? 0));
+});
+
+it('a fold of uncommitted records looks different from one of committed records', async () => {
+  const story =
+    'cluster brokers=2; topic t assignment=1,2; begin; produce t key=k{n} count=40; run 2s; ' +
+    'hold-replica b2; produce t key=m{n} count=40; run 1s';
+  for (const shapes of await atEnd(story))
+    expect(partsOf(firstRow(shapes), 'fold').map(({ look }) => look)).toEqual(['fold', 'uncommittedFold']);
+});
+
+it('Crash is written out on every screen, in every language', async () => {
+  const store = newStore();
+  store.open({ text: 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nrun 1s' });
+  await untilComputed(store);
+  const verbs = picturesOf(store).flatMap(({ shapes }) => textsOf(shapes, 'verb'));
+  store.close();
+  expect([...new Set(verbs)]).toHaveLength(languages.length);
 });
 
 describe('trouble', () => {

@@ -28,6 +28,7 @@ const CELL = {
   minAboveNote: 2.2,
   minStep: 2.25,
   slotStep: 2.6,
+  tightStep: 2.1,
   nameWidth: 5,
   maxNameWidth: 12,
   shrunk: 0.68,
@@ -160,6 +161,29 @@ function textWidths(
   return widths;
 }
 
+/** The part of a name that tells it from its neighbours: its number, or else its last letters. */
+const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
+
+/** The least step at which the records at these offsets can be told by the ends of their names, and by their labels. */
+function tightStepFor(
+  offsets: readonly number[],
+  { name, replicas }: PartitionView,
+  plan: StagePlan,
+  { em, small, measure }: StageLayout,
+): number {
+  const widthOf = (text = '') => measure(text, small, true);
+  const widths = replicas.flatMap(({ broker, records }) =>
+    records
+      .filter(({ offset }) => offsets.includes(offset))
+      .map((record) => {
+        const key = printable(record.name ?? '');
+        const label = recordLabel(plan, describedReplica(plan.frame, name, broker), record).at(-1);
+        return Math.max(Math.min(widthOf(key), widthOf(`…${key.match(ENDING) ?? ''}`)), widthOf(label));
+      }),
+  );
+  return Math.max(CELL.tightStep * em, Math.max(0, ...widths) + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
+}
+
 /**
  * The step at which a text of this width fits its cell. A long name gets more than its usual share only up to the step
  * `roomy`, at which the whole log is still in sight.
@@ -263,15 +287,34 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const musts = [...(frame.isFreePlay ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
     (it) => it >= minStep,
   );
-  const step = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
+  const roomyStep = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
 
   const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted, compaction };
-  let logEnd = x + COLUMN_PADDING * em;
+  const columnsAt = (step: number, slotStep: number, gap: number) => {
+    const folded = foldedSpans(log, { available: logWidth - slots * slotStep, cell: step, fold });
+    return { step, slotStep, cellGap: Math.min(gap, MAX_GAP_SHARE * step), folded };
+  };
   // The empty slot need not be as wide as a long name, if that would fold records away.
-  const isCrowded = step > side + gap && count * step > logWidth + 0.5;
-  const slotStep = isCrowded ? Math.min(step, CELL.slotStep * em) : step;
-  const widths = { available: logWidth - slots * slotStep, cell: step, fold };
-  const spans = foldedSpans(log, widths).map((span) => {
+  const isCrowded = count * roomyStep > logWidth + 0.5;
+  const hasLongNames = roomyStep > side + gap;
+  let columns = columnsAt(
+    roomyStep,
+    isCrowded && hasLongNames ? Math.min(roomyStep, CELL.slotStep * em) : roomyStep,
+    gap,
+  );
+  if (isCrowded && !frame.isFreePlay) {
+    // Names are shortened if that shows the whole log, or more of the records that matter.
+    const needed = [...wanted, ...(compaction?.survivors ?? []), endOffset - 1];
+    const slotStep = Math.min(roomyStep, CELL.tightStep * em);
+    const forWholeLog = (logWidth - slots * slotStep) / Math.max(1, length);
+    const leastStep = tightStepFor(needed, partition, plan, layout);
+    const tight = columnsAt(Math.min(roomyStep, Math.max(leastStep, forWholeLog)), slotStep, CELL_GAP.minPx);
+    const shownIn = ({ folded }: typeof tight) => folded.filter(({ from, isFold }) => !isFold && needed.includes(from));
+    if (forWholeLog >= tight.step || shownIn(tight).length > shownIn(columns).length) columns = tight;
+  }
+  const { step, slotStep, cellGap, folded } = columns;
+  let logEnd = x + COLUMN_PADDING * em;
+  const spans = folded.map((span) => {
     logEnd += span.width;
     return { ...span, x: logEnd - span.width };
   });
@@ -280,7 +323,6 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const tailStart = spans.findLast(({ isFold }) => isFold)?.to ?? startOffset;
   const recordsNeeded = endOffset - Math.min(tailStart, ...recent) + 1;
 
-  const cellGap = Math.min(gap, MAX_GAP_SHARE * step);
   const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, TWO_LINE_CELL * small)));
   const rowHeight = logHeight(layout);
   // Stacked, the role's line is above the cells. They move towards the middle if two lines still fit below them.

@@ -78,10 +78,10 @@ const MAX_MARK_LINES = { wide: { usual: 4, low: 1 }, medium: { usual: 4, low: 3 
 export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
-const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 6.9, stacked: 7, withButtons: 9.6, buttons: 7.6 };
+const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 7.25, stacked: 7, withButtons: 9.6, buttons: 7.6 };
 /** A column needs `withCorridor` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
 export const COLUMN_WIDTH = {
-  min: 5.8,
+  min: 6,
   minAverage: 6.6,
   withCorridor: 6.8,
   idle: 12,

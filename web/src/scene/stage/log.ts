@@ -13,6 +13,7 @@ import { isNoteShown } from './described';
 import { foldShape, isRemoved } from './folds';
 import { CELL_PADDING_PX, cellRect, halvesOf, isInSight, recordLabel, recordLook, truncatedRecords } from './grid';
 import type { Panel } from './plan';
+import { isLayerDrawn } from './subjects';
 
 /** The font size in a cell as a share of its height. */
 const FONT_SHARE = 0.44;
@@ -92,17 +93,29 @@ export function recordShapes(panel: Panel): Shape[] {
 export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' =>
   width < MIN_WIDTH_FOR_ROUND_CORNERS * em ? 'chip' : 'cell';
 
+/** The worst first. */
 const FOLD_LOOKS: [BoxLook, BoxLook][] = [
   ['lost', 'lostFold'],
+  ['lostAndTruncated', 'lostFold'],
   ['diverging', 'divergingFold'],
+  ['truncated', 'divergingFold'],
+  ['uncommitted', 'uncommittedFold'],
 ];
 
 /** A fold has the look of the worst that it holds. */
-function foldLook({ plan: { frame }, described }: Panel, from: number, to: number): BoxLook {
+const foldLook = (looks: readonly BoxLook[]): BoxLook =>
+  FOLD_LOOKS.find(([look]) => looks.includes(look))?.[1] ?? 'fold';
+
+/** The board lacks most folded records, so the high watermark tells whether they are committed. */
+function looksBetween({ plan: { frame }, partition, replica, described }: Panel, from: number, to: number): BoxLook[] {
   const starts = [from, ...described.records.flatMap((run) => (run.from > from && run.from < to ? run.from : []))];
-  const looks = starts.map((offset) => recordLook(frame, described, offset));
-  return FOLD_LOOKS.find(([look]) => looks.includes(look))?.[1] ?? 'fold';
+  const looks = starts.map((offset) => recordLook(frame, described, offset)).filter((look) => look !== 'uncommitted');
+  const isWatermarkShown = replica.role !== 'offline' && isLayerDrawn(frame, 'high-watermark');
+  return isWatermarkShown && to > (partition.committed ?? to) ? [...looks, 'uncommitted'] : looks;
 }
+
+const truncatedLook = ({ plan: { frame }, described }: Panel, index: number): BoxLook =>
+  (!frame.hidesForecasts && described.truncation?.looks[index]) || 'truncated';
 
 /** For each fold, how many of this log's offsets are in it, or else how many it has just truncated there. */
 function foldShapes(panel: Panel): Shape[] {
@@ -112,13 +125,17 @@ function foldShapes(panel: Panel): Shape[] {
   return grid.spans.flatMap(({ from, to, isFold, x, width }): Shape[] => {
     const first = Math.max(from, replica.logStartOffset);
     const stored = Math.min(to, replica.logEndOffset) - first;
-    const count = stored > 0 ? stored : truncated.filter(({ offset }) => offset >= from && offset < to).length;
+    const cut = truncated.flatMap(({ offset }, index) =>
+      offset >= from && offset < to ? truncatedLook(panel, index) : [],
+    );
+    const count = stored > 0 ? stored : cut.length;
     if (!isFold || count <= 0) return [];
     const rect = { ...cellRect(grid, row, from), x: x + 1, width: width - 2 };
     const shape = foldShape(count, rect, layout, labels.folded({ count }));
-    if (stored <= 0) return [{ ...shape, part: 'truncated-fold', rotation: TRUNCATED_TILT_DEGREES }];
+    if (stored <= 0)
+      return [{ ...shape, part: 'truncated-fold', look: foldLook(cut), rotation: TRUNCATED_TILT_DEGREES }];
     if (!isRemoved(replica.compaction, first, first + stored))
-      return [{ ...shape, look: foldLook(panel, first, first + stored) }];
+      return [{ ...shape, look: foldLook(looksBetween(panel, first, first + stored)) }];
     const hasWord =
       rect.height >= 2 * LINE_HEIGHT * layout.small && fitsIn(rect.width - CELL_PADDING_PX, layout)(labels.removed);
     const removed = foldShape(count, rect, layout, labels.removedRecords({ count }));
@@ -161,7 +178,7 @@ export function logDecorations(panel: Panel): Shape[] {
   for (const [index, record] of truncatedRecords(frame, partition, replica).entries()) {
     if (!isInSight(grid, record.offset)) continue;
     const rect = cellRect(grid, row, record.offset);
-    const look = (!frame.hidesForecasts && panel.described.truncation?.looks[index]) || 'truncated';
+    const look = truncatedLook(panel, index);
     const style = { look, corners: cornersOf(rect, layout), rotation: TRUNCATED_TILT_DEGREES } as const;
     const attributes = { 'data-name': record.name };
     shapes.push({

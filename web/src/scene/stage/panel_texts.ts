@@ -13,15 +13,15 @@ import type { Grid, Panel, StageLayout } from './plan';
 /** In px. */
 const DOTS = { width: 18, height: 6 };
 /** In em: left and right of the notes beside a log, and between a role and the cells below it. */
-const GAP = { start: 0.2, end: 0.3, role: 0.35 };
+const GAP = { start: 0.2, end: 0.5, role: 0.35 };
 
 /** The box in a row that text may fill in one column: beside the trunk, or else everything left of it. */
 export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout): Rect {
   const { em, corridor, isInline, rowPadding, headerWidth, diskHeight = 0 } = layout;
   const { x = row.x + headerWidth, width = row.width - headerWidth, trunkX = null } = grid ?? {};
   const isBeside = isInline && trunkX !== null;
-  const left = isBeside ? trunkX + corridor / 2 + GAP.start * em : x + COLUMN_PADDING * em + 2;
-  const end = isBeside || trunkX === null ? x + width - (isBeside ? GAP.end * em : 3) : trunkX - corridor / 2;
+  const left = isBeside ? trunkX + corridor / 2 + GAP.start * em : x + COLUMN_PADDING * em + (trunkX === null ? 0 : 2);
+  const end = isBeside || trunkX === null ? x + width - GAP.end * em : trunkX - corridor / 2;
   return { x: left, y: row.y + rowPadding, width: end - left, height: row.height - 2 * rowPadding - diskHeight };
 }
 

@@ -29,7 +29,7 @@ export interface StageWithArrows extends PlacedStage {
 }
 
 /** In em. */
-const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.8 };
+const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.72 };
 /** `gap` is between the texts and the buttons, and grows by up to `air` where there is height to spare. */
 const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3, air: 0.35 };
 const NAME_SIZE = 1.12;
