@@ -1,5 +1,6 @@
 // Places the cards of clients, groups and the controller: in the columns beside the brokers, or in lines below them.
 
+import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { allot } from '../importance';
@@ -194,9 +195,20 @@ function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Ca
   return { ...card, title, notes: [note, ...card.notes] };
 }
 
+/** Where the rows leave no margin for its arrow, a consumer that the caption is about names its broker. */
+function withSource(card: Card, { frame }: StagePlan, { body, columns }: StageLayout): Card {
+  const { kind, isLit, broker, notes } = card;
+  if (kind !== 'consumer' || !isLit || typeof broker !== 'number' || body.x > 0 || columns.length < 2) return card;
+  const text = stageLabels(frame.words).readsFrom({ broker });
+  if (notes.some(({ wordings }) => wordings.includes(text))) return card;
+  return { ...card, notes: [{ wordings: [text], look: 'strong', priority: PRIORITY.important }, ...notes] };
+}
+
 export function placeCards(plan: StagePlan, layout: StageLayout, speechOf: PlacedStage['speechOf']) {
   const areas = layout.cardAreas.map(({ cards, rect }) => {
-    const speaking = cards.map((card) => withTitleThatFits(withSpeech(card, speechOf), rect, layout));
+    const speaking = cards.map((card) =>
+      withTitleThatFits(withSpeech(withSource(card, plan, layout), speechOf), rect, layout),
+    );
     const { placed, omitted } =
       layout.format === 'wide'
         ? stack(speaking, rect, plan, layout)

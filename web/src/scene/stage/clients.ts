@@ -16,6 +16,7 @@ import { describedClient, describedPartition, isNoteShown, shownNotes, stageOf, 
 import { type Note, notesOf, PRIORITY, whyNote } from './notes';
 import type { Card, StagePartition } from './plan';
 import { inBoardOrder, offersSteadySending, sendPartition, sendsByKey, userPartitions } from './selection';
+import { withStressedResult } from './stress';
 import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
 
 const isTroubled = ({ result: { look = 'quiet' } }: ListedRecord) => look !== 'quiet';
@@ -240,7 +241,9 @@ function withSendButton(frame: Frame, card: Card, partitions: readonly Partition
 }
 
 /** A raw client sends single Produce requests that a story spells out. */
-function rawCard(frame: Frame, { node }: RawClientView, partitions: readonly PartitionView[]): Card[] {
+function rawCard(frame: Frame, { node, outdated }: RawClientView, partitions: readonly PartitionView[]): Card[] {
+  // A figure has room for one producer, and moves on to the one that has written since.
+  if (outdated && !profileOf(frame).isComplete) return [];
   const notes = recordNotes(frame, listedRecords(frame, node, partitions), 0);
   const broker = destination(frame, node, partitions);
   const entity = { kind: 'producer', node } as const;
@@ -358,6 +361,7 @@ export function clientCards(frame: Frame, columns: readonly StagePartition[], ha
     const isSubject =
       isClient && isCaptionAbout(frame, kind) && cards.filter((other) => other.kind === kind).length === 1;
     const isLit = isSubject || nodes.some((node) => isHighlighted(frame, node));
-    return { ...card, isLit: isLit && !frame.isFreePlay };
+    const notes = isLit ? withStressedResult(frame, card.notes) : card.notes;
+    return { ...card, notes, isLit: isLit && !frame.isFreePlay };
   });
 }

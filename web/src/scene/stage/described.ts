@@ -8,7 +8,8 @@ import { remainingShare, secondsLeft } from '../timer';
 import { type Note, PRIORITY } from './notes';
 import { isShown } from './subjects';
 
-const COUNTDOWN_LEAD = 0.5;
+/** A countdown, which nothing else in the picture shows, is kept before its equals. After it comes a badge. */
+const LEAD = { countdown: 0.5, badge: 0.25 };
 
 /** The first board has no logs, and so no description of them: which logs to ask for follows from that board. */
 const NO_STAGE: engine.Stage = {
@@ -97,6 +98,7 @@ function wordedNote(frame: Frame, note: engine.Note, files: LabelFiles | undefin
     const shares = bar?.map(({ amount, of, look }) => ({ share: amount / of, look }));
     return {
       ...plain,
+      priority: plain.priority + (look === 'anomalous' ? LEAD.badge : 0),
       wordings: wordings.flatMap((label) => worded(frame, label, files)),
       ...(shares && { bar: shares }),
     };
@@ -105,8 +107,7 @@ function wordedNote(frame: Frame, note: engine.Note, files: LabelFiles | undefin
   const labels = seconds === 0 && countdown.over !== undefined ? [countdown.over] : wordings;
   return {
     ...plain,
-    // Nothing else in the picture shows a countdown, so it is kept before its equals.
-    priority: plain.priority + COUNTDOWN_LEAD,
+    priority: plain.priority + LEAD.countdown,
     wordings: labels.flatMap((label) => wordingsOf(label, { words: frame.words, files }, { seconds })),
     bar: [{ share: remainingShare(countdown, countdown.until - 1e6 * seconds), look: 'faultBar' }],
   };

@@ -15,7 +15,7 @@ import { button, FOCUSABLE, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { foldAt, stepAt } from './grid';
-import { drawsLags, replicationLagMarks, withConsumerLag } from './lags';
+import { drawsLags, replicationLagMarks, withConsumerLag, withLagIfSubject } from './lags';
 import { waterLineCount } from './layout';
 import type { Grid, Mark, StageLayout, StagePlan } from './plan';
 import { isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
@@ -76,7 +76,8 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
         importance: importanceOfProcess(frame, node),
         question: { kind: 'consumer', node },
       };
-      return withLags === undefined ? mark : withConsumerLag(frame, withLags, node, mark);
+      if (withLags === undefined) return withLagIfSubject(frame, partition.name, node, mark);
+      return withConsumerLag(frame, withLags, node, mark);
     });
   return withLags === undefined ? marks : [...marks, ...replicationLagMarks(frame, withLags)];
 }

@@ -18,6 +18,7 @@ import { HEADING_LINE, hasPartitionNames } from './layout';
 import { flow, notesOf } from './notes';
 import type { StageLayout, StagePlan } from './plan';
 import { allPartitions } from './selection';
+import { stopIndex } from './stress';
 import { isCaptionAbout, isLayerDrawn, isShown } from './subjects';
 
 /** Shorter times between two captions are not mentioned. */
@@ -316,9 +317,10 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
 }
 
 /** Such as "30 s later", where playback stops for a caption. */
-function elapsedLabel({ words, timeline, caption, board }: Frame): string | null {
-  const stops = timeline.captions.map((entry) => ({ ...captionStop(entry), headline: entry.headline }));
-  const index = stops.findIndex((stop) => stop.position === board.position && stop.headline === caption?.headline);
+function elapsedLabel(frame: Frame): string | null {
+  const { words, timeline } = frame;
+  const stops = timeline.captions.map(captionStop);
+  const index = stopIndex(frame);
   const micros = index < 1 ? 0 : (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
   return micros < MIN_ELAPSED_MICROS ? null : stageLabels(words).later({ micros: roundedMicros(micros) });
 }

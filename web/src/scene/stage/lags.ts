@@ -5,8 +5,9 @@ import type { PartitionNotes } from '../../engine/explain';
 import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { profileOf } from '../profile';
+import { describedPartition } from './described';
 import type { Mark } from './plan';
-import { isAnyCaptionAbout } from './subjects';
+import { isAnyCaptionAbout, isCaptionAbout } from './subjects';
 
 export const drawsLags = (frame: Frame): boolean =>
   profileOf(frame).spellsOut &&
@@ -19,6 +20,18 @@ export function withConsumerLag({ words }: Frame, { lags }: PartitionNotes, node
   if (found === undefined) return mark;
   const wordings = stageLabels(words).consumerLag({ lag: found.records });
   return { ...mark, end: found.from + found.records, isLit: false, wordings };
+}
+
+/** The page adds the lag to the mark of a consumer that the caption is about. A group has a mark for its own. */
+export function withLagIfSubject(frame: Frame, partition: string, node: string, mark: Mark): Mark {
+  const { words, board, isFreePlay } = frame;
+  const isSubject = !isFreePlay && (mark.isLit || isCaptionAbout(frame, 'consumer')) && board.groups === undefined;
+  const readsAll = board.consumers.some((it) => it.node === node && it.isolation !== 'read_committed');
+  const lag = describedPartition(frame, partition)?.lags?.find(({ consumer }) => consumer === node);
+  if (!profileOf(frame).hasDetail || !isSubject || !readsAll || !lag?.records) return mark;
+  const [ofLag] = stageLabels(words).consumerLag({ lag: lag.records });
+  const wordings = [...mark.wordings.map((position) => `${position} · ${ofLag}`), ...mark.wordings];
+  return { ...mark, end: lag.from + lag.records, wordings };
 }
 
 export function replicationLagMarks({ words }: Frame, { name, lags = [] }: PartitionNotes): Mark[] {

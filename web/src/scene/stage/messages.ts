@@ -165,19 +165,18 @@ function clientSprites(stage: StageWithArrows, message: MessageView): Sprite[] {
       ? null
       : (part.baseOffset ?? part.fetchOffset ?? target.replica.logEndOffset);
     const route = roundedRoute(clientCorners(stage, anchor, target, readFrom), CORNER_RADIUS * stage.layout.em);
-    // Messages that stand still queue around the middle of their route, the oldest in front.
+    // Messages that stand still queue around the middle of their route, the oldest in front. Below the brokers they
+    // stay near their card instead, because they share the trunk with the fetches.
+    const { corridor, format } = stage.layout;
     const queue = board.messages.filter(
       ({ held, kind, from, to }) =>
         held === message.held && kind === message.kind && from === message.from && to === message.to,
     );
-    const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(message)) * stage.layout.corridor;
-    return spriteOf(
-      stage,
-      message,
-      part,
-      { route, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) },
-      true,
-    );
+    const place = corridor / (route.lengths.at(-1) || 1);
+    const fromCard = format === 'wide' ? 0.5 : Math.min(0.5, ((queue.length + 1) / 2) * place);
+    const centre = isResponse(message) ? 1 - fromCard : fromCard;
+    const restingProgress = centre + ((queue.length - 1) / 2 - queue.indexOf(message)) * place;
+    return spriteOf(stage, message, part, { route, restingProgress }, true);
   });
 }
 
@@ -219,10 +218,19 @@ export function spritesOf(stage: StageWithArrows): Sprite[] {
   return sprites.filter(({ view }) => view.held || view.transfer || !frame.skipsWait).sort((a, b) => rank(b) - rank(a));
 }
 
-export const trailPaths = (sprites: readonly Sprite[]): Path[] =>
-  sprites.flatMap(({ hasTrail, route, em }) =>
-    hasTrail ? { d: svgPath(trimRoute(route, 0, TRAIL_GAP * em)), look: 'trail' as const } : [],
-  );
+/** In the first line of cards below the brokers, a trail goes on from the corridor to its card. */
+export function trailPaths(stage: StageWithArrows, sprites: readonly Sprite[]): Path[] {
+  const { format, cardAreas } = stage.layout;
+  const toCard = (node: string) => {
+    const y = stage.cards.find(({ nodes }) => nodes.includes(node))?.rect.y;
+    const anchor = format !== 'wide' && anchorOf(stage, node);
+    return anchor && y !== undefined && y === cardAreas[0]?.rect.y ? [roundedRoute([anchor, { ...anchor, y }], 0)] : [];
+  };
+  return sprites.flatMap(({ hasTrail, route, em, view }) => {
+    const pieces = hasTrail ? [trimRoute(route, 0, TRAIL_GAP * em), ...[view.from, view.to].flatMap(toCard)] : [];
+    return hasTrail ? { d: pieces.map(svgPath).join(''), look: 'trail' as const } : [];
+  });
+}
 
 /** The messages at a time. Where two meet, the one that matters less is left out while they pass. */
 export function movingShapes(sprites: readonly Sprite[], { time, reducedMotion }: Frame): Shape[] {

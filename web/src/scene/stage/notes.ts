@@ -37,6 +37,8 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   startsLine?: boolean;
   /** An outcome, which is set in large type if there is space. */
   isLarge?: boolean;
+  /** It is set as a badge if there is space: see stress.ts. */
+  isStressed?: boolean;
   /** What a press on it may ask. */
   question?: Question;
   /** The filled parts of its bar, each with its share from 0 to 1. A gauge stands in its bar, any other note above. */
@@ -122,7 +124,17 @@ const MAX_CHIP_LINES = 2;
 const REFUSAL_TILT_DEGREES = -10;
 
 /** A note whose look has a fill is a state, and is set in a box. */
-const isBadge = ({ look = 'quiet' }: Note) => 'fill' in boxLooks[look];
+export const isBadge = ({ look = 'quiet' }: Note): boolean => 'fill' in boxLooks[look];
+
+const BADGE_LOOKS: Partial<Record<BoxLook, BoxLook>> = {
+  quiet: 'stressed',
+  plain: 'stressed',
+  strong: 'stressed',
+  fault: 'anomalous',
+  loss: 'lost',
+};
+
+export const badgeLookOf = ({ look = 'quiet' }: Note): BoxLook | undefined => BADGE_LOOKS[look];
 
 const isGauge = ({ part, bar }: Note) => part === 'gauge' && bar !== undefined;
 
@@ -258,6 +270,13 @@ function setVariants(notes: readonly Note[], variants: Variant[][], box: Rect, t
 }
 
 function variantsOf(note: Note): Variant[] {
+  const look = note.isStressed && badgeLookOf(note);
+  if (!look) return sizesOf(note);
+  // A badge may cost a note some of its words, but none of its records.
+  return [...sizesOf({ ...note, look }).slice(0, hasChips(note) ? 1 : undefined), ...sizesOf(note)];
+}
+
+function sizesOf(note: Note): Variant[] {
   const variant = (text: string, isLarge = false, chipLines = 1): Variant => {
     return { note, text, isLarge, chipLines, blocks: new Map() };
   };

@@ -14,6 +14,8 @@ import { isCaptionAbout, isLayerDrawn } from './subjects';
 
 const FAULT = { look: 'fault', priority: PRIORITY.important, startsLine: true } as const;
 
+const MAX_LOST_CHIPS = 2;
+
 const notesAt = ({ plan, grid }: Panel, notes: readonly (engine.Note | undefined)[] = []) =>
   shownNotes(plan.frame, notes, { files: plan.labelFiles, isInSight: (offset) => isInSight(grid, offset) });
 
@@ -26,16 +28,22 @@ export function outcomeNotes(panel: Panel): Note[] {
   const hasJustTruncated = truncatedRecords(plan.frame, partition, replica).length > 0;
   const tail = hasJustTruncated ? described.truncation?.notes : described.tail;
   const outcomes = notesAt(panel, described.outcomes);
-  return [...(profileOf(plan.frame).spellsOut ? outcomes.map(withoutLostChips) : outcomes), ...notesAt(panel, tail)];
+  return [...outcomes.map((note) => (note.part === 'loss' ? lossNote(panel, note) : note)), ...notesAt(panel, tail)];
 }
 
-/** A newcomer takes the chip of a lost record in the leader's row for a record that the leader has. */
-function withoutLostChips(note: Note): Note {
-  if (note.part !== 'loss') return note;
-  const names = [...(note.earlier ? [`+${note.earlier}`] : []), ...(note.chips ?? []).map(({ name }) => name)].join(
-    ', ',
-  );
-  return { ...note, chips: [], wordings: note.wordings.map((wording) => `${names} ${wording}`) };
+/**
+ * A newcomer takes the chip of a lost record in the leader's row for a record that the leader has, so a figure names
+ * them in words. Right below the log, a line of chips would mislead anyone, so they are counted there.
+ */
+function lossNote({ plan: { frame }, layout }: Panel, note: Note): Note {
+  const { chips = [], earlier = 0, wordings } = note;
+  if (profileOf(frame).spellsOut) {
+    const names = [...(earlier ? [`+${earlier}`] : []), ...chips.map(({ name }) => name)].join(', ');
+    return { ...note, chips: [], wordings: wordings.map((wording) => `${names} ${wording}`) };
+  }
+  if (layout.isInline || chips.length <= MAX_LOST_CHIPS) return note;
+  const counted = wordings.map((what) => stageLabels(frame.words).counted({ count: earlier + chips.length, what }));
+  return { ...note, chips: [], earlier: 0, look: 'lost', wordings: counted };
 }
 
 /** A figure that shows heartbeats has words for them too, since at most moments none is on its way. */
@@ -69,7 +77,8 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   if (arrow?.fault === 'cut' || (arrow?.fault === 'held' && !isHolding))
     notes.push(...notesOf([labels.linksBriefly[arrow.fault]], FAULT));
   const isSubject = isCaptionAbout(frame, 'fetches');
-  if (!isLayerDrawn(frame, 'fetches') || !(layout.isInline || isSubject)) return notes;
+  const hasArrows = isLayerDrawn(frame, 'fetches') && panel.grid.trunkX !== null;
+  if (!hasArrows || !(layout.isInline || isSubject)) return notes;
   const style = isSubject ? ({ look: 'strong', priority: PRIORITY.important } as const) : { priority: PRIORITY.aside };
   const count = frame.isFreePlay ? 0 : parkedAt(panel, 'fetch').length;
   if (count > 0) notes.push({ ...style, wordings: labels.fetchesWait({ count }), startsLine: true });
@@ -85,9 +94,7 @@ export function statusNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
   return [
     // Internals has the high watermark among the other offsets.
     ...notesAt(panel, [...described.lag, internals ? undefined : described.ownWatermark]),
-    ...notesOf([endsOutOfSight && stageLabels(words).endsOutOfSight({ offset: replica.logEndOffset })], {
-      look: 'plain',
-    }),
+    ...notesOf([endsOutOfSight && stageLabels(words).endsOutOfSight({ offset: replica.logEndOffset })]),
     ...notesAt(panel, described.offsets),
     ...waitNotes(panel, arrow),
     ...heartbeatNotes(panel),

@@ -21,6 +21,7 @@ import { flow, type Note, notesOf } from './notes';
 import { isWorthMoving, panelTexts, textBox } from './panel_texts';
 import type { Grid, Panel, PlacedStage, StageLayout } from './plan';
 import { outcomeNotes, roleNotes, statusNotes } from './remarks';
+import { replicaStress } from './stress';
 import { isHighlighted, isLayerDrawn, isShown } from './subjects';
 
 /** The stage with its fetch arrows. */
@@ -218,28 +219,29 @@ export function rowShapes(stage: StageWithArrows): Shape[] {
     const own = panels.filter((panel) => panel.broker === broker);
     const [only] = own;
     const described = describedBroker(frame, broker.id);
-    const head = header(
-      broker,
-      row,
-      [...shownNotes(frame, described?.state), ...(layout.isInline && only ? roleNotes(only) : [])],
-      stage,
-    );
     const main = (own.find(({ grid }) => grid.isMain) ?? only)?.grid ?? grids.find(({ isMain }) => isMain);
-    const cells = (grids.length > 0 ? grids : [undefined]).map((grid): Shape => {
+    const contents = (grids.length > 0 ? grids : [undefined]).map((grid) => {
       const panel = own.find((candidate) => candidate.grid === grid);
       const isMain = grid === main;
       const subject = { broker, described: panel?.described, isMain };
-      const ofBroker = isMain ? shownNotes(frame, described?.status) : [];
-      const added = extensions.flatMap((extension) => extension.notes?.(subject, plan) ?? []);
-      const speech = speechOf(broker.node, grid?.partition.name, isMain);
-      const fromHeader = isMain ? head.omitted.filter(isWorthMoving) : [];
-      if (panel) {
-        const arrow = arrows.find(({ follower }) => follower === panel);
-        const status = [...ofBroker, ...added, ...speech, ...statusNotes(panel, arrow)];
-        const role = layout.isInline ? fromHeader : [...roleNotes(panel), ...fromHeader];
-        return panelShape(panel, role, [...outcomeNotes(panel), ...status]);
-      }
-      const notes = [...notesOf([emptyLabel(words, broker, grid)]), ...fromHeader, ...ofBroker, ...added, ...speech];
+      const ofBroker = [
+        ...(isMain ? shownNotes(frame, described?.status) : []),
+        ...extensions.flatMap((extension) => extension.notes?.(subject, plan) ?? []),
+        ...speechOf(broker.node, grid?.partition.name, isMain),
+      ];
+      if (panel === undefined) return { grid, panel, role: [], notes: ofBroker };
+      const arrow = arrows.find(({ follower }) => follower === panel);
+      const role = roleNotes(panel);
+      const notes = [...outcomeNotes(panel), ...ofBroker, ...statusNotes(panel, arrow)];
+      const stress = replicaStress(panel, [...role, ...notes]);
+      return { grid, panel, role: role.map(stress), notes: notes.map(stress) };
+    });
+    const inlineRole = layout.isInline ? contents.flatMap(({ role }) => role) : [];
+    const head = header(broker, row, [...shownNotes(frame, described?.state), ...inlineRole], stage);
+    const cells = contents.map(({ grid, panel, role, notes: given }): Shape => {
+      const fromHeader = grid === main ? head.omitted.filter(isWorthMoving) : [];
+      if (panel) return panelShape(panel, layout.isInline ? fromHeader : [...role, ...fromHeader], given);
+      const notes = [...notesOf([emptyLabel(words, broker, grid)]), ...fromHeader, ...given];
       const box = inflate(textBox(grid, row, layout), grid?.partition.isDeleted ? -DELETED_INSET_PX : 0, 0);
       const { shapes } = flow(notes, box, layout, { isCentred: true });
       const rect = {

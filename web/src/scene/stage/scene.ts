@@ -176,7 +176,7 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
   const paths = [
     ...clientPaths(stage),
     ...memberPaths(stage),
-    ...trailPaths(sprites),
+    ...trailPaths(stage, sprites),
     ...stage.arrows.flatMap(fetchPaths),
   ];
   const shapes: Shape[] = [
