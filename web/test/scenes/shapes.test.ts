@@ -126,7 +126,8 @@ it('six records behind is drawn longer than four', async () => {
     (await atCaption('a_throttled_move_races_the_writes', at)).map(
       (shapes) => (partsOf(shapes, 'next')[0]?.rect.x ?? 0) - (partsOf(shapes, 'fetch')[0]?.rect.x ?? 0),
     );
-  const [four, six] = [await lagsAt('behind'), await lagsAt('never')];
+  const four = await lagsAt('behind');
+  const six = await lagsAt('never');
   for (const [screen, length] of six.entries())
     expect(length, `${four} ${six}`).toBeGreaterThan(1.2 * (four[screen] ?? 0));
 });

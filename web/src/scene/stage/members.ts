@@ -77,7 +77,7 @@ export function placeMembers(
 
 /** Of a line of cards, beside the usual 1. */
 const SHARE_WITH_MEMBER = 1.4;
-/** In characters. On a narrow card a member's name is shortened, and its state becomes a sign, before they are hidden. */
+/** In characters. On a narrow card a member's name is shortened, and its state becomes a sign. */
 const NAME_LENGTHS = [12, 6];
 
 /** A card without room for buttons and members' cards. A group names its most important members, and counts all. */
