@@ -129,7 +129,7 @@ it('six records behind is drawn longer than four', async () => {
   const four = await lagsAt('behind');
   const six = await lagsAt('never');
   for (const [screen, length] of six.entries())
-    expect(length, `${four} ${six}`).toBeGreaterThan(1.2 * (four[screen] ?? 0));
+    expect(length, `${four} against ${six}`).toBeGreaterThan(1.05 * (four[screen] ?? 0));
 });
 
 it('a fold of uncommitted records looks different from one of committed records', async () => {

@@ -10,7 +10,7 @@ import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfRecord } from '../importance';
-import { printable } from '../typesetting';
+import { printable, type Type } from '../typesetting';
 import { describedReplica, worded } from './described';
 import { foldedSpans, foldLabel, isRemoved } from './folds';
 import { COLUMN_WIDTH } from './layout';
@@ -53,6 +53,8 @@ const MAX_RECORDS_BACK = 64;
 /** The borders and padding of a cell, on both sides together. */
 export const CELL_PADDING_PX = 7;
 const MAX_GAP_SHARE = 0.14;
+/** Fewer cells than this hardly look like a log. */
+const FEW_CELLS = 2;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
 const MIN_CELLS_WITH_LONG_LABELS = 5;
 
@@ -164,24 +166,32 @@ function textWidths(
 /** The part of a name that tells it from its neighbours: its number, or else its last letters. */
 const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
 
-/** The least step at which the records at these offsets can be told by the ends of their names, and by their labels. */
-function tightStepFor(
-  offsets: readonly number[],
-  { name, replicas }: PartitionView,
-  plan: StagePlan,
-  { em, small, measure }: StageLayout,
-): number {
+/**
+ * The least steps for a crowded log: with whole names, and with only their ends. A record that is not `needed` may
+ * lose its label, and all but the last word or letter of its name.
+ */
+function tightSteps(needed: readonly number[], partition: PartitionView, plan: StagePlan, type: Type, side: number) {
+  const { em, small, measure } = type;
   const widthOf = (text = '') => measure(text, small, true);
-  const widths = replicas.flatMap(({ broker, records }) =>
-    records
-      .filter(({ offset }) => offsets.includes(offset))
-      .map((record) => {
-        const key = printable(record.name ?? '');
-        const label = recordLabel(plan, describedReplica(plan.frame, name, broker), record).at(-1);
-        return Math.max(Math.min(widthOf(key), widthOf(`…${key.match(ENDING) ?? ''}`)), widthOf(label));
-      }),
-  );
-  return Math.max(CELL.tightStep * em, Math.max(0, ...widths) + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
+  const widths = { whole: 0, ends: 0 };
+  for (const { broker, records } of partition.replicas) {
+    const described = describedReplica(plan.frame, partition.name, broker);
+    for (const record of records) {
+      const isNeeded = needed.includes(record.offset);
+      if (record.cleaned !== undefined && !isNeeded) continue;
+      const key = printable(record.name ?? '');
+      const label = recordLabel(plan, described, record).at(-1);
+      const lines = label === undefined && side >= 2 * LINE_HEIGHT * small ? halvesOf(key) : [key];
+      const whole = Math.min(CELL.nameWidth * small, Math.max(...lines.map((line) => widthOf(line))));
+      const end = isNeeded
+        ? Math.max(Math.min(whole, widthOf(`…${key.match(ENDING) ?? ''}`)), widthOf(label))
+        : Math.min(widthOf(lines.at(-1)), widthOf(`…${key.at(-1) ?? ''}`));
+      widths.whole = Math.max(widths.whole, whole, widthOf(label));
+      widths.ends = Math.max(widths.ends, end);
+    }
+  }
+  const stepOf = (width: number) => Math.max(CELL.tightStep * em, width + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
+  return { whole: stepOf(widths.whole), ends: stepOf(widths.ends) };
 }
 
 /**
@@ -303,14 +313,29 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
     gap,
   );
   if (isCrowded && !frame.isFreePlay) {
-    // Names are shortened if that shows the whole log, or more of the records that matter.
-    const needed = [...wanted, ...(compaction?.survivors ?? []), endOffset - 1];
+    const needed = [...wanted, ...(compaction?.survivors ?? [])];
+    const least = tightSteps(needed, partition, plan, layout, side);
     const slotStep = Math.min(roomyStep, CELL.tightStep * em);
-    const forWholeLog = (logWidth - slots * slotStep) / Math.max(1, length);
-    const leastStep = tightStepFor(needed, partition, plan, layout);
-    const tight = columnsAt(Math.min(roomyStep, Math.max(leastStep, forWholeLog)), slotStep, CELL_GAP.minPx);
-    const shownIn = ({ folded }: typeof tight) => folded.filter(({ from, isFold }) => !isFold && needed.includes(from));
-    if (forWholeLog >= tight.step || shownIn(tight).length > shownIn(columns).length) columns = tight;
+    const available = logWidth - slots * slotStep;
+    // A folded lag looks shorter than it is, so cells shrink for it too. A fold and a cell stand before it.
+    const lagStart = Math.min(endOffset, ...log.landmarks);
+    const hidesLag = columns.folded.some(({ from, isFold }) => isFold && from >= lagStart);
+    const filling = Math.min(roomyStep, available / Math.min(length, hidesLag ? endOffset - lagStart + 2 : length));
+    const tight = [least.whole, least.ends].map((step) =>
+      columnsAt(
+        Math.min(Math.max(step, filling), Math.max(roomyStep, available - foldsWidth)),
+        slotStep,
+        CELL_GAP.minPx,
+      ),
+    );
+    // Names are shortened before records are folded: for the whole log, or else for the records that matter.
+    const merit = ({ step, folded }: typeof columns) => {
+      const cells = folded.filter(({ isFold }) => !isFold);
+      const shown = cells.filter(({ from }) => needed.includes(from)).length;
+      const isWhole = length * step <= available + 0.5 && cells.length === folded.length;
+      return 1000 * Number(isWhole) + 10 * shown + 2 * Math.min(cells.length, FEW_CELLS) + Number(step >= least.whole);
+    };
+    columns = byImportance(hidesLag ? [...tight, columns] : [columns, ...tight], merit)[0] ?? columns;
   }
   const { step, slotStep, cellGap, folded } = columns;
   let logEnd = x + COLUMN_PADDING * em;

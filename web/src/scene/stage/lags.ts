@@ -29,8 +29,8 @@ export function withLagIfSubject(frame: Frame, partition: string, node: string, 
   const readsAll = board.consumers.some((it) => it.node === node && it.isolation !== 'read_committed');
   const lag = describedPartition(frame, partition)?.lags?.find(({ consumer }) => consumer === node);
   if (!profileOf(frame).hasDetail || !isSubject || !readsAll || !lag?.records) return mark;
-  const [ofLag] = stageLabels(words).consumerLag({ lag: lag.records });
-  const wordings = [...mark.wordings.map((position) => `${position} · ${ofLag}`), ...mark.wordings];
+  const [ofLag = ''] = stageLabels(words).consumerLag({ lag: lag.records });
+  const wordings = [...mark.wordings.map((position) => `${position} · ${ofLag}`), ofLag, ...mark.wordings];
   return { ...mark, end: lag.from + lag.records, wordings };
 }
 

@@ -21,6 +21,8 @@ export interface Chip {
 export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'interaction'> {
   /** From the longest to the shortest. */
   wordings: readonly string[];
+  /** These say too little to be used unless a pinned note would be left out otherwise. */
+  lastResorts?: readonly string[];
   look?: BoxLook;
   /** Oldest first. The least important are left out first, and of those the oldest. */
   chips?: readonly Chip[];
@@ -202,10 +204,13 @@ export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
 const FALLBACKS: { isFor(note: Note): boolean | undefined; variantsOf(note: Note): Variant[] }[] = [
   // What only lacks a line of its own may fit where the count would stand.
   { isFor: ({ startsLine }) => startsLine, variantsOf: (note) => variantsOf({ ...note, startsLine: false }) },
-  // Errors go without their records, to make room for another error's name or for the tally.
+  // To make room for a pinned note, errors go without their records, and other notes use their last resorts.
   {
     isFor: isPinned,
-    variantsOf: (note) => [...variantsOf(note), ...(note.isError ? variantsOf({ ...note, chips: [] }) : [])],
+    variantsOf: (note) => [
+      ...variantsOf(note),
+      ...variantsOf(note.isError ? { ...note, chips: [] } : { ...note, wordings: note.lastResorts ?? [] }),
+    ],
   },
 ];
 
