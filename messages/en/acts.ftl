@@ -137,8 +137,8 @@ narration-produce-text = { $acks ->
 narration-produce-unreplicated = { $topic } has no followers, so the leader acknowledges a record as soon as it has
     written it.
 narration-rate = { $every ->
-    [none] { $node } has stopped sending for now.
-   *[other] { $node } is now sending a record every { DURATION($every) }.
+    [none] { SUBJECT($node) } has stopped sending for now.
+   *[other] { SUBJECT($node) } is now sending a record every { DURATION($every) }.
 }
 narration-rate-text = { $every ->
     [none] The application will send the rest when you set a new rate.
@@ -275,10 +275,10 @@ narration-no-coordinator-text = { $stored_in ->
    *[other] The coordinator is the leader of { $stored_in }.
 }
 narration-silent-member = { $silence ->
-    [down] { $node } is down, but is still a member of its group.
-    [paused] { $node } is paused, but is still a member of its group.
-    [not-polling] { $node } has stopped polling, but is still a member of its group.
-   *[other] { $node } is still a member of its group.
+    [down] { SUBJECT($node) } is down, but is still a member of its group.
+    [paused] { SUBJECT($node) } is paused, but is still a member of its group.
+    [not-polling] { SUBJECT($node) } has stopped polling, but is still a member of its group.
+   *[other] { SUBJECT($node) } is still a member of its group.
 }
 narration-silent-member-text = { $silence ->
     [not-polling] Its partitions won't be reassigned until max.poll.interval.ms has passed.
@@ -292,17 +292,17 @@ narration-rebalance-text = { $protocol ->
    *[consumer] A partition moves once its previous owner has released it. Consumers keep reading the other partitions.
 }
 narration-no-member = { $joins ->
-    [true] { $node } is trying to join group { $name }.
-   *[false] { $node } is no longer in group { $name }.
+    [true] { SUBJECT($node) } is trying to join group { $name }.
+   *[false] { SUBJECT($node) } is no longer in group { $name }.
 }
 narration-no-member-text = Broker { $coordinator } is the group coordinator. A partition's new owner resumes from the
     committed offset.
-narration-spare-member = { $node } is in the group, but has no partitions to read.
+narration-spare-member = { SUBJECT($node) } is in the group, but has no partitions to read.
 narration-spare-member-text = Each partition has only one owner in a group. An idle member takes over when another one
     leaves.
 narration-member-reads = { $many ->
-    [true] { $node } is reading { COUNT($owns) } partitions for group { $name }.
-   *[false] { $node } is reading { AND($owns) } for group { $name }.
+    [true] { SUBJECT($node) } is reading { COUNT($owns) } partitions for group { $name }.
+   *[false] { SUBJECT($node) } is reading { AND($owns) } for group { $name }.
 }
 narration-member-reads-text = The consumer's position advances as it reads, but only the offset it last committed
     survives a crash.
@@ -311,23 +311,23 @@ narration-member-reads-text = The consumer's position advances as it reads, but 
 
 narration-readers-wait = read_committed consumers of { $held } have to wait at its first record
 narration-txn-stopped = { $down ->
-    [true] { $node } is down.
-   *[false] { $node } is paused.
+    [true] { SUBJECT($node) } is down.
+   *[false] { SUBJECT($node) } is paused.
 }
 narration-txn-stopped-text = { $held ->
     [none] None of its transactions is blocking a consumer.
    *[other] Its transaction stays open until it times out or { $node } returns, and { narration-readers-wait }.
 }
-narration-txn-exception = { $node } threw { $exception }.
+narration-txn-exception = { SUBJECT($node) } threw { $exception }.
 narration-txn-exception-text = { $state ->
     [fatal-error] The error is fatal, so the application needs a new producer.
     [abortable-error] The producer has to abort the transaction.
    *[other] Only that call failed, and the producer can continue.
 }
 narration-txn-repeat-text = { $method }() timed out and must be retried before any other call.
-narration-txn-init = { $node } is requesting a producer ID from its coordinator.
+narration-txn-init = { SUBJECT($node) } is requesting a producer ID from its coordinator.
 narration-txn-init-text = This aborts any transaction left open by an earlier producer with the same transactional.id.
-narration-txn-open = { $node } has an open transaction.
+narration-txn-open = { SUBJECT($node) } has an open transaction.
 narration-txn-open-text = { $held ->
     [none] Send some records, then commit or abort them together.
    *[other] The transaction is replicated like any other write, but { narration-readers-wait }.
@@ -340,23 +340,23 @@ narration-txn-superseded-text = { $timed_out ->
     [true] The transaction timed out (transaction.timeout.ms) and was aborted.
    *[false] The epoch was bumped by a timeout, or by another producer with the same transactional.id.
 } The producer can no longer commit.
-narration-txn-failed = { $node }'s transaction has failed.
+narration-txn-failed = { SUBJECT($node) }'s transaction has failed.
 narration-txn-failed-text = It can't be committed.
-narration-txn-ending = { $node } is ending its transaction.
+narration-txn-ending = { SUBJECT($node) } is ending its transaction.
 narration-txn-ending-text = The coordinator records the decision first, and then has a marker written to each partition.
 narration-txn-committed = The transaction has been committed.
-narration-txn-committed-text = The transaction isn't blocking any consumers. Its commit marker takes up one offset in
-    each partition it wrote to.
+narration-txn-committed-text = The commit marker takes up one offset in each partition that the transaction wrote to,
+    and no consumers are blocked.
 narration-txn-aborted = The transaction has been aborted.
 narration-txn-aborted-text = The aborted records stay in the log, but read_committed consumers skip them.
-narration-txn-ready = { $node } is ready.
+narration-txn-ready = { SUBJECT($node) } is ready.
 narration-txn-ready-text = The producer can now begin a transaction.
 
 ## The controller quorum
 
 narration-no-majority = The controllers have no majority.
-narration-no-majority-text = { $majority } of the { $voters } voters must be able to reach each other. Existing leaders
-    keep serving clients, but no leader, ISR or topic can change.
+narration-no-majority-text = At least { $majority } of the { $voters } voters must be able to reach each other. Existing
+    leaders keep serving clients, but no leader, ISR or topic can change.
 narration-only-controller-down = The only controller is down.
 narration-only-controller-down-text = Existing leaders keep serving clients, but no leader, ISR or topic can change.
 narration-controller-active-again = { CAPITAL_NODE($node) } is active again.

@@ -16,7 +16,7 @@ event-given-with-size = { $records ->
     [1] { $given } The value was { $size }.
    *[other] { $given } Each value was { $size }.
 }
-event-disk-full = Broker { $broker } halted because its disk had no room for an append ({ $used_size } of { $size }
+event-disk-full = Broker { $broker } halted because a write didn't fit on its disk ({ $used_size } of { $size }
     used). The records already on the disk are intact.
 event-start-failed = Broker { $broker } exited during startup because its disk was too full to write the metadata log.
 event-recovery-began = Broker { $broker } started log recovery after an unclean shutdown. It has to scan { $size }
@@ -97,6 +97,7 @@ ask-backlog = { $partition ->
 ask-reassignment = Is { $partition } being reassigned?
 asked-still-moving = Why hasn't the reassignment of { $partition } finished?
 ask-disk = What is using the disk space on broker { $broker }?
+asked-directories = How is broker { $broker } using its log directories?
 ask-retention = How does retention affect { $partition }?
 ask-throttle = Is broker { $broker }'s replication of { $partition } being throttled?
 why-backlog = Broker { $broker } still has { $bytes } of { $partition } to copy.
@@ -175,8 +176,9 @@ why-disk-use = { $has_deleted ->
         files, which are kept until log.segment.delete.delay.ms has elapsed.
    *[false] Broker { $broker }'s logs take up { $used } of its { $capacity } disk.
 }
-why-halted = Broker { $broker } halted because its disk had no room for an append. Its records are intact, but it won't
+why-halted = Broker { $broker } halted because its disk was full. Its records are intact, but it won't
     start again until it has more disk space.
+why-needs-space = Broker { $broker }'s records are intact, but it won't start again until it has more disk space.
 why-log-size = The log of { $partition } takes up { $bytes }.
 why-kept-without-limit = The topic has no size limit (retention.bytes=-1), and Kafka never deletes data just to free up
     space.
@@ -255,12 +257,12 @@ narration-rack = { $capital ->
    *[false] rack { $rack }
 }
 narration-rack-replicas = { $partitions ->
-    [0] Every partition has a replica somewhere other than { broker-list }.
-    [one] { $partitions } partition has no replicas except on { broker-list }.
-   *[other] { $partitions } partitions have no replicas except on { broker-list }.
+    [0] Every partition has at least one replica outside { broker-list }.
+    [one] { SPELLED($partitions) } partition has no replicas except on { broker-list }.
+   *[other] { SPELLED($partitions) } partitions have no replicas except on { broker-list }.
 }
-narration-rack-too-few = { $partition } has { $inside } of its { $replicas } replicas on { broker-list }, which leaves
-    fewer than the { $needed } required for acks=all (min.insync.replicas).
+narration-rack-too-few = Without { broker-list }, { $partition } loses { $inside } of its { $replicas } replicas,
+    leaving fewer than the { $needed } that acks=all requires (min.insync.replicas).
 narration-split = You split the network, with { NODE($side) } on one side and { NODE($other) } on the other.
 narration-split-text = No traffic gets through between the two sides. A process that isn't on either side can still
     reach both.

@@ -42,7 +42,7 @@ rebalance-cause = { $cause ->
 }
 halt-cause = { $why ->
     [disk-full] its disk was full
-    [disk-broken] a disk that it can't run without had failed
+    [disk-broken] a critical disk had failed
     [duplicate-logs] it found the same partition in two log directories ("Duplicate log directories")
     [misplaced-metadata-log] it found its metadata log in a directory that is no longer configured for it
     [two-leaders] it discovered a second quorum leader for the same epoch

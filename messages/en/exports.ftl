@@ -60,8 +60,9 @@ figure-cluster = { $partitions ->
    *[other] { $brokers } brokers.
 }
 figure-later = Some time later.
-figure-crashed-leader = The leader has crashed. No new leader has been elected yet.
-figure-crashed-several = { CAPITAL_NODE($nodes) } crashed. No new leader has been elected yet.
+figure-crashed-leader = The leader{ narration-of-partition } has crashed. No new leader has been elected yet.
+figure-crashed-several = { CAPITAL_NODE($nodes) } crashed. No new leader has been elected{ narration-for-partition }
+    yet.
 figure-crash = { CAPITAL_NODE($nodes) } crashed.
 figure-stop = { CAPITAL_NODE($nodes) } started a controlled shutdown.
 figure-started = { CAPITAL_NODE($nodes) } started.

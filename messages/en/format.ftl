@@ -4,8 +4,10 @@
 ###   CLOCK($micros)                  12.500, seconds since the story began
 ###   OFFSETS($first, $count)         offset 42 · offsets 42–44
 ###   NODE($name)                     b1 → broker 1, c1 → controller 1; a client keeps its name
-###   NODE($names)                    broker 1, broker 2 and producer
+###   NODE($names)                    brokers 1 and 2 · broker 1, controller 1 and producer
 ###   CAPITAL_NODE($name)             the same at the start of a sentence: Broker 1; a client still keeps its name
+###   SUBJECT($names)                 like CAPITAL_NODE, but clients get a noun: Client shop · The producer
+###   SPELLED($count)                 a count at the start of a sentence: Three · 42
 ###   CAPITALIZE($text)               brokers 1 and 2 → Brokers 1 and 2; never for text that starts with a user's word
 ###   IDENTIFIER($name)               _FATAL → FATAL, to select by a name that cannot be the key of a variant
 ###   $list                           1, 2, 3 · none
@@ -25,6 +27,39 @@ format-offsets = { $count ->
    *[other] offsets { $first }–{ $last }
 }
 format-broker = broker { $id }
+format-brokers = brokers { $ids }
 format-controller = controller { $id }
+format-controllers = controllers { $ids }
+format-clients = { $names ->
+    [producer] The producer
+    [consumer] The consumer
+   *[other] { $count ->
+        [1] Client { $names }
+       *[other] Clients { $names }
+    }
+}
+format-spelled = { $count ->
+    [1] One
+    [2] Two
+    [3] Three
+    [4] Four
+    [5] Five
+    [6] Six
+    [7] Seven
+    [8] Eight
+    [9] Nine
+    [10] Ten
+    [11] Eleven
+    [12] Twelve
+    [13] Thirteen
+    [14] Fourteen
+    [15] Fifteen
+    [16] Sixteen
+    [17] Seventeen
+    [18] Eighteen
+    [19] Nineteen
+    [20] Twenty
+   *[other] { $count }
+}
 format-and = { $others } and { $last }
 format-empty-list = none

@@ -33,8 +33,8 @@ loss-disk-lost = { COUNT($brokers) ->
    *[other] { CAPITALIZE(broker-list) } lost their disks.
 }
 loss-then-elected = { $cause } Broker { $leader } was then elected in epoch { $epoch } without the record.
-loss-rule-off = Broker { $leader } became the leader in epoch { $epoch } without the record. Kafka would have prevented
-    this, but one of its rules is switched off in this run.
+loss-rule-off = Broker { $leader } became the leader in epoch { $epoch } with records missing from its log. Kafka
+    normally prevents this, but one of its safety rules is switched off in this run.
 loss-topic-deleted = The topic was deleted.
 loss-metadata-lost = The controllers elected a leader whose metadata log didn't include the topic, so that part of the
     log was lost.
@@ -50,7 +50,7 @@ remedies-title = { $count ->
 remedies-not-needed = No setting needs to change. The producer never reported success, so the application can send the
     record again.
 remedy-setting = { $name }={ $value }
-remedy-rule = rule { $name }
+remedy-rule = the { $name } rule
 remedy-rule-reason = Kafka always applies this rule.
 remedy-acks-all = the record is only acknowledged once every in-sync replica has it. Until then the producer retries,
     with the next leader if necessary.

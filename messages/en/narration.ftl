@@ -1,40 +1,50 @@
 ### The captions after an act: the state of a partition, the progress of a record, the list of changes, and what to try
 ### next. A problem's sentence may be appended to a headline, so a text names its subject where "it" could be misread.
 
-narration-in-partition = { $partition }: { $headline }
 narration-wait-shortened = Playback shortens the wait.
+# These name the partition in a headline, if there are several. A language may put them before the sentence instead.
+narration-of-partition = { $partition ->
+    [none] { "" }
+   *[other] { " " }of { $partition }
+}
+narration-for-partition = { $partition ->
+    [none] { "" }
+   *[other] { " " }for { $partition }
+}
 narration-process = { NODE($node) }
 narration-error = { error-explained }
-narration-error-detail = { $error }: { $detail }
+narration-error-detail = The error was { $error }: { $detail }
 
 ## Leadership
 
-narration-leaderless = There is no leader, so nothing can be written or read.
-narration-leaderless-why = No available replica is known to have every safe record.
+narration-leaderless = There is no leader{ narration-for-partition }, so nothing can be written or read.
+narration-leaderless-why = No available replica is known to have every committed record.
 narration-single-copies = { $partitions ->
-    [one] { $partitions } partition has its only replica on { broker-list }, so no other broker can take it over.
-   *[other] { $partitions } partitions have their only replica on { broker-list }, so no other broker can take them
+    [one] { SPELLED($partitions) } partition has its only replica on { broker-list }, so no other broker can take it
         over.
+   *[other] { SPELLED($partitions) } partitions have their only replica on { broker-list }, so no other broker can take
+        them over.
 }
 narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
    *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
 }
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] Broker { $brokers } had them all but crashed, so it will be dropped from the eligible leader replicas (ELR) when
-        it returns.
-   *[other] Brokers { AND($brokers) } had them all but crashed, so each will be dropped from the eligible leader
+    [1] Broker { $brokers } had them all, but it crashed, so it will be dropped from the eligible leader replicas (ELR)
+        when it returns.
+   *[other] Brokers { AND($brokers) } had them all, but they crashed, so each will be dropped from the eligible leader
         replicas (ELR) when it returns.
 } Once the ELR is empty, the last known leader is elected.
-narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader.
+narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader{ narration-of-partition }.
 narration-dropped-from-elr-why = It didn't shut down cleanly and may have lost records, so it was dropped from the
     eligible leader replicas (ELR).
-narration-crashed-leader = You crashed the leader. No new leader has been elected yet.
-narration-crashed-several = You crashed { NODE($nodes) }. No new leader has been elected yet.
-narration-leader-down = The leader, broker { $broker }, is down. No new leader has been elected yet.
+narration-crashed-leader = You crashed the leader{ narration-of-partition }. No new leader has been elected yet.
+narration-crashed-several = You crashed { NODE($nodes) }. No new leader has been elected{ narration-for-partition } yet.
+narration-leader-down = The leader{ narration-of-partition }, broker { $broker }, is down. No new leader has been
+    elected yet.
 narration-session-runs = The leader's heartbeats have stopped, and the controller is waiting for its session to expire.
 narration-no-controller = Only the controller can elect a leader, and it isn't running.
-narration-elected = Broker { $broker } is now the leader.
+narration-elected = Broker { $broker } is now the leader{ narration-of-partition }.
 narration-elected-unclean = This was an unclean election. The new leader wasn't in sync, so any records it is missing
     are lost.
 narration-elected-last-known = No replica was known to be complete, so the last known leader was elected. Any records it
@@ -44,7 +54,7 @@ narration-turn-to-it = { $has_followers ->
     [true] Followers and clients switch to the new leader.
    *[false] Clients switch to the new leader.
 }
-narration-nothing-lost = The new leader has every safe record, so nothing was lost. { $has_followers ->
+narration-nothing-lost = The new leader has every committed record, so nothing was lost. { $has_followers ->
     [true] Followers and clients switch to it.
    *[false] Clients switch to it.
 }
@@ -60,15 +70,15 @@ narration-too-few = { $holds_high_watermark ->
    *[true] With fewer than { $needed } replicas in sync (min.insync.replicas), acks=all writes are rejected and the high
         watermark can't advance.
 }
-narration-unnoticed = { narration-brokers-are } down, but still in the ISR.
+narration-unnoticed = { narration-brokers-are } down, but still in the ISR{ narration-of-partition }.
 narration-unnoticed-why = New records can't be committed until the controller notices.
-narration-left-isr = { narration-brokers-are } no longer in sync.
+narration-left-isr = { narration-brokers-are } no longer in sync{ narration-for-partition }.
 narration-lagged = The leader removed { broker-list } from the ISR for not catching up within { DURATION($limit) }
     (replica.lag.time.max.ms).
 narration-writing-goes-on = The leader only waits for the in-sync replicas (the ISR), so writes continue.
-narration-all-in-sync = All replicas are in sync.
+narration-all-in-sync = All replicas{ narration-of-partition } are in sync.
 narration-any-could-lead = Any of them could become the leader.
-narration-joined-isr = { narration-brokers-are } now in sync.
+narration-joined-isr = { narration-brokers-are } now in sync{ narration-for-partition }.
 narration-keeps-leading = Broker { $leader } is still the leader.
 
 ## A broker that has been restarted. $alone: no other broker ever had the end of its log.
@@ -79,21 +89,21 @@ narration-registers = { $has_old_session ->
    *[false] It registers with the controller to find out its role.
 }
 narration-back-with-tail = { $alone ->
-    [true] Broker { $broker } is back, with records the leader never had.
-   *[false] Broker { $broker } is back, with records the leader doesn't have.
+    [true] Broker { $broker } is back, with records the leader{ narration-of-partition } never had.
+   *[false] Broker { $broker } is back, with records the leader{ narration-of-partition } doesn't have.
 }
 narration-logs-part = It's now a follower of broker { $leader }. Its first fetch reveals that their logs diverge at
     offset { $offset }.
 narration-cuts-tail = { $alone ->
-    [true] Broker { $broker } has truncated the records no other broker had.
-   *[false] Broker { $broker } has truncated the records the leader doesn't have.
+    [true] Broker { $broker } has truncated the records no other broker had{ narration-for-partition }.
+   *[false] Broker { $broker } has truncated the records the leader doesn't have{ narration-for-partition }.
 }
 narration-leader-decides = The leader's log wins, even if a follower's is longer. The follower then fetches what it's
     missing.
-narration-back-as-follower = Broker { $broker } is back as a follower.
+narration-back-as-follower = Broker { $broker } is back as a follower{ narration-of-partition }.
 narration-catches-up = Broker { $leader } is the leader. A follower rejoins the ISR once its fetches show it has caught
     up.
-narration-back-in-sync = Broker { $broker } is back in sync.
+narration-back-in-sync = Broker { $broker } is back in sync{ narration-for-partition }.
 narration-tail-gone = { $alone ->
     [true] The records it never replicated are gone for good.
    *[false] It has truncated the records the leader doesn't have.
@@ -182,12 +192,12 @@ narration-duplicated = { $records ->
     }
    *[other] { narration-lost-count } records in { $partition } are duplicated.
 }
-narration-duplicated-why = { $producer } got no acknowledgement and retried. It isn't idempotent, so the leader can't
-    tell a retry from a new record.
+narration-duplicated-why = { SUBJECT($producer) } got no acknowledgement and retried. It isn't idempotent, so the leader
+    can't tell a retry from a new record.
 narration-overtaken = Record { $name } is out of order in { $partition }. It was overtaken by record { $later }.
-narration-overtaken-why = A later batch was written first. { $producer } isn't idempotent, so the leader doesn't check
-    the order.
-narration-refused = The write was rejected because too few replicas are in sync.
+narration-overtaken-why = A later batch was written first. { SUBJECT($producer) } isn't idempotent, so the leader
+    doesn't check the order.
+narration-refused = The write was rejected because too few replicas{ narration-of-partition } are in sync.
 narration-refused-why = acks=all requires { $needed } in-sync { $needed ->
     [one] replica
    *[other] replicas
@@ -211,7 +221,7 @@ narration-still-has-it = The producer still has your record and is retrying.
 ## Losses
 
 narration-record-lost = Record { $name } is lost.
-narration-records-lost = { $records } records are lost.
+narration-records-lost = { SPELLED($records) } records{ narration-for-partition } are lost.
 narration-lost-differently = They were lost in different ways. The most recent is record { $name }.
 narration-newest-lost = The most recent is record { $name }.
 narration-only-it-had = Only broker { $broker } had it.
@@ -220,8 +230,8 @@ narration-never-finds-out = { $acks ->
    *[other] The producer reported success (acks={ $acks }) and will never find out.
 }
 narration-sends-failed = Sends from { $producer } have failed with { $error }.
-narration-received-again = { $consumer } has received some records from { $partition } again.
-narration-skipped = { $consumer } has skipped records in { $partition }.
+narration-received-again = { SUBJECT($consumer) } has received some records from { $partition } again.
+narration-skipped = { SUBJECT($consumer) } has skipped records in { $partition }.
 
 ## The list of changes. $node is whom it happened to, and $other the previous leader or the broker that rejected it.
 
@@ -229,19 +239,18 @@ narration-partitions = { $more ->
     [0] { AND($names) }
    *[other] { $names } and { $more } more
 }
-# It follows "because".
 narration-departure = { $why ->
-    [session-ended] the controller received no heartbeat from it within the session timeout
-    [shuts-down] it was shutting down
-    [restarted] it had restarted
-    [unregistered] it was unregistered
-    [moved] a reassignment removed its replica
-    [lost-directory] it had lost its disk
-    [failed-directory] the log directory holding its replica had failed
-    [unclean] a replica outside the ISR was elected
-    [lagged] it had not caught up for { DURATION($limit) } (replica.lag.time.max.ms)
-    [never-caught-up] it had never caught up to this leader's log end offset
-   *[other] { $why }
+    [session-ended] because the controller received no heartbeat from it within the session timeout
+    [shuts-down] because it was shutting down
+    [restarted] because it had restarted
+    [unregistered] because it was unregistered
+    [moved] because a reassignment removed its replica
+    [lost-directory] because it had lost its disk
+    [failed-directory] because the log directory holding its replica had failed
+    [unclean] because a replica outside the ISR was elected
+    [lagged] because it had not caught up for { DURATION($limit) } (replica.lag.time.max.ms)
+    [never-caught-up] because it had never caught up to this leader's log end offset
+   *[other] ({ $why })
 }
 narration-change-lost = { $records ->
     [1] Record { $name } in { $partition } was lost.
@@ -249,16 +258,16 @@ narration-change-lost = { $records ->
 } { $cause }
 narration-change-leaderless = { $why ->
     [none] Broker { $other } lost leadership of { $partitions }. No other replica could be elected.
-   *[other] Broker { $other } lost leadership of { $partitions } because { narration-departure }. No other replica could
+   *[other] Broker { $other } lost leadership of { $partitions } { narration-departure }. No other replica could
         be elected.
 }
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected } because it is the preferred leader.
-    [available] { narration-was-elected } because it was available and known to have every safe record.
+    [available] { narration-was-elected } because it was available and known to have every committed record.
     [last-known-leader] { narration-was-elected } because the ISR and ELR were empty and it was the last known leader.
     [unclean] { narration-was-elected } in an unclean election, because no replica in the ISR or ELR was available.
     [none] { narration-was-elected }.
-   *[other] { narration-was-elected }. Broker { $other } was replaced because { narration-departure }.
+   *[other] { narration-was-elected }. Broker { $other } was replaced { narration-departure }.
 }
 narration-was-elected = { CAPITAL_NODE($node) } was elected leader of { $partitions }
 narration-change-controller = { CAPITAL_NODE($node) } was elected active controller by a majority of the voters.
@@ -293,12 +302,13 @@ narration-change-produce-refused = Broker { $other } rejected writes from { $nod
 narration-change-request-refused = A request failed with { error-explained }
 narration-change-call-failed = A call made by { $node } failed with { $error }.
 narration-change-left-group = { $why ->
-    [not-polling] { $node } left its group because the application had not called poll() within max.poll.interval.ms.
+    [not-polling] { SUBJECT($node) } left its group because the application had not called poll() within
+        max.poll.interval.ms.
     [session-expired] The coordinator removed { $node } from its group after receiving no heartbeat within the session
         timeout.
     [too-slow] The coordinator removed { $node } from its group because it had not completed its part of a rebalance
         within max.poll.interval.ms.
-   *[other] { $node } left its group.
+   *[other] { SUBJECT($node) } left its group.
 }
 narration-change-txn-timed-out = Broker { $other } aborted { $why }'s transaction because it had been open for longer
     than transaction.timeout.ms.
@@ -306,7 +316,7 @@ narration-change-proposal-refused = The controller rejected { NODE($node) }'s IS
     { error-explained }
 narration-change-left-isr = { $why ->
     [none] { CAPITAL_NODE($node) } left the ISR of { $partitions }.
-   *[other] { CAPITAL_NODE($node) } left the ISR of { $partitions } because { narration-departure }.
+   *[other] { CAPITAL_NODE($node) } left the ISR of { $partitions } { narration-departure }.
 }
 narration-change-left-elr = { $why ->
     [restarted] { CAPITAL_NODE($node) } dropped out of the ELR of { $partitions } because it had not shut down cleanly.
@@ -371,7 +381,7 @@ narration-steady-sync = { $in_sync ->
 }
 narration-steady-unnoticed = The controller hasn't noticed yet.
 narration-steady-leads = Broker { $broker } is now the leader of { $name }.
-narration-steady-new-leaders = { $partitions } partitions have new leaders.
+narration-steady-new-leaders = { SPELLED($partitions) } partitions have new leaders.
 narration-steady-still-waiting = Writes are still waiting.
 narration-steady-partitions = { $partitions ->
     [1] 1 partition

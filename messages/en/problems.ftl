@@ -1,6 +1,7 @@
 ### The cluster's problems, the faults behind them, and their fixes. Captions, Why and Try all use these.
 
 ## Problems. $count is a number of partitions, and $partition the first of them. $because names the cause, or is none.
+## $adverb joins the sentence to one about something else.
 
 problem-because = { $because ->
     [none] { "." }
@@ -11,20 +12,27 @@ problem-clauses = { COUNT($others) ->
    *[other] { JOIN($others, separator: ", ") }, and { $last }
 }
 problem-faults = { $faults }.
+problem-further-faults = In addition, { $faults }.
+problem-adverb = { $adverb ->
+    [still] { " " }still
+    [also] { " " }also
+   *[none] { "" }
+}
 problem-partitions = { $count ->
     [1] { $partition }
    *[other] { $count } partitions
 }
+problem-partitions-first = { $count ->
+    [1] { $partition }
+   *[other] { SPELLED($count) } partitions
+}
 problem-offline = { $count ->
-    [1] { $partition } has no leader
-   *[other] { $count } partitions have no leader
+    [1] { $partition }{ problem-adverb } has no leader
+   *[other] { SPELLED($count) } partitions{ problem-adverb } have no leader
 }{ problem-because }
-problem-dead-leader = { problem-partitions } can't serve reads or writes { $because ->
-    [none] until the controller elects { $count ->
-        [1] a new leader.
-       *[other] new leaders.
-    }
-   *[other] because { $because }. The controller has to elect { $count ->
+problem-dead-leader = { problem-partitions-first }{ problem-adverb } can't serve reads or writes{ $because ->
+    [none] { "." }
+   *[other] { " " }because { $because }. The controller has to elect { $count ->
         [1] a new leader
        *[other] new leaders
     } first.
@@ -34,21 +42,21 @@ problem-dead-follower = { $because ->
    *[other] The ISR of { problem-partitions } contains a dead follower because { $because }. The controller hasn't
         removed it yet.
 }
-problem-blocked = New records in { problem-partitions } can't be committed{ problem-because }
+problem-blocked = New records in { problem-partitions }{ problem-adverb } can't be committed{ problem-because }
 problem-no-controller = { $has_no_majority ->
-    [true] The controllers have no majority
-   *[false] There is no active controller
+    [true] The controllers{ problem-adverb } have no majority
+   *[false] There is{ problem-adverb } no active controller
 }{ $because ->
     [none] , so leaders and ISRs can't change.
    *[other] { " " }because { $because }. As a result, leaders and ISRs can't change.
 }
 problem-under-min-isr = { $count ->
-    [1] { $partition } has
-   *[other] { $count } partitions have
+    [1] { $partition }{ problem-adverb } has
+   *[other] { SPELLED($count) } partitions{ problem-adverb } have
 } fewer in-sync replicas than min.insync.replicas{ problem-because }
 problem-under-replicated = { $count ->
-    [1] { $partition } is under-replicated
-   *[other] { $count } partitions are under-replicated
+    [1] { $partition } is{ problem-adverb } under-replicated
+   *[other] { SPELLED($count) } partitions are{ problem-adverb } under-replicated
 }{ problem-because }
 problem-no-internal-topic = { $topic } can't be created because { $setting } is { $replication_factor } and the cluster
     has only { $brokers ->
@@ -59,8 +67,9 @@ problem-writes = { $count ->
     [0] Writes
    *[other] Writes to { problem-partitions }
 }
-problem-rejected = { problem-writes } are being rejected for lack of in-sync replicas{ problem-because }
-problem-stalled = { problem-writes } are { $obstacle ->
+problem-rejected = { problem-writes } are{ problem-adverb } being rejected for lack of in-sync
+    replicas{ problem-because }
+problem-stalled = { problem-writes } are{ problem-adverb } { $obstacle ->
     [producer] waiting in the producer
     [metadata] waiting for metadata
     [no-leader] waiting for a leader to be elected
@@ -75,6 +84,17 @@ problem-stalled = { problem-writes } are { $obstacle ->
     [several] waiting
    *[other] still waiting
 }{ problem-because }
+problem-cause = { $kind ->
+    [offline] { $partition ->
+        [none] The offline partitions can't get a leader
+       *[other] { $partition } can't get a leader
+    }
+    [dead-leader] { $partition ->
+        [none] The unavailable partitions need new leaders
+       *[other] { $partition } needs a new leader
+    }
+   *[wait] The writes are held up
+} because { $because }.
 problem-oldest = { $age ->
     [0] The oldest record has only just started waiting.
    *[other] The oldest record has been waiting for { DURATION($age) }.
@@ -83,7 +103,7 @@ problem-errors = { COUNT($errors) ->
     [1] The most recent error was { $errors }.
    *[other] The most recent errors were { AND($errors) }.
 }
-problem-waiting-records = { CAPITAL_NODE($node) } has { n-records } waiting.
+problem-waiting-records = { SUBJECT($node) } has { n-records } waiting.
 problem-waited = Writes from { $producer } waited up to { DURATION($wait) }.
 problem-still-open = Unresolved: { JOIN($all, separator: " ") }
 
@@ -163,7 +183,7 @@ problem-disk-lost = { COUNT($brokers) ->
 ## Faults, as clauses. $capital: the clause starts a sentence. $also: an earlier one is about the same processes.
 
 fault-nodes = { $capital ->
-    [true] { CAPITAL_NODE($nodes) }
+    [true] { SUBJECT($nodes) }
    *[false] { NODE($nodes) }
 }
 fault-also = { $also ->
@@ -178,6 +198,10 @@ fault-and-isolated = { $is_isolated ->
     [true] { " " }and isolated
    *[false] { "" }
 }
+fault-after-disk-failure = { $after_disk_failure ->
+    [true] { " " }after a disk failure
+   *[false] { "" }
+}
 fault-down = { fault-nodes-are } down{ fault-and-isolated }
 fault-halted = { $is_isolated ->
     [true] { fault-nodes-are } isolated and
@@ -185,7 +209,7 @@ fault-halted = { $is_isolated ->
 } { COUNT($nodes) ->
     [1] has halted
    *[other] have halted
-}
+}{ fault-after-disk-failure }
 fault-paused = { fault-nodes-are } paused{ fault-and-isolated }
 fault-isolated = { fault-nodes-are } isolated
 fault-client-cut-off = { fault-nodes-are } cut off from every broker
@@ -218,13 +242,20 @@ fault-bandwidth = { fault-nodes }{ fault-also } has limited bandwidth
 ## Fixes, which follow "Try:" or "To fix this,".
 
 fix-resume = resume { NODE($nodes) }
+fix-restart = restart { NODE($nodes) }
+fix-restart-them = { COUNT($nodes) ->
+    [1] restart it
+   *[other] restart them
+}
 fix-start-them = start { COUNT($nodes) ->
     [1] it
    *[other] them
 } again
 fix-reconnect = reconnect { NODE($nodes) }
 fix-heal = heal the link between { $ends }
+fix-heal-it = heal the link
 fix-release = release the messages between { $ends }
+fix-release-them = release the messages
 fix-slow-link = remove the delay between { $ends }
 fix-slow-disk = restore normal disk speed on { NODE($nodes) }
 fix-repair = repair the disk on { NODE($nodes) }

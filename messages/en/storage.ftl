@@ -55,7 +55,7 @@ event-auto-creation-refused = Broker { $broker } couldn't auto-create topic { $t
 narration-same-brokers = The replicas of { $name } are on { broker-list }.
 narration-directory-copying = A broker is copying the log to another of its disks, and keeps serving it in the meantime.
 narration-directory-moved = Moving a replica between disks on the same broker doesn't change the leader or the ISR.
-narration-change-auto-creation-refused = { CAPITAL_NODE($node) } requested a topic that doesn't exist, and auto-creation
+narration-change-auto-creation-refused = { SUBJECT($node) } requested a topic that doesn't exist, and auto-creation
     was rejected with { $error }.
 narration-directory-text = A broker doesn't notice that a disk is full or has failed until a write to it fails.
 narration-repair-disk-text = The records on it are intact. If the broker has taken the disk offline, it won't use it
@@ -73,7 +73,7 @@ narration-change-tombstone-missed = { CAPITAL_NODE($node) } kept the deleted key
     leader removed the tombstone (delete.retention.ms) before it was replicated.
 narration-change-marker-missed = { CAPITAL_NODE($node) } missed the end of a transaction in { $partitions } because the
     leader removed the marker (delete.retention.ms) before it was replicated.
-narration-change-auto-created = { CAPITAL_NODE($node) } requested { $topic }, which didn't exist, so the topic was
+narration-change-auto-created = { SUBJECT($node) } requested { $topic }, which didn't exist, so the topic was
     created with the default settings (auto.create.topics.enable).
 
 ## Why, and the ledger

@@ -9,13 +9,13 @@ why-record-not-committed = The high watermark is still { $high_watermark }. Unti
 why-record-not-there = The leader doesn't have { $record }. Its log end offset is { $log_end_offset }.
 why-record-deleted = Offset { $offset } was deleted, either by retention or on request. The log of { $partition } now
     starts at offset { $log_start_offset }.
-why-record-not-stable = { $consumer } uses isolation.level=read_committed, so it can only read up to the last stable
-    offset, which is { $last_stable_offset }. { CAPITALIZE($record) } is held back by the transaction that starts there,
-    which is either still open or waiting for its marker to be committed.
+why-record-not-stable = { SUBJECT($consumer) } uses isolation.level=read_committed, so it can only read up to the last
+    stable offset, which is { $last_stable_offset }. { CAPITALIZE($record) } is held back by the transaction that starts
+    there, which is either still open or waiting for its marker to be committed.
 why-record-undecided = { $partition } has no active leader, so there is no way to tell whether { $record } is committed,
     and consumers can't read it.
-why-record-not-readable = { $consumer } can't read { $record } until the high watermark, currently { $high_watermark },
-    moves past it.
+why-record-not-readable = { SUBJECT($consumer) } can't read { $record } until the high watermark, currently
+    { $high_watermark }, moves past it.
 why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it can be read.
     { $position ->
     [none] However, { $consumer } doesn't have a position in the partition yet.
@@ -23,12 +23,13 @@ why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $
 }
 why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark of { $high_watermark }, so
     it is committed.
-why-reads-from-follower = { $consumer } is reading { $partition } from a follower, broker { $broker }. A follower only
-    serves records below its own high watermark, which is currently { $high_watermark }.
-why-consumer-has-read = { $consumer } has already read offset { $offset }, and its position is now { $position }.
-why-consumer-passed-over = { $consumer } hasn't read offset { $offset } and won't, because its position is already
+why-reads-from-follower = { SUBJECT($consumer) } is reading { $partition } from a follower, broker { $broker }. A
+    follower only serves records below its own high watermark, which is currently { $high_watermark }.
+why-consumer-has-read = { SUBJECT($consumer) } has already read offset { $offset }, and its position is now
     { $position }.
-why-not-assigned = { $consumer } isn't reading { $partition } because that partition isn't assigned to it.
+why-consumer-passed-over = { SUBJECT($consumer) } hasn't read offset { $offset } and won't, because its position is
+    already { $position }.
+why-not-assigned = { SUBJECT($consumer) } isn't reading { $partition } because that partition isn't assigned to it.
 why-position-came = { $start ->
     [chosen] { " " }The application chose where to start.
     [saved] { " " }It hadn't saved a later position to resume from.
@@ -40,18 +41,18 @@ why-position-came = { $start ->
     [earlier-topic] { " " }It had kept its position from a deleted topic with the same name.
    *[other] { "" }
 }
-why-received-again = { $consumer } reread { n-records } from { $partition }, starting at offset
+why-received-again = { SUBJECT($consumer) } reread { n-records } from { $partition }, starting at offset
     { $first }.{ why-position-came }
-why-received-after-another = { $consumer } reread { n-records } from { $partition } that { $earlier }, in the same
-    group, had already received, starting at offset { $first }.{ why-position-came }
+why-received-after-another = { SUBJECT($consumer) } reread { n-records } from { $partition } that { $earlier }, in the
+    same group, had already received, starting at offset { $first }.{ why-position-came }
 why-skipped = { $count ->
-    [1] { $consumer } skipped offset { $first } of { $partition }.
-   *[other] { $consumer } skipped { $count } offsets of { $partition }, starting at offset { $first }.
+    [1] { SUBJECT($consumer) } skipped offset { $first } of { $partition }.
+   *[other] { SUBJECT($consumer) } skipped { $count } offsets of { $partition }, starting at offset { $first }.
 }{ why-position-came }
 
 ## The result that a producer got, and where its record is
 
-why-not-told-yet = { $producer } sent the record { $sent_ago ->
+why-not-told-yet = { SUBJECT($producer) } sent the record { $sent_ago ->
     [0] just now
    *[other] { DURATION($sent_ago) } ago
 } and is still waiting for the result.
@@ -60,27 +61,29 @@ why-acks-waits = { $acks ->
     [1] With acks=1, a write is acknowledged once the leader has appended it.
    *[all] With acks=all, a write isn't acknowledged until every in-sync replica has it.
 }
-why-told-failed = The send from { $producer } failed { $after ->
-    [0] immediately
-   *[other] after { DURATION($after) }
-} with { error-explained } { $ever_sent ->
+why-told-failed = { why-send-failed } { $ever_sent ->
     [true] The record may have been stored anyway, unless every attempt was rejected before the append.
    *[false] The record never left the client.
 }
-why-gave-up = { $producer } gave up when it reached its { $setting } limit.
+why-send-failed = The send from { $producer } failed { $after ->
+    [0] immediately
+   *[other] after { DURATION($after) }
+} with { error-explained }
+why-gave-up = { SUBJECT($producer) } gave up when it reached its { $setting } limit.
 why-refused-before = Before that, broker { $broker } had responded with { error-explained }
-why-failed-in-all = { $producer } has failed to send { $records } records so far. Here is the most recent failure:
+why-failed-in-all = { SUBJECT($producer) } has failed to send { $records } records so far. Here is the most recent
+    failure:
 why-acknowledged = { $acks ->
-    [0] { $producer } considers the record sent. With acks=0, the broker never responds, so the producer gets neither an
-        offset nor an error.
+    [0] { SUBJECT($producer) } considers the record sent. With acks=0, the broker never responds, so the producer gets
+        neither an offset nor an error.
     [1] { why-acknowledged-after }. With acks=1, that means the leader had appended the record.
    *[all] { why-acknowledged-after }. With acks=all, that means every in-sync replica had the record.
 }
 why-acknowledged-after = { $base_offset ->
-    [none] { $producer } received an acknowledgement after { DURATION($after) }
+    [none] { SUBJECT($producer) } received an acknowledgement after { DURATION($after) }
    *[other] { $partition ->
-        [none] { $producer } received an acknowledgement for offset { $base_offset } after { DURATION($after) }
-       *[other] { $producer } received an acknowledgement for offset { $base_offset } of { $partition } after
+        [none] { SUBJECT($producer) } received an acknowledgement for offset { $base_offset } after { DURATION($after) }
+       *[other] { SUBJECT($producer) } received an acknowledgement for offset { $base_offset } of { $partition } after
             { DURATION($after) }
     }
 }
@@ -112,14 +115,23 @@ why-lost-by-disk-loss = Broker { $broker } lost the disk that held the record { 
     [0] just now
    *[other] { DURATION($ago) } ago
 }.
-why-lost = The record was lost { $ago ->
+why-lost = { why-lost-when } { $cause }
+why-lost-when = The record was lost { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }{ $committed ->
     [true] , even though it had been committed.
    *[false] { "." }
-} { $cause }
-why-kept-with = { JOIN($settings, separator: " with ") }, because { $reason }
+}
+why-records-lost = { $record ->
+    [none] { $records ->
+        [1] One record was lost
+       *[other] { SPELLED($records) } records were lost
+    }
+   *[other] { CAPITALIZE($record) } was lost
+}{ problem-because }
+why-newest-lost = These steps follow the most recent of the lost records.
+why-kept-with = Using { JOIN($settings, separator: " with ") } would have prevented this, because { $reason }
 why-lies-on = { COUNT($brokers) ->
     [1] The record is in the log on broker { $brokers }.
    *[other] The record is in the logs on brokers { AND($brokers) }.
@@ -194,7 +206,7 @@ why-answer-on-its-way = The { $api } response from { NODE($from) } to { NODE($to
 }.
 why-being-written = { CAPITAL_NODE($node) } has received the records, but needs another { DURATION($ends_in) } to write
     them. Its slow disk adds { DURATION($by) } to every append.
-why-asked = { CAPITAL_NODE($from) } is waiting for { NODE($to) } to respond to a { $api } request sent { $ago ->
+why-asked = { SUBJECT($from) } is waiting for { NODE($to) } to respond to a { $api } request sent { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }.
@@ -216,19 +228,21 @@ why-link-slow-by = The link from { NODE($from) } to { NODE($to) } is slow and de
 why-link-slow = The link from { NODE($from) } to { NODE($to) } is slow.
 why-link-cut = The link from { NODE($from) } to { NODE($to) } is cut, so messages are stuck until it is restored or one
     side gives up.
+why-stays-stuck = Messages on that link are stuck until it is restored or one side gives up.
 why-link-held = Messages from { NODE($from) } to { NODE($to) } are being held, and won't be delivered until they are
     released.
+why-stays-held = Held messages aren't delivered until they are released.
 why-connection-closed = The connection from { NODE($from) } to { NODE($to) } has closed, so there will be no response.
-    { CAPITAL_NODE($from) } { $arrives_in ->
+    { SUBJECT($from) } { $arrives_in ->
     [0] is about to detect this
    *[other] will detect this in { DURATION($arrives_in) }
 }.
-why-gives-up = { CAPITAL_NODE($node) } will time out and close the connection in { DURATION($ends_in) } ({ $setting }).
+why-gives-up = { SUBJECT($node) } will time out and close the connection in { DURATION($ends_in) } ({ $setting }).
 why-tries-again = { $setting ->
-    [none] { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) }.
-   *[other] { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) } ({ $setting }).
+    [none] { SUBJECT($node) } will retry in { DURATION($ends_in) }.
+   *[other] { SUBJECT($node) } will retry in { DURATION($ends_in) } ({ $setting }).
 }
-why-backs-off = { CAPITAL_NODE($node) } will retry in { DURATION($ends_in) }. The delay starts at { $setting } and
+why-backs-off = { SUBJECT($node) } will retry in { DURATION($ends_in) }. The delay starts at { $setting } and
     doubles after each failure, up to { $max }.
 
 ## Fetching
@@ -265,13 +279,16 @@ why-in-isr = { $caught_up_ago ->
     } but membership depends on how recently a follower caught up, not on how many records it is behind.
 }
 why-not-in-isr = Broker { $broker } isn't in the ISR of { $partition }.
+why-cannot-join = Broker { $broker } can't join the ISR while { $partition } has no active leader.
+why-leader-unaware = The leader won't add broker { $broker } to the ISR until its own metadata lists that broker as an
+    active replica.
 why-leader-is-in-isr = Broker { $broker } is the leader of { $partition }, and the leader is always in the ISR.
 why-not-a-replica = { $partition } is assigned only to { COUNT($assigned) ->
     [1] broker { $assigned }
    *[other] brokers { AND($assigned) }
 }, so broker { $broker } has no replica of it.
-why-joining = Broker { $broker } is about to join the ISR of { $partition }. It already counts towards the high
-    watermark, but it won't be a member until the controller confirms the change.
+why-joining = Broker { $broker } has been proposed for the ISR of { $partition }. It already counts towards the high
+    watermark, but it won't be a member unless the controller confirms the change.
 why-leaving = { $caught_up_ago ->
     [none] Broker { $broker } hasn't caught up with the leader in this epoch, so it is being removed from the ISR of
         { $partition }.
@@ -289,8 +306,8 @@ why-never-fetched-in-epoch = Broker { $broker } hasn't fetched yet in leader epo
     know its log end offset.
 why-fetched-as-former = Broker { $broker }'s last fetch doesn't count, because its broker epoch doesn't match the
     registration in the leader's metadata. This can happen around a restart.
-why-joins-with-next-fetch = It meets the conditions for joining, so the leader will ask the controller to add it when
-    its next fetch arrives.
+why-joins-with-next-fetch = It meets the conditions for joining, but the leader has to receive another fetch before it
+    asks the controller to add the replica.
 why-isr-needs-controller = The ISR of { $partition } can't change until the leader, broker { $leader }, gets through to
     the controller.
 why-proposal-pending = { $refused ->
@@ -338,49 +355,48 @@ why-leads = { $preferred ->
     [true] Broker { $broker } comes first in the replica assignment of { $partition }, so it is the preferred leader as
         well as the current one (epoch { $epoch }).
    *[false] Broker { $broker } is the current leader of { $partition } (epoch { $epoch }), although it isn't the
-        preferred leader, which is the first replica in the assignment.
+        preferred leader (the first replica in the assignment).
 }
 why-elected = { $before ->
-    [none] It was elected { $ago ->
+    [none] Broker { $broker } was elected { $ago ->
         [0] just now
        *[other] { DURATION($ago) } ago
     }, in epoch { $epoch }. { $ground }
-   *[other] It was elected { $ago ->
+   *[other] Broker { $broker } was elected { $ago ->
         [0] just now
        *[other] { DURATION($ago) } ago
     }, in epoch { $epoch }, to replace broker { $before }. { $ground }
 }
 why-ground-led-already = It was already the leader and kept the role.
-why-ground-preferred = The controller chose broker { $broker } because it was active and was listed first at the time.
-why-ground-first-in-isr = The controller chose broker { $broker } because it was the first active in-sync replica in the
-    assignment. Log length isn't taken into account.
-why-ground-first-in-elr = The ISR was empty, so the controller chose broker { $broker }, the first active ELR member in
-    the assignment.
+why-ground-preferred = The controller chose it because it was active and came first in the replica assignment at the
+    time, which made it the preferred leader.
+why-ground-first-in-isr = The controller chose it because it was the first active in-sync replica in the assignment,
+    regardless of log length.
+why-ground-first-in-elr = The ISR was empty, so the controller chose the first active ELR member in the assignment.
 why-ground-last-known-leader = The ISR and the ELR were both empty, so the controller fell back on the last known
     leader. It may be missing committed records.
-why-ground-unclean = This was an unclean election. The broker wasn't in the ISR or the ELR, so it may be missing
+why-ground-unclean = This was an unclean election. The new leader wasn't in the ISR or the ELR, so it may be missing
     committed records.
 why-ground-without-consent = It wasn't in the ISR or the ELR, and no unclean election had been allowed, so a real Kafka
     cluster wouldn't have elected it.
-why-does-not-act-yet = The controller lists broker { $broker } as the leader of { $partition } in epoch { $epoch }, but
-    the broker isn't currently acting as leader.
+why-does-not-act-yet = Broker { $broker } is listed as the leader of { $partition } in epoch { $epoch }, but isn't
+    currently acting as one.
 why-still-acts = Broker { $broker } still believes it is the leader of { $partition } in epoch { $epoch }, and will act
     as leader until it learns otherwise.
-why-no-leader = { $partition } has no leader. The only replicas known to have every committed record are those in the
-    ISR ({ COUNT($isr) ->
-    [0] currently empty
-    [1] broker { $isr }
-   *[other] brokers { AND($isr) }
-}) and the ELR ({ COUNT($elr) ->
-    [0] currently empty
-    [1] broker { $elr }
-   *[other] brokers { AND($elr) }
-}).
-why-no-candidates = { $last_known ->
-    [none] { $partition } has no leader. Its ISR and ELR are both empty, and there is no last known leader to fall back
-        on.
-   *[other] { $partition } has no leader, and its ISR and ELR are both empty. The controller can fall back on broker
-        { $last_known }, the last known leader.
+why-no-leader = { $partition } has no leader. { why-candidates }
+why-candidates = Only replicas in the ISR or the ELR are known to have every committed record. The ISR { COUNT($isr) ->
+    [0] is empty
+    [1] contains only broker { $isr }
+   *[other] contains brokers { AND($isr) }
+}, and the ELR { COUNT($elr) ->
+    [0] is empty
+    [1] contains only broker { $elr }
+   *[other] contains brokers { AND($elr) }
+}.
+why-no-candidates = { $partition } has no leader. { why-last-resort }
+why-last-resort = The ISR and the ELR are both empty, { $last_known ->
+    [none] and there is no last known leader to fall back on.
+   *[other] but the controller can fall back on broker { $last_known }, the last known leader.
 }
 why-not-elected-not-registered = Broker { $broker } can't be elected because it isn't registered with the controller.
 why-not-elected-fenced = Broker { $broker } can't be elected while it is fenced.
@@ -390,18 +406,20 @@ why-not-elected-leaving = Broker { $broker } can't be elected because it is bein
 why-not-elected-unclean-shutdown = Broker { $broker } can't be elected because it didn't shut down cleanly, so its disk
     may be missing records it had acknowledged.
 why-not-elected-directory-lost = Broker { $broker } can't be elected because, according to the controller, its replica
-    is on a disk that has failed or been replaced. The broker has to report a working disk first.
+    is on a disk that has failed or been replaced. It has to report a working disk first.
 why-not-elected-not-in-isr = Broker { $broker } isn't in the ISR and may be missing committed records, so it could only
     become leader through an unclean election.
-why-no-candidate = Broker { $broker } isn't in the ISR or the ELR of { $partition } either, so even when it is back, it
-    could only become leader through an unclean election.
+why-no-candidate = Even when it is back, broker { $broker } could only become leader through an unclean election,
+    because it isn't in the ISR or the ELR of { $partition }.
 why-not-elected-in-elr = Broker { $broker } is in the ELR, so it has every committed record, but it can only be elected
     if no ISR member is available.
 why-not-elected-last-known = Broker { $broker } is the last known leader, but it can only be elected if the ISR and the
     ELR are both empty.
-why-not-elected-eligible = Broker { $broker } is also eligible, but leadership only changes in an election. Elections
-    follow the order of the assignment, regardless of log length.
-why-awaits-election = Broker { $broker } has become eligible, but the controller hasn't held an election since.
+why-not-elected-eligible = Broker { $broker } is also eligible, but leadership only changes in an election, and
+    candidates are considered in assignment order.
+why-all-eligible = Brokers { AND($brokers) } are also eligible, but leadership only changes in an election, and
+    candidates are considered in assignment order.
+why-awaits-election = Broker { $broker } has become eligible, but the controller hasn't held an election yet.
     { $ends_in ->
     [none] It will hold one when an operator requests it or a broker is unfenced.
    *[other] It will hold one at its next preferred leader check, in { DURATION($ends_in) }, or sooner if an operator
@@ -431,11 +449,11 @@ why-preferred-check = { $ends_in ->
 ## Processes and sessions
 
 why-process-starting = { CAPITAL_NODE($node) } is starting up and isn't serving requests yet.
-why-process-running = { CAPITAL_NODE($node) } is running.
+why-process-running = { SUBJECT($node) } is running.
 why-process-fenced = { CAPITAL_NODE($node) } is running, but the controller has fenced it.
 why-process-stopping = { CAPITAL_NODE($node) } is performing a controlled shutdown.
-why-process-paused = { CAPITAL_NODE($node) } is paused and won't do anything until it is resumed.
-why-process-down = { CAPITAL_NODE($node) } is down and won't restart on its own.
+why-process-paused = { SUBJECT($node) } is paused and won't do anything until it is resumed.
+why-process-down = { SUBJECT($node) } is down and won't restart on its own.
 why-process-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
 why-process-halted-with = { CAPITAL_NODE($node) } runs in the same process as { NODE($halted) }, which halted because
     { halt-cause }.
@@ -498,10 +516,10 @@ why-metadata-up-to-date = Broker { $broker } has applied the whole metadata log,
 ## Clients
 
 why-producer-has = { $waiting ->
-    [none] { $producer } has { $in_flight } in flight, awaiting a response.
+    [none] { SUBJECT($producer) } has { $in_flight } in flight, awaiting a response.
    *[other] { $in_flight ->
-        [none] { $producer } has { $waiting } waiting to be sent.
-       *[other] { $producer } has { $waiting } waiting to be sent, and { $in_flight } in flight.
+        [none] { SUBJECT($producer) } has { $waiting } waiting to be sent.
+       *[other] { SUBJECT($producer) } has { $waiting } waiting to be sent, and { $in_flight } in flight.
     }
 }
 why-requests-behind = { $requests ->
@@ -509,17 +527,17 @@ why-requests-behind = { $requests ->
    *[other] Another { $requests } requests from { $producer } are waiting behind the oldest one,
 } because broker { $broker } handles the requests on a connection one at a time, in order.
 why-requests-open = { $requests ->
-    [one] { $node } has { $requests } outstanding request.
-   *[other] { $node } has { $requests } outstanding requests.
+    [one] { SUBJECT($node) } has { $requests } outstanding request.
+   *[other] { SUBJECT($node) } has { $requests } outstanding requests.
 }
-why-consumer-assigned = { $consumer } is reading from { n-partitions }.
+why-consumer-assigned = { SUBJECT($consumer) } is reading from { n-partitions }.
 why-send-waits-for-metadata = { $behind ->
-    [none] { $producer } has a record waiting for metadata about { $topic }. The record
-    [0] { $producer } is blocked in send(), waiting for metadata about { $topic }. The call
-    [one] { $producer } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more call queued
-        behind it. The blocked call
-   *[other] { $producer } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more calls
+    [none] { SUBJECT($producer) } has a record waiting for metadata about { $topic }. The record
+    [0] { SUBJECT($producer) } is blocked in send(), waiting for metadata about { $topic }. The call
+    [one] { SUBJECT($producer) } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more call
         queued behind it. The blocked call
+   *[other] { SUBJECT($producer) } is blocked in send(), waiting for metadata about { $topic }, with { $behind } more
+        calls queued behind it. The blocked call
 } will time out in { DURATION($ends_in) } ({ $setting }).
 why-batch-queued = The producer has { n-records } queued for { $partition }.{ $attempts ->
     [0] { "" }
@@ -539,25 +557,26 @@ why-lingers = It is waiting for more records to fill the batch, and will send it
     or sooner if the batch fills up.
 why-records-in-flight-limit = At least five records for { $partition } are still unacknowledged. At that point, an
     idempotent librdkafka producer stops sending to the partition.
-why-epoch-bump-pending = { $producer } has a gap in its sequence numbers. Before it sends anything else, it will wait
-    for all its outstanding requests to finish and then bump its epoch.
-why-producer-has-failed = { $producer } has stopped permanently because a leader rejected the batch that followed its
-    last acknowledged one. The application must create a new producer.
-why-no-producer-id = { $node } is idempotent, so it can't send any records until it has a producer ID.
+why-epoch-bump-pending = { SUBJECT($producer) } has a gap in its sequence numbers. Before it sends anything else, it
+    will wait for all its outstanding requests to finish and then bump its epoch.
+why-producer-has-failed = { SUBJECT($producer) } has stopped permanently because a leader rejected the batch that
+    followed its last acknowledged one. The application must create a new producer.
+why-no-producer-id = { SUBJECT($node) } is idempotent, so it can't send any records until it has a producer ID.
 why-in-flight-limit = { $limit ->
-    [one] { $node } already has { $limit } request in flight to broker { $broker },
-   *[other] { $node } already has { $limit } requests in flight to broker { $broker },
+    [one] { SUBJECT($node) } already has { $limit } request in flight to broker { $broker },
+   *[other] { SUBJECT($node) } already has { $limit } requests in flight to broker { $broker },
 } which is the most that max.in.flight.requests.per.connection allows.
-why-knows-no-leader = { $node } has no leader for { $partition } in its metadata.
-why-metadata-first = { $node } has to refresh its metadata before it sends anything else.
+why-knows-no-leader = { SUBJECT($node) } has no leader for { $partition } in its metadata.
+why-metadata-first = { SUBJECT($node) } has to refresh its metadata before it sends anything else.
 why-position-unsettled = { $resets ->
-    [true] { $consumer } has no position in { $partition } yet, so it is asking the leader for the earliest or latest
-        offset.
-   *[false] { $consumer } is checking with the new leader of { $partition } that its position is still in the log.
+    [true] { SUBJECT($consumer) } has no position in { $partition } yet, so it is asking the leader for the earliest or
+        latest offset.
+   *[false] { SUBJECT($consumer) } is checking with the new leader of { $partition } that its position is still in the
+        log.
 }
-why-nothing-waits = { $node } isn't waiting for anything.
+why-nothing-waits = { SUBJECT($node) } isn't waiting for anything.
 why-read-failed = poll() failed for { $partition } in { $consumer }, so the application has to choose a new position.
-why-asks-for-metadata = { $node } had to refresh its metadata and retry. { $leader ->
+why-asks-for-metadata = { SUBJECT($node) } had to refresh its metadata and retry. { $leader ->
     [none] The partition had no leader at the time.
    *[other] According to the controller, the leader was broker { $leader }.
 }
@@ -573,14 +592,15 @@ why-refused = { $partition ->
 why-proposal-refused = The controller rejected broker { $leader }'s request to change the ISR of { $partition } with
     { error-explained }
 why-none-refused = So far, no Produce request, Fetch request or ISR change from { NODE($node) } has been rejected.
-why-state-then = That happened { $ago ->
+why-state-then = { why-happened } Here is a snapshot of that moment:
+why-happened = That happened { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-}. Here is how things stood at the time:
+}.
 why-not-enough-replicas = The ISR of { $partition } contained only { $members ->
     [1] broker { $isr }
    *[other] brokers { AND($isr) }
-}, and min.insync.replicas requires { $min_insync_replicas } replicas, so nothing was written.
+}, and min.insync.replicas required { $min_insync_replicas } replicas.
 why-does-not-lead = { $leader ->
     [none] Broker { $broker } wasn't the leader of { $partition } and didn't know of one.
    *[other] { $leads ->
@@ -592,7 +612,7 @@ why-does-not-lead = { $leader ->
 }
 why-spoke-of-epoch = The request from { NODE($node) } specified leader epoch { $epoch } for { $partition }, but broker
     { $broker } was on epoch { $broker_epoch }.{ $caught_up ->
-    [true] { " " }{ CAPITAL_NODE($node) } only learned of that epoch after it had sent the request.
+    [true] { " " }{ SUBJECT($node) } only learned of that epoch after it had sent the request.
    *[false] { "" }
 }
 why-high-watermark-too-late = The record was appended at offset { $offset }, but the high watermark of { $partition }
@@ -654,11 +674,12 @@ why-group-reads = { $position ->
 why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { $consumer } hasn't released
     it yet.
 why-group-next-commit = { $due_in ->
-    [none] { $consumer } has enable.auto.commit=false, so it only commits when the application tells it to.
-   *[other] { $consumer } will commit its offsets in { DURATION($due_in) } (auto.commit.interval.ms).
+    [none] { SUBJECT($consumer) } has enable.auto.commit=false, so it only commits when the application tells it to.
+   *[other] { SUBJECT($consumer) } will commit its offsets in { DURATION($due_in) } (auto.commit.interval.ms).
 }
-why-group-nothing-to-commit = { $consumer } currently has no partitions assigned, so it has no offsets to commit.
-why-group-committing = { $consumer } needs a response from the group coordinator to complete a commit.
+why-group-nothing-to-commit = { SUBJECT($consumer) } currently has no partitions assigned, so it has no offsets to
+    commit.
+why-group-committing = { SUBJECT($consumer) } needs a response from the group coordinator to complete a commit.
 why-group-committed = The last commit from { $consumer } succeeded.
 why-group-commit-failed = The last commit from { $consumer } failed with { $exception }. The underlying error was
     { error-explained }
@@ -683,23 +704,24 @@ why-group-abandoned = The coordinator still lists an earlier instance of { $cons
     longer sends heartbeats.
 why-group-session-ends = The session for { $consumer } will expire in { DURATION($ends_in) }, and its partitions will
     then be reassigned to the other members.
-why-group-next-heartbeat = { $consumer } will send its next heartbeat in { DURATION($due_in) }.
+why-group-next-heartbeat = { SUBJECT($consumer) } will send its next heartbeat in { DURATION($due_in) }.
 why-group-not-polling = { $leaves_in ->
     [none] The application isn't calling poll() on { $consumer }.
    *[other] The application isn't calling poll() on { $consumer }, so the consumer will leave the group in
         { DURATION($leaves_in) } (max.poll.interval.ms).
 }
 why-group-throws = Calls to poll() on { $consumer } throw { $exception }.
-why-group-fetches-offsets = { $consumer } is fetching the group's committed offsets from the coordinator.
-why-group-joining = { $consumer } is joining its group, and won't read anything until it has joined.
-why-group-spare = { $consumer } has no partitions assigned. Each partition goes to a single member, and there aren't
-    enough to go round.
+why-group-fetches-offsets = { SUBJECT($consumer) } is fetching the group's committed offsets from the coordinator.
+why-group-joining = { SUBJECT($consumer) } is joining its group, and won't read anything until it has joined.
+why-group-spare = { SUBJECT($consumer) } has no partitions assigned. Each partition goes to a single member, and there
+    aren't enough to go round.
 why-group-lives-in = Group { $group } is stored in { $partition }. That partition's leader is the group coordinator, and
     it only responds once its writes have been replicated.
 why-group-partition-missing = The group's partition of __consumer_offsets doesn't exist. The brokers expect the topic to
     have { n-partitions } (offsets.topic.num.partitions).
 why-group-loading = Broker { $broker } has just become the leader and is still loading the partition's log.
-why-group-seeks-coordinator = { $consumer } doesn't know which broker is the coordinator, and is trying to find out.
+why-group-seeks-coordinator = { SUBJECT($consumer) } doesn't know which broker is the coordinator, and is trying to find
+    out.
 
 ## Transactions
 
@@ -732,13 +754,13 @@ why-txn-left-out = { $is_marker ->
    *[false] Offset { $offset } belongs to an aborted transaction, so { $consumer } fetched it but filtered it out
         (isolation.level=read_committed).
 }
-why-txn-call-blocks = { $producer } is blocked in { $method }(), which will time out in { DURATION($ends_in) }
+why-txn-call-blocks = { SUBJECT($producer) } is blocked in { $method }(), which will time out in { DURATION($ends_in) }
     (max.block.ms).
-why-txn-must-repeat = { $producer } timed out in { $method }(). The application must retry that call before it does
-    anything else.
+why-txn-must-repeat = { SUBJECT($producer) } timed out in { $method }(). The application must retry that call before it
+    does anything else.
 why-txn-in-error = { $is_fatal ->
-    [true] { $producer } has hit a fatal error and can only be closed.
-   *[false] { $producer } has hit an error and can only abort its transaction.
+    [true] { SUBJECT($producer) } has hit a fatal error and can only be closed.
+   *[false] { SUBJECT($producer) } has hit an error and can only abort its transaction.
 } The error was { error-explained }
 why-txn-coordinated-in = The coordinator for { $key } is the leader of { $partition }, and it has to replicate every
     change in that partition.
@@ -764,12 +786,13 @@ n-voters = { $voters ->
 }
 why-quorum-active = { CAPITAL_NODE($node) } is the active controller in epoch { $epoch }. It can reach { $reached } of
     { n-voters }, including itself, and needs { $needed } to commit a change.
-why-quorum-no-majority = The controller quorum has lost its majority. It needs { $needed } of its { n-voters }, but
-    { $reached ->
+why-quorum-no-majority = The controllers have lost their majority. { why-quorum-needs } Until it recovers, no leaders
+    can be elected, no ISRs can change and nothing can be created.
+why-quorum-needs = The quorum needs { $needed } of its { n-voters }, but { $reached ->
     [0] none is available
     [1] no two of them can reach each other
    *[other] only { $reached } can reach each other
-}. Until it recovers, no leaders can be elected, no ISRs can change and nothing can be created.
+}.
 why-quorum-electing = No controller is able to commit changes at the moment. A majority of the voters can reach each
     other, but they haven't elected a leader yet.
 why-quorum-follows = { $is_voter ->
@@ -830,7 +853,8 @@ why-attempt-timed-out = An attempt timed out { $ago ->
    *[other] { DURATION($ago) } ago
 } while waiting for broker { $broker } ({ $setting }), so { $producer } couldn't tell whether the record had been
     written.
-why-attempt-broker-down = Broker { $broker } went down before responding. { $producer } lost the connection { $ago ->
+why-attempt-broker-down = Broker { $broker } went down before responding. { SUBJECT($producer) } lost the connection
+    { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 } and couldn't tell whether the record had been written.
@@ -845,14 +869,14 @@ why-order-not-kept = Because { $producer } isn't idempotent, the leader appends 
     enable.idempotence=true, which requires acks=all.
 why-idempotence-can-be-fatal = With idempotence enabled, librdkafka raises a fatal error if a leader has lost the last
     records it acknowledged. The application has to handle that by replacing { $producer } with a new producer.
-why-sequence-not-checked = { $producer } is idempotent, but the sequence number check didn't catch this batch. That can
-    only happen if the producer epoch has changed, the leader has no state for the producer, or a rule has been switched
-    off.
+why-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
+    That can only happen if the producer epoch has changed, the leader has no state for the producer, or a rule has been
+    switched off.
 
 ## Where a write spent its time
 
 why-took = Writing { $record } to { $partition } took { DURATION($total) }, from the call to send() until { $producer }
-    had the result.
+    received the result.
 why-spent-in-producer = The record waited { DURATION($micros) } in the producer before being sent.
 why-spent-until-append = { $attempts ->
     [1] Once sent, it waited { DURATION($micros) } for the leader to append it.
@@ -860,7 +884,7 @@ why-spent-until-append = { $attempts ->
 }
 why-spent-replicating = After the append, it waited { DURATION($micros) } to be committed (acks=all).
 why-spent-until-answer = The result took another { DURATION($micros) } to reach the producer.
-why-meanwhile = That was the main delay. Here is how things stood { $after ->
+why-meanwhile = That was the main delay. Here is a snapshot taken { $after ->
     [0] right
    *[other] { DURATION($after) }
 } after the call to send():
@@ -915,3 +939,4 @@ why-no-spare-replica = With min.insync.replicas={ $configured } and a replicatio
 
 why-as-above = The cause is explained above.
 why-same-for = The same applies to { NODE($nodes) }.
+why-similar-for = The same applies to { NODE($nodes) }, although the timings differ.

@@ -128,6 +128,7 @@ ask-reassignment = ¿Se está trasladando { $partition }, y a qué espera el tra
 asked-still-moving = ¿Por qué no ha terminado el traslado de { $partition }?
 # en: cd7cb8c4
 ask-disk = ¿Cómo de lleno está el disco del broker { $broker }, y por qué?
+asked-directories = ¿Cómo usa el broker { $broker } sus directorios de logs?
 # en: e0039364
 ask-retention = ¿Qué borra la retención de { $partition }?
 # en: 0775b0c8
@@ -223,6 +224,7 @@ why-disk-use = { $has_deleted ->
 }
 # en: 3840dffc
 why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. No arranca hasta que su disco tenga más espacio.
+why-needs-space = Los registros del broker { $broker } están intactos, pero no volverá a arrancar hasta que tenga más espacio en disco.
 # en: aed8bb47
 why-log-size = El log de { $partition } ocupa { $bytes }.
 # en: 2c7e040e

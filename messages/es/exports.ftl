@@ -70,9 +70,9 @@ figure-cluster = { $partitions ->
 # en: 0122789f
 figure-later = Un rato después.
 # en: 1fdfa576
-figure-crashed-leader = El líder se ha caído y aún no hay otro.
+figure-crashed-leader = { narration-of-partition }El líder se ha caído y aún no hay otro.
 # en: 268b1c10
-figure-crashed-several = Caída: { NODE($nodes) }. Aún no hay otro líder.
+figure-crashed-several = { narration-for-partition }Caída: { NODE($nodes) }. Aún no hay otro líder.
 # en: 36d82649
 figure-crash = Caída: { NODE($nodes) }.
 # en: 6e8db3d9

@@ -16,8 +16,19 @@ format-offsets = { $count ->
 }
 # en: e3e4cc10
 format-broker = el broker { $id }
+format-brokers = los brokers { $ids }
 # en: d71b3894
 format-controller = el controlador { $id }
+format-controllers = los controladores { $ids }
+format-clients = { $names ->
+    [producer] El productor
+    [consumer] El consumidor
+   *[other] { $count ->
+        [1] El cliente { $names }
+       *[other] Los clientes { $names }
+    }
+}
+format-spelled = { $count }
 # en: fd57870c
 format-and = { $others } y { $last }
 # en: c0b3ff30

@@ -1,7 +1,13 @@
-# en: 22484c74
-narration-in-partition = { $partition }: { $headline }
 # en: e004fb5f
 narration-wait-shortened = Aquí se acorta esa espera.
+narration-of-partition = { $partition ->
+    [none] { "" }
+   *[other] { $partition }:{ " " }
+}
+narration-for-partition = { $partition ->
+    [none] { "" }
+   *[other] { $partition }:{ " " }
+}
 # en: 36158ac5
 narration-process = { NODE($node) }
 # en: 831b5fae
@@ -9,7 +15,7 @@ narration-error = { error-explained }
 # en: 60095361
 narration-error-detail = { $error }: { $detail }
 # en: dfbf957b
-narration-leaderless = Nadie lidera. No se puede escribir ni leer.
+narration-leaderless = { narration-for-partition }Nadie lidera. No se puede escribir ni leer.
 # en: a74358c6
 narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
 # en: ff438c58
@@ -30,21 +36,21 @@ narration-elr-crashed = { COUNT($brokers) ->
    *[other] Los brokers { AND($brokers) } los tenían todos, pero cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
 } Si no queda ninguna, se elige al último líder.
 # en: 7036cdfa
-narration-dropped-from-elr = El broker { $broker } volvió, pero no puede liderar.
+narration-dropped-from-elr = { narration-of-partition }El broker { $broker } volvió, pero no puede liderar.
 # en: 15233631
 narration-dropped-from-elr-why = No se detuvo limpiamente y pudo perder registros, así que salió de las réplicas elegibles (ELR).
 # en: a52db319
-narration-crashed-leader = Tumbaste al líder. Aún no hay otro.
+narration-crashed-leader = { narration-of-partition }Tumbaste al líder. Aún no hay otro.
 # en: 70dbf416
-narration-crashed-several = Tumbaste { NODE($nodes) }. Aún no hay otro líder.
+narration-crashed-several = { narration-for-partition }Tumbaste { NODE($nodes) }. Aún no hay otro líder.
 # en: e5498248
-narration-leader-down = El líder, el broker { $broker }, está caído. Aún no hay otro.
+narration-leader-down = { narration-of-partition }El líder, el broker { $broker }, está caído. Aún no hay otro.
 # en: b6d5f597
 narration-session-runs = El controlador no recibe sus latidos, y espera a que acabe su sesión.
 # en: 0650ab27
 narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
 # en: 101bd2b2
-narration-elected = Ahora lidera el broker { $broker }.
+narration-elected = { narration-of-partition }Ahora lidera el broker { $broker }.
 # en: f3c3a275
 narration-elected-unclean = No estaba sincronizado: es una elección no limpia, y lo que le falte se pierde.
 # en: d1d30abe
@@ -72,21 +78,21 @@ narration-too-few = { $holds_high_watermark ->
    *[true] Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
 }
 # en: 5435d507
-narration-unnoticed = { narration-brokers-are } fuera de servicio, pero aún en el ISR.
+narration-unnoticed = { narration-of-partition }{ narration-brokers-are } fuera de servicio, pero aún en el ISR.
 # en: 7325c038
 narration-unnoticed-why = Ningún registro nuevo queda a salvo hasta que el controlador lo note.
 # en: 67d646e8
-narration-left-isr = { narration-brokers-are } ahora fuera del ISR.
+narration-left-isr = { narration-for-partition }{ narration-brokers-are } ahora fuera del ISR.
 # en: e9018bc6
 narration-lagged = El líder dejó fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: d3572049
 narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
 # en: 1c7d3788
-narration-all-in-sync = Todas las copias están sincronizadas.
+narration-all-in-sync = { narration-of-partition }Todas las copias están sincronizadas.
 # en: b75634d4
 narration-any-could-lead = Cualquiera podría liderar.
 # en: b80fef3c
-narration-joined-isr = { narration-brokers-are } ya en el ISR.
+narration-joined-isr = { narration-for-partition }{ narration-brokers-are } ya en el ISR.
 # en: 844289ba
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
@@ -97,25 +103,25 @@ narration-registers = { $has_old_session ->
    *[false] Se registra en el controlador y conoce su papel.
 }
 # en: 142e1f42
-narration-back-with-tail = { $alone ->
+narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
    *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
 }
 # en: 8d6e1115
 narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch muestra que sus logs se separan en el offset { $offset }.
 # en: 2fa79f4f
-narration-cuts-tail = { $alone ->
+narration-cuts-tail = { narration-for-partition }{ $alone ->
     [true] El broker { $broker } trunca lo que solo él tenía.
    *[false] El broker { $broker } trunca lo que el líder no tiene.
 }
 # en: 38932fb2
 narration-leader-decides = Manda el log del líder, no el más largo. Luego copia lo que le falta.
 # en: f6a6cd06
-narration-back-as-follower = El broker { $broker } volvió, como seguidor.
+narration-back-as-follower = { narration-of-partition }El broker { $broker } volvió, como seguidor.
 # en: 8ccd9366
 narration-catches-up = Lidera el broker { $leader }. Una copia cuenta como sincronizada cuando su fetch muestra que lo alcanzó.
 # en: 0857af79
-narration-back-in-sync = El broker { $broker } vuelve a estar sincronizado.
+narration-back-in-sync = { narration-for-partition }El broker { $broker } vuelve a estar sincronizado.
 # en: 1908e357
 narration-tail-gone = { $alone ->
     [true] Lo que solo él tenía se perdió para siempre.
@@ -234,7 +240,7 @@ narration-overtaken = El orden en { $partition } ha cambiado: el registro { $nam
 narration-overtaken-why = Se escribió antes un lote posterior. { $producer } no es idempotente, así que el líder no
     comprueba el orden.
 # en: 1bc46822
-narration-refused = Rechazado: hay muy pocas copias sincronizadas.
+narration-refused = { narration-of-partition }Rechazado: hay muy pocas copias sincronizadas.
 # en: 0a1f3125
 narration-refused-why = acks=all necesita { $needed } (min.insync.replicas). No se escribió nada; el productor sigue intentándolo.
 # en: cf908c44
@@ -270,7 +276,7 @@ narration-lost-count = { $exact ->
    *[false] al menos { $records }
 }
 # en: 8e672cbd
-narration-records-lost = Se perdieron { $records } registros.
+narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
 # en: d61c9142
 narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
 # en: f7ef192c

@@ -10,8 +10,18 @@ problem-clauses = { COUNT($others) ->
 }
 # en: 8dc909ae
 problem-faults = { $faults }.
+problem-further-faults = Además, { $faults }.
+problem-adverb = { $adverb ->
+    [still] { " " }todavía
+    [also] { " " }también
+   *[none] { "" }
+}
 # en: 33dc6580
 problem-partitions = { $count ->
+    [1] { $partition }
+   *[other] { $count } particiones
+}
+problem-partitions-first = { $count ->
     [1] { $partition }
    *[other] { $count } particiones
 }
@@ -79,6 +89,17 @@ problem-stalled = { problem-writes } { $obstacle ->
     [several] están esperando
    *[other] siguen esperando
 }{ problem-because }
+problem-cause = { $kind ->
+    [offline] { $partition ->
+        [none] Las particiones fuera de línea no pueden tener líder
+       *[other] { $partition } no puede tener líder
+    }
+    [dead-leader] { $partition ->
+        [none] Las particiones no disponibles necesitan nuevos líderes
+       *[other] { $partition } necesita un nuevo líder
+    }
+   *[wait] Las escrituras están detenidas
+} porque { $because }.
 # en: 49745738
 problem-oldest = El registro más antiguo lleva { DURATION($age) } esperando.
 # en: db0308c9
@@ -195,6 +216,10 @@ fault-and-isolated = { $is_isolated ->
     [true] { " " }y en aislamiento
    *[false] { "" }
 }
+fault-after-disk-failure = { $after_disk_failure ->
+    [true] { " " }tras un fallo de disco
+   *[false] { "" }
+}
 # en: fa134718
 fault-down = { fault-nodes-are } fuera de servicio{ fault-and-isolated }
 # en: e103fb74
@@ -204,7 +229,7 @@ fault-halted = { $is_isolated ->
 } { COUNT($nodes) ->
     [1] se paró en seco
    *[other] se pararon en seco
-}
+}{ fault-after-disk-failure }
 # en: b167ff03
 fault-paused = { fault-nodes-are } en pausa{ fault-and-isolated }
 # en: 3180a3cd
@@ -243,6 +268,11 @@ fault-held-back = { fault-nodes-are } frenado y no puede hacer fetch
 fault-bandwidth = { fault-nodes }{ fault-also } tiene el ancho de banda limitado
 # en: f8349107
 fix-resume = reanudar { NODE($nodes) }
+fix-restart = volver a iniciar { NODE($nodes) }
+fix-restart-them = { COUNT($nodes) ->
+    [1] volver a iniciarlo
+   *[other] volver a iniciarlos
+}
 # en: 8e82cc68
 fix-start-them = { COUNT($nodes) ->
     [1] volver a iniciarlo
@@ -252,8 +282,10 @@ fix-start-them = { COUNT($nodes) ->
 fix-reconnect = reconectar { NODE($nodes) }
 # en: 8fc5ea4c
 fix-heal = reparar la conexión entre { $ends }
+fix-heal-it = reparar esa conexión
 # en: 1280b943
 fix-release = soltar los mensajes entre { $ends }
+fix-release-them = soltar esos mensajes
 # en: 87a39053
 fix-slow-link = quitar el retardo entre { $ends }
 # en: a6607b3b

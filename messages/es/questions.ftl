@@ -93,6 +93,7 @@ asked-not-told = ¿Por qué el productor aún no tiene resultado para { $record 
 asked-told = ¿Qué se le dijo al productor sobre { $record }?
 # en: 89be40a1
 asked-fate = ¿Qué pasó con { $record }?
+asked-why-lost = ¿Por qué se perdió { $record }?
 # en: 26324f54
 asked-where-record = ¿Dónde está { $record }?
 # en: 194dcd80
@@ -133,9 +134,13 @@ asked-joining = ¿Por qué el broker { $broker } aún no está en el ISR?
 asked-leaving = ¿Por qué el broker { $broker } va a salir del ISR?
 # en: 530a8399
 asked-not-in-isr = ¿Por qué el broker { $broker } no está en el ISR?
+asked-not-replicating = ¿Por qué el broker { $broker } no replica { $partition }?
 # en: dc953b00
 asked-fenced = ¿Por qué está excluido el broker { $broker }?
 # en: 8fe70e72
 asked-not-fenced = ¿Por qué no está excluido el broker { $broker }?
+asked-what-is-wrong = ¿Qué le pasa al broker { $broker }?
 # en: 64642177
 asked-metadata-behind = ¿Por qué va atrasado el broker { $broker } en los metadatos?
+asked-no-metadata = ¿Por qué el broker { $broker } no obtiene metadatos?
+asked-not-committing = ¿Por qué { $consumer } no confirma offsets?

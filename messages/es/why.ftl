@@ -58,10 +58,11 @@ why-acks-waits = { $acks ->
    *[all] acks=all espera a que lo tengan todas las réplicas sincronizadas.
 }
 # en: 1d7d44dd
-why-told-failed = { $producer } recibió, { DURATION($after) } después del envío: { error-explained } { $ever_sent ->
-    [true] Salvo que todos los intentos se rechazaran antes de escribir, el registro aún puede estar guardado.
-   *[false] Nunca salió del cliente.
+why-told-failed = { why-send-failed } { $ever_sent ->
+    [true] Puede que el registro se haya guardado de todos modos, salvo que todos los intentos se rechazaran antes de añadirlo.
+   *[false] El registro nunca salió del cliente.
 }
+why-send-failed = El envío de { $producer } falló tras { DURATION($after) } con { error-explained }
 # en: b4e438e8
 why-gave-up = { $producer } se rindió al llegar al límite que fija { $setting }.
 # en: cbd5a09f
@@ -102,12 +103,21 @@ why-lost-by-power-loss = El broker { $broker } se quedó sin luz hace { DURATION
 # en: f3898dca
 why-lost-by-disk-loss = El broker { $broker } perdió su disco, y con él este registro, hace { DURATION($ago) }.
 # en: fb2cbf28
-why-lost = { $committed ->
-    [true] { $cause } Estaba confirmado. Fue hace { DURATION($ago) }.
-   *[false] { $cause } Fue hace { DURATION($ago) }.
+why-lost = { why-lost-when } { $cause }
+why-lost-when = El registro se perdió hace { DURATION($ago) }{ $committed ->
+    [true] , aunque estaba confirmado.
+   *[false] { "." }
 }
+why-records-lost = { $record ->
+    [none] { $records ->
+        [1] Se perdió un registro
+       *[other] Se perdieron { $records } registros
+    }
+   *[other] Se perdió { $record }
+}{ problem-because }
+why-newest-lost = Estos pasos siguen al último de los registros perdidos.
 # en: 6cfcfdc0
-why-kept-with = { JOIN($settings, separator: " con ") }: { $reason }
+why-kept-with = Usar { JOIN($settings, separator: " con ") } lo habría evitado: { $reason }
 # en: cd9ad034
 why-lies-on = { COUNT($brokers) ->
     [1] Está en el log del broker { $brokers }.
@@ -188,8 +198,10 @@ why-link-slow-by = La conexión desde { NODE($from) } hacia { NODE($to) } es len
 why-link-slow = La conexión desde { NODE($from) } hacia { NODE($to) } es lenta.
 # en: 4b9a8b82
 why-link-cut = La conexión desde { NODE($from) } hacia { NODE($to) } está cortada: lo enviado espera hasta que se repare, o hasta que un lado se rinda.
+why-stays-stuck = Los mensajes de esa conexión quedan atascados hasta que se repare o un extremo desista.
 # en: 1a9375b9
 why-link-held = La conexión desde { NODE($from) } hacia { NODE($to) } está retenida: no llega nada hasta que se suelte.
+why-stays-held = Los mensajes retenidos no se entregan hasta que se sueltan.
 # en: 13db1542
 why-connection-closed = La conexión desde { NODE($from) } hacia { NODE($to) } se cerró, así que no habrá respuesta. { CAPITAL_NODE($from) } se entera en { DURATION($arrives_in) }.
 # en: 78d07b4d
@@ -223,6 +235,8 @@ why-in-isr = { $caught_up_ago ->
 }
 # en: 710d6352
 why-not-in-isr = El broker { $broker } no está en el ISR de { $partition }.
+why-cannot-join = El broker { $broker } no puede entrar en el ISR mientras { $partition } no tenga un líder activo.
+why-leader-unaware = El líder no añadirá el broker { $broker } al ISR hasta que sus propios metadatos lo muestren como réplica activa.
 # en: 8217273c
 why-leader-is-in-isr = El broker { $broker } lidera { $partition }. El líder siempre está en el ISR.
 # en: bb1ab72e
@@ -284,18 +298,18 @@ why-leads = El broker { $broker } lidera { $partition } en la época { $epoch }.
    *[false] No es el líder preferido, que es el primero de la asignación.
 }
 # en: bf4568ca
-why-elected = { $before ->
-    [none] Fue elegido en la época { $epoch }, hace { DURATION($ago) }. { $ground }
-   *[other] Fue elegido en la época { $epoch }, hace { DURATION($ago) }, tras el broker { $before }. { $ground }
-}
+why-elected = El broker { $broker } fue elegido hace { DURATION($ago) }, en la época { $epoch }{ $before ->
+    [none] { "." }
+   *[other] , en lugar del broker { $before }.
+} { $ground }
 # en: e98370d8
 why-ground-led-already = Ya era el líder, y siguió siéndolo.
 # en: 90d9eaed
-why-ground-preferred = El broker { $broker } era entonces el primero de la asignación, y estaba activo.
+why-ground-preferred = El controlador lo eligió porque estaba activo y entonces era el primero de la asignación, es decir, el líder preferido.
 # en: 83393210
-why-ground-first-in-isr = El broker { $broker } era el primer miembro activo del ISR en el orden de la asignación. La longitud del log no influye.
+why-ground-first-in-isr = El controlador lo eligió porque era la primera réplica sincronizada y activa de la asignación. La longitud del log no influye.
 # en: bcd15e83
-why-ground-first-in-elr = El ISR estaba vacío, y el broker { $broker } era el primer miembro activo del ELR en el orden de la asignación.
+why-ground-first-in-elr = El ISR estaba vacío, así que el controlador eligió al primer miembro activo del ELR en la asignación.
 # en: 8da33325
 why-ground-last-known-leader = ISR y ELR estaban vacíos, y era el último líder conocido. Pueden faltarle registros confirmados.
 # en: 8ad8a1b6
@@ -307,11 +321,13 @@ why-does-not-act-yet = El controlador eligió al broker { $broker } líder de { 
 # en: c6466887
 why-still-acts = El broker { $broker } aún cree que lidera { $partition }, en la época { $epoch }. Seguirá así hasta nuevo aviso.
 # en: a1c2282f
-why-no-leader = Nadie lidera { $partition }. ISR: { $isr }. ELR: { $elr }. Solo de ellos se sabe que tienen todos los registros confirmados.
+why-no-leader = Nadie lidera { $partition }. { why-candidates }
+why-candidates = ISR: { $isr }. ELR: { $elr }. Solo de ellos se sabe que tienen todos los registros confirmados.
 # en: 1abb23a0
-why-no-candidates = { $last_known ->
-    [none] Nadie lidera { $partition }: ISR y ELR están vacíos, y no se conoce al último líder.
-   *[other] Nadie lidera { $partition }: ISR y ELR están vacíos. El broker { $last_known } fue el último líder y puede volver a serlo.
+why-no-candidates = Nadie lidera { $partition }. { why-last-resort }
+why-last-resort = El ISR y el ELR están vacíos, { $last_known ->
+    [none] y no hay un último líder conocido al que recurrir.
+   *[other] pero el controlador puede recurrir al broker { $last_known }, el último líder conocido.
 }
 # en: b90177bf
 why-not-elected-not-registered = El broker { $broker } no puede liderar: no está registrado en el controlador.
@@ -334,7 +350,8 @@ why-not-elected-in-elr = El broker { $broker } está en el ELR: tiene todos los 
 # en: 1417d6b2
 why-not-elected-last-known = El broker { $broker } fue el último líder, y solo se le elige si ISR y ELR están vacíos.
 # en: 2fdba2d6
-why-not-elected-eligible = El broker { $broker } también podría liderar. Pero un líder se queda hasta la próxima elección, que sigue el orden de la asignación. La longitud del log no influye.
+why-not-elected-eligible = El broker { $broker } también podría liderar. Pero un líder se queda hasta la próxima elección, que sigue el orden de la asignación.
+why-all-eligible = Los brokers { AND($brokers) } también podrían liderar. Pero un líder se queda hasta la próxima elección, que sigue el orden de la asignación.
 # en: 90d11d6c
 why-awaits-election = El broker { $broker } ya puede liderar, pero el controlador no ha hecho ninguna elección desde entonces. { $ends_in ->
     [none] Hará una cuando alguien la pida o se readmita a un broker.
@@ -505,7 +522,8 @@ why-proposal-refused = El controlador rechazó el ISR que el broker { $leader } 
 # en: 355dc596
 why-none-refused = Hasta ahora no se rechazó ningún Produce, Fetch ni propuesta de ISR que enviara { NODE($node) }.
 # en: 98e2cb81
-why-state-then = Eso fue hace { DURATION($ago) }. Este era el estado entonces:
+why-state-then = { why-happened } Este era el estado entonces:
+why-happened = Eso fue hace { DURATION($ago) }.
 # en: d8cbe37b
 why-not-enough-replicas = El ISR de { $partition } ({ $isr }) tenía { n-members }; min.insync.replicas pide { $min_insync_replicas }. No se escribió nada.
 # en: 1c2437b0
@@ -690,7 +708,12 @@ n-voters = { $voters ->
 # en: a825777b
 why-quorum-active = { CAPITAL_NODE($node) } es el controlador activo, en la época { $epoch }. Llega a { $reached } de { n-voters }, contándose a sí mismo, y confirmar requiere { $needed }.
 # en: 7d3aff12
-why-quorum-no-majority = Los controladores no tienen mayoría: el grupo que puede colaborar reúne { $reached } de { n-voters }, y hacen falta { $needed }. Hasta entonces no se elige ningún líder, no cambia ningún ISR y no se crea nada.
+why-quorum-no-majority = Los controladores han perdido la mayoría. { why-quorum-needs } Hasta que se recupere, no se elige ningún líder, no cambia ningún ISR y no se crea nada.
+why-quorum-needs = El quórum necesita { $needed } de sus { n-voters }, pero { $reached ->
+    [0] no hay ninguno disponible
+    [1] ninguno alcanza a otro
+   *[other] solo { $reached } se alcanzan entre sí
+}.
 # en: 637745e3
 why-quorum-electing = Ningún controlador puede decidir ahora. Una mayoría de los votantes puede comunicarse, y aún debe elegir uno.
 # en: 3f48d88a
@@ -830,6 +853,7 @@ why-no-spare-replica = Con min.insync.replicas={ $configured } y un factor de re
 # en: c274e46c
 why-as-above = La causa se indica más arriba.
 why-same-for = Lo mismo ocurre con { NODE($nodes) }.
+why-similar-for = Lo mismo ocurre con { NODE($nodes) }, aunque con otros tiempos.
 # en: 016a8d26
 why-unclean-election-ignored = unclean.leader.election.enable=true, pero el controlador KRaft de Kafka 3.6 lo ignora: una
     réplica a la que pueden faltarle registros confirmados solo se elige si un operador lo pide.

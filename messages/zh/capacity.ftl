@@ -125,6 +125,7 @@ ask-reassignment = { $partition } 在迁移吗？迁移在等什么？
 asked-still-moving = { $partition } 的迁移为什么还没有完成？
 # en: cd7cb8c4
 ask-disk = Broker { $broker } 的磁盘有多满？为什么？
+asked-directories = Broker { $broker } 如何使用它的日志目录？
 # en: e0039364
 ask-retention = 保留策略会从 { $partition } 删除什么？
 # en: 0775b0c8
@@ -208,6 +209,7 @@ why-disk-use = { $has_deleted ->
 }
 # en: 3840dffc
 why-halted = Broker { $broker } 因磁盘放不下一次追加而终止。它的记录完好无损。在磁盘有更多空间之前，它无法启动。
+why-needs-space = Broker { $broker } 的记录完好，但在获得更多磁盘空间之前无法再次启动。
 # en: aed8bb47
 why-log-size = { $partition } 的日志有 { $bytes }。
 # en: 2c7e040e

@@ -64,9 +64,9 @@ figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
 # en: 0122789f
 figure-later = 过了一会儿。
 # en: 1fdfa576
-figure-crashed-leader = Leader 崩溃了，新 Leader 尚未产生。
+figure-crashed-leader = { narration-of-partition }Leader 崩溃了，新 Leader 尚未产生。
 # en: 268b1c10
-figure-crashed-several = { CAPITAL_NODE($nodes) } 崩溃了，新 Leader 尚未产生。
+figure-crashed-several = { narration-for-partition }{ CAPITAL_NODE($nodes) } 崩溃了，新 Leader 尚未产生。
 # en: 36d82649
 figure-crash = { CAPITAL_NODE($nodes) } 崩溃了。
 # en: 6e8db3d9

@@ -16,8 +16,16 @@ format-offsets = { $count ->
 }
 # en: e3e4cc10
 format-broker = Broker { $id }
+format-brokers = Broker { $ids }
 # en: d71b3894
 format-controller = 控制器 { $id }
+format-controllers = 控制器 { $ids }
+format-clients = { $names ->
+    [producer] 生产者
+    [consumer] 消费者
+   *[other] 客户端 { $names }
+}
+format-spelled = { $count }
 # en: fd57870c
 format-and = { $others } 和 { $last }
 # en: c0b3ff30

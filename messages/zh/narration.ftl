@@ -1,7 +1,13 @@
-# en: 22484c74
-narration-in-partition = { $partition }：{ $headline }
 # en: e004fb5f
 narration-wait-shortened = 这段等待在此已缩短。
+narration-of-partition = { $partition ->
+    [none] { "" }
+   *[other] { $partition }：
+}
+narration-for-partition = { $partition ->
+    [none] { "" }
+   *[other] { $partition }：
+}
 # en: 36158ac5
 narration-process = { NODE($node) }
 # en: 831b5fae
@@ -9,7 +15,7 @@ narration-error = { error-explained }
 # en: 60095361
 narration-error-detail = { $error }：{ $detail }
 # en: dfbf957b
-narration-leaderless = 没有 Leader。既不能写，也不能读。
+narration-leaderless = { narration-for-partition }没有 Leader。既不能写，也不能读。
 # en: a74358c6
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
 # en: ff438c58
@@ -22,21 +28,21 @@ narration-awaited = { COUNT($brokers) ->
 # en: 2d862c99
 narration-elr-crashed = Broker { AND($brokers) } 曾拥有全部记录，但崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
 # en: 7036cdfa
-narration-dropped-from-elr = Broker { $broker } 回来了，但不能当选。
+narration-dropped-from-elr = { narration-of-partition }Broker { $broker } 回来了，但不能当选。
 # en: 15233631
 narration-dropped-from-elr-why = 它没有正常停止，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
 # en: a52db319
-narration-crashed-leader = 你让 Leader 崩溃了。新 Leader 尚未指定。
+narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。新 Leader 尚未指定。
 # en: 70dbf416
-narration-crashed-several = 你让 { NODE($nodes) } 崩溃了。新 Leader 尚未指定。
+narration-crashed-several = { narration-for-partition }你让 { NODE($nodes) } 崩溃了。新 Leader 尚未指定。
 # en: e5498248
-narration-leader-down = Leader（Broker { $broker }）已宕机。新 Leader 尚未指定。
+narration-leader-down = { narration-of-partition }Leader（Broker { $broker }）已宕机。新 Leader 尚未指定。
 # en: b6d5f597
 narration-session-runs = 控制器收不到它的心跳，会一直等到它的会话结束。
 # en: 0650ab27
 narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
 # en: 101bd2b2
-narration-elected = 现在 Broker { $broker } 是 Leader。
+narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader。
 # en: f3c3a275
 narration-elected-unclean = 它没有同步：这是 Unclean 选举，它缺少的记录都丢失了。
 # en: d1d30abe
@@ -61,21 +67,21 @@ narration-too-few = { $holds_high_watermark ->
    *[true] 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝，高水位停止前进。
 }
 # en: 5435d507
-narration-unnoticed = { narration-brokers-are } 已宕机，但仍被算作同步。
+narration-unnoticed = { narration-of-partition }{ narration-brokers-are } 已宕机，但仍被算作同步。
 # en: 7325c038
 narration-unnoticed-why = 控制器察觉之前，新记录都不会变得安全。
 # en: 67d646e8
-narration-left-isr = { narration-brokers-are } 不再同步。
+narration-left-isr = { narration-for-partition }{ narration-brokers-are } 不再同步。
 # en: e9018bc6
 narration-lagged = { broker-list } 已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
 # en: d3572049
 narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
 # en: 1c7d3788
-narration-all-in-sync = 每个副本都是同步的。
+narration-all-in-sync = { narration-of-partition }每个副本都是同步的。
 # en: b75634d4
 narration-any-could-lead = 它们都可以担任 Leader。
 # en: b80fef3c
-narration-joined-isr = { narration-brokers-are } 现在已同步。
+narration-joined-isr = { narration-for-partition }{ narration-brokers-are } 现在已同步。
 # en: 844289ba
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
@@ -86,25 +92,25 @@ narration-registers = { $has_old_session ->
    *[false] 它向控制器注册，并得知自己的角色。
 }
 # en: 142e1f42
-narration-back-with-tail = { $alone ->
+narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
    *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
 }
 # en: 8d6e1115
 narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取表明，两者的日志在偏移量 { $offset } 分叉。
 # en: 2fa79f4f
-narration-cuts-tail = { $alone ->
+narration-cuts-tail = { narration-for-partition }{ $alone ->
     [true] Broker { $broker } 截断了只有它才有的记录。
    *[false] Broker { $broker } 截断了 Leader 没有的记录。
 }
 # en: 38932fb2
 narration-leader-decides = 以 Leader 的日志为准，而不是最长的日志。随后它会拉取缺少的记录。
 # en: f6a6cd06
-narration-back-as-follower = Broker { $broker } 以 Follower 身份回来了。
+narration-back-as-follower = { narration-of-partition }Broker { $broker } 以 Follower 身份回来了。
 # en: 8ccd9366
 narration-catches-up = Broker { $leader } 是 Leader。副本的拉取表明它已追上后，它才算同步。
 # en: 0857af79
-narration-back-in-sync = Broker { $broker } 重新同步了。
+narration-back-in-sync = { narration-for-partition }Broker { $broker } 重新同步了。
 # en: 1908e357
 narration-tail-gone = { $alone ->
     [true] 只有它才有的记录永远没了。
@@ -219,7 +225,7 @@ narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排�
 # en: 731ca4ca
 narration-overtaken-why = 更晚的批次先被写入。{ $producer } 不是幂等的，因此 Leader 不检查顺序。
 # en: 1bc46822
-narration-refused = 被拒绝：同步副本太少。
+narration-refused = { narration-of-partition }被拒绝：同步副本太少。
 # en: 0a1f3125
 narration-refused-why = acks=all 需要 { $needed } 个（min.insync.replicas）。没有写入任何内容；生产者会继续重试。
 # en: cf908c44
@@ -255,7 +261,7 @@ narration-lost-count = { $exact ->
    *[false] 至少 { $records }
 }
 # en: 8e672cbd
-narration-records-lost = { $records } 条记录丢失了。
+narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
 # en: d61c9142
 narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
 # en: f7ef192c

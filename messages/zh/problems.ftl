@@ -10,8 +10,18 @@ problem-clauses = { COUNT($others) ->
 }
 # en: 8dc909ae
 problem-faults = { $faults }。
+problem-further-faults = 此外，{ $faults }。
+problem-adverb = { $adverb ->
+    [still] 仍然
+    [also] 也
+   *[none] { "" }
+}
 # en: 33dc6580
 problem-partitions = { $count ->
+    [1] { $partition }
+   *[other] { $count } 个分区
+}
+problem-partitions-first = { $count ->
     [1] { $partition }
    *[other] { $count } 个分区
 }
@@ -76,6 +86,17 @@ problem-stalled = { problem-writes }{ $obstacle ->
     [several] 在等待
    *[other] 仍在等待
 }{ problem-because }
+problem-cause = { $kind ->
+    [offline] { $partition ->
+        [none] 离线的分区选不出 Leader
+       *[other] { $partition } 选不出 Leader
+    }
+    [dead-leader] { $partition ->
+        [none] 不可用的分区需要新的 Leader
+       *[other] { $partition } 需要新的 Leader
+    }
+   *[wait] 写入受阻
+}，因为 { $because }。
 # en: 49745738
 problem-oldest = 最早的记录已等待 { DURATION($age) }。
 # en: db0308c9
@@ -174,13 +195,17 @@ fault-and-isolated = { $is_isolated ->
     [true] 且被孤立
    *[false] { "" }
 }
+fault-after-disk-failure = { $after_disk_failure ->
+    [true] （此前磁盘发生故障）
+   *[false] { "" }
+}
 # en: fa134718
 fault-down = { fault-nodes-are }宕机{ fault-and-isolated }
 # en: e103fb74
 fault-halted = { fault-nodes-are }{ $is_isolated ->
     [true] 终止且被孤立
    *[false] 终止
-}
+}{ fault-after-disk-failure }
 # en: b167ff03
 fault-paused = { fault-nodes-are }暂停{ fault-and-isolated }
 # en: 3180a3cd
@@ -216,6 +241,11 @@ fault-held-back = { fault-nodes-are }被拖住，无法拉取
 fault-bandwidth = { fault-nodes } 的带宽{ fault-also }受限
 # en: f8349107
 fix-resume = 恢复 { NODE($nodes) }
+fix-restart = 重新启动 { NODE($nodes) }
+fix-restart-them = { COUNT($nodes) ->
+    [1] 重新启动它
+   *[other] 重新启动它们
+}
 # en: 8e82cc68
 fix-start-them = 再重新启动{ COUNT($nodes) ->
     [1] 它
@@ -225,8 +255,10 @@ fix-start-them = 再重新启动{ COUNT($nodes) ->
 fix-reconnect = 重新连接 { NODE($nodes) }
 # en: 8fc5ea4c
 fix-heal = 修复 { $ends } 之间的连接
+fix-heal-it = 修复该连接
 # en: 1280b943
 fix-release = 放行 { $ends } 之间的消息
+fix-release-them = 放行这些消息
 # en: 87a39053
 fix-slow-link = 去掉 { $ends } 之间的延迟
 # en: a6607b3b

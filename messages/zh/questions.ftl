@@ -93,6 +93,7 @@ asked-not-told = 生产者为什么还没有得到{ $record } 的结果？
 asked-told = 关于{ $record }，生产者得到了什么答复？
 # en: 89be40a1
 asked-fate = { $record } 的结局如何？
+asked-why-lost = { $record }为什么丢失了？
 # en: 26324f54
 asked-where-record = { $record } 在哪里？
 # en: 194dcd80
@@ -133,9 +134,13 @@ asked-joining = Broker { $broker } 为什么还不在 ISR 中？
 asked-leaving = Broker { $broker } 为什么即将退出 ISR？
 # en: 530a8399
 asked-not-in-isr = Broker { $broker } 为什么不在 ISR 中？
+asked-not-replicating = Broker { $broker } 为什么没有复制 { $partition }？
 # en: dc953b00
 asked-fenced = Broker { $broker } 为什么被隔离？
 # en: 8fe70e72
 asked-not-fenced = Broker { $broker } 为什么没有被隔离？
+asked-what-is-wrong = Broker { $broker } 出了什么问题？
 # en: 64642177
 asked-metadata-behind = Broker { $broker } 的元数据为什么落后？
+asked-no-metadata = Broker { $broker } 为什么没有拉取元数据？
+asked-not-committing = { $consumer } 为什么没有提交偏移量？

@@ -56,10 +56,11 @@ why-acks-waits = { $acks ->
    *[all] acks=all 要等到每个同步副本都有它。
 }
 # en: 1d7d44dd
-why-told-failed = { $producer } 在发送 { DURATION($after) } 后得到答复：{ error-explained }{ $ever_sent ->
-    [true] 除非每次尝试都在追加之前被拒绝，否则记录仍可能已存储。
-   *[false] 它从未离开客户端。
+why-told-failed = { why-send-failed }{ $ever_sent ->
+    [true] 记录仍可能已被存储，除非每次尝试都在追加之前被拒绝。
+   *[false] 记录从未离开客户端。
 }
+why-send-failed = { $producer } 的发送在 { DURATION($after) } 后失败：{ error-explained }
 # en: b4e438e8
 why-gave-up = { $producer } 在达到 { $setting } 设定的上限时放弃了。
 # en: cbd5a09f
@@ -97,12 +98,21 @@ why-lost-by-power-loss = { DURATION($ago) } 前，Broker { $broker } 在这条�
 # en: f3898dca
 why-lost-by-disk-loss = { DURATION($ago) } 前，Broker { $broker } 丢失了磁盘，这条记录也随之丢失。
 # en: fb2cbf28
-why-lost = { $committed ->
-    [true] { $cause }它当时已提交。这发生在 { DURATION($ago) } 前。
-   *[false] { $cause }这发生在 { DURATION($ago) } 前。
+why-lost = { why-lost-when }{ $cause }
+why-lost-when = 记录在 { DURATION($ago) } 前丢失{ $committed ->
+    [true] ，尽管它当时已提交。
+   *[false] 。
 }
+why-records-lost = { $record ->
+    [none] { $records ->
+        [1] 丢失了 1 条记录
+       *[other] 丢失了 { $records } 条记录
+    }
+   *[other] { $record }已丢失
+}{ problem-because }
+why-newest-lost = 以下步骤追踪最近丢失的那条记录。
 # en: 6cfcfdc0
-why-kept-with = { JOIN($settings, separator: " 加上 ") }：{ $reason }
+why-kept-with = 使用 { JOIN($settings, separator: " 加上 ") } 本可以避免：{ $reason }
 # en: cd9ad034
 why-lies-on = 它在 Broker { $brokers } 的日志里。
 # en: f956c4b0
@@ -176,8 +186,10 @@ why-link-slow-by = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢：每�
 why-link-slow = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢。
 # en: 4b9a8b82
 why-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断：发出的消息会等到它修复，或一方放弃。
+why-stays-stuck = 该连接上的消息会一直卡住，直到连接恢复或一方放弃。
 # en: 1a9375b9
 why-link-held = 从 { NODE($from) } 到 { NODE($to) } 的连接被扣留：放行之前什么也不会到达。
+why-stays-held = 被扣留的消息在放行之前不会送达。
 # en: 13db1542
 why-connection-closed = 从 { NODE($from) } 到 { NODE($to) } 的连接已关闭，不会再有响应。{ CAPITAL_NODE($from) } 将在 { DURATION($arrives_in) } 后得知。
 # en: 78d07b4d
@@ -208,6 +220,8 @@ why-in-isr = { $caught_up_ago ->
 }
 # en: 710d6352
 why-not-in-isr = Broker { $broker } 不在 { $partition } 的 ISR 中。
+why-cannot-join = { $partition } 没有活跃的 Leader 时，Broker { $broker } 无法加入 ISR。
+why-leader-unaware = 在 Leader 自己的元数据显示 Broker { $broker } 是活跃副本之前，Leader 不会把它加入 ISR。
 # en: 8217273c
 why-leader-is-in-isr = Broker { $broker } 是 { $partition } 的 Leader。Leader 总是在 ISR 中。
 # en: bb1ab72e
@@ -269,18 +283,18 @@ why-leads = Broker { $broker } 是 { $partition } 在 epoch { $epoch } 的 Leade
    *[false] 它不是首选 Leader，首选 Leader 是分配列表中的第一个。
 }
 # en: bf4568ca
-why-elected = { $before ->
-    [none] 它在 { DURATION($ago) } 前当选，epoch 为 { $epoch }。{ $ground }
-   *[other] 它在 { DURATION($ago) } 前接替 Broker { $before } 当选，epoch 为 { $epoch }。{ $ground }
-}
+why-elected = Broker { $broker } 于 { DURATION($ago) } 前在 epoch { $epoch } 当选{ $before ->
+    [none] 。
+   *[other] ，接替 Broker { $before }。
+}{ $ground }
 # en: e98370d8
 why-ground-led-already = 它本来就是 Leader，继续留任。
 # en: 90d9eaed
-why-ground-preferred = Broker { $broker } 当时排在分配列表首位，且处于活跃状态。
+why-ground-preferred = 控制器选择它，是因为它当时处于活跃状态且排在分配列表首位，即首选 Leader。
 # en: 83393210
-why-ground-first-in-isr = 按分配列表的顺序，Broker { $broker } 是第一个活跃的 ISR 成员。日志长度不起作用。
+why-ground-first-in-isr = 控制器选择它，是因为它是分配列表中第一个活跃的同步副本。日志长度不起作用。
 # en: bcd15e83
-why-ground-first-in-elr = ISR 当时为空，按分配列表的顺序，Broker { $broker } 是第一个活跃的 ELR 成员。
+why-ground-first-in-elr = ISR 为空，所以控制器选择了分配列表中第一个活跃的 ELR 成员。
 # en: 8da33325
 why-ground-last-known-leader = ISR 和 ELR 当时都为空，而它是最后已知 Leader。它可能缺少已提交记录。
 # en: 8ad8a1b6
@@ -292,11 +306,13 @@ why-does-not-act-yet = 控制器已选 Broker { $broker } 为 { $partition } 在
 # en: c6466887
 why-still-acts = Broker { $broker } 仍认为自己是 { $partition } 在 epoch { $epoch } 的 Leader。得到新消息之前，它会一直如此。
 # en: a1c2282f
-why-no-leader = { $partition } 没有 Leader。ISR：{ $isr }。ELR：{ $elr }。只有它们已知拥有全部已提交的记录。
+why-no-leader = { $partition } 没有 Leader。{ why-candidates }
+why-candidates = ISR：{ $isr }。ELR：{ $elr }。只有它们已知拥有全部已提交的记录。
 # en: 1abb23a0
-why-no-candidates = { $last_known ->
-    [none] { $partition } 没有 Leader：ISR 和 ELR 都为空，也不知道最后一任 Leader。
-   *[other] { $partition } 没有 Leader：ISR 和 ELR 都为空。Broker { $last_known } 是最后一任 Leader，可以再次当选。
+why-no-candidates = { $partition } 没有 Leader。{ why-last-resort }
+why-last-resort = ISR 和 ELR 都为空，{ $last_known ->
+    [none] 也没有可以退而选择的最后已知 Leader。
+   *[other] 但控制器可以退而选择最后已知的 Leader，即 Broker { $last_known }。
 }
 # en: b90177bf
 why-not-elected-not-registered = Broker { $broker } 不能当选：它没有向控制器注册。
@@ -319,7 +335,8 @@ why-not-elected-in-elr = Broker { $broker } 在 ELR 中：它拥有全部已提�
 # en: 1417d6b2
 why-not-elected-last-known = Broker { $broker } 是最后一任 Leader，只有 ISR 和 ELR 都为空时才会当选。
 # en: 2fdba2d6
-why-not-elected-eligible = Broker { $broker } 也可以担任 Leader。但 Leader 会留任到下一次选举，而选举按分配列表的顺序进行。日志长度不起作用。
+why-not-elected-eligible = Broker { $broker } 也可以担任 Leader。但 Leader 会留任到下一次选举，而选举按分配列表的顺序进行。
+why-all-eligible = Broker { AND($brokers) } 也可以担任 Leader。但 Leader 会留任到下一次选举，而选举按分配列表的顺序进行。
 # en: 90d11d6c
 why-awaits-election = Broker { $broker } 现在已可以当选，但控制器此后还没有举行选举。{ $ends_in ->
     [none] 有人请求选举，或有 Broker 解除隔离时，它才会举行。
@@ -475,7 +492,8 @@ why-proposal-refused = 控制器拒绝了 Broker { $leader } 为 { $partition } 
 # en: 355dc596
 why-none-refused = 到目前为止，{ NODE($node) } 的 Produce、Fetch 和 ISR 提议都没有被拒绝过。
 # en: 98e2cb81
-why-state-then = 那是在 { DURATION($ago) } 前。当时的状态如下：
+why-state-then = { why-happened }当时的状态如下：
+why-happened = 那是在 { DURATION($ago) } 前。
 # en: d8cbe37b
 why-not-enough-replicas = { $partition } 的 ISR（{ $isr }）当时有 { n-members }，而 min.insync.replicas 要求 { $min_insync_replicas } 个。没有写入任何内容。
 # en: 1c2437b0
@@ -646,7 +664,12 @@ n-voters = { $voters } 个投票者
 # en: a825777b
 why-quorum-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。{ n-voters }中它能连上 { $reached } 个（包括自己），提交需要 { $needed } 个。
 # en: 7d3aff12
-why-quorum-no-majority = 控制器没有多数派：{ n-voters }中有 { $reached } 个能协作，而需要 { $needed } 个。在此之前不会选举 Leader，不会变更 ISR，也不会创建任何东西。
+why-quorum-no-majority = 控制器已失去多数派。{ why-quorum-needs }在恢复之前，无法选举 Leader、更改 ISR 或创建任何内容。
+why-quorum-needs = 仲裁组需要 { n-voters }中的 { $needed } 个，但{ $reached ->
+    [0] 没有一个可用
+    [1] 它们彼此都无法连通
+   *[other] 只有 { $reached } 个能彼此连通
+}。
 # en: 637745e3
 why-quorum-electing = 目前没有控制器能做决定。多数投票者可以互相通信，但还没有选出一个。
 # en: 3f48d88a
@@ -758,6 +781,7 @@ why-no-spare-replica = min.insync.replicas={ $configured } 且副本因子为 { 
 # en: c274e46c
 why-as-above = 原因见上文。
 why-same-for = { NODE($nodes) } 的情况相同。
+why-similar-for = { NODE($nodes) } 的情况相同，只是时间不同。
 # en: 016a8d26
 why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3.6 的 KRaft 控制器会忽略它：可能缺少已提交记录的副本，只有在运维人员要求时才会当选。
 # en: b37b1d89

@@ -154,12 +154,16 @@ impl FluentType for List {
 type Function = fn(&Formats, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
 
 /// The functions that messages can call. `messages/en/format.ftl` describes each.
-const FUNCTIONS: [(&str, Function); 10] = [
+const FUNCTIONS: [(&str, Function); 12] = [
     ("DURATION", |formats, values, _| Some(formats.duration(number(values.first()?)?).into())),
     ("CLOCK", |_, values, _| Some(clock(number(values.first()?)?).into())),
     ("OFFSETS", |formats, values, _| Some(formats.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
     ("NODE", |formats, values, _| Some(formats.nodes(values.first()?, false)?.into())),
     ("CAPITAL_NODE", |formats, values, _| Some(formats.nodes(values.first()?, true)?.into())),
+    ("SUBJECT", |formats, values, _| Some(formats.subject(values.first()?)?.into())),
+    ("SPELLED", |formats, values, _| {
+        Some(formats.format_message("format-spelled", [("count", values.first()?.clone())]).into())
+    }),
     ("CAPITALIZE", |_, values, _| Some(capitalize(text(values.first()?)?).into())),
     ("IDENTIFIER", |_, values, _| Some(text(values.first()?)?.trim_start_matches('_').to_string().into())),
     ("COUNT", |_, values, _| Some(list(values.first()?)?.len().into())),
@@ -180,6 +184,11 @@ fn text<'a>(value: &'a FluentValue<'_>) -> Option<&'a str> {
 fn list<'a>(value: &'a FluentValue<'_>) -> Option<&'a [String]> {
     let FluentValue::Custom(custom) = value else { return None };
     Some(&custom.as_ref().as_any().downcast_ref::<List>()?.items)
+}
+
+/// One name or a list of them.
+fn names(value: &FluentValue<'_>) -> Option<Vec<String>> {
+    list(value).map(<[String]>::to_vec).or_else(|| Some(vec![text(value)?.into()]))
 }
 
 fn capitalize(text: &str) -> String {
@@ -210,11 +219,11 @@ impl Formats {
             tenths if tenths >= 1000 || tenths % 10 == 0 => rounded(unit).to_string(),
             tenths => format!("{}.{}", tenths / 10, tenths % 10),
         };
-        // The bounds end in 950, so that a value that rounds up to 1 s or 120 s takes the next unit.
+        // The bounds are slightly lower, so that a value that rounds up to 1 s or 120 s takes the next unit.
         match micros {
             ..1000 => self.format_message("format-microseconds", [("value", micros.into())]),
-            1000..999_950 => self.format_message("format-milliseconds", [("value", in_units_of(1000).into())]),
-            999_950..119_950_000 => self.format_message("format-seconds", [("value", in_units_of(1_000_000).into())]),
+            1000..999_500 => self.format_message("format-milliseconds", [("value", in_units_of(1000).into())]),
+            999_500..119_950_000 => self.format_message("format-seconds", [("value", in_units_of(1_000_000).into())]),
             _ => {
                 let seconds = rounded(1_000_000);
                 self.format_message(
@@ -231,19 +240,37 @@ impl Formats {
     }
 
     /// Turns `b1` into "broker 1" and `c1` into "controller 1"; clients keep their names. `value` is one name or a
-    /// list.
+    /// list. Processes of a single kind share their noun: "brokers 1 and 2".
     fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
-        let names = list(value).map(<[String]>::to_vec).or_else(|| Some(vec![text(value)?.into()]))?;
-        let labels = names.into_iter().enumerate().map(|(index, name)| {
-            let id = match Subject::process(&name) {
-                Subject::Broker { .. } => "format-broker",
-                Subject::Controller { .. } => "format-controller",
-                _ => return name,
-            };
-            let label = self.format_message(id, [("id", name[1..].into())]);
-            if starts_sentence && index == 0 { capitalize(&label) } else { label }
-        });
-        Some(self.and(&Vec::from_iter(labels)))
+        let names = names(value)?;
+        let noun = |name: &String| match Subject::process(name) {
+            Subject::Broker { .. } => Some(("format-broker", "format-brokers")),
+            Subject::Controller { .. } => Some(("format-controller", "format-controllers")),
+            _ => None,
+        };
+        let first = names.first().and_then(noun);
+        let text = match first {
+            Some((_, plural)) if names.len() > 1 && names.iter().all(|name| noun(name) == first) => {
+                let ids = Vec::from_iter(names.iter().map(|name| name[1..].to_string()));
+                self.format_message(plural, [("ids", self.and(&ids).into())])
+            }
+            _ => self.and(&Vec::from_iter(names.iter().map(|name| match noun(name) {
+                Some((singular, _)) => self.format_message(singular, [("id", name[1..].into())]),
+                None => name.clone(),
+            }))),
+        };
+        Some(if starts_sentence && first.is_some() { capitalize(&text) } else { text })
+    }
+
+    /// Processes at the start of a sentence, where a client's bare name would look like a mistake. A name with a space
+    /// is a phrase already, such as "Rack a".
+    fn subject(&self, value: &FluentValue<'_>) -> Option<String> {
+        let names = names(value)?;
+        let is_client = |name: &String| matches!(Subject::process(name), Subject::Client { .. }) && !name.contains(' ');
+        if !names.iter().all(is_client) {
+            return self.nodes(value, /* starts_sentence */ true);
+        }
+        Some(self.format_message("format-clients", [("names", self.and(&names).into()), ("count", names.len().into())]))
     }
 
     /// Joins items as in "a, b and c".

@@ -13,7 +13,7 @@ use view::problem::{Detail, Problem, ProblemKind};
 use view::why::read::waits_for_old_session;
 
 use self::fault::clauses;
-pub use self::fault::{fix, with_whole_racks};
+pub use self::fault::{fix, fix_after, with_whole_racks};
 use crate::Message;
 
 /// A headline names at most this many faults, after those of one kind have been joined. Other sentences have more room.
@@ -22,16 +22,34 @@ const MAX_IN_STATEMENT: usize = 6;
 
 /// What the problem is, as a sentence without its cause.
 pub fn effect(world: &World, problem: &Problem) -> Message {
-    sentence(world, problem, None)
+    sentence(world, problem, None, None)
 }
 
 /// What the problem is and what causes it, in one sentence.
 pub fn statement(world: &World, problem: &Problem) -> Message {
-    let because = match problem.kind.is_loss() {
+    sentence(world, problem, because(world, problem), None)
+}
+
+/// What causes the problem, as a clause.
+pub fn because(world: &World, problem: &Problem) -> Option<Message> {
+    match problem.kind.is_loss() {
         true => loss::how_lost(problem),
         false => clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ false),
+    }
+}
+
+/// What causes an outage, as a sentence that refers back to its `effect`. `None` if no fault does.
+pub fn cause(world: &World, problem: &Problem) -> Option<Message> {
+    let kind = match problem.kind {
+        ProblemKind::Offline => "offline",
+        ProblemKind::DeadLeader => "dead-leader",
+        kind if kind.is_wait() => "wait",
+        _ => return causes(world, &problem.causes),
     };
-    sentence(world, problem, because)
+    let only = problem.partitions.first().filter(|_| problem.partitions.len() == 1);
+    let partition = only.map(|id| name::partition(world.cluster.metadata(), *id));
+    let because = clauses(world, &problem.causes, MAX_IN_HEADLINE, /* capital */ false)?;
+    Some(message!("problem-cause", kind, partition, because))
 }
 
 /// A sentence that names these faults. `None` if there are none.
@@ -62,13 +80,14 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
     all
 }
 
-fn sentence(world: &World, problem: &Problem, because: Option<Message>) -> Message {
+/// What the problem is. `adverb`, "still" or "also", joins the sentence to one about something else.
+pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adverb: Option<&str>) -> Message {
     let cluster = &world.cluster;
     let (count, records) = (problem.partitions.len(), problem.records);
     let partition = problem.partitions.first().map(|id| name::partition(cluster.metadata(), *id));
     match (problem.kind, &problem.detail) {
         (_, Detail::Losses(_)) => message!("problem-lost", records, because),
-        (ProblemKind::Rejected, _) => message!("problem-rejected", count, partition, because),
+        (ProblemKind::Rejected, _) => message!("problem-rejected", count, partition, because, adverb),
         (_, Detail::Wait(wait)) => {
             let is_slow = problem.causes.first().is_some_and(Fault::is_slowness);
             let obstacle = match wait.obstacle {
@@ -88,21 +107,24 @@ fn sentence(world: &World, problem: &Problem, because: Option<Message>) -> Messa
                 Obstacle::None => "none",
                 Obstacle::Several => "several",
             };
-            message!("problem-stalled", count, partition, obstacle, because)
+            // Without an obstacle, the sentence has "still" already.
+            let adverb = adverb.filter(|_| wait.obstacle != Obstacle::None);
+            message!("problem-stalled", count, partition, obstacle, because, adverb)
         }
         (_, Detail::InternalTopic { topic, setting, replication_factor, brokers }) => {
             message!("problem-no-internal-topic", topic, setting, replication_factor, brokers)
         }
-        (ProblemKind::Offline, _) => message!("problem-offline", count, partition, because),
-        (ProblemKind::DeadLeader, _) => message!("problem-dead-leader", count, partition, because),
+        (ProblemKind::Offline, _) => message!("problem-offline", count, partition, because, adverb),
+        (ProblemKind::DeadLeader, _) => message!("problem-dead-leader", count, partition, because, adverb),
         (ProblemKind::DeadFollower, _) => message!("problem-dead-follower", count, partition, because),
-        (ProblemKind::Blocked, _) => message!("problem-blocked", count, partition, because),
-        (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, partition, because),
-        (ProblemKind::UnderReplicated, _) => message!("problem-under-replicated", count, partition, because),
+        (ProblemKind::Blocked, _) => message!("problem-blocked", count, partition, because, adverb),
+        (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, partition, because, adverb),
+        (ProblemKind::UnderReplicated, _) => message!("problem-under-replicated", count, partition, because, adverb),
         (ProblemKind::NoController, _) => {
             let has_no_majority = cluster.voters().len() > 1 && !cluster.has_majority();
-            message!("problem-no-controller", has_no_majority, because)
+            message!("problem-no-controller", has_no_majority, because, adverb)
         }
+        (ProblemKind::Fault, _) if adverb.is_some() => message!("problem-further-faults", faults = because),
         _ => halt(world, problem).unwrap_or_else(|| {
             message!("problem-faults", faults = clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ true))
         }),

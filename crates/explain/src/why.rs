@@ -1,14 +1,17 @@
 //! The answers to the user's "Why?" questions, as messages. `view::why::read` finds the causes.
 
+mod branches;
 mod cause;
 mod condense;
 mod question;
+mod relevance;
 mod repeats;
 mod summary;
 
 use replication::base::id::RecordId;
 use serde::Serialize;
 use simulation::cluster::Cluster;
+use view::problem::Problem;
 use view::record::name::Names;
 use view::session::SessionView;
 use view::why::read::has_no_event;
@@ -45,14 +48,17 @@ pub struct Step {
 
 /// Answers at the session's current position, without the steps that would tell a reader nothing new.
 pub fn ask(view: &mut SessionView, question: &Question) -> Answer {
-    condense(ask_uncondensed(view, question))
+    let problems = view.problems_behind(question);
+    let causes = relevance::causes(view, question, problems.first());
+    let answer = in_full(view, question, &problems, &causes);
+    condense(Answer { chain: Repeats::default().shorten(answer.chain), ..answer })
 }
 
 /// Like `ask`, for callers that pick single steps: every process keeps its own. A cause that explains several things is
 /// still given in full only once.
 pub fn ask_uncondensed(view: &mut SessionView, question: &Question) -> Answer {
-    let causes = view.why(question);
-    let answer = in_full(view, question, &causes);
+    let (problems, causes) = (view.problems_behind(question), view.why(question));
+    let answer = in_full(view, question, &problems, &causes);
     Answer { chain: Repeats::default().shorten(answer.chain), ..answer }
 }
 
@@ -61,11 +67,12 @@ pub fn ask_uncondensed(view: &mut SessionView, question: &Question) -> Answer {
 pub fn ask_all(view: &mut SessionView, questions: Vec<Question>) -> Vec<(Question, Answer)> {
     let (mut repeats, mut given, mut answers) = (Repeats::default(), Vec::new(), Vec::new());
     for question in questions {
-        let causes = view.why(&question);
+        let problems = view.problems_behind(&question);
+        let causes = relevance::causes(view, &question, problems.first());
         if matches!(&causes[..], [only] if only.fact.is_uneventful()) {
             continue;
         }
-        let Answer { title, mut summary, chain } = in_full(view, &question, &causes);
+        let Answer { title, mut summary, chain } = in_full(view, &question, &problems, &causes);
         if answers.iter().any(|(_, earlier): &(_, Answer)| earlier.summary.starts_with(&summary)) {
             summary.clear();
         }
@@ -87,8 +94,7 @@ pub(crate) fn sentence(fact: &Fact) -> Message {
     cause::message(fact, &Records::default())
 }
 
-fn in_full(view: &mut SessionView, question: &Question, chain: &[Cause]) -> Answer {
-    let problems = view.problems_behind(question);
+fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain: &[Cause]) -> Answer {
     let history = view.session().history();
     let names = Names::new(history);
     let own = match question {
@@ -103,12 +109,13 @@ fn in_full(view: &mut SessionView, question: &Question, chain: &[Cause]) -> Answ
     let is_past =
         matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. } | Question::Latency { .. });
     let run = Some((&names, &history.world().cluster));
-    let mut answer = phrase(question, chain, &Records { run, is_past, partition: partition_of(question), own });
-    answer.summary = summary::sentences(view, &problems, &answer.chain);
-    if let (Question::Problem { .. }, Some(first)) = (question, problems.first()) {
-        answer.title = question::about_problem(first.kind);
-    }
-    answer
+    let records = Records { run, is_past, partition: partition_of(question), own };
+    let (answer, first) = (phrase(question, chain, &records), chain.first().map(|cause| &cause.fact));
+    let title =
+        problems.first().and_then(|problem| question::heading_of_summary(question, problem.kind, first, &records));
+    let record = own.map(|_| records.own());
+    let summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
+    Answer { title: title.unwrap_or(answer.title), summary, chain: answer.chain }
 }
 
 /// Phrases a chain of causes without a session, and so with offsets in place of names.

@@ -8,7 +8,7 @@ export function durationParts(
   const absoluteMicros = Math.abs(micros);
   if (absoluteMicros < 1000) return { unit: 'microseconds', value: String(Math.round(absoluteMicros)) };
   // The unit changes at 1 s and at 2 min. Both limits are slightly lower, to allow for rounding.
-  if (absoluteMicros < 999_950) return { unit: 'milliseconds', value: roundedText(absoluteMicros / 1000) };
+  if (absoluteMicros < 999_500) return { unit: 'milliseconds', value: roundedText(absoluteMicros / 1000) };
   if (absoluteMicros < 119_950_000) return { unit: 'seconds', value: roundedText(absoluteMicros / 1_000_000) };
   const seconds = Math.round(absoluteMicros / 1_000_000);
   return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };

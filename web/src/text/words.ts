@@ -163,7 +163,7 @@ export class Words implements LabelSource {
   /** b1 → broker 1, c1 → controller 1; a client keeps its name. */
   readonly nodeName = this.#functions.NODE;
 
-  /** A panel's title: "Broker 1", or "Broker 1, broker 2 and broker 3". User-given names keep their case. */
+  /** A panel's title: "Broker 1", or "Brokers 1, 2 and 3". User-given names keep their case. */
   readonly nodeTitle = this.#functions.CAPITAL_NODE;
 
   /** one · one and two · one, two and three */

@@ -61,13 +61,13 @@ it('acts with one line on several brokers that were chosen one by one', async ()
   const page = await openDetails();
   await page.choose(broker(1), /^Select others as well/);
   await page.choose(broker(3));
-  expect(page.text('.selection')).toContain('Broker 1 and broker 3');
+  expect(page.text('.selection')).toContain('Brokers 1 and 3');
   await page.press('Act on all of them');
-  expect(page.text('#menu-title')).toBe('Broker 1 and broker 3');
+  expect(page.text('#menu-title')).toBe('Brokers 1 and 3');
   await page.press(/^Crash/, '.menu');
   expect(page.text('.menu')).toBe('');
   expect(page.storyText).toContain('\ncrash b1 b3\n');
-  expect(page.headline).toMatch(/^orders\.placed-\d: You crashed broker 1 and broker 3\./);
+  expect(page.headline).toMatch(/^You crashed brokers 1 and 3\. No new leader has been elected for orders\.placed-\d/);
   await page.press('Act on all of them');
   await page.press(/^Start/, '.menu');
   expect(page.storyText).toContain('\nstart b1 b3\n');

@@ -17,13 +17,13 @@ test('with shift a click, or Enter, chooses one more', async () => {
     const head = (n) => broker(page, n + 1);
     await head(0).click({ modifiers: ['Shift'] });
     await head(2).click({ modifiers: ['Shift'] });
-    await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
+    await page.locator('.selection').getByText('Brokers 1 and 3').waitFor();
     await head(1).focus();
     await page.keyboard.press('Shift+Enter');
-    await page.locator('.selection').getByText('Broker 1, broker 3 and broker 2').waitFor();
+    await page.locator('.selection').getByText('Brokers 1, 3 and 2').waitFor();
     for (const n of [0, 1, 2]) assert.equal(await head(n).locator('..').getAttribute('aria-selected'), 'true');
     await page.keyboard.press('Shift+Enter');
-    await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
+    await page.locator('.selection').getByText('Brokers 1 and 3').waitFor();
     await head(2).click();
     await entry(page, /^Pause/).click();
     assert.match(await of(page, 'text'), /\npause b1 b3\n/);

@@ -28,7 +28,7 @@ describe('durations', () => {
     [450, '450 µs'],
     [1200, '1.2 ms'],
     // The largest duration that is still written in ms.
-    [999_949, '1000 ms'],
+    [999_499, '999 ms'],
     [31_200_000, '31.2 s'],
     [8_600_000, '8.6 s'],
     [252_000_000, '4 min 12 s'],

@@ -208,7 +208,7 @@ fn why_answers_at_the_given_moment() {
     }
     // The controller waits for the 9 s session of a crashed leader to end.
     let story = b"cluster brokers=2\ntopic t assignment=1,2\nbegin\ncrash b1\nrun 20s";
-    for (moment, heading) in [("2 S", "Why is broker 1 the leader?"), ("15s", "Why is broker 2 the leader?")] {
+    for (moment, heading) in [("2 S", "Broker 1 is listed as the leader"), ("15s", "Why is broker 2 the leader?")] {
         let (_, output) = highwater(&["why", "-", "t-0", "--at", moment], story);
         assert!(output.contains(heading), "{output}");
     }

@@ -1,6 +1,6 @@
 # A running move has put broker 2 first in the assignment, and will take the leadership from broker 1.
 # ask: why t-0
-# must: chose broker 1 because it was active and was listed first at the time
+# must: Broker 1 was elected .* chose it because it was active and came first in the replica assignment at the time
 # must: unless an election or a reassignment replaces it
 cluster brokers=2
 topic t assignment=1

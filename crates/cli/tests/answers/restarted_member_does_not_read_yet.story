@@ -1,6 +1,6 @@
 # From ClickHouse issue 6414. A restarted consumer reads nothing while the coordinator still counts its previous process.
 # ask: explain
-# must-not: start c\s+\S+ s\s+c is reading t-0
+# must-not: start c\s+\S+ s\s+Client c is reading t-0
 # must: c reread \d+ records from t-0
 cluster brokers=1 offsets.topic.num.partitions=1 offsets.topic.replication.factor=1
 topic t assignment=1

@@ -3,7 +3,7 @@
 # ask: why data-0 1
 # must: twice|duplicate|again|offset 0
 # must: Why is record x in the log twice
-# must: Broker 1 went down before responding\. \S+ lost the connection
+# must: Broker 1 went down before responding\. (Client|The) \S+ lost the connection
 # must: enable\.idempotence=true
 cluster brokers=3
 topic data assignment=1,2,3 min.insync.replicas=2

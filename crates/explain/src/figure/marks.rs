@@ -215,8 +215,7 @@ fn reach(view: &mut SessionView, now: u64, act: Mark, all: &mut Vec<Narrated>) {
 
 /// A word or two for a headline, such as `record-lost`.
 fn name_of(headline: &[Message]) -> &str {
-    let mut all = ids(&headline[headline.len() - 1..]).into_iter();
-    let id = all.find(|id| *id != "narration-in-partition").unwrap_or_default();
+    let id = &*headline[headline.len() - 1].id;
     id.split_once('-').map_or(id, |(_, name)| name)
 }
 

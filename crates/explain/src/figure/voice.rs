@@ -20,16 +20,11 @@ pub fn narration_at(view: &mut SessionView, position: u64) -> Option<Narration> 
 
 /// Covers the acts that the stage has buttons for.
 fn make_impersonal(sentence: &mut Message) {
-    for (_, arg) in &mut sentence.args {
-        if let Arg::Message(inner) = arg {
-            make_impersonal(inner);
-        }
-    }
     let arg = |name| sentence.arg(name).cloned().unwrap_or(Arg::None);
-    let (nodes, link) = (arg("nodes"), arg("link"));
+    let (nodes, link, partition) = (arg("nodes"), arg("link"), arg("partition"));
     *sentence = match &*sentence.id {
-        "narration-crashed-leader" => message!("figure-crashed-leader"),
-        "narration-crashed-several" => message!("figure-crashed-several", nodes),
+        "narration-crashed-leader" => message!("figure-crashed-leader", partition),
+        "narration-crashed-several" => message!("figure-crashed-several", nodes, partition),
         "narration-crash" => message!("figure-crash", nodes),
         "narration-stop" => message!("figure-stop", nodes),
         "narration-start" => message!("figure-started", nodes),

@@ -228,7 +228,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 }
 
 /// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
-/// and `name` turns some of those into an argument that the sentence prints as, say, "broker 1 and broker 2".
+/// and `name` turns some of those into an argument that the sentence prints as, say, "brokers 1 and 2".
 pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
     Some(match view::timeline::act::links(view::timeline::act::main_command(line))? {
         LinksName::One(link) => {

@@ -103,11 +103,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     storage::add_to(&mut caption, situation);
     misplaced::add_to(&mut caption, situation);
     application::add_to(&mut caption, situation);
-    let mut headline = caption.headline;
-    if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
-        headline[0] = message!("narration-in-partition", partition, headline = headline[0]);
-    }
-    let mut text = caption.text;
+    let (headline, mut text) = (caption.headline, caption.text);
     // Steady sending is played in real time.
     if caption.waits && audience == Audience::Page && situation.steady.is_none() {
         text.push(message!("narration-wait-shortened"));

@@ -50,7 +50,7 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
         return Some(leaderless(situation, partition));
     };
     if situation.is_down(leader.broker) {
-        return Some(leader_down(situation, leader.broker, is_crash));
+        return Some(leader_down(situation, partition, leader.broker, is_crash));
     }
     if has(Kind::Elected) {
         return Some(elected(situation, partition, leader));
@@ -66,6 +66,7 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
 /// The caption of a partition without a leader, which names the brokers that the controller waits for.
 fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     let PartitionView { isr, elr, last_known_elr, .. } = partition;
+    let name = situation.name_if_needed(&partition.name);
     // Without the ELR feature, the last member stays in the ISR.
     let awaited = [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr);
     let has_crashed = |broker: &i32| {
@@ -77,7 +78,7 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     if let Some(broker) =
         dropped.last().and_then(|dropped| broker_of(dropped)).filter(|broker| !awaited.contains(broker))
     {
-        let headline = message!("narration-dropped-from-elr", broker);
+        let headline = message!("narration-dropped-from-elr", partition = name, broker);
         let awaited = message!("narration-awaited", brokers = awaited);
         let was_unclean = dropped.last().is_some_and(|dropped| dropped.reason == Reason::Restarted);
         return Caption::new(Rank::Leaderless, headline, awaited, &[Controller])
@@ -88,19 +89,22 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     } else {
         message!("narration-awaited", brokers = awaited)
     };
-    Caption::new(Rank::Leaderless, message!("narration-leaderless"), text, &[Controller])
+    Caption::new(Rank::Leaderless, message!("narration-leaderless", partition = name), text, &[Controller])
         .preceded_by(Some(message!("narration-leaderless-why")))
 }
 
 /// The caption while the controller still has a broker that is down as the leader. `is_crash`: the act crashed one of
 /// the partition's replicas.
-fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Caption {
+fn leader_down(situation: &Situation<'_>, partition: &PartitionView, broker: i32, is_crash: bool) -> Caption {
+    let name = situation.name_if_needed(&partition.name);
     let is_by_this_act = is_crash && situation.names_broker(broker);
     let names_one_process = situation.processes.len() == 1;
     let headline = match (is_by_this_act, names_one_process) {
-        (true, true) => message!("narration-crashed-leader"),
-        (true, false) => message!("narration-crashed-several", nodes = super::rack::targets(situation, false)),
-        (false, _) => message!("narration-leader-down", broker),
+        (true, true) => message!("narration-crashed-leader", partition = name),
+        (true, false) => {
+            message!("narration-crashed-several", partition = name, nodes = super::rack::targets(situation, false))
+        }
+        (false, _) => message!("narration-leader-down", partition = name, broker),
     };
     let mut controllers = situation.board.controllers.iter();
     let mut caption = if controllers.any(|one| one.active && one.state == ProcessState::Running) {
@@ -131,8 +135,9 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
         _ => record::progress_sentence(situation, partition)
             .unwrap_or_else(|| message!("narration-nothing-lost", has_followers)),
     };
+    let name = situation.name_if_needed(&partition.name);
     let is_preferred = reason == Some(&Reason::Preferred);
-    let headline = message!("narration-elected", broker = leader.broker);
+    let headline = message!("narration-elected", partition = name, broker = leader.broker);
     Caption::new(Rank::Elected, headline, text, if is_preferred { &[Preferred] } else { &[] })
         .preceded_by(is_preferred.then(|| message!("narration-elected-preferred")))
 }
@@ -165,11 +170,13 @@ fn isr_change(
     leader: &ReplicaView,
     targeted: &[&ReplicaView],
 ) -> Option<Caption> {
+    let name = situation.name_if_needed(&partition.name);
     let is_in_isr = |broker: &i32| partition.isr.contains(broker);
     let brokers =
         Vec::from_iter(targeted.iter().map(|it| it.broker).filter(|it| is_in_isr(it) && situation.is_down(*it)));
     if !brokers.is_empty() {
-        let (headline, text) = (message!("narration-unnoticed", brokers), message!("narration-unnoticed-why"));
+        let (headline, text) =
+            (message!("narration-unnoticed", partition = name, brokers), message!("narration-unnoticed-why"));
         return Some(Caption::new(Rank::Unnoticed, headline, text, &[Isr, Controller]).waiting());
     }
     // Only current replicas count, so that one that was reassigned away is not reported as a failure.
@@ -189,17 +196,18 @@ fn isr_change(
         sort(&mut brokers);
         let rank = if partition.under_min_isr { Rank::UnderMinIsr } else { Rank::LeftIsr };
         let text = text_or(message!("narration-writing-goes-on"));
-        let caption = Caption::new(rank, message!("narration-left-isr", brokers), text, &[Isr]);
+        let caption = Caption::new(rank, message!("narration-left-isr", partition = name, brokers), text, &[Isr]);
         return Some(caption.preceded_by(lagged(situation, partition)));
     }
     let brokers = brokers_that(Kind::JoinedIsr, /* is_in_now */ true);
     let could_lead = |replica: &ReplicaView| is_in_isr(&replica.broker) && !situation.is_down(replica.broker);
     let (headline, text) = match partition.replicas.iter().all(could_lead) {
         _ if brokers.is_empty() => return None,
-        true => (message!("narration-all-in-sync"), message!("narration-any-could-lead")),
-        false => {
-            (message!("narration-joined-isr", brokers), message!("narration-keeps-leading", leader = leader.broker))
-        }
+        true => (message!("narration-all-in-sync", partition = name), message!("narration-any-could-lead")),
+        false => (
+            message!("narration-joined-isr", partition = name, brokers),
+            message!("narration-keeps-leading", leader = leader.broker),
+        ),
     };
     Some(Caption::new(Rank::JoinedIsr, headline, text_or(text), &[Isr]))
 }
@@ -223,9 +231,14 @@ fn restarted_replica(
     if replica.is_recorded_leader {
         return None;
     }
+    let name = situation.name_if_needed(&partition.name);
     if let Some(offset) = replica.diverges_at {
-        let headline =
-            message!("narration-back-with-tail", broker, alone = is_only_copy(situation, partition, broker, offset));
+        let headline = message!(
+            "narration-back-with-tail",
+            partition = name,
+            broker,
+            alone = is_only_copy(situation, partition, broker, offset)
+        );
         return Some(Caption::new(Rank::BackWithTail, headline, message!("narration-logs-part", leader, offset), &[]));
     }
     let truncated_at = situation.since(Kind::Truncated, partition).into_iter().find_map(|one| match one.reason {
@@ -236,13 +249,13 @@ fn restarted_replica(
     Some(if partition.isr.contains(&broker) {
         let text = record::progress_sentence(situation, partition)
             .unwrap_or_else(|| message!("narration-keeps-leading", leader));
-        Caption::new(Rank::BackInSync, message!("narration-back-in-sync", broker), text, &[Isr])
+        Caption::new(Rank::BackInSync, message!("narration-back-in-sync", partition = name, broker), text, &[Isr])
             .preceded_by(truncated_at.map(|_| message!("narration-tail-gone", alone)))
     } else if truncated_at.is_some() {
-        let headline = message!("narration-cuts-tail", broker, alone);
+        let headline = message!("narration-cuts-tail", partition = name, broker, alone);
         Caption::new(Rank::BackWithTail, headline, message!("narration-leader-decides"), &[])
     } else {
-        let headline = message!("narration-back-as-follower", broker);
+        let headline = message!("narration-back-as-follower", partition = name, broker);
         Caption::new(Rank::Back, headline, message!("narration-catches-up", leader), &[])
     })
 }

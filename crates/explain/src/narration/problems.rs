@@ -6,6 +6,7 @@
 use replication::base::id::NodeId;
 use view::long_wait::WaitPeriod;
 use view::name;
+use view::problem::fault::Fault;
 use view::problem::wait::Obstacle;
 use view::problem::{Problem, ProblemKind};
 
@@ -43,7 +44,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         // As in the list, an outage comes before a loss that is no longer news.
         (Some(worst), Some(loss)) if loss.kind == ProblemKind::PastLoss => {
             let headline = vec![problem::effect(world, worst), problem::effect(world, loss)];
-            let text = Vec::from_iter(problem::causes(world, &worst.causes));
+            let text = Vec::from_iter(problem::cause(world, worst));
             *caption = Caption { headline, text, ..Caption::empty(Rank::Lost) };
         }
         (worst, loss) => {
@@ -54,21 +55,31 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
                 .filter(|it| it.partition.map(|id| situation.partition_name(id)) == caption.partition);
             let total = loss.map(|loss| loss.records).filter(|total| *total > told.map(|it| it.records).sum());
             caption.text.extend(total.map(|records| message!("problem-lost-in-all", records)));
-            worst.into_iter().for_each(|worst| append(caption, situation, worst, has_older_cause(&worst)));
+            worst.into_iter().for_each(|worst| append(caption, situation, worst));
         }
     }
-    let next = untold.into_iter().find(|it| worst.is_none_or(|worst| !follows_from(it, worst)));
+    let is_cause_of = |halt: &Problem, worst: &Problem| {
+        halt.kind == ProblemKind::Halted && halt.causes.iter().all(|fault| worst.causes.contains(fault))
+    };
+    let next =
+        untold.into_iter().find(|it| worst.is_none_or(|worst| !follows_from(it, worst) && !is_cause_of(it, worst)));
     caption.text.extend(next.map(|next| problem::statement(world, next)));
 }
 
-/// Adds an outage to the headline, and its causes to the text unless the act is the only one.
-fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem, has_older_cause: bool) {
-    caption.headline.push(problem::effect(situation.world(), worst));
+/// Adds an outage to the headline, and its causes to the text unless the act explains it. "Still" keeps an outage that
+/// was there before from reading as the act's result.
+fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem) {
+    let (world, act_time) = (situation.world(), situation.act.from.time);
+    let is_named = |id: &NodeId| situation.processes.contains(&name::node(&world.cluster, *id));
+    let is_of_act = |fault: &Fault| fault.since.0 >= act_time && fault.nodes.iter().any(is_named);
+    let was_there = worst.since.0 <= act_time && !worst.causes.iter().any(is_of_act);
+    caption.headline.push(problem::sentence(world, worst, None, was_there.then_some("still")));
     if worst.kind.is_wait() {
         caption.text.retain(|sentence| sentence.id != "narration-writing-goes-on");
     }
-    if worst.kind != ProblemKind::Halted && (has_older_cause || caption.text.is_empty()) {
-        caption.text.extend(problem::causes(situation.world(), &worst.causes));
+    let is_explained = worst.causes.iter().all(is_of_act);
+    if worst.kind != ProblemKind::Halted && (!is_explained || caption.text.is_empty()) {
+        caption.text.extend(problem::cause(world, worst));
     }
 }
 

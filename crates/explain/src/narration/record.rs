@@ -237,20 +237,22 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
         }
         cause => crate::loss::cause(&view::ledger::read::cause(cause)),
     };
-    let headline = match records {
-        1 => message!("narration-record-lost", name = last_name(situation, batch)),
-        _ => message!("narration-records-lost", records),
-    };
     let name = batch.partition.map(|id| situation.partition_name(id));
+    let shown_name = name.as_ref().and_then(|name| situation.name_if_needed(name));
+    let headline = |partition: Option<&str>| match records {
+        1 => message!("narration-record-lost", name = last_name(situation, batch)),
+        _ => message!("narration-records-lost", records, partition),
+    };
     let partition = name.as_ref().and_then(|name| situation.partition(name));
     let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
     let mut caption = match new_leader.filter(|leader| !situation.is_down(*leader)) {
         Some(broker) => {
-            let mut caption = Caption::new(Rank::Lost, message!("narration-elected", broker), text, &[]);
-            caption.headline.push(headline);
+            let elected = message!("narration-elected", broker, partition = shown_name);
+            let mut caption = Caption::new(Rank::Lost, elected, text, &[]);
+            caption.headline.push(headline(None));
             caption
         }
-        None => Caption::new(Rank::Lost, headline, text, &[]),
+        None => Caption::new(Rank::Lost, headline(shown_name), text, &[]),
     };
     // The cause is that of one record.
     let name_of_newest = last_name(situation, batch);
@@ -281,7 +283,8 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     let mut caption = of_fate(situation, record, partition, is_at_risk);
     if let Some(partition) = partition {
         let is_elected = !situation.since(Kind::Elected, partition).is_empty();
-        let elected = partition.leader.filter(|_| is_elected).map(|broker| message!("narration-elected", broker));
+        let (leader, name) = (partition.leader.filter(|_| is_elected), situation.name_if_needed(&partition.name));
+        let elected = leader.map(|broker| message!("narration-elected", broker, partition = name));
         caption = caption.preceded_by(lagged(situation, partition)).preceded_by(elected);
         caption.partition = Some(partition.name.clone());
     }
@@ -344,7 +347,11 @@ fn of_fate(
         }
         (_, None, Some(partition)) if record.is_refused(situation) => {
             let text = message!("narration-refused-why", needed = partition.effective_min_insync_replicas);
-            caption_of(message!("narration-refused"), text, &[Isr])
+            caption_of(
+                message!("narration-refused", partition = situation.name_if_needed(&partition.name)),
+                text,
+                &[Isr],
+            )
         }
         (Fate::Uncommitted, _, Some(partition)) => uncommitted(situation, record, partition, is_at_risk),
         _ if !record.holders.is_empty() => {

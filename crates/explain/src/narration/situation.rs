@@ -160,10 +160,11 @@ impl<'a> Situation<'a> {
         name::partition(self.cluster().metadata(), id)
     }
 
-    /// Whether a sentence must say which partition it is about.
-    pub fn needs_naming(&self, partition: &str) -> bool {
+    /// The partition's name, if a headline must say which one it is about.
+    pub fn name_if_needed<'n>(&self, partition: &'n str) -> Option<&'n str> {
         // The board lists `topics` only if there are too many partitions to show at once.
-        !self.board.topics.is_empty() || self.user_partitions().any(|other| other.name != partition)
+        let has_others = !self.board.topics.is_empty() || self.user_partitions().any(|other| other.name != partition);
+        has_others.then_some(partition)
     }
 
     /// The partitions that do not belong to an internal topic.

@@ -158,7 +158,7 @@ fn next_lesson(
     id: TopicPartition,
 ) -> Option<Suggestion> {
     let did = |test: fn(&Command) -> bool| situation.acts.newest_first().any(|act| test(&act.line.command));
-    let name = situation.needs_naming(&partition.name).then_some(&partition.name);
+    let name = situation.name_if_needed(&partition.name);
     let leader = BrokerId(partition.leader?);
     let mut found = None;
     if !did(|command| matches!(command, Command::Produce(_))) {

@@ -7,10 +7,11 @@ use simulation::world::World;
 use view::name;
 use view::problem::fault::{Fault, FaultKind};
 use view::problem::undo::needs_space;
+use view::problem::{Problem, ProblemKind};
 
 use crate::{Arg, Message, ToArg};
 
-/// The faults, with those that a sentence can name together joined: "broker 1 and broker 2 are down".
+/// The faults, with those that a sentence can name together joined: "brokers 1 and 2 are down".
 fn joined(faults: &[Fault], is_alike: impl Fn(&Fault, &Fault) -> bool) -> Vec<Fault> {
     let mut all: Vec<Fault> = Vec::new();
     for fault in faults {
@@ -32,20 +33,28 @@ fn is_same_state(one: &Fault, other: &Fault) -> bool {
 /// At most `limit` clauses. `capital`: they start a sentence.
 pub(super) fn clauses(world: &World, faults: &[Fault], limit: usize, capital: bool) -> Option<Message> {
     let is_of_servers = |fault: &Fault| fault.nodes[0].client().is_none();
-    let faults = joined(faults, |one, other| is_same_state(one, other) && is_of_servers(one) && is_of_servers(other));
-    // "Broker 5 is down and isolated" is one clause.
+    let faults = joined(faults, |one, other| is_same_state(one, other) && is_of_servers(one) == is_of_servers(other));
+    // "Broker 5 is down and isolated" is one clause, and so is "broker 5 has halted after a disk failure".
     let is_pair = |one: &Fault, other: &Fault| {
-        one.kind <= FaultKind::Paused
-            && other.kind == FaultKind::Isolated
-            && one.nodes == other.nodes
-            && is_of_servers(one)
+        let fits = match other.kind {
+            FaultKind::Isolated => one.kind <= FaultKind::Paused,
+            FaultKind::BrokenDisk => one.kind == FaultKind::Halted && other.since <= one.since,
+            _ => false,
+        };
+        fits && one.nodes == other.nodes && is_of_servers(one)
     };
     let told = Vec::from_iter(faults.iter().filter(|fault| !faults.iter().any(|it| is_pair(it, fault))).take(limit));
     let each = told.iter().enumerate().map(|(index, fault)| {
         let has_subject =
             |earlier: &&Fault| !earlier.is_single_link() && fault.nodes.iter().all(|it| earlier.nodes.contains(it));
-        let (also, is_isolated) = (told[..index].iter().any(has_subject), faults.iter().any(|it| is_pair(fault, it)));
-        clause(&world.cluster, fault, Wording { capital: capital && index == 0, also, is_isolated })
+        let has = |kind| faults.iter().any(|it| it.kind == kind && is_pair(fault, it));
+        let wording = Wording {
+            capital: capital && index == 0,
+            also: told[..index].iter().any(has_subject),
+            is_isolated: has(FaultKind::Isolated),
+            after_disk_failure: has(FaultKind::BrokenDisk),
+        };
+        clause(&world.cluster, fault, wording)
     });
     listed(each.collect())
 }
@@ -60,13 +69,18 @@ struct Wording {
     /// An earlier clause is about the same processes.
     also: bool,
     is_isolated: bool,
+    after_disk_failure: bool,
 }
 
-fn clause(cluster: &Cluster, fault: &Fault, Wording { capital, also, is_isolated }: Wording) -> Message {
+fn clause(
+    cluster: &Cluster,
+    fault: &Fault,
+    Wording { capital, also, is_isolated, after_disk_failure }: Wording,
+) -> Message {
     let (nodes, by) = (with_whole_racks(cluster, &fault.nodes, capital), fault.delay);
     match fault.kind {
         FaultKind::Down => message!("fault-down", nodes, capital, also, is_isolated),
-        FaultKind::Halted => message!("fault-halted", nodes, capital, also, is_isolated),
+        FaultKind::Halted => message!("fault-halted", nodes, capital, also, is_isolated, after_disk_failure),
         FaultKind::Paused => message!("fault-paused", nodes, capital, also, is_isolated),
         FaultKind::Isolated if fault.nodes[0].client().is_some() => {
             message!("fault-client-cut-off", nodes, capital, also)
@@ -132,6 +146,23 @@ pub fn fix(world: &World, faults: &[Fault]) -> Message {
         }
     }));
     if all.len() == 1 { all.remove(0) } else { listed(all).unwrap_or_else(|| message!("not-known")) }
+}
+
+/// Like `fix`, for the sentence after the statement of `problem`. It doesn't spell out again what that has named.
+pub fn fix_after(world: &World, faults: &[Fault], problem: &Problem) -> Message {
+    let are_all = |kind| faults.iter().all(|fault| fault.kind == kind);
+    let are_named = faults.len() == problem.causes.len() && faults.iter().all(|fault| problem.causes.contains(fault));
+    let nodes = joined(faults, |_, _| true).first().map(|all| with_whole_racks(&world.cluster, &all.nodes, false));
+    match faults {
+        // Any other statement has a subject of its own, which "it" could mean.
+        _ if are_all(FaultKind::Down) && are_named && problem.kind == ProblemKind::Fault => {
+            message!("fix-restart-them", nodes)
+        }
+        _ if are_all(FaultKind::Down) => message!("fix-restart", nodes),
+        _ if are_all(FaultKind::Held) && are_named => message!("fix-release-them"),
+        [only] if only.kind == FaultKind::Cut && only.is_single_link() && are_named => message!("fix-heal-it"),
+        _ => fix(world, faults),
+    }
 }
 
 /// The names of processes for `NODE`, with "rack a" in place of all brokers of a rack that has several.

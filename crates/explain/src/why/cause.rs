@@ -36,12 +36,12 @@ fn arg(value: &Value, records: &Records<'_>) -> Arg {
         Value::Records(records) => message!("n-records", records).to_arg(),
         Value::Record { partition, offset } => records.at(partition.as_ref(), *offset).to_arg(),
         Value::Sent { producer, n } => records.sent(producer, *n).to_arg(),
-        Value::Ground { reason, broker } => elected_because(*reason, *broker).to_arg(),
+        Value::Ground { reason, .. } => elected_because(*reason).to_arg(),
         Value::Loss(cause) => loss::cause(cause).to_arg(),
         Value::Remedies { ways, promised } => {
             let Remedies { title, remedies } = loss::remedies(ways, *promised);
             let ways = remedies.iter().map(|Remedy { settings, reason }| message!("why-kept-with", settings, reason));
-            Vec::from_iter([title].into_iter().chain(ways)).to_arg()
+            if remedies.is_empty() { vec![title] } else { ways.collect() }.to_arg()
         }
         Value::Bottleneck(limit) => bottleneck::phrase(*limit).to_arg(),
         Value::ResourceUser(ResourceUser { kind, from, to, rate }) => {
@@ -55,12 +55,12 @@ fn arg(value: &Value, records: &Records<'_>) -> Arg {
     }
 }
 
-fn elected_because(ground: ElectionReason, broker: i32) -> Message {
+fn elected_because(ground: ElectionReason) -> Message {
     match ground {
         ElectionReason::LedAlready => message!("why-ground-led-already"),
-        ElectionReason::Preferred => message!("why-ground-preferred", broker),
-        ElectionReason::FirstInIsr => message!("why-ground-first-in-isr", broker),
-        ElectionReason::FirstInElr => message!("why-ground-first-in-elr", broker),
+        ElectionReason::Preferred => message!("why-ground-preferred"),
+        ElectionReason::FirstInIsr => message!("why-ground-first-in-isr"),
+        ElectionReason::FirstInElr => message!("why-ground-first-in-elr"),
         ElectionReason::LastKnownLeader => message!("why-ground-last-known-leader"),
         ElectionReason::Unclean => message!("why-ground-unclean"),
         ElectionReason::WithoutConsent => message!("why-ground-without-consent"),

@@ -1,100 +1,189 @@
-//! Leaves out the steps of an answer that tell the reader nothing new, so that the rest reads as one explanation.
+//! Leaves out whatever an answer has said already, in its title, its summary or an earlier step, so that the rest reads
+//! as one explanation.
 
+use super::branches::{REFERENCES, merge, process};
 use super::{Answer, Step};
-use crate::{Arg, Message};
+use crate::{Arg, Message, ToArg};
 
-/// The first message of each pair is implied by the second, if that has all of its arguments too.
-const IMPLIED: [(&str, &str); 3] = [
+/// The first message of each pair is implied by the second, if the arguments that they share are equal.
+const IMPLIED: [(&str, &str); 6] = [
+    ("why-record-not-committed", "why-record-not-readable"),
     ("why-not-in-isr", "why-not-elected-not-in-isr"),
     ("why-broker-is-shutting-down", "why-not-elected-shutting-down"),
     ("why-asked", "why-request-not-arrived"),
+    ("why-asked", "why-on-its-way"),
+    ("why-quorum-leads", "why-quorum-active"),
+];
+/// The causes of a rejection that are in the past tense. Those behind them are in the present.
+const PAST_TENSE: [&str; 11] = [
+    "why-not-enough-replicas",
+    "why-does-not-lead",
+    "why-spoke-of-epoch",
+    "why-asks-for-metadata",
+    "why-high-watermark-too-late",
+    "why-batch-not-next",
+    "why-batch-in-new-epoch",
+    "why-batch-in-old-epoch",
+    "why-batch-outside-transaction",
+    "why-marker-of-old-coordinator",
+    "why-txn-not-verified",
 ];
 
 pub(super) fn condense(Answer { title, summary, mut chain }: Answer) -> Answer {
-    // The question already says that the broker is out of the ISR, so the answer starts with the reason.
-    let restates_question = title.id == "asked-not-in-isr"
-        && matches!(&chain[..], [first, next, ..] if first.message.arg("broker") == next.message.arg("broker"));
-    if restates_question {
-        chain.remove(0);
-    }
-    Answer { title, summary, chain: without_redundant_steps(chain, &mut Vec::new()) }
+    let mut said = Said::default();
+    summary.iter().for_each(|sentence| said.add(&sentence.to_arg()));
+    open_with_the_reason(&title, &said, &mut chain);
+    Answer { title, summary, chain: said.only_news(chain, None) }
 }
 
-/// `said` collects the steps that the answer has kept so far. A chain never loses its root cause, or the step that
-/// "explained above" refers to, and it starts with its subject even if that is a repeat.
-fn without_redundant_steps(chain: Vec<Step>, said: &mut Vec<Message>) -> Vec<Step> {
-    let mut kept: Vec<Step> = Vec::new();
-    let mut steps = chain.into_iter().peekable();
-    while let Some(Step { message, branches }) = steps.next() {
-        let is_known = kept.last().is_some_and(|last| said.contains(&message) || is_implied(&message, &last.message));
-        let next = steps.peek().filter(|next| next.message.id != "why-as-above");
-        if next.is_some_and(|next| is_known || is_implied(&message, &next.message)) {
-            continue;
+/// Removes a first step that restates the question, or links the chain to the question where it needs that.
+fn open_with_the_reason(title: &Message, said: &Said, chain: &mut Vec<Step>) {
+    let [Step { message: first, .. }, Step { message: next, .. }, ..] = &chain[..] else { return };
+    let (broker, partition) = (first.arg("broker"), first.arg("partition"));
+    match (&*title.id, &*first.id, &*next.id) {
+        (_, "why-not-in-isr", "why-no-leader" | "why-no-candidates" | "why-does-not-act-yet") => {
+            chain[0].message = message!("why-cannot-join", broker, partition).with_subjects_of(first);
         }
-        said.push(message.clone());
-        let branches = merge_alike(branches).into_iter().map(|branch| without_redundant_steps(branch, said)).collect();
-        kept.push(Step { message, branches });
+        (_, "why-not-in-isr", "why-metadata-behind") if broker != next.arg("broker") => {
+            chain[0].message = message!("why-leader-unaware", broker).with_subjects_of(first);
+        }
+        ("asked-not-in-isr", ..) if broker == next.arg("broker") || !said.0.is_empty() => _ = chain.remove(0),
+        ("asked-leads", _, "why-elected") => _ = chain.remove(0),
+        ("ask-losses", ..) if said.find("why-records-lost").any(|it| it.arg("records") != Some(&Arg::Number(1))) => {
+            chain.insert(0, Step { message: message!("why-newest-lost"), branches: Vec::new() });
+        }
+        _ => {}
     }
-    kept
+}
+
+/// The messages of an answer so far, with those within the sentences of its summary.
+#[derive(Default)]
+struct Said(Vec<Message>);
+
+impl Said {
+    fn add(&mut self, arg: &Arg) {
+        match arg {
+            Arg::Message(message) => {
+                self.0.push(message.clone());
+                message.args.iter().for_each(|(_, arg)| self.add(arg));
+            }
+            Arg::List(items) => items.iter().for_each(|item| self.add(item)),
+            _ => {}
+        }
+    }
+
+    fn find(&self, id: &'static str) -> impl Iterator<Item = &Message> {
+        self.0.iter().filter(move |message| message.id == id)
+    }
+
+    /// `parent` is the step that the chain is a branch of. A chain starts with its subject even if that is a repeat.
+    fn only_news(&mut self, chain: Vec<Step>, parent: Option<&Message>) -> Vec<Step> {
+        let mut kept: Vec<Step> = Vec::new();
+        let mut steps = chain.into_iter().peekable();
+        while let Some(Step { message, branches }) = steps.next() {
+            let (previous, next) = (kept.last().map(|step| &step.message), steps.peek().map(|step| &step.message));
+            let is_needed = !branches.is_empty()
+                || REFERENCES.contains(&&*message.id)
+                || next.is_some_and(|next| next.id == "why-as-above");
+            let is_known = self.0.contains(&message) && (previous.is_some() || next.is_none())
+                || self.is_in_summary(&message, previous)
+                || [previous.or(parent), next].into_iter().flatten().any(|other| is_implied(&message, other));
+            if is_known && !is_needed {
+                continue;
+            }
+            let shorter = self.shorter(&message, !branches.is_empty()).map(|it| it.with_subjects_of(&message));
+            self.0.push(message.clone());
+            let branches = merge(branches).into_iter().map(|branch| self.only_news(branch, Some(&message)));
+            let branches = branches.filter(|branch| !branch.is_empty()).collect();
+            kept.push(Step { message: shorter.unwrap_or(message), branches });
+        }
+        start_snapshot_at_present_tense(&mut kept);
+        kept
+    }
+
+    /// Whether the summary has a clause with this id that names the processes in these arguments of `message`.
+    fn has_clause(&self, id: &'static str, message: &Message, args: &[&str]) -> bool {
+        let is_in = |clause, arg: &&str| process(message, arg).is_some_and(|name| mentions(clause, &name));
+        self.find(id).any(|clause| args.iter().all(|arg| is_in(clause, arg)))
+    }
+
+    /// A process that is down keeps its step where that turns the chain to a new subject.
+    fn is_in_summary(&self, message: &Message, previous: Option<&Message>) -> bool {
+        let is_subject = previous.is_none_or(|previous| process(previous, "broker") == process(message, "node"));
+        match &*message.id {
+            "why-process-down" => is_subject && self.has_clause("fault-down", message, &["node"]),
+            "why-process-paused" => is_subject && self.has_clause("fault-paused", message, &["node"]),
+            "why-lost-by-power-loss" => self.has_clause("problem-unflushed", message, &["broker"]),
+            "why-lost-by-disk-loss" => self.has_clause("problem-disk-lost", message, &["broker"]),
+            _ => false,
+        }
+    }
+
+    /// The part of a message that is news, if the rest has been said or its branches say it.
+    fn shorter(&self, message: &Message, has_branches: bool) -> Option<Message> {
+        let has = |id| self.find(id).next().is_some();
+        let is_known_leaderless = || {
+            let ids = ["problem-offline", "why-record-undecided", "why-cannot-join"];
+            ids.into_iter().flat_map(|id| self.find(id)).any(|it| {
+                it.arg("partition") == message.arg("partition") && it.arg("count").is_none_or(|n| *n == Arg::Number(1))
+            })
+        };
+        Some(match &*message.id {
+            "why-no-leader" if is_known_leaderless() => part(message, "why-candidates"),
+            "why-no-candidates" if is_known_leaderless() => part(message, "why-last-resort"),
+            "why-lost" if has("why-records-lost") => part(message, "why-lost-when"),
+            "why-quorum-no-majority" if has("problem-no-controller") => part(message, "why-quorum-needs"),
+            "why-told-failed" if has_branches => part(message, "why-send-failed"),
+            "why-link-cut" if self.has_clause("fault-cut", message, &["from", "to"]) => message!("why-stays-stuck"),
+            "why-link-held" if self.has_clause("fault-held", message, &["from", "to"]) => message!("why-stays-held"),
+            "why-halted" if self.has_clause("why-process-halted", message, &["broker"]) => {
+                message!("why-needs-space", broker = message.arg("broker"))
+            }
+            // How long the record has waited, and then what its acks wait for.
+            "sentences" => {
+                let Arg::List(parts) = message.arg("all")? else { return None };
+                let [Arg::Message(sent), Arg::Message(rest)] = &parts[..] else { return None };
+                self.find("problem-oldest").find(|oldest| oldest.arg("age") == sent.arg("sent_ago"))?;
+                rest.clone()
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// Whether a clause names this process.
+fn mentions(clause: &Message, process: &str) -> bool {
+    fn has(name: &str, value: &Arg, process: &str) -> bool {
+        match value {
+            Arg::Text(text) => text == process,
+            Arg::Number(id) => name == "brokers" && format!("b{id}") == process,
+            Arg::List(items) => items.iter().any(|item| has(name, item, process)),
+            Arg::Message(inner) => mentions(inner, process),
+            _ => false,
+        }
+    }
+    clause.args.iter().any(|(name, value)| has(name, value, process))
+}
+
+/// A message that `whole` refers to, and that therefore takes the same arguments.
+fn part(whole: &Message, id: &'static str) -> Message {
+    Message::new(id.into(), whole.args.clone())
 }
 
 fn is_implied(message: &Message, by: &Message) -> bool {
     IMPLIED.iter().any(|(implied, implying)| message.id == *implied && by.id == *implying)
-        && message.args.iter().all(|arg| by.args.contains(arg))
+        && message.args.iter().all(|(name, value)| by.arg(name).is_none_or(|other| other == value))
 }
 
-/// Of branches that say the same about different processes, the first stays, followed by one that names the others.
-fn merge_alike(branches: Vec<Vec<Step>>) -> Vec<Vec<Step>> {
-    let mut groups: Vec<(Vec<Step>, Vec<String>)> = Vec::new();
-    for branch in branches {
-        let alike = groups.iter().position(|(first, _)| are_alike(first, &branch));
-        match alike {
-            Some(index) => groups[index].1.extend(process_of(&branch)),
-            None => groups.push((branch, Vec::new())),
-        }
-    }
-    let mut merged = Vec::new();
-    for (first, nodes) in groups {
-        merged.push(first);
-        if !nodes.is_empty() {
-            merged.push(vec![Step { message: message!("why-same-for", nodes), branches: Vec::new() }]);
-        }
-    }
-    merged
-}
-
-/// The name of the process that a branch is about, such as `b2`.
-fn process_of(branch: &[Step]) -> Option<String> {
-    let message = &branch.first()?.message;
-    match message.arg("broker") {
-        Some(Arg::Number(id)) => Some(format!("b{id}")),
-        _ => message.text_arg("node").map(String::from),
-    }
-}
-
-fn are_alike(one: &[Step], other: &[Step]) -> bool {
-    let (Some(process), Some(other_process)) = (process_of(one), process_of(other)) else { return false };
-    let processes = (process, other_process);
-    let are_steps_alike = |(one, other): (&Step, &Step)| {
-        let mut args = one.message.args.iter().zip(&other.message.args);
-        one.message.id == other.message.id
-            && one.branches == other.branches
-            && args.all(|((name, one), (_, other))| are_args_alike(name, one, other, &processes))
-    };
-    processes.0 != processes.1 && one.len() == other.len() && one.iter().zip(other).all(are_steps_alike)
-}
-
-/// Each argument may name its own branch's process, and durations may differ by 1 ms or 5%.
-fn are_args_alike(name: &str, one: &Arg, other: &Arg, processes: &(String, String)) -> bool {
-    match (one, other) {
-        _ if one == other => true,
-        (Arg::Text(one), Arg::Text(other)) => *one == processes.0 && *other == processes.1,
-        (Arg::Number(one), Arg::Number(other)) if name == "broker" => {
-            (format!("b{one}"), format!("b{other}")) == *processes
-        }
-        (Arg::Number(one), Arg::Number(other)) if name.ends_with("ago") || name.ends_with("_in") => {
-            one.abs_diff(*other) <= (one.unsigned_abs() / 20).max(1000)
-        }
-        _ => false,
+/// Moves the step that announces a snapshot behind the steps in the past tense. Without a snapshot, only its time stays.
+fn start_snapshot_at_present_tense(chain: &mut [Step]) {
+    let Some(intro) = chain.iter().position(|step| step.message.id == "why-state-then") else { return };
+    let last = intro + chain[intro + 1..].iter().take_while(|step| PAST_TENSE.contains(&&*step.message.id)).count();
+    if last + 1 == chain.len() && chain[last].branches.is_empty() {
+        chain[intro].message = part(&chain[intro].message, "why-happened");
+    } else {
+        let branches = std::mem::take(&mut chain[last].branches);
+        chain[intro..=last].rotate_left(1);
+        chain[last].branches = branches;
     }
 }

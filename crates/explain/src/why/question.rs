@@ -358,8 +358,23 @@ fn title(question: &Question, name_partition: bool, name: &[String]) -> Message 
     }
 }
 
+/// The question, phrased to fit a summary that starts with a problem of this kind. `None` if its heading fits as it is.
+pub(super) fn heading_of_summary(
+    question: &Question,
+    kind: ProblemKind,
+    first: Option<&Fact>,
+    records: &Records<'_>,
+) -> Option<Message> {
+    Some(match (question, first) {
+        (Question::Problem { .. }, _) => about_problem(kind),
+        (Question::Acknowledgement { .. }, _) if kind.is_loss() => message!("asked-why-lost", record = records.own()),
+        (Question::Session { broker }, Some(Fact::BrokerIsUnfenced { .. })) => message!("asked-what-is-wrong", broker),
+        _ => return None,
+    })
+}
+
 /// The question that a problem of this kind answers.
-pub(super) fn about_problem(kind: ProblemKind) -> Message {
+fn about_problem(kind: ProblemKind) -> Message {
     use ProblemKind::*;
     match kind {
         Lost | PastLoss => message!("ask-losses"),
@@ -405,7 +420,33 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
         }
         (Q::Loss { .. }, Some(F::StoredBy { .. })) => message!("asked-fate", record = records.own()),
         (Q::Loss { .. }, _) => message!("asked-where-record", record = records.own()),
-        (Q::HighWatermark { .. } | Q::Leadership { .. }, Some(F::NoLeader { .. })) => message!("asked-no-leader"),
+        (Q::Latency { n: Some(_), .. }, Some(F::NotToldYet { .. })) => {
+            message!("asked-not-told", record = records.own())
+        }
+        // These answers are about what stands in the way of the thing asked about.
+        (
+            Q::HighWatermark { .. }
+            | Q::Leadership { .. }
+            | Q::Retention { .. }
+            | Q::Throttle { .. }
+            | Q::Backlog { .. },
+            Some(F::NoLeader { .. } | F::DoesNotActYet { .. }),
+        ) => message!("asked-no-leader"),
+        (Q::HighWatermark { .. } | Q::Throttle { .. }, Some(F::ActsInEpoch { broker, partition, .. })) => {
+            message!("asked-not-replicating", broker, partition)
+        }
+        (Q::Metadata { broker }, Some(F::ProcessIs { state: ProcessState::Down, .. })) => {
+            message!("asked-no-metadata", broker)
+        }
+        (Q::Commit { consumer }, Some(F::ProcessIs { state: ProcessState::Down, .. })) => {
+            message!("asked-not-committing", consumer)
+        }
+        (Q::Session { broker }, Some(F::BrokerIsShuttingDown { .. })) => {
+            message!("ask-controller", node = format!("b{broker}"))
+        }
+        (Q::Disk { broker }, Some(F::Capacity { fact: CapacityFact::PlacesByCount { .. } })) => {
+            message!("asked-directories", broker)
+        }
         (
             Q::HighWatermark { broker, .. },
             Some(
@@ -442,7 +483,7 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
         (Q::Duplicate { .. } | Q::Order { .. }, _) => message!("asked-where-record", record = records.own()),
         (Q::Writes { .. }, Some(F::Write { fact: WriteFact::WritesAccepted { .. } })) => title(question, false, &[]),
         (Q::Writes { partition }, Some(_)) => message!("asked-writes-refused", partition),
-        (Q::Placement { partition, .. }, Some(F::NotAReplica { broker, .. })) => {
+        (Q::Placement { partition, .. } | Q::HighWatermark { partition, .. }, Some(F::NotAReplica { broker, .. })) => {
             message!("asked-no-replica", partition, broker)
         }
         (Q::Placement { partition, broker: Some(broker) }, _) => message!("asked-replica", partition, broker),

@@ -1,6 +1,7 @@
 //! What an answer to "Why?" starts with when the question is about a problem: the cause, and then the fix.
 
 use serde::Serialize;
+use simulation::world::World;
 use view::ledger::read::{alternatives, cause};
 use view::problem::fault::Fault;
 use view::problem::loss::{Loss, Prevention};
@@ -26,9 +27,16 @@ pub struct Fix {
     pub suggestion: Option<Suggestion>,
 }
 
-/// The first sentence has the first problem and its cause. `chain` has the steps behind it.
-pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]) -> Vec<Message> {
-    let (world, mut all) = (view.session().history().world(), Vec::new());
+/// The first sentence has the first problem and its cause. `chain` has the steps behind it, and `record` names the record
+/// that the question is about, if any.
+pub(super) fn sentences(
+    world: &World,
+    question: &Question,
+    record: Option<&Message>,
+    problems: &[Problem],
+    chain: &[Step],
+) -> Vec<Message> {
+    let mut all = Vec::new();
     let (mut named, mut stated) = (Vec::new(), 0);
     for (index, problem) in problems.iter().enumerate() {
         let (mut problem, earlier) = (problem.clone(), &problems[..index]);
@@ -46,7 +54,18 @@ pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]
         if problem.kind == ProblemKind::Fault {
             problem.causes.retain(|fault| !named.contains(fault));
         }
-        let mut statement = problem::statement(world, &problem);
+        let (because, records) = (problem::because(world, &problem), problem.records);
+        let has_waits = earlier.iter().any(|it| it.kind.is_wait());
+        // Further waits are details of the first, and anything else is another matter.
+        let adverb = (index > 0 && !(has_waits && problem.kind.is_wait())).then_some("also");
+        let mut statement = if problem.kind.is_loss() {
+            message!("why-records-lost", record = record.filter(|_| records == 1), records, because)
+        } else {
+            // The question about a missing replica has stated the effect.
+            let causes =
+                problem::causes(world, &problem.causes).filter(|_| matches!(question, Question::Membership { .. }));
+            causes.unwrap_or_else(|| problem::sentence(world, &problem, because, adverb))
+        };
         // Where the list has no cause, the steps or the ledger have.
         let cause = match problem.losses().last() {
             _ if statement.arg("because") != Some(&crate::Arg::None) => None,
@@ -63,7 +82,7 @@ pub(super) fn sentences(view: &SessionView, problems: &[Problem], chain: &[Step]
         }
         all.push(statement);
         // The first wait stands for all of them.
-        if !earlier.iter().any(|it| it.kind.is_wait()) {
+        if !has_waits {
             all.extend(problem::of_wait(world, &problem));
         }
         stated += 1;
@@ -105,7 +124,7 @@ pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
     Some(match &found {
         Remedy::Wait(wait) => only(message!("fix-wait", wait = in_seconds(wait.0))),
         Remedy::Undo { faults, lines, or_wait } => {
-            let mut sentences = vec![message!("fix-works", fix = problem::fix(world, faults))];
+            let mut sentences = vec![message!("fix-works", fix = problem::fix_after(world, faults, problem))];
             sentences.extend(or_wait.map(|wait| message!("fix-or-wait", wait = in_seconds(wait.0))));
             Fix { sentences, suggestion: suggestion(faults, lines.clone()) }
         }

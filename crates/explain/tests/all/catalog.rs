@@ -13,8 +13,20 @@ use view::event::{Event, PlainEvent};
 use view::why::Fact;
 
 /// The functions that a Fluent message may call.
-const FUNCTIONS: [&str; 10] =
-    ["DURATION", "CLOCK", "OFFSETS", "NODE", "CAPITAL_NODE", "CAPITALIZE", "IDENTIFIER", "COUNT", "AND", "JOIN"];
+const FUNCTIONS: [&str; 12] = [
+    "DURATION",
+    "CLOCK",
+    "OFFSETS",
+    "NODE",
+    "CAPITAL_NODE",
+    "SUBJECT",
+    "SPELLED",
+    "CAPITALIZE",
+    "IDENTIFIER",
+    "COUNT",
+    "AND",
+    "JOIN",
+];
 
 fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)

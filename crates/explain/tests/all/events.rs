@@ -233,10 +233,10 @@ fn limits_and_what_follows_from_them_are_in_the_log() {
         capacity b2 off\nstart b2\nrun 5s\nreassign t-0 replicas=1,3 throttle=2MB/s\nrun 5s\nreassign verify t-0\nsplit rack=a b3\nrun 1s",
     );
     for part in [
-        "An operator limited the disk bandwidth of broker 1 and broker 2 to 10 MB/s.",
+        "An operator limited the disk bandwidth of brokers 1 and 2 to 10 MB/s.",
         "The disk space on broker 2 was set to 1.5 MB.",
         "producer was given 5 records to send to t. Each value was 600 KB.",
-        "Broker 2 halted because its disk had no room for an append (1.2 MB of 1.5 MB used).",
+        "Broker 2 halted because a write didn't fit on its disk (1.2 MB of 1.5 MB used).",
         "because the log exceeded retention.bytes.",
         "Broker 2 started log recovery",
         "Broker 2 discarded its log, which ended at offset 2,",
@@ -244,7 +244,7 @@ fn limits_and_what_follows_from_them_are_in_the_log() {
         "Broker 3's follower throttle was set to 2 MB/s.",
         "Broker 1's leader throttle was cleared.",
         "An operator verified the reassignment of t-0.",
-        "The network was split, with broker 1 and broker 2 on one side and broker 3 on the other.",
+        "The network was split, with brokers 1 and 2 on one side and broker 3 on the other.",
     ] {
         assert!(log.contains(part), "{part}\n\n{log}");
     }

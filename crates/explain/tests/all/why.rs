@@ -2,12 +2,12 @@
 
 use explain::Catalog;
 use explain::inspector::Selection;
-use explain::why::{answer, ask, drop_uneventful, questions_about};
+use explain::why::{answer, ask, drop_uneventful, fix, questions_about};
 use view::board::viewport::Viewport;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session::SessionView;
 use view::why::capacity::CapacityFact;
-use view::why::{Branch, Cause, Fact, Question, ReplicaPosition};
+use view::why::{Branch, Cause, Concern, Fact, Question, ReplicaPosition};
 
 use crate::stories::flatten;
 
@@ -53,9 +53,9 @@ fn an_answer_does_not_start_by_repeating_its_question() {
     let out = || Cause::from(Fact::NotInIsr { broker: 3, partition: "t-0".into() });
     let reason = Fact::NeverFetchedInEpoch { broker: 3, epoch: 1 };
     assert_eq!(step_ids(&question, &[out(), reason.into()]), ["why-never-fetched-in-epoch"]);
-    // A step about another broker would be no answer on its own.
+    // A step about another broker needs a sentence that links it to the question.
     let elected = Fact::DoesNotActYet { broker: 2, partition: "t-0".into(), epoch: 1 };
-    assert_eq!(step_ids(&question, &[out(), elected.into()]), ["why-not-in-isr", "why-does-not-act-yet"]);
+    assert_eq!(step_ids(&question, &[out(), elected.into()]), ["why-cannot-join", "why-does-not-act-yet"]);
 }
 
 #[test]
@@ -70,9 +70,51 @@ fn followers_in_the_same_state_are_explained_once() {
         step_ids(&Question::Record { partition: "t-0".into(), offset: 44 }, &[Cause { fact, branches }])
     };
     assert_eq!(ids(follower(3, 42, 444_000))[1..], ["why-held-back-by", "why-same-for"]);
-    for different in [follower(3, 43, 445_000), follower(3, 42, 9_000_000)] {
-        assert_eq!(ids(different)[1..], ["why-held-back-by", "why-held-back-by"]);
+    assert_eq!(ids(follower(3, 42, 9_000_000))[1..], ["why-held-back-by", "why-similar-for"]);
+    assert_eq!(ids(follower(3, 43, 445_000))[1..], ["why-held-back-by", "why-held-back-by"]);
+}
+
+/// The title, the summary with its fix, and the steps of an answer at the end of a story.
+fn told(lines: &str, question: &Question) -> String {
+    let story = format!("cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\nbegin\n{lines}");
+    let mut view = SessionView::open(&story).unwrap();
+    view.seek(view.session().history().end());
+    let answer = ask(&mut view, question);
+    let fix = fix(&mut view, question).map_or_else(Vec::new, |fix| fix.sentences);
+    let mut messages = [vec![answer.title], answer.summary, fix].concat();
+    flatten(answer.chain, &mut messages);
+    crate::narration::english(&messages)
+}
+
+#[test]
+fn the_summary_the_fix_and_the_steps_do_not_repeat_each_other() {
+    let worst = Question::Problem { about: Concern::Worst, node: None };
+    assert_eq!(
+        told("consumer app\nconsumer report\ncrash app report\nrun 1s", &worst),
+        "What is wrong? Clients app and report are down. To fix this, restart them."
+    );
+    let lost =
+        told("produce t a acks=1\nrun 1s\ncut b1-b2\ncut b1-b3\nproduce t b acks=1\nrun 1s\ncrash b1\nrun 11s", &worst);
+    let offline = told("stop b3\nrun 1s\nstop b2\nrun 1s\nstop b1\nrun 1s", &worst);
+    let cut = told("cut b1-b3\nproduce t a acks=1\nrun 50s", &worst);
+    for (text, words) in [(&lost, "crashed"), (&lost, "prevent"), (&offline, "has no leader"), (&cut, "is cut")] {
+        assert_eq!(text.matches(words).count(), 1, "{words}: {text}");
     }
+}
+
+#[test]
+fn an_answer_about_a_leader_starts_with_its_election_and_names_the_other_replicas_together() {
+    let text = told("run 1s", &Question::Leadership { partition: "t-0".into() });
+    assert!(text.starts_with("Why is broker 1 the leader? Broker 1 was elected"), "{text}");
+    assert!(text.contains("Brokers 2 and 3 are also eligible") && text.matches("eligible").count() == 1, "{text}");
+}
+
+#[test]
+fn the_present_tense_of_an_earlier_moment_comes_after_its_announcement() {
+    let text =
+        told("stop b2 b3\nrun 2s\nproducer p\nproduce t a from=p\nrun 2s", &Question::LastRefusal { node: "p".into() });
+    let at = |words| text.find(words).unwrap_or_else(|| panic!("{words}: {text}"));
+    assert!(at("contained only broker 1") < at("snapshot") && at("snapshot") < at("Broker 2 isn't"), "{text}");
 }
 
 #[test]
@@ -97,7 +139,7 @@ fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
         english(Fact::KeptWith { ways, promised: true })
-            .starts_with("This would have prevented it: acks=all, because the record is only acknowledged")
+            .starts_with("Using acks=all would have prevented this, because the record is only acknowledged")
     );
     assert!(english(Fact::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting needs to change"));
 }

@@ -103,13 +103,8 @@ pub fn number(message: &Message, name: &str) -> Option<i64> {
     word(message, name).and_then(|word| word.parse().ok())
 }
 
-/// The headline without the partition's name before it.
 pub fn headline(narration: &Narration) -> Vec<&Message> {
-    let unwrapped = narration.headline.iter().map(|message| match message.arg("headline") {
-        Some(Arg::Message(inner)) => inner,
-        _ => message,
-    });
-    unwrapped.collect()
+    narration.headline.iter().collect()
 }
 
 impl Checker<'_> {
@@ -123,6 +118,11 @@ impl Checker<'_> {
             } else if let Some(name) = self.unchecked_number(message) {
                 problems.push(format!("no check reads the number {name}: {message:?}"));
             }
+        }
+        let first = self.narration.headline.first().filter(|first| first.id.starts_with("narration-"));
+        let named = first.and_then(|first| word(first, "partition"));
+        if named.is_some() && named != self.narration.partition {
+            problems.push(format!("the headline names another partition: {named:?}"));
         }
         let reported =
             Vec::from_iter(self.narration.changes.iter().filter(|message| short_id(message) != "change-lost"));

@@ -25,7 +25,7 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     user.takes_suggestion("crash the leader", 12).assert_captions(&[
         CRASHED_LEADER,
         "Broker 2 is now the leader. | Followers and clients switch to the new leader.",
-        "Broker 2 is now the leader. | The new leader has every safe record, so nothing was lost. Followers and clients switch to it.",
+        "Broker 2 is now the leader. | The new leader has every committed record, so nothing was lost. Followers and clients switch to it.",
     ]);
     user.takes_suggestion("start broker 1 again", 5).assert_captions(&[
         "Broker 1 is back. | It registers with the controller to find out its role.",
@@ -115,10 +115,10 @@ fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
     assert!(user.captions.last().unwrap().contains("will be dropped from the eligible leader replicas (ELR)"));
     // A second user continues from the same state, and starts only broker 2.
     let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
-    user.takes_suggestion("start broker 2 and broker 3 again", 5).assert_last_caption("Broker 3 is now the leader.");
+    user.takes_suggestion("start brokers 2 and 3 again", 5).assert_last_caption("Broker 3 is now the leader.");
 
     other.acts("start b2", 5).assert_last_caption(
-        "Broker 2 is back, but isn't eligible to be leader. orders-0 has no leader. | It didn't shut down cleanly",
+        "Broker 2 is back, but isn't eligible to be leader. orders-0 still has no leader. | It didn't shut down cleanly",
     );
     other.takes_suggestion("start broker 3 again", 5).assert_last_caption("Broker 3 is now the leader.");
 }
@@ -136,8 +136,8 @@ fn a_caption_names_its_partition_when_there_are_several() {
             "The controller created orders-2 with broker 3 as the leader."
         ]
     );
-    user.acts("crash b2", 12).assert_last_caption("orders-1: Broker 3 is now the leader.");
-    assert_eq!(user.captions[0], format!("orders-1: {CRASHED_LEADER}"));
+    user.acts("crash b2", 12).assert_last_caption("Broker 3 is now the leader of orders-1.");
+    assert_eq!(user.captions[0], CRASHED_LEADER.replacen("the leader", "the leader of orders-1", 1));
     assert_eq!(user.narration().partition.unwrap(), "orders-1");
     let why = "the controller received no heartbeat from it within the session timeout.";
     assert_eq!(
@@ -188,7 +188,8 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
         .assert_last_caption("You set min.insync.replicas to 3 for orders. | With fewer");
     user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. | With fewer than 3 replicas in sync");
     user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
-    user.acts("elect preferred orders-0", 1).assert_last_caption("The request was rejected. | ELECTION_NOT_NEEDED");
+    user.acts("elect preferred orders-0", 1)
+        .assert_last_caption("The request was rejected. | The error was ELECTION_NOT_NEEDED");
 }
 
 #[test]
@@ -296,8 +297,8 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     let story = "cluster brokers=4 racks=a,a,b,b controllers=3\ntopic orders assignment=1,3/1,2\nbegin";
     let user = || User::of(story);
     let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
-    assert!(crashed.starts_with("orders-0: You crashed rack a. No new leader"), "{crashed}");
-    assert!(crashed.contains("1 partition has no replicas except on brokers 1 and 2."), "{crashed}");
+    assert!(crashed.starts_with("You crashed rack a. No new leader has been elected for orders-0 yet."), "{crashed}");
+    assert!(crashed.contains("One partition has no replicas except on brokers 1 and 2."), "{crashed}");
     user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power, so");
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");

@@ -35,7 +35,7 @@ impl Checker<'_> {
             self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
         };
         let holds = match &*message.id {
-            "problem-faults" => true,
+            "problem-faults" | "problem-cause" => true,
             "problem-offline" => counts(&|it, _| it.leader.is_none())?,
             "problem-dead-leader" => counts(&|it, _| it.leader.is_some_and(|leader| self.is_down(leader)))?,
             "problem-dead-follower" => counts(&|it, _| {
@@ -132,7 +132,9 @@ impl Checker<'_> {
         Some(match &*clause.id {
             "fault-down" => all_have(&|slot| slot.node().is_none()),
             "fault-halted" => {
-                all_have(&|slot| slot.node().is_none())
+                let has_broken_disk = all_have(&|slot| slot.disk.dirs.all.iter().any(|dir| dir.is_broken));
+                (has_broken_disk || word(clause, "after_disk_failure")? == "false")
+                    && all_have(&|slot| slot.node().is_none())
                     && nodes.iter().all(|it| self.world.truth.last_halt(*it).is_some())
             }
             "fault-paused" => all_have(&|slot| slot.paused),

@@ -59,7 +59,8 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
         (&["orders-0", "orders-2"].map(String::from)[..], &["b1", "b3"].map(String::from)[..])
     );
 
-    user.requests(&Request::AddBroker, 0).assert_last_caption("You added broker 4. Writes to 2 partitions are waiting");
+    user.requests(&Request::AddBroker, 0)
+        .assert_last_caption("You added broker 4. Writes to 2 partitions are still waiting");
     user.requests(&Request::AddTopic, 4);
     let why = user.presses_why();
     assert!(
@@ -79,8 +80,8 @@ fn without_a_leader_why_names_the_brokers_that_must_return() {
     // Broker 2 is in the ELR, but drops out of it after its crash. Then the last leader, broker 1, is elected.
     assert_eq!(
         user.presses_why(),
-        "Writes to orders-0 are waiting for a leader to be elected because broker 1 and broker 2 are down. To fix this, \
-         start broker 1 and broker 2 again."
+        "Writes to orders-0 are waiting for a leader to be elected because brokers 1 and 2 are down. To fix this, \
+         restart brokers 1 and 2."
     );
     let viewport = Viewport { open_partitions: vec!["orders-0".into()], ..Viewport::default() };
     let stage = serde_json::to_string(&described_board(&mut user.view, user.position, &viewport).stage).unwrap();
@@ -107,12 +108,8 @@ fn the_fix_that_why_names_elects_a_leader() {
     user.keeps_sending(Some("all"), 1).acts("crash rack=b", 12).acts("crash b1", 12).acts("crash b5", 12);
     let question = Question::Leadership { partition: "orders-0".into() };
     // Broker 1 is in the ELR and broker 5 has led last, so neither is elected without the other.
-    assert!(
-        user.asks(&question).ends_with("To fix this, start broker 1 and broker 5 again."),
-        "{}",
-        user.asks(&question)
-    );
-    user.takes_suggestion("start broker 1 and broker 5 again", 6);
+    assert!(user.asks(&question).ends_with("To fix this, restart brokers 1 and 5."), "{}", user.asks(&question));
+    user.takes_suggestion("start brokers 1 and 5 again", 6);
     assert!(user.board().partitions.iter().all(|partition| partition.leader.is_some()));
 }
 
@@ -184,8 +181,7 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
     user.keeps_sending(Some("all"), 2).acts("crash rack=b", 18);
     let partitions = user.board().partitions.iter().filter(|partition| partition.under_replicated).count();
     let seconds = (user.view.timeline(0).steady.unwrap().waits[0].longest + 500_000) / 1_000_000;
-    let text =
-        format!("Writes waited up to {seconds} s. Nothing was lost. {partitions} partitions are under-replicated.");
+    let text = format!("Writes waited up to {seconds} s. Nothing was lost. Seven partitions are under-replicated.");
     // Six partitions of `orders`, and one of `__consumer_offsets`.
     assert!(partitions == 7 && user.captions.last().unwrap().ends_with(&text), "{text} {:#?}", user.captions);
 }
@@ -247,7 +243,7 @@ fn why_tells_each_way_in_which_records_were_lost() {
     let why = user.asks(&Question::Problem { about: Concern::Losses, node: None });
     let ways =
         "broker 2 lost power before flushing them to disk (2 records), and because broker 1 lost its disk (1 record).";
-    assert!(why.starts_with(&format!("3 records were lost because {ways}")), "{why}");
+    assert!(why.starts_with(&format!("Three records were lost because {ways}")), "{why}");
 }
 
 #[test]
@@ -273,7 +269,7 @@ fn a_restarted_leader_is_blamed_and_not_the_back_off() {
 fn two_faults_of_one_broker_share_their_subject() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("crash b3", 14).acts("isolate b3", 4);
-    user.assert_last_caption("Broker 3 is down and isolated. 3 partitions are under-replicated. |");
+    user.assert_last_caption("Broker 3 is down and isolated. Three partitions are under-replicated. |");
     assert_eq!(ENGLISH.format(&user.suggestion().words), "reconnect broker 3, and start it again");
 }
 

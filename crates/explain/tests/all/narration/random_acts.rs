@@ -157,7 +157,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
 #[test]
 fn the_checks_catch_false_and_missing_sentences() {
     fn message(id: &'static str, name: &'static str, value: Arg) -> Message {
-        Message::new(id.into(), vec![(name, value)])
+        Message::new(id.into(), vec![(name, value), ("partition", Arg::None)])
     }
     fn broker_number(change: &Message) -> Option<Arg> {
         // `b2` gives 2.

@@ -28,7 +28,7 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
         "Broker 1 is down. The controller hasn't noticed yet. | Writes to 1 partition are waiting for a leader. With \
          acks=all, writes to 2 partitions are waiting for a follower that is down."
     );
-    assert!(user.captions.last().unwrap().ends_with("Nothing was lost. 3 partitions are under-replicated."));
+    assert!(user.captions.last().unwrap().ends_with("Nothing was lost. Three partitions are under-replicated."));
     assert_eq!(user.view.ledger(0).counts.lost, 0);
 
     // No partition answers until the session has ended.
@@ -60,8 +60,8 @@ fn an_internal_partition_is_not_counted_among_those_with_waiting_writes() {
 fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
-    user.assert_last_caption("Rack a is down. 2 partitions have new leaders.");
-    assert!(user.captions.last().unwrap().contains("Nothing was lost. 7 partitions are under-replicated."));
+    user.assert_last_caption("Rack a is down. Two partitions have new leaders.");
+    assert!(user.captions.last().unwrap().contains("Nothing was lost. Seven partitions are under-replicated."));
     user.acts("crash rack=b", 14).assert_last_caption("Rack a and rack b are down.");
     // Nothing is rejected yet: the requests that the leaders have appended must time out first.
     let words = "Writes to 6 partitions are waiting for more in-sync replicas.";
@@ -235,7 +235,7 @@ fn any_story_can_keep_sending_with_each_acks() {
         for acks in ["all", "1", "0", "all"] {
             // Another producer takes the place of one that has crashed, so that stays down and in the headline.
             let headline = match lines.contains("crash") {
-                true => format!("The producer is using acks={acks}. producer-acks-1 is down. |"),
+                true => format!("The producer is using acks={acks}. Client producer-acks-1 is down. |"),
                 false => "The producer is sending 15 records per second to 2 partitions. |".into(),
             };
             user.keeps_sending(Some(acks), 1).assert_last_caption(&headline);

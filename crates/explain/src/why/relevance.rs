@@ -1,0 +1,42 @@
+//! Chooses the causes that belong below a summary, which has stated a problem and its fix already.
+
+use view::ledger::LossCause;
+use view::name;
+use view::problem::fault::FaultKind;
+use view::problem::{Problem, ProblemKind};
+use view::session::SessionView;
+use view::why::write::WriteFact;
+use view::why::{Cause, Fact, Question};
+
+/// `problem` is the one that the summary starts with, if there is a summary.
+pub(super) fn causes(view: &mut SessionView, question: &Question, problem: Option<&Problem>) -> Vec<Cause> {
+    let Some(problem) = problem else { return view.why(question).to_vec() };
+    let is_about_problem = matches!(question, Question::Problem { .. });
+    // How a dead leader was elected doesn't matter. The high watermark's answer says when it will be replaced.
+    if let (ProblemKind::DeadLeader, Some(id)) = (problem.kind, problem.partitions.first())
+        && (is_about_problem || matches!(question, Question::Leadership { .. }))
+    {
+        let partition = name::partition(view.session().history().world().cluster.metadata(), *id);
+        return view.why(&Question::HighWatermark { partition, broker: None }).to_vec();
+    }
+    let mut causes = view.why(question).to_vec();
+    let says_all_is_well = causes.first().is_some_and(|first| match first.fact {
+        Fact::HighWatermarkAtLogEnd { .. } | Fact::Write { fact: WriteFact::WritesAccepted { .. } } => true,
+        Fact::BrokerIsUnfenced { .. } => problem.causes.iter().all(|fault| fault.kind > FaultKind::Isolated),
+        _ => false,
+    });
+    if is_about_problem && says_all_is_well {
+        return Vec::new();
+    }
+    let is_beyond_acks = causes.iter().any(|cause| {
+        use LossCause::*;
+        matches!(cause.fact, Fact::Lost { cause: RuleOff { .. } | TopicDeleted | MetadataLost, .. })
+    });
+    causes.retain(|cause| match cause.fact {
+        // The fix names the settings, and has tried them.
+        Fact::KeptWith { .. } => false,
+        Fact::Promised { .. } => !is_beyond_acks,
+        _ => true,
+    });
+    causes
+}
