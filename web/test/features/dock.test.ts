@@ -54,7 +54,7 @@ it('answers why a produce was refused, down to a root cause', async () => {
   await goTo(page, 'NOT_ENOUGH_REPLICAS');
   expect(page.buttons('.log')).toContain('Why was this rejected?');
   await page.dispatch(page.all('.log .ask-here').at(-1), ['click']);
-  expect(page.text('.why')).toContain('requires 2 replicas, so nothing was written');
+  expect(page.text('.why')).toContain('and min.insync.replicas required 2 replicas.');
   expect(page.texts('.why .chain .root').at(-1)).toMatch(/\S/);
 });
 

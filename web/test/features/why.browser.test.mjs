@@ -84,7 +84,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
   await page.getByRole('tab', { name: 'Why' }).tap();
   const chain = page.locator('.why');
   await unfoldSteps(chain);
-  await chain.getByText(/orders\.placed-0 has no leader\. The only replicas/).waitFor();
+  await chain.getByText(/Only replicas in the ISR or the ELR/).waitFor();
   const scrollers = await page.locator('.side-scroll').evaluate((side) => {
     const within = [side, ...side.querySelectorAll('*')];
     return within.filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY) && one.offsetParent !== null)
@@ -110,7 +110,7 @@ test('beside the stage a long answer is shown from its top, folded between its s
     .press('Enter');
   const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) in orders\.placed-0$/ });
   await inspector.getByRole('button', { name: 'What result did the producer get?' }).click();
-  const why = page.getByRole('region', { name: /^Why doesn't the producer have a result for record \S+ yet/ });
+  const why = page.getByRole('region', { name: /^Why was record \S+ lost/ });
   await unfoldSteps(why);
   // Both wait at the same root; what lies before it is there for who opens it.
   for (const broker of [2, 3])

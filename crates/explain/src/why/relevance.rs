@@ -33,8 +33,8 @@ pub(super) fn causes(view: &mut SessionView, question: &Question, problem: Optio
         matches!(cause.fact, Fact::Lost { cause: RuleOff { .. } | TopicDeleted | MetadataLost, .. })
     });
     causes.retain(|cause| match cause.fact {
-        // The fix names the settings, and has tried them.
-        Fact::KeptWith { .. } => false,
+        // The fix names the settings, and has tried them. They are those of the problem's newest record.
+        Fact::KeptWith { .. } => !is_about_problem && problem.records > 1,
         Fact::Promised { .. } => !is_beyond_acks,
         _ => true,
     });
