@@ -12,7 +12,7 @@ export-partitions = { $partitions ->
 }
 export-error = { $error }
 export-api = { $is_of_metadata ->
-    [true] Metadata log fetch
+    [true] Fetch (metadata log)
    *[false] { $api }
 }{ $error ->
     [none] { "" }

@@ -154,7 +154,7 @@ mistakes =
     .notAtOnce = “{ $move }” came too late. It works if you make it right away, before any time passes.
     .unprepared = “{ $move }” came too early. Another move has to come first.
     .unfinished = You waited too long after “{ $move }”. Another move has to follow sooner.
-    .needless = You don’t need “{ $move }” to win.
+    .needless = “{ $move }” isn’t needed to win.
     .incomplete = None of your moves was wrong, but they aren’t enough to reach the goal.
 brokenRule = It broke the rule “{ $goal }”.
 

@@ -66,7 +66,7 @@ it('stops where nothing happens for six minutes, says what is scheduled next, an
   await page.playToRest();
   const note = page.text('.stopped');
   expect(note).toContain('The cluster is idle');
-  const [, minutes, seconds = 0] = /preferred-leader check of controller 1 in (\d) min(?: (\d+) s)?/.exec(note) ?? [];
+  const [, minutes, seconds = 0] = /preferred leader check on controller 1 in (\d) min(?: (\d+) s)?/.exec(note) ?? [];
   expect(minutes, note).toBeDefined();
   expect(page.storyText, 'looking ahead leaves the run as it is').toBe(storyText);
   const stood = page.seconds;

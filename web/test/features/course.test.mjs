@@ -86,7 +86,7 @@ test('a challenge that names no questions is told what its last move has led to'
   const { tryOut } = await ownChallenge('move "crash b1"\ngoal "Broker 3 leads" "orders-0 leader=3"');
   const { outcome, goal, reason } = tryOut(['crash b1']);
   assert.deepEqual([outcome, goal], ['rests', 'Broker 3 leads']);
-  assert.match(reason, /Broker 2 is the leader/);
+  assert.match(reason, /Broker 2 is now the leader/);
 });
 
 test('a move that wins only without any wait is not told to wait less', async () => {

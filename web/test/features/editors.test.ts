@@ -47,7 +47,7 @@ describe('a setting', () => {
     expect(settings.all('.edit-setting')).toHaveLength(1);
     await settings.fill(lag, '0');
     await settings.press('Apply and rerun');
-    expect(settings.text('[role=alert]')).toContain('0 is out of bounds; expected a number of milliseconds from 1.');
+    expect(settings.text('[role=alert]')).toContain('0 is out of bounds; expected a number of milliseconds ≥ 1.');
     expect(settings.value(lag)).toBe('0');
     await settings.fill(lag, '10000');
     await settings.press('Apply and rerun');
