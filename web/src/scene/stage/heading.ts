@@ -123,7 +123,7 @@ function nameLines(
   const wordings = hasSibling ? [name, stageLabels(words).partition({ number })] : [name];
   const candidates = [...wordings.map((wording) => [wording]), ...wordings.map((wording) => wrap(wording, fits))];
   const fitting = candidates.find((lines) => lines.length <= maxLines && lines.every(fits));
-  return fitting ?? [`${shorten(topic, (start) => fits(`${start}-${number}`))}-${number}`];
+  return fitting ?? [`${hasSibling ? '…' : shorten(topic, (start) => fits(`${start}-${number}`))}-${number}`];
 }
 
 /** A heading for each column. All call the ISR the same. `hasIsrOnCard`: the controller's card shows the ISR. */
