@@ -140,6 +140,16 @@ it('a fold of uncommitted records looks different from one of committed records'
     expect(partsOf(firstRow(shapes), 'fold').map(({ look }) => look)).toEqual(['fold', 'uncommittedFold']);
 });
 
+it.each([
+  ['rate=15 count=200', true],
+  ['rate=15 count=20', false],
+  ['rate=1 count=200', false],
+  ['count=200', false],
+])('a story that sends with %s is drawn as a tape: %s', async (options, isTape) => {
+  const story = `cluster brokers=3; topic t assignment=1,2,3; begin; produce t key=a{n} ${options}; run 3s`;
+  for (const shapes of await atEnd(story)) expect(partsOf(shapes, 'tape').length > 0).toBe(isTape);
+});
+
 it('Crash is written out on every screen, in every language', async () => {
   const store = newStore();
   store.open({ text: 'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nrun 1s' });

@@ -7,6 +7,8 @@ use replication::base::offset::Offset;
 use replication::log::record_batch::RecordBatch;
 use replication::partition::Role;
 use scenario::free_play::is_free_play;
+use scenario::language::command::Command;
+use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::ground_truth::{Append, appends};
 use simulation::ledger::{Fate, Ledger};
@@ -18,7 +20,6 @@ use crate::board::read::diverges_at;
 use crate::board::tally::OffTheLog;
 use crate::board::{Board, PartitionView};
 use crate::process::as_broker;
-use crate::steady;
 use crate::time::Clock;
 
 /// The most brokers, and the most partitions, that the page draws as tapes.
@@ -28,12 +29,15 @@ const LETTERED_COLUMNS: usize = 3;
 /// The records whose state is read, before and after the line. The widest tape shows fewer.
 const REACH: (i64, i64) = (48, 128);
 const RISES: usize = 12;
+/// A line that sends at least this many records, ten or more a second, makes the logs busy.
+const BUSY_RECORDS: i64 = 100;
+const BUSY_INTERVAL_MICROS: u64 = 100_000;
 
 /// Adds `Board::tapes` to the board of the session's current position.
 pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<TopicPartition, OffTheLog>, clock: Clock) {
     let history = session.history();
     let world = history.world();
-    let is_busy = session.acts().any(|act| act.from.position < board.position && steady::starts_stream(act));
+    let is_busy = session.acts().any(|act| act.from.position < board.position && outgrows_cells(act));
     // A tape has no room for its broker's disks, so only steady sending is worth doing without them.
     let has_disks = board.brokers.iter().any(|it| it.disk.is_some() || it.dirs.iter().flatten().count() > 1);
     if !fits_tapes(board) || world.truth.txn.is_some() || !(is_busy || !has_disks && may_outgrow_columns(session)) {
@@ -60,6 +64,13 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
         ))
     };
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
+}
+
+/// Whether an act sends without end, or for too long and too quickly for the records' names to be read.
+fn outgrows_cells(act: &ExecutedLine) -> bool {
+    let Command::Produce(produce) = &act.line.command else { return false };
+    let is_quick = produce.every.is_some_and(|micros| micros <= BUSY_INTERVAL_MICROS);
+    produce.is_endless || is_quick && produce.records.count >= BUSY_RECORDS
 }
 
 fn user_partitions(board: &Board) -> impl Iterator<Item = &PartitionView> {
