@@ -41,7 +41,7 @@ function lossNote({ plan: { frame }, layout }: Panel, note: Note): Note {
     const names = [...(earlier ? [`+${earlier}`] : []), ...chips.map(({ name }) => name)].join(', ');
     return { ...note, chips: [], wordings: wordings.map((wording) => `${names} ${wording}`) };
   }
-  if (layout.isInline || chips.length <= MAX_LOST_CHIPS) return note;
+  if (layout.isInline || earlier + chips.length <= MAX_LOST_CHIPS) return note;
   const counted = wordings.map((what) => stageLabels(frame.words).counted({ count: earlier + chips.length, what }));
   return { ...note, chips: [], earlier: 0, look: 'lost', wordings: counted };
 }
