@@ -93,7 +93,7 @@ asked-not-told = 生产者为什么还没有得到{ $record } 的结果？
 asked-told = 关于{ $record }，生产者得到了什么答复？
 # en: 89be40a1
 asked-fate = { $record } 的结局如何？
-asked-why-lost = { $record }为什么丢失了？
+asked-why-lost = { $record } 为什么丢失了？
 # en: 26324f54
 asked-where-record = { $record } 在哪里？
 # en: 194dcd80

@@ -108,7 +108,7 @@ why-records-lost = { $record ->
         [1] 丢失了 1 条记录
        *[other] 丢失了 { $records } 条记录
     }
-   *[other] { $record }已丢失
+   *[other] { $record } 已丢失
 }{ problem-because }
 why-newest-lost = 以下步骤追踪最近丢失的那条记录。
 # en: 6cfcfdc0
