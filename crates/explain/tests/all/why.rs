@@ -87,6 +87,16 @@ fn told(lines: &str, question: &Question) -> String {
 }
 
 #[test]
+fn an_acknowledged_loss_is_not_excused_by_a_later_one_that_was_never_acknowledged() {
+    let lines = "isolate b1\nrun 12s\nrequest produce b1 t-0 value=a acks=1\nrun 100ms\n\
+                 request produce b1 t-0 value=b acks=all timeout=1s\nrun 3s";
+    let is_excused = |question| told(lines, &question).contains("never reported success");
+    assert!(!is_excused(Question::Loss { producer: "admin".into(), n: 0 }));
+    assert!(is_excused(Question::Loss { producer: "admin".into(), n: 1 }));
+    assert!(!is_excused(Question::Problem { about: Concern::Losses, node: None }));
+}
+
+#[test]
 fn the_summary_the_fix_and_the_steps_do_not_repeat_each_other() {
     let worst = Question::Problem { about: Concern::Worst, node: None };
     assert_eq!(

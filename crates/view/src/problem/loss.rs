@@ -178,6 +178,11 @@ fn in_order(mut losses: Vec<Loss>) -> Losses {
     losses.into_iter().map(Arc::new).collect()
 }
 
+/// A loss that the producer knows of needs no fix, so it must not stand for one that was acknowledged.
+fn is_same_way(one: &LossExplanation, other: &LossExplanation) -> bool {
+    (&one.cause, one.promised) == (&other.cause, other.promised)
+}
+
 /// Adds lost batches of one partition and leader epoch. Their cause changes only a few times, so it is bisected.
 fn add(losses: &mut Vec<Loss>, ledger: &Ledger<'_>, producer: ClientId, mut batches: &[(u32, u32)]) {
     let explained = |(index, _): &(u32, u32)| {
@@ -185,14 +190,14 @@ fn add(losses: &mut Vec<Loss>, ledger: &Ledger<'_>, producer: ClientId, mut batc
         Some((ledger.explain_loss(&batch), batch))
     };
     while let Some(first) = batches.first().and_then(explained) {
-        let is_alike = |batch: &(u32, u32)| explained(batch).is_some_and(|(it, _)| it.cause == first.0.cause);
+        let is_alike = |batch: &(u32, u32)| explained(batch).is_some_and(|(it, _)| is_same_way(&it, &first.0));
         let (first_at, has_committed) = (lost_at(&first.1, &first.0), first.1.committed.is_some());
         let alike;
         (alike, batches) = batches.split_at(1 + batches[1..].partition_point(is_alike));
         let (explanation, newest) = alike[1..].last().and_then(explained).unwrap_or(first);
         let (records, last_at) = (alike.iter().map(|(_, records)| records).sum(), lost_at(&newest, &explanation));
         let is_same = |it: &&mut Loss| {
-            (it.producer, it.partition, &it.explanation.cause) == (producer, newest.partition, &explanation.cause)
+            (it.producer, it.partition) == (producer, newest.partition) && is_same_way(&it.explanation, &explanation)
         };
         let Some(loss) = losses.iter_mut().rfind(is_same) else {
             let (partition, batches) = (newest.partition, alike.to_vec());

@@ -106,10 +106,14 @@ fn find(question: &Question, problems: &Problems, session: &Session) -> Option<V
             let id = RecordId { producer: cluster.client_named(producer)?, n: *n };
             let ledger = Ledger::new(world, history.track());
             if let Some(batch) = world.truth.record(id)?.1.filter(|batch| ledger.fate(batch) == Fate::Lost) {
-                let lost = (id.producer, batch.partition, &ledger.explain_loss(&batch).cause);
+                let explanation = ledger.explain_loss(&batch);
+                let lost = (id.producer, batch.partition, &explanation.cause);
                 let loss =
                     problems.losses.iter().find(|it| (it.producer, it.partition, &it.explanation.cause) == lost)?;
-                return Some(vec![loss::problem(std::slice::from_ref(loss), world, faults)?]);
+                // The others that were lost in this way may have had other acks, and so need another fix.
+                let mut own = loss::Loss::clone(loss);
+                (own.newest, own.explanation) = (batch.into_owned(), explanation);
+                return Some(vec![loss::problem(&[own.into()], world, faults)?]);
             }
             let Node::Producer(process) = cluster.node(NodeId::Client(id.producer))? else { return None };
             let partition = match process.record_state(id)? {
