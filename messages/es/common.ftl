@@ -35,9 +35,9 @@ broker-list = { COUNT($brokers) ->
 }
 # en: 435533de
 sentences = { JOIN($all, separator: " ") }
-# en: aec312df
+# en: 43c3b3b7
 not-known = se desconoce
-# en: 27bc3b98
+# en: 71186848
 rebalance-cause = { $cause ->
     [joined] { $member } se unió
     [rejoined] { $member } pidió otra asignación
@@ -48,7 +48,7 @@ rebalance-cause = { $cause ->
     [write-failed] su asignación no se replicó en __consumer_offsets
    *[other] { $cause }
 }
-# en: cbe1e67b
+# en: 6c20841a
 halt-cause = { $why ->
     [disk-full] su disco estaba lleno
     [disk-broken] se rompió un disco del que no puede prescindir

@@ -4,7 +4,7 @@ compare-label = { $name ->
     [kafka] Kafka { AND($values) }
    *[other] { $name }={ AND($values) }
 }
-# en: 44bab4f3
+# en: be27926c
 compare-label-copies = { $one ->
     [true] 1 copia
    *[false] { AND($values) } copias
@@ -15,7 +15,7 @@ compare-label-rule = { $state ->
     [off] sin la regla { $name }
    *[both] en parte sin la regla { $name }
 }
-# en: 70f0faf2
+# en: 0cdd5595
 compare-headline = { $what ->
     [lost] Las mismas acciones. Un cambio decide qué se pierde.
     [read] Las mismas acciones. Un cambio decide si se leyó un registro perdido.
@@ -31,21 +31,21 @@ compare-headline = { $what ->
 }
 # en: 78e38d78
 compare-difference = Las ejecuciones difieren por primera vez tras { DURATION($time) }.
-# en: 0ef71346
+# en: 5eef269f
 compare-no-difference = { $until ->
     [none] Ambas ejecuciones tienen las mismas escrituras, respuestas, lecturas y elecciones, con { DURATION($tolerance) } de diferencia como mucho.
    *[other] Durante { DURATION($until) }, ambas ejecuciones tienen las mismas escrituras, respuestas, lecturas y elecciones. Lo posterior no se comparó.
 }
-# en: d11a9b26
+# en: 5d3655a1
 compare-idempotence-follows = { $on ->
     [true] Con acks=all, el productor de Kafka también es idempotente por defecto.
    *[false] Sin acks=all, el productor de Kafka tampoco es idempotente.
 }
-# en: 87003fac
+# en: e41bfd0b
 compare-not-kafka = Una ejecución con una regla desactivada no es Kafka.
-# en: e1a59860
+# en: 0176172a
 compare-no-harm = Ningún registro se pierde ni se guarda dos veces.
-# en: 6fdea031
+# en: dffb6f63
 compare-harm = { $harm ->
     [lost] { $count ->
         [one] Se pierde { $what }, aunque su envío tuvo éxito.
@@ -72,18 +72,18 @@ compare-harm = { $harm ->
 }
 # en: 7c99cb4f
 compare-invariant = Se violó el invariante { $invariant }.
-# en: 0162df30
+# en: 037368f8
 compare-fact-acknowledged = Envíos con éxito
 # en: 40f334b2
 compare-acknowledged = { $acknowledged } de { $sent }
-# en: f6f9c426
+# en: 55321a8f
 compare-fact-wait = Mayor espera de un envío
 # en: a9da002c
 compare-longest-wait = { $is_waiting ->
     [true] más de { DURATION($longest) }, para el registro { $name }
    *[false] { DURATION($longest) }, para el registro { $name }
 }
-# en: 3cb4b406
+# en: 0dabb8de
 compare-waits = { $median ->
     [none] { $longest }
    *[other] { $longest }; la mediana es { DURATION($median) }
@@ -92,7 +92,7 @@ compare-waits = { $median ->
 compare-no-wait = ninguna
 # en: babb545a
 compare-fact-leaderless = Tiempo sin líder
-# en: 2f340db4
+# en: 926a7100
 compare-leaderless = { $time ->
     [0] ninguno
    *[other] { $still ->
@@ -107,46 +107,46 @@ compare-instead = { $delay ->
     [0] { $event }
    *[other] { DURATION($delay) } después: { $event }
 }
-# en: 92e2f59c
+# en: 474e8916
 compare-never = Eso no ocurre en esta ejecución.
-# en: 5f8e49be
+# en: 6510c8ac
 compare-note-left-out = Se omite “{ $line }”: { $reason }.
-# en: 3ce055b1
+# en: 65f1a912
 compare-note-overridden = Se omite “{ $line }”, porque desharía el cambio.
-# en: e7319bb7
+# en: a79d341f
 compare-note-no-answer = Se omite “{ $line }”: con acks=0 no hay respuesta que perder.
-# en: 9a763f9a
+# en: d0d0e6fe
 compare-note-rewritten = “{ $line }” se ejecuta como “{ $changed }”.
-# en: 9199c28e
+# en: 3591bd6d
 compare-note-unchanged = “{ $line }” no admite el cambio: { $reason }.
-# en: bd172813
+# en: 8c8a3c60
 compare-note-late = “{ $line }” llega { DURATION($delay) } más tarde, porque una acción anterior tarda más.
-# en: a256a1f5
+# en: c107e40d
 compare-note-refused = “{ $line }” recibe la respuesta { $error }.
-# en: 388c08a7
+# en: c89cfba4
 compare-note-no-copy = “{ $line }” se ejecuta, pero el broker { $broker } no tiene ninguna copia.
-# en: 02c88ca8
+# en: f14ff232
 compare-more-notes = { $count ->
     [one] Hay { $count } nota más como esta.
    *[other] Hay { $count } notas más como estas.
 }
 # en: 6a50378b
 compare-unknown-change = “{ $text }” no es un cambio que se pueda comparar. Elige uno de la lista.
-# en: 00603dc3
+# en: 2a130560
 compare-impossible = { COUNT($notes) ->
     [0] Esta ejecución no tiene nada a lo que aplicar el cambio, o tiene muy pocos brokers.
    *[other] Este cambio no es posible aquí. { JOIN($notes, separator: " ") }
 }
-# en: 94342d24
+# en: af3f65da
 compare-too-long = Esta ejecución es demasiado larga para compararla. El límite es de 100 000 pasos, y menos en un clúster grande.
 # en: a859a8b2
 compare-failed = No se pueden comparar las ejecuciones: { $reason }.
-# en: d979f416
+# en: 0fb9bd71
 compare-note-no-retry = “{ $line }” se ejecuta, pero no se reenvía ningún registro: aquí descarta otro mensaje, o ninguno.
 # en: 9e36c51b
 compare-act-sent = { $records ->
     [1] Se envió un registro a { $topic } con acks={ $acks }.
    *[other] Se enviaron { $records } registros a { $topic } con acks={ $acks }.
 }
-# en: a647c04e
+# en: b9f3b45c
 compare-act-steady = Empezó el envío continuo a { $topic }, con acks={ $acks }.

@@ -1,6 +1,6 @@
-# en: 4805a176
+# en: 80996f07
 console-offset = Offset { $offset } en la partición { $partition } de { $topic }. Con --time latest es el high watermark: los registros anteriores se pueden leer. Con --time earliest es el inicio del log.
-# en: 7f2f532a
+# en: d065010c
 console-meaning = { $kind ->
     [Topic] El nombre del topic, { $value }.
     [TopicId] Un id aleatorio, asignado al crear el topic. Un topic que se borra y se vuelve a crear recibe otro.

@@ -1,4 +1,4 @@
-# en: 3ed11e17
+# en: daa07e22
 error-explained = { $error ->
     [NONE] { $error }: sin error.
     [OFFSET_OUT_OF_RANGE] { $error }: el log de este broker no tiene ese offset.
@@ -57,7 +57,7 @@ error-explained = { $error ->
     [TimeoutException] { $error }: venció un plazo del cliente.
    *[other] { librdkafka-error-explained }
 }
-# en: b0c9bfd9
+# en: b77e884f
 librdkafka-error-explained = { IDENTIFIER($error) ->
     [MSG_TIMED_OUT] { $error }: venció message.timeout.ms, o el último intento no obtuvo respuesta a tiempo.
     [TRANSPORT] { $error }: se perdió la conexión durante el último intento. No se sabe si el lote se escribió.

@@ -2,7 +2,7 @@
 event-tool-run = Un operador ejecutó { $program }.
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: b11fcdac
+# en: 6d367289
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->
@@ -120,26 +120,26 @@ event-acted = { $command ->
 }
 # en: 064da17e
 event-configured = Un operador fijó { AND($value) } para { NODE($nodes) }.
-# en: 9f13e7fb
+# en: 3a92fb6c
 event-election-asked = { $value ->
     [true] Un operador pidió una elección no limpia.
    *[false] Un operador pidió una elección del líder preferido.
 }
-# en: fd2bfd93
+# en: b14cd808
 event-given = { COUNT($keys) ->
     [0] { $producer } recibió { n-records } para { $topic }.
     [1] { $producer } recibió { n-records } para { $topic }, clave { $keys }.
    *[other] { $producer } recibió { n-records } para { $topic }, claves { AND($keys) }.
 }
-# en: 48fc0388
+# en: c56ebcc5
 event-given-at-rate = { $producer } recibe { n-records } para { $topic }, { $rate } por segundo.
-# en: c377a752
+# en: 0cbe511c
 event-given-endlessly = { $producer } recibe desde ahora registros para { $topic }, { $rate } por segundo.
 # en: 9c99184b
 event-produce-sent = { $producer } envió { $what } al broker { $to } con acks={ $acks }.
-# en: d872865d
+# en: de55cf9e
 event-appended = El broker { $broker } añadió { $what }. LEO { $base_offset } → { $log_end_offset }; el high watermark sigue en { $high_watermark }.
-# en: c720c7ab
+# en: 0ea5053f
 event-acknowledged = { $acks ->
     [0] { $producer } da por { $records ->
         [1] enviado
@@ -154,79 +154,79 @@ event-acknowledged = { $acks ->
        *[other] los
     } tienen (acks=all).
 }
-# en: 3fe73b72
+# en: 6c1761dc
 event-acknowledged-after = { $base_offset ->
     [none] { $producer } recibió el ack para { $what }, { DURATION($after) } después del envío
    *[other] { $producer } recibió el ack ({ OFFSETS($base_offset, $records) }) para { $what }, { DURATION($after) } después del envío
 }
-# en: 25478d16
+# en: 17f7d456
 event-send-failed = { $ever_sent ->
     [true] { $producer } abandonó { $what }. { error-explained } Salvo que todos los intentos se rechazaran antes de escribir, el lote aún puede estar guardado.
    *[false] { $producer } abandonó { $what }. { error-explained } El lote nunca salió del cliente.
 }
-# en: 12cff5a7
+# en: 969348de
 event-duplicate-recognised = El broker { $broker } ya tenía el número de secuencia { $sequence } de este productor: { n-records }, en el offset { $base_offset }. No escribió nada, y responde como la primera vez.
-# en: 3dec2169
+# en: dc3cd08e
 event-producer-epoch-bumped = { $epoch ->
     [none] { $producer } agotó sus épocas y pide otro id de productor.
    *[other] { $producer } subió su época a { $epoch }. Sus números de secuencia vuelven a 0.
 }
-# en: d6d92b15
+# en: c2b04566
 event-refused = El broker { $broker } rechazó un { $api } que envió { NODE($from) }. { error-explained }
-# en: 39298568
+# en: 28c9a355
 event-answered = { $error ->
     [none] { CAPITAL_NODE($from) } respondió al { $api } de { $client }.
    *[other] { CAPITAL_NODE($from) } respondió con un error al { $api } de { $client }. { error-explained }
 }
-# en: 494f9830
+# en: ff800400
 event-copied = El broker { $broker } copió { $what } del broker { $leader }. El broker { $leader } aún no lo sabe.
-# en: 207be94e
+# en: f3d8e7c8
 event-fetched-first = El broker { $broker } pidió desde el offset { $fetch_offset }: su primer fetch en esta época. Ahora el broker { $leader } conoce su offset final.
-# en: 9d2c0396
+# en: 27546b74
 event-fetched-more = El broker { $broker } pidió desde el offset { $fetch_offset }. Así supo el broker { $leader } que tiene todo lo anterior: { $knew } → { $fetch_offset }.
-# en: 3b24a1f0
+# en: 7f672ed7
 event-fetched-less = El broker { $broker } pidió desde el offset { $fetch_offset }. Así supo el broker { $leader } que tiene menos que antes: { $knew } → { $fetch_offset }.
-# en: 7124d7be
+# en: db39896f
 event-fetch-answered = { $records ->
     [0] El broker { $leader } envió su respuesta para { broker-list }: ningún registro y su high watermark, { $high_watermark }.
    *[other] El broker { $leader } envió su respuesta para { broker-list }: { $what } y su high watermark, { $high_watermark }.
 }
-# en: 910a2692
+# en: 8ed70a36
 event-high-watermark-moved = { $committed ->
     [0] High watermark { $from } → { $to }.
     [1] High watermark { $from } → { $to }: { $what } está confirmado, y los consumidores pueden leerlo.
    *[other] High watermark { $from } → { $to }: { $what } están confirmados, y los consumidores pueden leerlos.
 }
-# en: 69f6adf4
+# en: 8b358177
 event-high-watermark-heard = El broker { $broker } recibió el high watermark: { $from } → { $to }.
-# en: 534cddf7
+# en: fd614eb7
 event-truncated = El broker { $broker } truncó su log: LEO { $from } → { $to }. El log de su líder no tiene { $what } de esa época.
-# en: 15287409
+# en: 0d819e28
 event-isr-changed = ISR { $from } → { $to }, escrito por el controlador.
-# en: 218042f6
+# en: 04fbfe40
 event-isr-under-minimum = { $holds_high_watermark ->
     [false] { event-isr-changed } Son menos que min.insync.replicas={ $min_insync_replicas }: acks=all se rechaza.
    *[true] { event-isr-changed } Son menos que min.insync.replicas={ $min_insync_replicas }: acks=all se rechaza y el high watermark no puede avanzar.
 }
-# en: 57b04f24
+# en: 08122a82
 event-isr-proposed = { COUNT($reasons) ->
     [0] El broker { $broker } pidió al controlador el ISR { $from } → { $to }.
    *[other] El broker { $broker } pidió al controlador el ISR { $from } → { $to }: { JOIN($reasons, separator: "; ") }.
 }
-# en: d092af67
+# en: 82f63261
 event-reason-lagging = el broker { $broker } llevaba { DURATION($behind_for) } sin ponerse al día y está en { $log_end_offset }
-# en: 91f70bb1
+# en: 8f880104
 event-reason-never-caught-up = el broker { $broker } no había alcanzado ni una vez el final del log de este líder
-# en: 44bd9a33
+# en: 75017709
 event-reason-caught-up = el broker { $broker } alcanzó el high watermark
-# en: d3def127
+# en: 82af8fac
 event-proposal-refused = El controlador rechazó el ISR que propuso el broker { $broker }. { error-explained }
-# en: 57d83c1c
+# en: 90faebcb
 event-elr-changed = { COUNT($to) ->
     [0] El ELR se vació; era { $from }.
    *[other] ELR { $from } → { $to }. Sus miembros tienen todos los registros confirmados y pueden liderar, aunque no estén en el ISR.
 }
-# en: 3280ff74
+# en: a3e98015
 event-leader-elected = { $to ->
     [none] Líder { $from } → ninguno en la época { $epoch }. Ninguna réplica puede liderar: la partición está offline.
    *[other] { $unclean ->
@@ -234,109 +234,109 @@ event-leader-elected = { $to ->
        *[false] Líder { $from } → { $to }, en la época { $epoch }.
     }
 }
-# en: 6d171045
+# en: dec67fcc
 event-became-leader = El broker { $broker } pasó a ser líder en la época { $epoch }, con LEO { $log_end_offset } y high watermark { $high_watermark }.
-# en: de0345bf
+# en: d3c6b933
 event-became-follower = { $leader ->
     [none] El broker { $broker } supo de la época { $epoch }: no hay líder, así que no hace fetch.
    *[other] El broker { $broker } pasó a seguir al broker { $leader } en la época { $epoch }.
 }
 # en: ebe26049
 event-topic-created = Se creó el topic { $topic } con { n-partitions }.
-# en: 51c0bb26
+# en: e819e312
 event-topic-deleted = El controlador borró el topic { $topic }. Cada broker descarta sus réplicas cuando se entera.
-# en: 030d33dc
+# en: 9cacb2ac
 event-partitions-added = { $count ->
     [1] El topic { $topic } recibió la partición { $first }.
    *[other] El topic { $topic } recibió las particiones { $first } a { $last }.
 } Desde ahora una clave puede ir a otra partición; los registros quedan donde están.
-# en: f836e5d7
+# en: b1617ffd
 event-config-changed = { $is_set ->
     [true] { event-config-owner }: { $name }={ $value }.
    *[false] { event-config-owner }: { $name } volvió a su valor por defecto.
 }
-# en: 6852e4df
+# en: 8edb9944
 event-config-owner = { $is_topic ->
     [true] { $resource }
    *[false] Todos los brokers
 }
-# en: 5ef2e292
+# en: ffd79e67
 event-replicas-changed = Réplicas de { $partition }: { $from } → { $to }.
 # en: 8d87a710
 event-replica-deleted = El broker { $broker } borró su réplica de { $partition }, que ya no tiene asignada.
-# en: 44ecf655
+# en: ead098b6
 event-log-removed = El broker { $broker } eliminó el directorio de su réplica borrada de { $partition }. El espacio en disco ya está libre.
-# en: 92673256
+# en: 5cc43675
 event-stray-log-found = El broker { $broker } encontró un log de { $partition } que ya no es suyo y lo renombró como huérfano (stray). Queda en disco hasta que un operador lo borre.
-# en: 5aa60467
+# en: 368e4bce
 event-log-start-moved = El broker { $broker } borró los primeros registros de { $partition }: su log empieza en { $to } en vez de { $from }.
-# en: d8fabaaf
+# en: 3e70b6e6
 event-log-start-restored = El broker { $broker } vuelve a tener registros borrados de { $partition }: su log empieza en { $to } en vez de { $from }. El offset inicial aún no estaba en disco cuando terminó su proceso.
-# en: a1dee693
+# en: c2f7acf2
 event-broker-registered = El broker { $broker } se registró en el controlador y recibió la época de broker { $epoch }.
-# en: 6dc6b08c
+# en: b40ec604
 event-broker-fenced = El controlador excluyó al broker { $broker }. No puede liderar hasta que el controlador vuelva a saber de él.
-# en: 055d5b62
+# en: 63812fac
 event-broker-unfenced = El controlador readmitió al broker { $broker }. Puede volver a servir y a entrar en los ISR.
-# en: 14cd2fff
+# en: 3df20c97
 event-broker-unregistered = El controlador dio de baja al broker { $broker }. Ya no puede liderar ni entrar en un ISR, y sigue en las asignaciones hasta que se reasignen sus réplicas.
-# en: ef2e3f06
+# en: 457f9e1b
 event-controlled-shutdown-began = El broker { $broker } pidió apagarse. El controlador mueve antes sus liderazgos.
 # en: 6afd2fca
 event-process-started = { CAPITAL_NODE($node) } arrancó.
-# en: 12868d55
+# en: 01be08e7
 event-process-crashed = { CAPITAL_NODE($node) } cayó. Nadie más lo sabe aún.
 # en: 75be6ba5
 event-process-stopped = { CAPITAL_NODE($node) } se detuvo.
-# en: 0798244d
+# en: 6c9abb88
 event-process-paused = { CAPITAL_NODE($node) } se pausó, como en una recolección de basura larga. Conserva su estado y no atiende mensajes.
-# en: 9c39de23
+# en: 51606f66
 event-process-resumed = { CAPITAL_NODE($node) } se reanudó. Lee lo que espera en sus sockets antes de que salten sus temporizadores vencidos.
-# en: e37e0c94
+# en: 6ea14b88
 event-link-cut = Se cortó la conexión desde { NODE($from) } hacia { NODE($to) }. Los mensajes esperan hasta que se repare o se cierre.
 # en: cffcf8f4
 event-link-healed = Se reparó la conexión desde { NODE($from) } hacia { NODE($to) }.
-# en: 423690b8
+# en: dbdb4a42
 event-link-held = Los mensajes desde { NODE($from) } hacia { NODE($to) } quedan retenidos en el camino.
-# en: 7d5ee86f
+# en: 655f7ce9
 event-link-slowed = Los mensajes desde { NODE($from) } hacia { NODE($to) } tardan ahora { DURATION($latency) } más.
 # en: 299cb431
 event-finding = Se violó el invariante { $invariant }: { $text }
-# en: d544a072
+# en: 3009e6d2
 event-consumer-read = { $consumer } leyó { $what }. Su posición: { $from } → { $position }.
-# en: 9a3a6ae8
+# en: b1788b6c
 event-consumer-saved = { $consumer } guardó el offset { $offset }. Tras un reinicio seguirá desde ahí.
-# en: 04f2612b
+# en: d1c0a41f
 event-position-truncated = { $consumer } retrocedió: posición { $from } → { $to }. El nuevo líder no tiene los registros que había leído ahí.
-# en: 85670fa9
+# en: 4c6e8db5
 event-position-reset = { $consumer } saltó: posición { $from } → { $to }. El log del líder no tiene su posición, así que decidió auto.offset.reset.
-# en: 81af2918
+# en: e7918ef9
 event-group-loaded = El broker { $broker } pasó a ser el coordinador del grupo { $group }. Leyó de su log los offsets y { n-members }.
-# en: 18f93bd3
+# en: ec008113
 event-group-rebalances = El grupo { $group } debe rebalancearse: { rebalance-cause }.
-# en: cba56693
+# en: 55f68465
 event-group-state-changed = El grupo { $group } pasó a { $state }, en la época { $epoch }.
-# en: 97077a2b
+# en: 2a25d9b9
 event-assignment-changed = { $change ->
     [lost] { $consumer } perdió { $revoked }: ya no es miembro.
     [revoked] { $consumer } cedió { $revoked }.
     [gained] { $consumer } recibió { $gained }.
    *[both] { $consumer } cedió { $revoked } y recibió { $gained }.
 }
-# en: 36bb0852
+# en: 2ef78334
 event-member-starts = { $offset ->
     [-1] { $consumer } no halló un offset confirmado de { $partition }, así que auto.offset.reset decide dónde empieza.
    *[other] { $consumer } empezó { $partition } en el offset confirmado de su grupo, { $offset }.
 }
-# en: ac5e1dcf
+# en: 76ad7d12
 event-offset-committed = El grupo { $group } confirmó el offset { $offset } de { $partition }. Quien reciba luego la partición empezará ahí.
-# en: a4d82fa5
+# en: c8d8dbf8
 event-commit-failed = Un commit de { $consumer } falló con { $exception }. { error-explained }
-# en: cf4aa266
+# en: 9f02007d
 event-poll-interval-exceeded = { $consumer } salió del grupo { $group }: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
-# en: 916d2149
+# en: c7c3de7b
 event-poll-failed = poll() de { $consumer } lanzó { $exception }.
-# en: eb91bedd
+# en: 4c216e3f
 event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
@@ -344,7 +344,7 @@ event-txn-call-ended = { $exception ->
        *[other] { $producer }: { $method }() lanzó { $exception }. { error-explained }
     }
 }
-# en: c0862e95
+# en: 44595f26
 event-txn-call-returned = { $producer }: { $method }() terminó.{ $method ->
     [initTransactions] { " " }Tiene su época, y los productores anteriores con su transactional.id quedan excluidos.
     [beginTransaction] { " " }Ningún broker lo sabe aún.
@@ -353,13 +353,13 @@ event-txn-call-returned = { $producer }: { $method }() terminó.{ $method ->
     [abortTransaction] { " " }Lo que escribió queda en los logs, y read_committed lo omite.
    *[other] { "" }
 }
-# en: 9f39111f
+# en: 2335f569
 event-txn-call-threw = { $producer }: { $method }() lanzó { $exception }.{ $exception ->
     [TimeoutException] { " " }Pasó max.block.ms. La petición continúa y aún puede funcionar.
     [IllegalStateException] { " " }La llamada no se permite en el estado actual del productor.
    *[other] { "" }
 }
-# en: 283f6213
+# en: 90a465f8
 event-txn-state-changed = El broker { $broker }, el coordinador, anotó { $id } como { $state } en la época de productor { $epoch }. { $expired ->
     [true] Llevaba abierta más de transaction.timeout.ms.
    *[false] { $fenced ->
@@ -367,7 +367,7 @@ event-txn-state-changed = El broker { $broker }, el coordinador, anotó { $id } 
        *[false] { event-txn-state-meaning }
     }
 }
-# en: e48b2c50
+# en: 2548d991
 event-txn-state-meaning = { $state ->
     [Empty] Solo esta época puede escribir.
     [Ongoing] Ya sabe qué particiones necesitarán un marcador.
@@ -375,16 +375,16 @@ event-txn-state-meaning = { $state ->
     [PrepareAbort] El aborto es definitivo; siguen los marcadores.
    *[other] Todas las particiones tienen su marcador.
 }
-# en: 823d6065
+# en: 0841f348
 event-txn-marker-written = { $committed ->
     [true] El offset { $offset } es un marcador de commit.
    *[false] El offset { $offset } es un marcador de aborto.
 } Termina la transacción en { $partition } cuando el high watermark lo pase.
-# en: 9326a939
+# en: a3af6098
 event-txn-markers-resumed = El broker { $broker }, el nuevo coordinador, encontró { $id } como { $state } en su log y envía los marcadores.
-# en: 1dec0f32
+# en: 7944d45b
 event-txn-not-verified = El broker { $broker } no pudo verificar que { $partition } está en la transacción de { $id }. { error-explained }
-# en: d0601f87
+# en: 226b3481
 event-quorum-role-changed = { $role ->
     [prospective] { CAPITAL_NODE($controller) } no supo de ningún líder y pidió prevotos. Su época sigue en { $epoch }.
     [candidate] { CAPITAL_NODE($controller) } se presentó en la época { $epoch } y votó por sí mismo.
@@ -394,7 +394,7 @@ event-quorum-role-changed = { $role ->
     [observer] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }, sin voto.
    *[follower] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }.
 }
-# en: 2f3ff94f
+# en: f1e479b6
 event-vote-answered = { $verdict ->
     [granted] { CAPITAL_NODE($voter) } concedió { event-vote } que pidió { NODE($candidate) }.
     [has-leader] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: aún tiene líder.
@@ -402,14 +402,14 @@ event-vote-answered = { $verdict ->
     [log-behind] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más actualizado.
    *[other] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }.
 }
-# en: 921baf8d
+# en: 1b465e49
 event-vote = { $pre_vote ->
     [true] el prevoto
    *[false] el voto para la época { $epoch }
 }
-# en: ceb99ac2
+# en: a3bbe805
 event-controller-activated = { CAPITAL_NODE($controller) } pasó a ser el controlador activo en la época { $epoch }. Cada broker no excluido recibió una sesión nueva.
-# en: 40fb051b
+# en: 08572066
 event-metadata-appended = { $as_leader ->
     [true] { CAPITAL_NODE($controller) } escribió { $count ->
         [1] el
@@ -420,18 +420,18 @@ event-metadata-appended = { $as_leader ->
        *[other] los
     } { OFFSETS($from, $count) } del log de metadatos.
 }
-# en: ff442871
+# en: 34cd8486
 event-metadata-committed = { CAPITAL_NODE($controller) } confirmó el log de metadatos por debajo del offset { $to }.
-# en: 42af74aa
+# en: 718d22a4
 event-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos: { $from } → { $to }. El líder no tiene esos registros.
-# en: 87f3368a
+# en: 7e0f7027
 event-voters-changed = { $added ->
     [true] { CAPITAL_NODE($controller) } escribió un conjunto de votantes con { NODE($voter) }.
    *[false] { CAPITAL_NODE($controller) } escribió un conjunto de votantes sin { NODE($voter) }.
 } Cuenta enseguida, antes de confirmarse.
-# en: d484a67e
+# en: 8dc5f28e
 event-controller-found = El broker { $broker } supo que { NODE($controller) } lidera el quórum.
-# en: dca7a399
+# en: ff8a5b25
 event-not-controller = { CAPITAL_NODE($asker) } recibió NOT_CONTROLLER desde { NODE($controller) }. Volverá a preguntar.
 # en: ad2b97c3
 event-raft-halted = { why-process-halted }

@@ -15,7 +15,7 @@ export-partitions = { $partitions ->
 }
 # en: 8d0c72ff
 export-error = { $error }
-# en: fbf2f24f
+# en: 16b00b8f
 export-api = { $is_of_metadata ->
     [true] Fetch del log de metadatos
    *[false] { $api }
@@ -23,7 +23,7 @@ export-api = { $is_of_metadata ->
     [none] { "" }
    *[other] , { $error }
 }
-# en: 3a707a18
+# en: ae43001f
 export-acknowledged = { $offset ->
     [none] ack
    *[other] ack de { $offset }
@@ -42,7 +42,7 @@ export-fetched = { $records ->
     [1] registro { $offset }
    *[other] registros { $offset }–{ $last }
 }
-# en: 6bdda155
+# en: 4a2f023b
 export-vote = { $pre_vote ->
     [true] Prevoto
     [false] Voto para la época { $epoch }
@@ -52,7 +52,7 @@ export-vote = { $pre_vote ->
     [false] negado
    *[none] pedido
 }
-# en: 8f775bb6
+# en: 7709fbec
 figure-leader = El broker { $broker } lidera { $partition }.
 # en: ec84705f
 figure-isr = { COUNT($brokers) ->
@@ -67,15 +67,15 @@ figure-cluster = { $partitions ->
     [one] { $brokers } broker.
    *[other] { $brokers } brokers.
 }
-# en: 0122789f
+# en: 3ef1562c
 figure-later = Un rato después.
-# en: 1fdfa576
+# en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }El líder se ha caído y aún no hay otro.
-# en: 268b1c10
+# en: 80694656
 figure-crashed-several = { narration-for-partition }Caída: { NODE($nodes) }. Aún no hay otro líder.
 # en: 36d82649
 figure-crash = Caída: { NODE($nodes) }.
-# en: 6e8db3d9
+# en: eeff0e49
 figure-stop = Apagado controlado: { NODE($nodes) }.
 # en: 78532552
 figure-started = Arranque: { NODE($nodes) }.
@@ -83,11 +83,11 @@ figure-started = Arranque: { NODE($nodes) }.
 figure-pause = En pausa: { NODE($nodes) }.
 # en: 85d1b96f
 figure-resume = Fin de la pausa: { NODE($nodes) }.
-# en: 84c0b3f1
+# en: 296d88fb
 figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
-# en: ca8367e1
+# en: 71bffe14
 figure-cut = La red está cortada { $link }.
-# en: 3da9cc97
+# en: 3edfd0af
 figure-heal = La red vuelve a funcionar { $link }.
-# en: db05f6e2
+# en: 257c7c79
 figure-add-broker = { CAPITAL_NODE($node) } se une al clúster.

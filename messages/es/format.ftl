@@ -16,10 +16,13 @@ format-offsets = { $count ->
 }
 # en: e3e4cc10
 format-broker = el broker { $id }
+# en: c339c0b4
 format-brokers = los brokers { $ids }
 # en: d71b3894
 format-controller = el controlador { $id }
+# en: f5e7761b
 format-controllers = los controladores { $ids }
+# en: 2acc0676
 format-clients = { $names ->
     [producer] El productor
     [consumer] El consumidor
@@ -28,6 +31,7 @@ format-clients = { $names ->
        *[other] Los clientes { $names }
     }
 }
+# en: 49133fb0
 format-spelled = { $count }
 # en: fd57870c
 format-and = { $others } y { $last }

@@ -1,18 +1,18 @@
-# en: 83212a45
+# en: a852d3c7
 loss-request-reached-nobody = { $sent_to ->
     [none] Su petición no llegó a ningún broker, y con acks=0 el productor no espera respuesta.
    *[other] Su petición no llegó al broker { $sent_to }, y con acks=0 el productor no espera respuesta.
 }
-# en: 453d33cc
+# en: 56b7ab3a
 loss-not-appended = { $led ->
     [true] El broker { $broker } lo rechazó.
    *[false] El broker { $broker } no lideraba, y un seguidor no escribe nada.
 } Con acks=0 no hay respuesta que lleve el error.
-# en: c85b8a10
+# en: 7dc9335d
 loss-not-copied = { $ending } antes de que el broker { $leader } lo copiara, y el broker { $leader } fue elegido en la época { $epoch }, sin él.
-# en: 2db6b4f8
+# en: 5a046c34
 loss-leader-replaced = El broker { $broker } dejó de liderar
-# en: 9b374db8
+# en: 137350f6
 loss-leader-stopped = El broker { $broker } se detuvo
 # en: f4c28d84
 loss-leader-crashed = El broker { $broker } cayó
@@ -20,63 +20,63 @@ loss-leader-crashed = El broker { $broker } cayó
 loss-leader-lost-power = El broker { $broker } se quedó sin luz
 # en: 4f44cb6c
 loss-leader-lost-disk = El broker { $broker } perdió su disco
-# en: 7da5e040
+# en: 4bfad874
 loss-deposed-leader = El broker { $broker } lo aceptó cuando ya no era el líder: el broker { $leader } había sido elegido en la época { $epoch }, y el broker { $broker } no lo sabía.
-# en: b9886ddc
+# en: 23af6938
 loss-unclean-election = El broker { $leader }, que no estaba en el ISR y no lo tenía, fue elegido en la época { $epoch }: { $asked ->
     [true] alguien pidió una elección no limpia.
    *[false] no había ningún miembro del ISR disponible, y el topic lo permite.
 }
-# en: 913989ef
+# en: da63ed60
 loss-last-known-leader = ISR y ELR estaban vacíos, y el último líder conocido, el broker { $leader }, fue elegido en la época { $epoch }, sin él.
-# en: 78f48d4c
+# en: c152ac58
 loss-unflushed = Hubo un corte de luz en { broker-list } antes de volcarlo a disco.
 # en: 294063a0
 loss-disk-lost = { COUNT($brokers) ->
     [1] { CAPITALIZE(broker-list) } perdió su disco.
    *[other] { CAPITALIZE(broker-list) } perdieron sus discos.
 }
-# en: 94831c97
+# en: 9d958f7b
 loss-then-elected = { $cause } Luego el broker { $leader } fue elegido en la época { $epoch }, sin él.
-# en: 2eb5eb80
+# en: 354532cc
 loss-rule-off = El broker { $leader } lidera en la época { $epoch } sin él. Kafka lo habría evitado; esta ejecución desactivó una regla de Kafka.
-# en: aa1e8a61
+# en: 4a9d204d
 loss-topic-deleted = Su topic se borró.
-# en: 57160227
+# en: b9a550ad
 loss-metadata-lost = Los controladores perdieron la parte del log de metadatos que tenía su topic: eligieron un líder que no la tenía.
-# en: 50190c1f
+# en: 3ab80647
 loss-leader-without = El broker { $leader } lidera en la época { $epoch }, sin él.
-# en: 5c217298
+# en: 3f8a147e
 remedies-title = { $count ->
     [0] Ningún ajuste lo habría cambiado.
     [1] Esto lo habría cambiado:
    *[other] Cualquiera de estos lo habría cambiado:
 }
-# en: a993e833
+# en: 238ddded
 remedies-not-needed = No faltó ningún ajuste: el productor no informó de éxito, así que la aplicación puede volver a enviarlo.
 # en: 02ed2726
 remedy-setting = { $name }={ $value }
-# en: f2e8ff31
+# en: a44d2442
 remedy-rule = regla { $name }
 # en: 24a49565
 remedy-rule-reason = Kafka siempre aplica esta regla.
-# en: 2a8ffb78
+# en: b8b79938
 remedy-acks-all = el productor solo recibe el ack cuando lo tienen todas las réplicas sincronizadas; hasta entonces lo reenvía, también al siguiente líder.
-# en: 56cf66e3
+# en: 07647775
 remedy-acks = el productor espera una respuesta, se entera del fallo y lo reenvía.
-# en: 531e3fa8
+# en: eed67cb5
 remedy-min-insync-replicas = con menos de { $value } réplicas sincronizadas, la escritura se rechaza; con esa cantidad, otra réplica completa puede liderar.
-# en: 4e278820
+# en: 5a0d9752
 remedy-clean-election = la partición sigue offline hasta que vuelve una réplica que lo tiene.
-# en: c3b6ba57
+# en: a51824a0
 remedy-replication-factor = otros dos brokers también lo tienen, y uno de ellos lidera.
-# en: c510c997
+# en: 86ef0ef6
 remedy-flush = cada registro se vuelca a disco al añadirse.
-# en: 5b5fa11d
+# en: 88c02b43
 remedy-elr = una réplica que salió del ISR con todos los registros confirmados puede liderar en lugar de una que perdió registros.
-# en: 1589b3e5
+# en: ee596634
 remedy-newest-version = con sus réplicas elegibles como líder, una réplica que salió del ISR con todos los registros confirmados puede liderar en lugar de una que perdió registros.
-# en: b648752b
+# en: d3d9b33c
 remedy-idempotence = el líder reconoce el lote por su número de secuencia y no lo añade otra vez. Con librdkafka, la
     aplicación debe entonces sustituir al productor que informe de un error fatal.
 # en: b6cfb042
@@ -91,7 +91,7 @@ ledger-count-committed = { $count ->
 }
 # en: 88621da9
 ledger-count-uncommitted = { $count } sin confirmar
-# en: 54a53bd3
+# en: 552a5d20
 ledger-count-waiting = { $count } en camino
 # en: 9eb34f1d
 ledger-count-undecided = { $count } sin decidir
@@ -102,7 +102,7 @@ ledger-count-lost = { $count ->
     [1] { $count } perdido
    *[other] { $count } perdidos
 }
-# en: 75438312
+# en: 5c80c652
 ledger-count-lost-after-success = { $promised ->
     [0] { $count ->
         [1] { $count } perdido
@@ -120,7 +120,7 @@ ledger-count-duplicated = { $count ->
 }
 # en: aa83e83b
 ledger-count-aborted = { $count } en transacciones abortadas
-# en: d28dcfb5
+# en: 0ce4a1ba
 ledger-omitted = { $count ->
     [1] { $count } registro anterior no tiene fila;
    *[other] { $count } registros anteriores no tienen fila;
@@ -129,59 +129,59 @@ ledger-omitted = { $count ->
     [one] { $harmed } está perdido o duplicado.
    *[other] { $harmed } están perdidos o duplicados.
 }
-# en: 84b6221a
+# en: 1f85ecc4
 history-at = { $before_begin ->
     [true] antes de empezar la historia
    *[false] a los { CLOCK($time) } s
 }
-# en: b1760d0d
+# en: 0a600c99
 history-sent = { $producer } lo envió { $at }, con acks={ $acks }.
 # en: 6949a3ac
 history-sent-repeatedly = { history-sent } Hicieron falta { $attempts } intentos.
-# en: 02e11b11
+# en: c17cc29b
 history-not-sent-yet = { history-sent } Aún no ha salido del productor.
-# en: e6a21210
+# en: a35e94be
 history-told-nothing = Su productor aún no tiene resultado.
-# en: b7f019b8
+# en: 57cc165d
 history-told-success = Su productor informó de éxito { DURATION($after) } después, con el offset { $offset }.
-# en: 3778c1ff
+# en: b0ddcbe7
 history-told-unasked = Con acks=0 contó como listo { DURATION($after) } después, al enviarse. Ningún broker le dijo nada al productor.
-# en: 31caba00
+# en: 00b48b10
 history-told-failure = Su productor informó de un fallo { DURATION($after) } después. { error-explained }
-# en: 5f318ae2
+# en: b941cb9d
 history-told-failure-but-stored = { history-told-failure } Aun así, el registro está guardado.
-# en: 778e1505
+# en: 463be755
 history-timed-out = Su productor lo abandonó { DURATION($after) } después (TimeoutException). { $ever_sent ->
     [true] Se había enviado, así que el productor no puede saber si está guardado.
    *[false] Nunca se había enviado.
 }
-# en: aeb59866
+# en: 5717a35e
 history-connection-lost = La conexión se perdió antes de la respuesta, y la petición no se reintenta.
 # en: 0db2a0f6
 history-never-appended = Ningún líder llegó a añadirlo.
-# en: 244e3ee4
+# en: 3e059252
 history-appended = { $again ->
     [true] El broker { $broker } lo añadió otra vez { $at }, en el offset { $offset } y la época { $epoch }.
    *[false] El broker { $broker } lo añadió { $at }, en el offset { $offset } y la época { $epoch }.
 }
-# en: 1941665e
+# en: 8654a8df
 history-in-no-log = Ahora no está en ningún log.
 # en: 74c5e978
 history-holder = { $down ->
     [true] { $broker } (caído)
    *[false] { $broker }
 }
-# en: 91191cea
+# en: 24c48db8
 history-flushed = Volcado a disco en { broker-list }.
-# en: f71fbae6
+# en: 010fc3bf
 history-in-page-cache = Solo en la caché de páginas, en { broker-list }: un corte de luz allí se lo llevaría.
-# en: ca997e9d
+# en: e540c35e
 history-committed = Confirmado { $at }: el high watermark lo había pasado. { history-readers }
 # en: 61dc06a8
 history-never-committed = Nunca se confirmó. { history-readers }
-# en: 2cab4762
+# en: 11e0ef2e
 history-not-committed = Aún sin confirmar. { history-readers }
-# en: 3ceca8c9
+# en: a381f68c
 history-readers = { COUNT($read_by) ->
     [0] { $readable ->
         [true] Los consumidores pueden leerlo; ninguno lo ha hecho.
@@ -189,37 +189,37 @@ history-readers = { COUNT($read_by) ->
     }
    *[other] Leído por { $read_by }.
 }
-# en: a0cd7aef
+# en: 2044d3c6
 history-transaction = { $state ->
     [committed] Su transacción se confirmó.
     [aborted] Su transacción se abortó. Queda en el log: read_committed lo omite y read_uncommitted lo devuelve.
    *[open] Su transacción aún no tiene marcador aquí: los consumidores read_committed esperan antes de él.
 }
-# en: 57196a7e
+# en: f819f3b1
 history-truncated = { $epoch ->
     [none] El broker { $broker } lo truncó de su log { $at }, para coincidir con su líder.
    *[other] El broker { $broker } lo truncó de su log { $at }, al seguir la época { $epoch }.
 }
-# en: b42ec833
+# en: 6f4ec900
 history-power-lost = El broker { $broker } se quedó sin luz { $at }, y perdió el registro.
 # en: 03c10f5b
 history-disk-lost = El broker { $broker } perdió su disco { $at }.
-# en: 61711038
+# en: 4478fa84
 history-copied-again = { $removal } Vuelve a tener el registro.
-# en: 6c819d97
+# en: 8b35b6f9
 history-lost = Perdido desde los { CLOCK($time) } s. { $cause } { $belief }
-# en: 96312b02
+# en: 93829edc
 history-belief-none = No se prometió nada: a su productor no se le dijo que está guardado.
-# en: 10137492
+# en: abdb363a
 history-belief-assumed = Su productor supone que está guardado.
-# en: 2d4c34d2
+# en: 1656faf4
 history-belief-success = Su productor informó de éxito, y nunca sabrá de la pérdida.
-# en: e9a811e1
+# en: b4d14441
 history-duplicated = { COUNT($offsets) ->
     [2] Está dos veces, en los offsets { AND($offsets) }:
    *[other] Está { COUNT($offsets) } veces, en los offsets { AND($offsets) }:
 } un intento anterior se escribió pero no recibió el ack, así que se reenvió. Los consumidores lo leen cada vez.
-# en: 293ae425
+# en: 4041629e
 history-duplicated-and-acknowledged = { history-duplicated } Su productor solo sabe del offset { $offset }.
 # en: e698552b
 loss-leader-halted = El broker { $broker } se paró con el disco lleno

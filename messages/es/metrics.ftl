@@ -1,4 +1,4 @@
-# en: 1b715b29
+# en: 9376b63a
 metric-meaning = { $name ->
     [UnderReplicatedPartitions] Particiones lideradas aquí con alguna réplica fuera del ISR. 0 cuando todo va bien.
     [UnderMinIsrPartitionCount] Particiones lideradas aquí cuyo ISR está por debajo de min.insync.replicas: las escrituras con acks=all se rechazan.

@@ -1,9 +1,11 @@
-# en: e004fb5f
+# en: d85fcf59
 narration-wait-shortened = Aquí se acorta esa espera.
+# en: 81ed498e
 narration-of-partition = { $partition ->
     [none] { "" }
    *[other] { $partition }:{ " " }
 }
+# en: ebcefdd2
 narration-for-partition = { $partition ->
     [none] { "" }
    *[other] { $partition }:{ " " }
@@ -12,57 +14,57 @@ narration-for-partition = { $partition ->
 narration-process = { NODE($node) }
 # en: 831b5fae
 narration-error = { error-explained }
-# en: 60095361
+# en: 3c5031fd
 narration-error-detail = { $error }: { $detail }
-# en: dfbf957b
+# en: 9a258019
 narration-leaderless = { narration-for-partition }Nadie lidera. No se puede escribir ni leer.
-# en: a74358c6
+# en: 87fcf0c6
 narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
-# en: ff438c58
+# en: 34791aa3
 narration-single-copies = { $partitions ->
     [one] { $partitions } partición tiene su única réplica en { broker-list }, así que ningún otro broker puede
         liderarla.
    *[other] { $partitions } particiones tienen su única réplica en { broker-list }, así que ningún otro broker puede
         liderarlas.
 }
-# en: 8040d94f
+# en: ffa40714
 narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
 }
-# en: 2d862c99
+# en: 431511c6
 narration-elr-crashed = { COUNT($brokers) ->
     [1] El broker { $brokers } los tenía todos, pero cayó: saldrá de las réplicas elegibles (ELR) cuando vuelva.
    *[other] Los brokers { AND($brokers) } los tenían todos, pero cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
 } Si no queda ninguna, se elige al último líder.
-# en: 7036cdfa
+# en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }El broker { $broker } volvió, pero no puede liderar.
-# en: 15233631
+# en: d6e34eda
 narration-dropped-from-elr-why = No se detuvo limpiamente y pudo perder registros, así que salió de las réplicas elegibles (ELR).
-# en: a52db319
+# en: 45f42249
 narration-crashed-leader = { narration-of-partition }Tumbaste al líder. Aún no hay otro.
-# en: 70dbf416
+# en: 75f87925
 narration-crashed-several = { narration-for-partition }Tumbaste { NODE($nodes) }. Aún no hay otro líder.
-# en: e5498248
+# en: 3efeea72
 narration-leader-down = { narration-of-partition }El líder, el broker { $broker }, está caído. Aún no hay otro.
-# en: b6d5f597
+# en: 179c58ea
 narration-session-runs = El controlador no recibe sus latidos, y espera a que acabe su sesión.
-# en: 0650ab27
+# en: b8e5042a
 narration-no-controller = Solo el controlador puede nombrar uno, y no está en marcha.
-# en: 101bd2b2
+# en: 61cec94e
 narration-elected = { narration-of-partition }Ahora lidera el broker { $broker }.
-# en: f3c3a275
+# en: b5f5c4d3
 narration-elected-unclean = No estaba sincronizado: es una elección no limpia, y lo que le falte se pierde.
-# en: d1d30abe
+# en: ecd0f1c9
 narration-elected-last-known = De ninguna copia se sabía que estuviera completa, así que se eligió al último líder. Lo que le falte se pierde.
-# en: dd76c6cf
+# en: 7d107dfe
 narration-elected-preferred = Es el líder preferido, el primero de la asignación.
-# en: d798e91d
+# en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Seguidores, productores y consumidores acuden a él.
    *[false] Productores y consumidores acuden a él.
 }
-# en: 944e1839
+# en: 3bb1ce86
 narration-nothing-lost = Tiene todos los registros que estaban a salvo, así que no se pierde nada. { $has_followers ->
     [true] Seguidores y clientes acuden a él.
    *[false] Los clientes acuden a él.
@@ -72,57 +74,57 @@ narration-brokers-are = { COUNT($brokers) ->
     [1] El broker { $brokers } está
    *[other] Los brokers { AND($brokers) } están
 }
-# en: 3e231e1b
+# en: d71e561c
 narration-too-few = { $holds_high_watermark ->
     [false] Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza.
    *[true] Hay menos de { $needed } copias sincronizadas (min.insync.replicas): acks=all se rechaza y el high watermark se detiene.
 }
-# en: 5435d507
+# en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } fuera de servicio, pero aún en el ISR.
-# en: 7325c038
+# en: 9f0a7e66
 narration-unnoticed-why = Ningún registro nuevo queda a salvo hasta que el controlador lo note.
-# en: 67d646e8
+# en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } ahora fuera del ISR.
-# en: e9018bc6
+# en: 830d4fcb
 narration-lagged = El líder dejó fuera del ISR { broker-list }, tras { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
-# en: d3572049
+# en: e856397f
 narration-writing-goes-on = El líder solo espera a las copias sincronizadas (el ISR), así que se sigue escribiendo.
-# en: 1c7d3788
+# en: 235fd491
 narration-all-in-sync = { narration-of-partition }Todas las copias están sincronizadas.
-# en: b75634d4
+# en: 37e3cbbf
 narration-any-could-lead = Cualquiera podría liderar.
-# en: b80fef3c
+# en: 404f24b3
 narration-joined-isr = { narration-for-partition }{ narration-brokers-are } ya en el ISR.
-# en: 844289ba
+# en: 4015f226
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
-# en: dc5e3576
+# en: 1a899790
 narration-registers = { $has_old_session ->
     [true] Se registra en el controlador, una vez acabada su sesión anterior.
    *[false] Se registra en el controlador y conoce su papel.
 }
-# en: 142e1f42
+# en: e53d0dcf
 narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] El broker { $broker } volvió, con una cola que el líder nunca tuvo.
    *[false] El broker { $broker } volvió, con una cola que el líder no tiene.
 }
-# en: 8d6e1115
+# en: 40167df7
 narration-logs-part = Ahora sigue al broker { $leader }. Su primer fetch muestra que sus logs se separan en el offset { $offset }.
-# en: 2fa79f4f
+# en: 2705f8f2
 narration-cuts-tail = { narration-for-partition }{ $alone ->
     [true] El broker { $broker } trunca lo que solo él tenía.
    *[false] El broker { $broker } trunca lo que el líder no tiene.
 }
-# en: 38932fb2
+# en: ce22c04f
 narration-leader-decides = Manda el log del líder, no el más largo. Luego copia lo que le falta.
-# en: f6a6cd06
+# en: f08fa708
 narration-back-as-follower = { narration-of-partition }El broker { $broker } volvió, como seguidor.
-# en: 8ccd9366
+# en: 1d1146b8
 narration-catches-up = Lidera el broker { $leader }. Una copia cuenta como sincronizada cuando su fetch muestra que lo alcanzó.
-# en: 0857af79
+# en: ad63e806
 narration-back-in-sync = { narration-for-partition }El broker { $broker } vuelve a estar sincronizado.
-# en: 1908e357
+# en: f2b6b5bb
 narration-tail-gone = { $alone ->
     [true] Lo que solo él tenía se perdió para siempre.
    *[false] Truncó lo que el líder no tiene.
@@ -131,26 +133,26 @@ narration-tail-gone = { $alone ->
 narration-sets-out = Tu registro va camino del líder.
 # en: 03694773
 narration-under-way = Se está escribiendo el registro { $name }.
-# en: 9209b670
+# en: a95b8642
 narration-not-written-yet = El líder aún no tiene tu registro.
-# en: aa863dbc
+# en: 22395f28
 narration-at-former-leader = Tu registro está atascado en una petición al broker { $broker }, que no lidera.
-# en: 75306d39
+# en: afe6efa2
 narration-waits-for-former-leader = El productor espera a que el broker { $broker } responda o se cierre la conexión,
     durante un máximo de { DURATION($timeout) } ({ $setting }). Solo entonces puede probar con el líder.
-# en: 310243fe
+# en: 91fd601b
 narration-waits-for = { $acks ->
     [0] Con acks=0, el productor no espera a nadie.
     [1] Con acks=1, el productor espera al líder.
    *[all] Con acks=all, el productor espera a todas las copias sincronizadas.
 }
-# en: 36a1a706
+# en: 6f2d8875
 narration-turned-away = Un broker lo rechazó, así que el productor busca al líder y reintenta.
-# en: 84221443
+# en: 98f976bb
 narration-in-producer = Sigue esperando en el productor.
-# en: e4b69737
+# en: 94f157c0
 narration-last-answer = Su última respuesta fue { error-explained }
-# en: fb2f9e1c
+# en: 44bd3715
 narration-leader-obstacle = { $obstacle ->
     [cut] El productor está aislado del líder, el broker { $broker }.
     [held] Los mensajes entre el productor y el líder, el broker { $broker }, están retenidos.
@@ -163,21 +165,21 @@ narration-holders = { COUNT($brokers) ->
     [1] Solo el broker { $brokers } tiene el registro { $name }.
    *[other] Los brokers { AND($brokers) } tienen el registro { $name }.
 }
-# en: a9e8fba1
+# en: c8e21b74
 narration-waits-for-followers = Con acks=all, el productor espera a que los seguidores lo copien.
-# en: 1f3fd7a6
+# en: 68fc7a8e
 narration-answers-at-once = Con acks=1, el líder responde enseguida, sin esperar a una copia.
-# en: 46554f0d
+# en: f7f439ad
 narration-at-risk = Con acks={ $acks }, el productor ya terminó. Si este broker cae ahora, el registro se pierde.
-# en: 3bc25b80
+# en: 86913d84
 narration-done-without-copy = Con acks={ $acks }, el productor ya terminó, aunque ningún seguidor tiene aún el registro.
-# en: e0071d4f
+# en: 3233fee5
 narration-fetch-tells = Un seguidor dice al líder que tiene un registro al pedir el siguiente.
-# en: 2ec6eb28
+# en: 99e7997a
 narration-stands-still = Hay muy pocas copias sincronizadas: el high watermark se detiene, y ningún consumidor puede leerlo.
-# en: dfcbde2d
+# en: 0fb5ce4f
 narration-counts-on = No está a salvo mientras el líder aún espere por { broker-list }.
-# en: 43273503
+# en: 8d130e48
 narration-follower-obstacle = { $obstacle ->
     [cut] El líder espera al broker { $broker }, que está aislado de él.
     [held] El líder espera al broker { $broker }, cuyos mensajes están retenidos.
@@ -187,9 +189,9 @@ narration-follower-obstacle = { $obstacle ->
     [late] El líder espera al broker { $broker }, que va atrasado.
    *[other] El líder espera al broker { $broker }.
 } Un seguidor que lleva { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms) sale del ISR.
-# en: 4d541eb3
+# en: 6b344e23
 narration-not-at-leader = El líder que nombró el controlador no lo tiene.
-# en: 19a47b17
+# en: 041a1208
 narration-safe = { $deleted ->
     [true] El registro { $name } se confirmó, y ya está borrado.
    *[false] { $alone ->
@@ -197,7 +199,7 @@ narration-safe = { $deleted ->
        *[false] El registro { $name } está a salvo.
     }
 }
-# en: eb696c43
+# en: 4d0dee5b
 narration-safe-why = { $deleted ->
     [true] El log del líder empieza después de él.
    *[false] { $everywhere ->
@@ -205,24 +207,24 @@ narration-safe-why = { $deleted ->
        *[false] El high watermark lo pasó, así que los consumidores pueden leerlo.
     }
 }
-# en: d083dd0a
+# en: 88be5b46
 narration-answer-gets-lost = La próxima respuesta al productor se perderá en el camino.
-# en: 79341b67
+# en: 108c6d63
 narration-resent = El registro { $name } está a salvo, pero el productor no lo sabe.
-# en: bc98df2a
+# en: 1d2c1014
 narration-resent-why = No llegó respuesta, así que el productor reenvía el registro.
-# en: df8cdf9b
+# en: f9d67aa9
 narration-written-once = El registro { $name } se reenvió, y se escribió una vez.
-# en: 99df3192
+# en: 941b8906
 narration-written-once-why = El productor es idempotente: el líder reconoció el registro por su número de secuencia. Con acks=1 no lo sería.
 # en: 5429a295
 narration-duplicate = { $count ->
     [2] El registro { $name } está dos veces en el log.
    *[other] El registro { $name } está { $count } veces en el log.
 }
-# en: 38bfe8bb
+# en: 3d49ddd9
 narration-duplicate-why = El productor no recibió el ack y lo reenvió. No es idempotente, así que el líder no distingue un reintento de un registro nuevo.
-# en: 9494ba88
+# en: 77f68ca3
 narration-duplicated = { $records ->
     [1] { $count ->
         [2] El registro { $name } está dos veces en { $partition }.
@@ -230,43 +232,43 @@ narration-duplicated = { $records ->
     }
    *[other] { narration-lost-count } registros de { $partition } están duplicados.
 }
-# en: 01ccb039
+# en: fb2577e6
 narration-duplicated-why = { $producer } no recibió el ack y reintentó. No es idempotente, así que el líder no distingue
     un reintento de un registro nuevo.
-# en: 08ebcec5
+# en: 2667a7bf
 narration-overtaken = El orden en { $partition } ha cambiado: el registro { $name } está detrás de { $later }, que se
     envió después.
-# en: 731ca4ca
+# en: 376eaca0
 narration-overtaken-why = Se escribió antes un lote posterior. { $producer } no es idempotente, así que el líder no
     comprueba el orden.
-# en: 1bc46822
+# en: 467bba22
 narration-refused = { narration-of-partition }Rechazado: hay muy pocas copias sincronizadas.
-# en: 0a1f3125
+# en: e9bd8e52
 narration-refused-why = acks=all necesita { $needed } (min.insync.replicas). No se escribió nada; el productor sigue intentándolo.
-# en: cf908c44
+# en: 8e69dea2
 narration-send-failed = El envío de tu registro ha fallado.
 # en: 9fe534b9
 narration-gave-up = El productor abandonó tu registro.
-# en: 7dd6278f
+# en: 7d3e6fea
 narration-gave-up-why = Ningún intento tuvo éxito a tiempo, así que informa de un fallo a su aplicación.
-# en: 22da8f16
+# en: 5274a027
 narration-no-leader-for-record = No hay líder que acepte tu registro.
-# en: 63f1be73
+# en: b6c4233c
 narration-keeps-trying = El productor lo conserva, y reintenta hasta que responda un líder.
-# en: f06c9127
+# en: 84ce20ba
 narration-sent-once = Con acks={ $acks }, el productor no lo reenvía.
-# en: f15ced26
+# en: bf3ff224
 narration-undecided = Aún no se sabe qué será del registro { $name }.
-# en: b31d1bdd
+# en: f62710c7
 narration-undecided-why = { $has_result ->
     [true] Solo sobrevive si el próximo líder lo tiene.
    *[false] Sobrevive si el próximo líder lo tiene, o si el productor lo reenvía.
 }
-# en: aa1f81a9
+# en: 562fc633
 narration-safe-now = El registro { $name }, que iba en camino, ya está a salvo.
-# en: e0dbad8e
+# en: d5649696
 narration-not-safe-yet = El registro { $name } aún no está a salvo.
-# en: 5b2ecc11
+# en: 801f0f43
 narration-still-has-it = El productor aún tiene tu registro, y reintenta.
 # en: 7289729d
 narration-record-lost = El registro { $name } se perdió.
@@ -275,31 +277,31 @@ narration-lost-count = { $exact ->
     [true] { $records }
    *[false] al menos { $records }
 }
-# en: 8e672cbd
+# en: a7acfc37
 narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
-# en: d61c9142
+# en: 6d19bed7
 narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
-# en: f7ef192c
+# en: e0c67098
 narration-newest-lost = El más reciente es el registro { $name }.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.
-# en: 5d09bed4
+# en: 9b949ca9
 narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
-# en: 1f213a53
+# en: 0ade89c1
 narration-sends-failed = Han fallado envíos de { $producer } con { $error }.
-# en: 3af93518
+# en: 1546df62
 narration-received-again = { $consumer } ha recibido de nuevo registros de { $partition }.
-# en: 794e4c53
+# en: 2dc49fde
 narration-skipped = { $consumer } se ha saltado registros de { $partition }.
 # en: 1f3b9a73
 narration-partitions = { $more ->
     [0] { AND($names) }
    *[other] { $names } y { $more } más
 }
-# en: 437ee819
+# en: 730e6865
 narration-departure = { $why ->
     [session-ended] el controlador no recibió sus latidos en toda una sesión
     [shuts-down] se estaba apagando
@@ -313,18 +315,18 @@ narration-departure = { $why ->
     [never-caught-up] no había alcanzado ni una vez el final del log de este líder
    *[other] { $why }
 }
-# en: beadf678
+# en: fbde6b1e
 narration-change-lost = { $records ->
     [1] Se perdió el registro { $name } de { $partition }.
    *[other] Se perdieron { $records } registros de { $partition }, todos del mismo modo. El más reciente es el
         registro { $name }.
 } { $cause }
-# en: 049aef27
+# en: 179c4c8f
 narration-change-leaderless = { $why ->
     [none] El broker { $other } dejó de liderar { $partitions }. No se pudo elegir otra réplica.
    *[other] El broker { $other } dejó de liderar { $partitions }: { narration-departure }. No se pudo elegir otra réplica.
 }
-# en: cbe66eba
+# en: a3fc28c5
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected }, por ser el líder preferido.
     [available] { narration-was-elected }: estaba disponible, y se sabe que tiene todos los registros a salvo.
@@ -335,18 +337,18 @@ narration-change-elected = { $why ->
 }
 # en: c3a73abf
 narration-was-elected = { CAPITAL_NODE($node) } fue elegido líder de { $partitions }
-# en: c16c32f0
+# en: 9abbb286
 narration-change-controller = { CAPITAL_NODE($node) } pasó a ser el controlador activo: lo eligió la mayoría de los votantes.
-# en: 486ee823
+# en: ba79af4e
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } truncó { $partitions } ({ OFFSETS($first, $count) }), para coincidir con el log del líder.
     [power-loss] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }) con el corte de luz: no estaba volcada a disco.
     [disk-loss] { CAPITAL_NODE($node) } perdió con su disco lo que tenía de { $partitions } ({ OFFSETS($first, $count) }).
    *[other] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }).
 }
-# en: 693a2557
+# en: 882b235b
 narration-change-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos, para coincidir con el de su líder.
-# en: cfb48334
+# en: 7fe288dd
 narration-change-metadata-lost = { CAPITAL_NODE($node) } lidera el quórum sin metadatos que estaban confirmados. Esos metadatos se han perdido.
 # en: 77450a88
 narration-change-send-failed = { $is_at_once ->
@@ -359,53 +361,53 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { " " }{ $refusal }
 }
-# en: e59b3a0c
+# en: 82a8f5cb
 narration-failed-records = { $partition ->
     [none] { n-records } de { $producer }
    *[other] { n-records } de { $producer } para { $partition }
 }
-# en: 75af3f39
+# en: 8be8d79e
 narration-refused-before = Antes, el broker { $broker } había respondido a { n-records } con { error-explained }
-# en: 86d9a9d8
+# en: e2e77be0
 narration-change-produce-refused = El broker { $other } rechazó registros de { $node } para { $partitions } con { error-explained }
-# en: f89095b6
+# en: c493a656
 narration-change-request-refused = Se respondió a una petición con { error-explained }
-# en: 09ff0925
+# en: b3687128
 narration-change-call-failed = Una llamada de { $node } falló con { $error }.
-# en: 8d7dd1d6
+# en: 7ed23352
 narration-change-left-group = { $why ->
     [not-polling] { $node } salió de su grupo: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
     [session-expired] El coordinador sacó a { $node } de su grupo: no recibió ningún latido suyo en toda una sesión.
     [too-slow] El coordinador sacó a { $node } de su grupo: no hizo su parte de un rebalanceo dentro de max.poll.interval.ms.
    *[other] { $node } salió de su grupo.
 }
-# en: 159880c7
+# en: 97666970
 narration-change-txn-timed-out = El broker { $other } abortó la transacción de { $why }: estuvo abierta más de
     transaction.timeout.ms.
-# en: 994d7037
+# en: f8383892
 narration-change-proposal-refused = El controlador rechazó el ISR que { NODE($node) } propuso para { $partitions } con { error-explained }
-# en: cf580cc6
+# en: c2a57283
 narration-change-left-isr = { $why ->
     [none] { CAPITAL_NODE($node) } salió del ISR de { $partitions }.
    *[other] { CAPITAL_NODE($node) } salió del ISR de { $partitions }: { narration-departure }.
 }
-# en: e7ecf5a2
+# en: c8807d30
 narration-change-left-elr = { $why ->
     [restarted] { CAPITAL_NODE($node) } salió del ELR de { $partitions }: no se había detenido limpiamente.
    *[other] { CAPITAL_NODE($node) } salió del ELR de { $partitions }.
 }
-# en: 177a3bbe
+# en: 41be1fc4
 narration-change-joined-isr = { $why ->
     [available] { CAPITAL_NODE($node) } entró al ISR de { $partitions }, como su nuevo líder.
     [caught-up] { CAPITAL_NODE($node) } entró al ISR de { $partitions }: su fetch mostró que estaba sincronizado.
    *[other] { CAPITAL_NODE($node) } entró al ISR de { $partitions }.
 }
-# en: 6050c1b7
+# en: 6ddb0b49
 narration-change-created = { $node ->
     [none] El controlador creó { $partitions }, sin líder.
    *[other] El controlador creó { $partitions }, con { NODE($node) } como líder.
 }
-# en: 421332fd
+# en: 47af4382
 narration-change-more = { $count ->
     [1] Se omite un cambio menor.
    *[other] Se omiten { $count } cambios menores.
@@ -448,30 +450,30 @@ narration-try-crash-broker = tumbar el broker { $broker }
 narration-try-crash-a-leader = tumbar a un líder
 # en: e6dd6e26
 narration-try-crash-rack = tumbar el rack { $rack }
-# en: 3157de21
+# en: 68bf39b8
 narration-steady = { $partitions ->
     [1] El productor envía { $rate } registros por segundo.
    *[other] El productor envía { $rate } registros por segundo a { $partitions } particiones.
 }
-# en: 7013b800
+# en: 75a87d31
 narration-steady-back = { COUNT($nodes) ->
     [1] { CAPITAL_NODE($nodes) } ha vuelto, { narration-steady-sync }.
    *[other] { CAPITAL_NODE($nodes) } han vuelto, { narration-steady-sync }.
 }
-# en: e4f944bd
+# en: c0bda55d
 narration-steady-sync = { $in_sync ->
     [true] ya en el ISR
    *[false] aún fuera del ISR
 }
-# en: b5eae92f
+# en: 744ea37f
 narration-steady-unnoticed = El controlador aún no lo ha notado.
-# en: 163be3ed
+# en: 82d26a7b
 narration-steady-leads = Ahora el broker { $broker } lidera { $name }.
-# en: 6e717098
+# en: 28a8b6a6
 narration-steady-new-leaders = { $partitions } particiones tienen un líder nuevo.
 # en: e8c68fbd
 narration-steady-still-waiting = Las escrituras siguen esperando.
-# en: 0b684516
+# en: 3afe576c
 narration-steady-partitions = { $partitions ->
     [1] una partición
    *[other] { $partitions } particiones
@@ -486,17 +488,17 @@ narration-steady-waited = Las escrituras esperaron hasta { DURATION($wait) }.
 narration-steady-nothing-lost = No se perdió nada.
 # en: 2cf935c4
 narration-steady-nothing-more-lost = No se perdió nada más.
-# en: be796b1f
+# en: 916b982a
 narration-steady-luck = Con acks={ $acks }, fue suerte.
-# en: 7fa177b1
+# en: acf97aed
 narration-steady-unknown-partitions = El productor todavía no sabe que el topic ha crecido en { narration-steady-partitions }.
 # en: 7ec08c8a
 narration-steady-stopped = El productor ha dejado de enviar.
-# en: 35990017
+# en: 215b9be6
 narration-steady-stopped-text = Aún intenta entregar los registros que están en camino.
-# en: fff04e59
+# en: 3c30ceaf
 narration-will-send-once = Con acks=0 el productor lo envía una sola vez, y no se enterará si no llega.
-# en: 80fdcdaa
+# en: 4b1f5f10
 narration-steady-acks = El productor envía con acks={ $acks }.
-# en: 2df7708e
+# en: 51eab33d
 narration-steady-unreadable = Los registros nuevos de { narration-steady-partitions } no se pueden leer: hay muy pocas réplicas sincronizadas.

@@ -1,4 +1,4 @@
-# en: 01fd4cea
+# en: 80693c54
 problem-because = { $because ->
     [none] { "." }
    *[other] : { $because }.
@@ -10,7 +10,9 @@ problem-clauses = { COUNT($others) ->
 }
 # en: 8dc909ae
 problem-faults = { $faults }.
+# en: c5c14d33
 problem-further-faults = Además, { $faults }.
+# en: 80441cc4
 problem-adverb = { $adverb ->
     [still] { " " }todavía
     [also] { " " }también
@@ -21,28 +23,29 @@ problem-partitions = { $count ->
     [1] { $partition }
    *[other] { $count } particiones
 }
+# en: 625aa727
 problem-partitions-first = { $count ->
     [1] { $partition }
    *[other] { $count } particiones
 }
-# en: 6f73f6d5
+# en: 32555cc5
 problem-offline = { $count ->
     [1] { $partition } no tiene líder
    *[other] { $count } particiones no tienen líder
 }{ problem-because }
-# en: 58cf9be0
+# en: 8b2f0b90
 problem-dead-leader = No se puede escribir ni leer en { problem-partitions } hasta que el controlador sustituya a un líder caído{ $because ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: 953d58eb
+# en: f735c600
 problem-dead-follower = El controlador aún no ha sacado a un seguidor caído del ISR de { problem-partitions }{ $because ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: e4369728
+# en: eb874d05
 problem-blocked = No se pueden confirmar registros nuevos en { problem-partitions }{ problem-because }
-# en: 6e7f05ba
+# en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] Los controladores no tienen mayoría
    *[false] No hay controlador activo
@@ -50,17 +53,17 @@ problem-no-controller = { $has_no_majority ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: 7bfb1a49
+# en: 1d4940de
 problem-under-min-isr = { $count ->
     [1] { $partition } tiene
    *[other] { $count } particiones tienen
 } menos réplicas sincronizadas que min.insync.replicas{ problem-because }
-# en: f779a177
+# en: 4a922c4c
 problem-under-replicated = { $count ->
     [1] { $partition } está subreplicada
    *[other] { $count } particiones están subreplicadas
 }{ problem-because }
-# en: abefcd52
+# en: 2c51ed13
 problem-no-internal-topic = { $topic } no se puede crear: { $setting } es { $replication_factor }, pero el clúster solo tiene
     { $brokers ->
         [one] { $brokers } broker
@@ -71,9 +74,9 @@ problem-writes = { $count ->
     [0] Las escrituras
    *[other] Las escrituras en { problem-partitions }
 }
-# en: fc400773
+# en: 21ff5194
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
-# en: 2757832d
+# en: 52a8695d
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
     [metadata] esperan metadatos
@@ -89,6 +92,7 @@ problem-stalled = { problem-writes } { $obstacle ->
     [several] están esperando
    *[other] siguen esperando
 }{ problem-because }
+# en: 7ed1c6b2
 problem-cause = { $kind ->
     [offline] { $partition ->
         [none] Las particiones fuera de línea no pueden tener líder
@@ -100,20 +104,20 @@ problem-cause = { $kind ->
     }
    *[wait] Las escrituras están detenidas
 } porque { $because }.
-# en: 49745738
+# en: f6fa55a6
 problem-oldest = El registro más antiguo lleva { DURATION($age) } esperando.
-# en: db0308c9
+# en: ecb94224
 problem-errors = { COUNT($errors) ->
     [1] La última respuesta fue { $errors }.
    *[other] Las últimas respuestas fueron { AND($errors) }.
 }
-# en: e6c79f0e
+# en: b017d216
 problem-waiting-records = { CAPITAL_NODE($node) } tiene { n-records } en espera.
 # en: 09565097
 problem-waited = Las escrituras de { $producer } esperaron hasta { DURATION($wait) }.
 # en: 8cc69858
 problem-still-open = Sigue sin resolver: { JOIN($all, separator: " ") }
-# en: 62c98663
+# en: 10cfde40
 problem-lost = { $records ->
     [1] Se perdió un registro
    *[other] Se perdieron { $records } registros
@@ -121,19 +125,19 @@ problem-lost = { $records ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: 45d8f029
+# en: 89c41779
 problem-share = { $records ->
     [1] uno
    *[other] { $records }
 } porque { $because }
-# en: a957a85a
+# en: 7daa0f1f
 problem-shares = { JOIN($all, separator: "; ") }
-# en: 207b0d38
+# en: 29797830
 problem-more-lost = { $records ->
     [1] Se perdió un registro más, { $total } en total.
    *[other] Se perdieron { $records } registros más, { $total } en total.
 }
-# en: a5d56d91
+# en: 652a554b
 problem-lost-in-all = En total se perdieron { $records } registros.
 # en: 56887aae
 problem-lost-earlier = { $records ->
@@ -145,14 +149,14 @@ problem-them = { $records ->
     [1] lo
    *[other] los
 }
-# en: c5009e3d
+# en: 04915528
 problem-never-appended = el productor { problem-them } envió con acks=0 al broker { $broker }, que { $state ->
     [down] estaba caído
     [paused] estaba en pausa
     [cut-off] estaba incomunicado
    *[other] nunca { problem-them } escribió
 }
-# en: ce7c4c61
+# en: b7f0b9ee
 problem-not-copied = el broker { $broker } { $state ->
     [crashed] cayó
     [power-lost] sufrió un corte de luz
@@ -161,7 +165,7 @@ problem-not-copied = el broker { $broker } { $state ->
     [cut-off] quedó incomunicado y fue sustituido como líder
    *[other] fue sustituido como líder
 } antes de que el siguiente líder, el broker { $leader }, { problem-them } copiara
-# en: 58961c3d
+# en: b815400f
 problem-deposed-leader = el broker { $broker } { $state ->
     [cut-off] estaba incomunicado, y { problem-them } aceptó
    *[other] { problem-them } aceptó
@@ -176,7 +180,7 @@ problem-leaders = { COUNT($brokers) ->
     [1] el líder
    *[other] los líderes
 }
-# en: 0172741a
+# en: 7f78dd23
 problem-leaders-replaced = { problem-leaders }, { broker-list }, { problem-was } { $state ->
     [crashed] fuera de servicio por una caída
     [power-lost] sin luz
@@ -185,18 +189,18 @@ problem-leaders-replaced = { problem-leaders }, { broker-list }, { problem-was }
     [cut-off] sin conexión
    *[other] sin el liderazgo
 }, y ningún líder nuevo { problem-them } recibió
-# en: 96d41438
+# en: 7c4fce94
 problem-unclean-election = el broker { $leader } pasó a ser líder sin tener{ problem-them } en una elección no limpia
-# en: 8ecfe616
+# en: f9c3f3e6
 problem-last-known-leader = el broker { $leader }, el último líder conocido, fue elegido sin tener{ problem-them }
-# en: 18582b94
+# en: be381270
 problem-unflushed = hubo un corte de luz en { broker-list } antes de volcar{ problem-them } a disco
-# en: 3b8c4b85
+# en: e3928efa
 problem-disk-lost = { COUNT($brokers) ->
     [1] { broker-list } perdió su disco
    *[other] { broker-list } perdieron sus discos
 }
-# en: 933c8ee3
+# en: 2b58410f
 fault-nodes = { $capital ->
     [true] { CAPITAL_NODE($nodes) }
    *[false] { NODE($nodes) }
@@ -216,13 +220,14 @@ fault-and-isolated = { $is_isolated ->
     [true] { " " }y en aislamiento
    *[false] { "" }
 }
+# en: c0e466ea
 fault-after-disk-failure = { $after_disk_failure ->
     [true] { " " }tras un fallo de disco
    *[false] { "" }
 }
 # en: fa134718
 fault-down = { fault-nodes-are } fuera de servicio{ fault-and-isolated }
-# en: e103fb74
+# en: fc9128a2
 fault-halted = { $is_isolated ->
     [true] { fault-nodes-are } en aislamiento y
    *[false] { fault-nodes }{ fault-also }
@@ -238,14 +243,14 @@ fault-isolated = { fault-nodes-are } en aislamiento
 fault-client-cut-off = { fault-nodes-are } sin conexión con ningún broker
 # en: ccc8d77e
 fault-cut-off = { fault-nodes-are } sin conexión con { NODE($peers) }
-# en: cc1a7420
+# en: 1b2d7c5d
 fault-ends = { NODE($nodes) } y { NODE($peers) }
 # en: 4c6665fb
 fault-cut = { $capital ->
     [true] La conexión entre { $ends } está cortada
    *[false] la conexión entre { $ends } está cortada
 }
-# en: 459a11f2
+# en: 10f255c1
 fault-held = { $capital ->
     [true] Los mensajes entre { $ends } están retenidos
    *[false] los mensajes entre { $ends } están retenidos
@@ -260,15 +265,17 @@ fault-slow-disk = { fault-nodes }{ fault-also } { COUNT($nodes) ->
     [1] tiene un disco lento, que añade
    *[other] tienen discos lentos, que añaden
 } { DURATION($by) } a cada escritura
-# en: 2d007064
+# en: 084e9a4f
 fault-broken-disk = { fault-nodes }{ fault-also } tiene un disco roto
-# en: eb571f04
+# en: d3e87f0e
 fault-held-back = { fault-nodes-are } frenado y no puede hacer fetch
 # en: a25dc674
 fault-bandwidth = { fault-nodes }{ fault-also } tiene el ancho de banda limitado
 # en: f8349107
 fix-resume = reanudar { NODE($nodes) }
+# en: 8b163040
 fix-restart = volver a iniciar { NODE($nodes) }
+# en: f8975071
 fix-restart-them = { COUNT($nodes) ->
     [1] volver a iniciarlo
    *[other] volver a iniciarlos
@@ -282,44 +289,46 @@ fix-start-them = { COUNT($nodes) ->
 fix-reconnect = reconectar { NODE($nodes) }
 # en: 8fc5ea4c
 fix-heal = reparar la conexión entre { $ends }
+# en: 445f8d99
 fix-heal-it = reparar esa conexión
 # en: 1280b943
 fix-release = soltar los mensajes entre { $ends }
+# en: 1cf3b320
 fix-release-them = soltar esos mensajes
 # en: 87a39053
 fix-slow-link = quitar el retardo entre { $ends }
-# en: a6607b3b
+# en: 7907173e
 fix-slow-disk = restaurar la velocidad del disco en { NODE($nodes) }
-# en: 71ca1a89
+# en: 88fa2741
 fix-repair = reparar el disco en { NODE($nodes) }
 # en: 3ca0e6bb
 fix-release-replicas = volver a permitir el fetch en { NODE($nodes) }
-# en: e06c7451
+# en: 4a4cdc5e
 fix-bandwidth = restaurar el ancho de banda en { NODE($nodes) }
 # en: eb03a912
 fix-disk-space = ampliar el espacio de disco en { NODE($nodes) }
-# en: a86b6c92
+# en: b76abdb1
 fix-works = Para arreglarlo, hay que { $fix }.
-# en: 373725ab
+# en: 2eac0f73
 fix-or-wait = Si no, se resolverá solo en aproximadamente { DURATION($wait) }.
-# en: adb5b7f2
+# en: b0b082dc
 fix-wait = Se resolverá solo en aproximadamente { DURATION($wait) }.
-# en: 036bfc43
+# en: 7cbafb60
 fix-loses-records = Podrías { $fix }, pero así se pierden registros, y no se encontró una solución más segura.
-# en: 0e440a2f
+# en: 15b198ae
 fix-unclean-election = Para tener un líder, hay que { $fix ->
     [none] { "" }
    *[other] { $fix }, y después{ " " }
 }forzar una elección no limpia, que pierde lo que le falte al nuevo líder.
-# en: 0c53d2da
+# en: 4fc46b6e
 fix-unknown = No se encontró solución: ni esperar ni deshacer un fallo lo resuelve en { DURATION($horizon) }.
-# en: 54812125
+# en: cc175ad3
 fix-prevent-loss = Para evitar una pérdida así, usa { JOIN($settings, separator: " con ") }.
-# en: dfbf38be
+# en: 75cc9be9
 fix-prevention-fails = No se encontró un ajuste que lo evite: incluso con { JOIN($settings, separator: " y ") }, la misma ejecución pierde registros.
-# en: 732d77f3
+# en: 21ab7a57
 fix-prevention-untried = Usar { JOIN($settings, separator: " con ") } debería evitar una pérdida así, pero no se pudo probar en esta ejecución.
-# en: 9aafd1d0
+# en: 279ccab5
 fix-fault-of-loss = Para eliminar el fallo que lo causó, hay que { $fix }.
 # en: 823ec5b9
 fix-outage = Para restablecer el servicio, hay que { $fix }.

@@ -1,4 +1,4 @@
-# en: 8ea1932b
+# en: 89859fb3
 field-meaning = { $name ->
     [acks] Quién debe tener los registros antes de la respuesta: 0 nadie, 1 el líder, -1 (all) todas las réplicas sincronizadas.
     [timeoutMs] Cuánto puede esperar el líder a los seguidores.

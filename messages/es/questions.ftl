@@ -1,79 +1,79 @@
-# en: fc31f671
+# en: 1073b120
 ask-record = ¿Está confirmado { $record }, y por qué?
-# en: 1a990c9d
+# en: 5e0f05d6
 ask-readable = ¿Puede { $consumer } leer { $record }, y por qué?
-# en: eb33b4eb
+# en: 19339871
 ask-acknowledgement = ¿Qué se le dijo a su productor, y por qué?
-# en: 17fef3f9
+# en: 3ea7048f
 ask-loss = ¿Se perdió, o dónde está guardado?
 # en: 8f61aebc
 ask-duplicate = ¿Por qué está este registro más de una vez en el log?
 # en: d9befe00
 ask-order = ¿Por qué está este registro fuera de orden?
-# en: 7a3e2209
+# en: e115da7e
 ask-latency = ¿En qué se fue el tiempo de esta escritura?
-# en: 136db816
+# en: bec68454
 ask-slowest-write = ¿En qué se fue el tiempo de la escritura reciente más lenta de { $producer }?
-# en: 93f6003c
+# en: 2ad37d10
 ask-writes = ¿Acepta escrituras { $partition }, y por qué?
 # en: 709f8715
 ask-placement = ¿Por qué están las réplicas de { $partition } en estos brokers?
-# en: dbcb0923
+# en: 92b6fbb1
 ask-replica-placement = ¿Tiene el broker { $broker } una réplica de { $partition }, y por qué?
-# en: 448dc30d
+# en: 741e3fbb
 ask-high-watermark = { $partition ->
     [none] ¿Por qué está ahí el high watermark?
    *[other] ¿Por qué está ahí el high watermark de { $partition }?
 }
-# en: b229e029
+# en: 147a971f
 ask-replica-high-watermark = { $partition ->
     [none] ¿Por qué está ahí el high watermark del broker { $broker }?
    *[other] ¿Por qué está ahí el high watermark de { $partition } en el broker { $broker }?
 }
-# en: 2bd862d7
+# en: 74fefaf2
 ask-leadership = { $partition ->
     [none] ¿Quién lidera, y por qué no otro?
    *[other] ¿Quién lidera { $partition }, y por qué no otro?
 }
-# en: 58c7fbae
+# en: deda0f05
 ask-membership = { $partition ->
     [none] ¿Está el broker { $broker } en el ISR, y por qué?
    *[other] ¿Está el broker { $broker } en el ISR de { $partition }, y por qué?
 }
-# en: ad9c5ec0
+# en: 4d57ac90
 ask-last-stable-offset = { $partition ->
     [none] ¿Qué frena el último offset estable?
    *[other] ¿Qué frena el último offset estable de { $partition }?
 }
-# en: 77a02d3f
+# en: 47ddde11
 ask-lag = ¿Tiene lag el grupo { $group } en { $partition }, y por qué?
-# en: 1ec1ba1b
+# en: 614bada5
 ask-rebalance = ¿Se está rebalanceando el grupo { $group }, y por qué?
-# en: a089dddc
+# en: ea3b5487
 ask-commit = ¿Qué fue del último commit de { $consumer }?
-# en: 7bb1c70f
+# en: b5c5dca8
 ask-transaction = ¿Qué espera la transacción de { $producer }?
-# en: 19a4efcb
+# en: a8ff064f
 ask-parked = ¿Por qué espera esta petición?
-# en: 4affcca7
+# en: 447f0600
 ask-message = ¿Dónde está este mensaje, y qué lo retrasa?
-# en: f462d599
+# en: 6938e25c
 ask-client = ¿Qué espera { $node }?
-# en: 170ce38d
+# en: c3204144
 ask-session = ¿Está excluido el broker { $broker }, y por qué?
-# en: 6f3eb523
+# en: 1985afae
 ask-metadata = ¿Va atrasado el broker { $broker } en los metadatos, y por qué?
-# en: ca77bc54
+# en: aee30610
 ask-quorum = ¿Pueden decidir los controladores, y por qué?
-# en: da0a9470
+# en: e65c0597
 ask-controller = ¿Qué hace { NODE($node) }, y por qué?
-# en: ffc4f9d8
+# en: 94af5e24
 ask-refusal = ¿Por qué se rechazó?
-# en: a11b5020
+# en: 33ce44e6
 ask-last-refusal = ¿Por qué se rechazó la última petición que envió { NODE($node) }?
-# en: 0122c163
+# en: 6fa5def3
 ask-delivery = ¿Qué registros recibió dos veces o se saltó { $consumer }, y por qué?
-# en: 4e61b14f
+# en: 21a195fb
 ask-group-delivery = ¿Qué registros recibió dos veces o se saltó el grupo { $group }, y por qué?
 # en: 3b696d33
 asked-committed = ¿Por qué está confirmado { $record }?
@@ -85,14 +85,15 @@ asked-whether-committed = ¿Está confirmado { $record }?
 asked-where-offset = ¿Dónde está { $record }?
 # en: fb550564
 asked-has-read = ¿Leyó { $consumer } el offset { $offset }?
-# en: ce421567
+# en: f3891537
 asked-may-read = ¿Puede { $consumer } leer { $record }?
-# en: 2d442509
+# en: 7fb2f4ba
 asked-not-told = ¿Por qué el productor aún no tiene resultado para { $record }?
-# en: a1d2b6dc
+# en: a05808b7
 asked-told = ¿Qué se le dijo al productor sobre { $record }?
-# en: 89be40a1
+# en: 0fad4d4a
 asked-fate = ¿Qué pasó con { $record }?
+# en: a31e1991
 asked-why-lost = ¿Por qué se perdió { $record }?
 # en: 26324f54
 asked-where-record = ¿Dónde está { $record }?
@@ -105,26 +106,26 @@ asked-duplicate = { $count ->
 }
 # en: 00696a59
 asked-order = ¿Por qué está { $record } fuera de orden?
-# en: 304a08f7
+# en: 5516ca26
 asked-writes-refused = ¿Por qué no prosperan las escrituras en { $partition }?
-# en: 23bf9082
+# en: 268149e3
 asked-last-failure = ¿Por qué falló un envío que hizo { NODE($node) }?
 # en: 1354b3fc
 asked-replica = ¿Por qué tiene el broker { $broker } una réplica de { $partition }?
-# en: 4bf5b8dc
+# en: 8f370483
 asked-no-replica = ¿Por qué no tiene el broker { $broker } ninguna réplica de { $partition }?
-# en: 898184bf
+# en: e87bce8a
 asked-negative-lag = ¿Por qué es negativo el lag del grupo { $group } en { $partition }?
 # en: 3145255a
 asked-high-watermark = { $broker ->
     [none] ¿Por qué el high watermark es { $high_watermark }?
    *[other] ¿Por qué el high watermark del broker { $broker } es { $high_watermark }?
 }
-# en: b2a563e7
+# en: b5d29e3b
 asked-no-leader = ¿Por qué nadie lidera?
-# en: fb3d1440
+# en: e64225f5
 asked-leads = ¿Por qué lidera el broker { $broker }?
-# en: bb82d6f5
+# en: 125da26a
 asked-who-leads = ¿Quién lidera, y por qué?
 # en: e477cc55
 asked-in-isr = ¿Por qué está el broker { $broker } en el ISR?
@@ -134,13 +135,17 @@ asked-joining = ¿Por qué el broker { $broker } aún no está en el ISR?
 asked-leaving = ¿Por qué el broker { $broker } va a salir del ISR?
 # en: 530a8399
 asked-not-in-isr = ¿Por qué el broker { $broker } no está en el ISR?
+# en: 5a7c0a40
 asked-not-replicating = ¿Por qué el broker { $broker } no replica { $partition }?
 # en: dc953b00
 asked-fenced = ¿Por qué está excluido el broker { $broker }?
 # en: 8fe70e72
 asked-not-fenced = ¿Por qué no está excluido el broker { $broker }?
+# en: 2998092d
 asked-what-is-wrong = ¿Qué le pasa al broker { $broker }?
-# en: 64642177
+# en: 80320173
 asked-metadata-behind = ¿Por qué va atrasado el broker { $broker } en los metadatos?
+# en: d1f64128
 asked-no-metadata = ¿Por qué el broker { $broker } no obtiene metadatos?
+# en: 06db6bc4
 asked-not-committing = ¿Por qué { $consumer } no confirma offsets?

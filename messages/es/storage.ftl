@@ -1,10 +1,10 @@
-# en: f215aed2
+# en: 0c817980
 write-error = { $why ->
     [full] su disco está lleno
     [broken] su disco está roto
    *[other] falló una escritura
 }
-# en: d80f3993
+# en: 33e6dafe
 cleaning-cause = { $why ->
     [replaced] un registro más nuevo tiene la misma clave
     [expired] era un tombstone o el marcador de una transacción, y había pasado delete.retention.ms
@@ -12,27 +12,27 @@ cleaning-cause = { $why ->
     [no-key] no tiene clave
    *[other] { $why }
 }
-# en: 8a18d76b
+# en: 25a1c0be
 event-disk-failed = Se rompió el disco de { $path } en { NODE($nodes) }.
-# en: 93427dfa
+# en: 6220fdda
 event-disk-repaired = El disco de { $path } en { NODE($nodes) } vuelve a funcionar.
-# en: 44b55ce8
+# en: 9aa9e87c
 event-disk-replaced = El disco de { $path } en { NODE($nodes) } se sustituyó por uno vacío.
-# en: 6fb39597
+# en: 78d5efbc
 event-disk-resized = { $size ->
     [none] Se quitó el límite de espacio de { $path } en { NODE($nodes) }.
    *[other] El espacio de { $path } en { NODE($nodes) } se fijó en { $size }.
 }
-# en: c8388f01
+# en: 77832c3e
 event-directory-failed = { $halts ->
     [true] El broker { $broker } se paró en seco. No puede funcionar sin { $path }, y { write-error }.
    *[false] El broker { $broker } dejó { $path } fuera de línea: { write-error }. Réplicas allí: { $replicas }.
 }
-# en: f5eff7ea
+# en: 014ab238
 event-directory-unreported = El broker { $broker } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
 # en: bdea73e9
 event-directory-changed = El broker { $broker } trasladó su réplica de { $partition } a { $path }.
-# en: 0cb1294a
+# en: 25d7ec7b
 event-compacted = El broker { $broker } compactó { $partition } por debajo del offset { $below }, y eliminó { $removed ->
     [one] 1 registro.
    *[other] { $removed } registros.
@@ -40,49 +40,49 @@ event-compacted = El broker { $broker } compactó { $partition } por debajo del 
     [0] { "" }
    *[other] { " " }Tombstones caducados entre ellos: { $tombstones }.
 }
-# en: 25423db9
+# en: 6c1068e3
 event-tombstone-missed = El broker { $broker } conserva la clave borrada { $key } en { $partition }: su líder ya había eliminado el tombstone del offset { $offset }.
-# en: 4255af28
+# en: 12b06cd8
 event-marker-missed = El broker { $broker } se perdió el final de una transacción en { $partition }: su líder ya había eliminado el marcador del offset { $offset }.
-# en: 54351a15
+# en: 65ecc4c9
 event-topic-auto-created = El broker { $broker } hizo crear el topic { $topic } con los valores por defecto, porque { NODE($client) } preguntó por él.
-# en: b9bc2905
+# en: af02364b
 narration-directory-text = Un broker solo se entera de que un disco está lleno o roto cuando falla una escritura en él.
-# en: 04263571
+# en: cce1b55d
 narration-repair-disk-text = Sus registros están intactos. Un broker que lo dejó fuera de línea solo vuelve a usarlo tras un reinicio.
-# en: 2d0c262f
+# en: 32f8efca
 narration-replace-disk-text = Este broker ya no tiene las réplicas de ese disco, y las de sus otros discos están intactas.
-# en: b7e7e130
+# en: 8ff0e3a7
 narration-change-directory-failed = { CAPITAL_NODE($node) } dejó { $path } fuera de línea, con sus réplicas: { write-error }.
-# en: 178af1e7
+# en: a331ae40
 narration-change-directory-unreported = { CAPITAL_NODE($node) } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
 # en: d84eb159
 narration-change-directory-changed = { CAPITAL_NODE($node) } trasladó { $partitions } a { $path }.
-# en: d3362a5e
+# en: 290d74b2
 narration-change-compacted = { CAPITAL_NODE($node) } compactó su log de { $partitions }; los registros restantes conservan sus offsets.
-# en: 3176d5c8
+# en: 5e3f75e7
 narration-change-tombstone-missed = { CAPITAL_NODE($node) } conservó la clave borrada { $key } en { $partitions }: su líder había eliminado el tombstone tras delete.retention.ms, antes de que se copiara.
-# en: 46c3913f
+# en: 35ba8478
 narration-change-marker-missed = { CAPITAL_NODE($node) } se perdió el final de una transacción en { $partitions }: su líder había eliminado el marcador tras delete.retention.ms, antes de que se copiara.
-# en: d5339baf
+# en: cb2e87dd
 narration-change-auto-created = { CAPITAL_NODE($node) } preguntó por { $topic }, que no existía, así que se creó con los valores por defecto (auto.create.topics.enable).
-# en: f7c3cf3a
+# en: a9097dbe
 why-places-by-count = El broker { $broker } pone una réplica nueva en el directorio con menos réplicas. No mira sus tamaños, y nunca traslada ninguna por sí mismo.
-# en: d463680b
+# en: fe4bef27
 why-directory-use = { $replicas ->
     [one] { $path } tiene 1 réplica, y guarda { $used }.
    *[other] { $path } tiene { $replicas } réplicas, y guarda { $used }.
 }
-# en: 0daea913
+# en: 66e3236c
 why-directory-offline = El broker { $broker } dejó { $path } fuera de línea al fallar una escritura: { write-error }. Sus réplicas siguen fuera de línea hasta que el broker se reinicie con un disco que funcione.
-# en: de53ef43
+# en: 97f23b5b
 why-cleaned = La compactación eliminó el offset { $offset } de { $partition } del log del broker { $broker }: { $newer ->
     [none] { cleaning-cause }.
    *[other] el registro del offset { $newer } tiene la misma clave, y lo sustituye.
 }
-# en: bcd82b2f
+# en: fa48a396
 why-undeleted = La clave { $key } se borró en el offset { $tombstone }, pero el broker { $broker } nunca recibió ese tombstone: su líder lo había eliminado tras delete.retention.ms. Por eso queda el valor del offset { $offset }.
-# en: ec60ee73
+# en: 1caff46d
 why-not-cleaned = El limpiador del broker { $broker } aún no ha pasado por el offset { $offset }{ $why ->
     [ratio] : la parte nueva del log no supera min.cleanable.dirty.ratio.
     [active-segment] : está en el segmento activo, que solo un registro posterior puede cerrar.
@@ -90,18 +90,18 @@ why-not-cleaned = El limpiador del broker { $broker } aún no ha pasado por el o
     [min-lag] : se detiene en un segmento con un registro más reciente que min.compaction.lag.ms.
    *[other] { "." }
 }
-# en: 80d19dbf
+# en: e994391e
 history-cleaned = La compactación lo eliminó después: { cleaning-cause }. Eso no cuenta como pérdida.
-# en: f49e8ae4
+# en: 16e1e003
 why-kept-by-policy = La retención no se le aplica, porque su cleanup.policy no incluye delete.
-# en: 0334eb3a
+# en: 35a7d5e2
 event-auto-creation-refused = El broker { $broker } no pudo hacer que se creara el topic { $topic } para { NODE($client) }: { $error }.
 # en: 95216020
 narration-same-brokers = Las réplicas de { $name } están en { broker-list }.
-# en: afe986b6
+# en: 884dcf5c
 narration-directory-copying = Un broker copia su log a otro de sus discos, y sigue sirviéndolo.
-# en: b1f69ceb
+# en: aff102a5
 narration-directory-moved = Un traslado entre discos de un broker no cambia ni el líder ni el ISR.
-# en: ad0b66f9
+# en: 44a5a572
 narration-change-auto-creation-refused = { CAPITAL_NODE($node) } pidió un topic inexistente, cuya creación automática se rechazó
     con { $error }.

@@ -1,4 +1,4 @@
-# en: f41929af
+# en: 5bf04801
 timer-due = { $kind ->
     [message] mensaje para { timer-owner } dentro de { DURATION($due_in) }
    *[other] { timer-name } en { timer-owner } dentro de { DURATION($due_in) }
@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) } ({ $partition })
 }
-# en: d6846a0b
+# en: 14f42e00
 timer-name = { $kind ->
     [broker-heartbeat] latido
     [initial-registration] fin de initial.broker.registration.timeout.ms
@@ -67,7 +67,7 @@ timer-name = { $kind ->
     [late] llamada aplazada
    *[other] { $kind }
 }
-# en: 3897f1c4
+# en: 1415a4c9
 timer-effect = { $kind ->
     [broker-heartbeat] El broker envía uno cada broker.heartbeat.interval.ms.
     [initial-registration] Un broker que no se haya registrado para entonces termina.

@@ -1,16 +1,16 @@
-# en: 4926b328
+# en: 64de62e5
 narration-request-refused = 请求被拒绝了。
-# en: bdceeacf
+# en: e47c427d
 narration-unanswered = 请求没有得到响应。
-# en: 0a5d2c2c
+# en: 146be9c1
 narration-unanswered-text = 连接断开或超时了。发送方不知道它是否已执行。
 # en: e8dc52bd
 narration-tool = 你运行了 { $program }。
-# en: 3a352212
+# en: 26ca1706
 narration-tool-text = 是否成功，请看工具的输出。
-# en: c3d7d202
+# en: 454efa52
 narration-tool-refused = 工具拒绝了这条命令。
-# en: 169c4861
+# en: b5797f0e
 narration-tool-failed = 工具执行失败了。
 # en: f8bda1bb
 narration-tool-printed = 它输出了：“{ $printed }”。
@@ -18,73 +18,73 @@ narration-tool-printed = 它输出了：“{ $printed }”。
 narration-change-tool-failed = { $outcome }{ narration-tool-printed }
 # en: 3a5c4571
 narration-other = 你改变了这次运行。
-# en: 7b33e537
+# en: 0e59bc35
 narration-other-text = 从这里起，它与故事不同。
 # en: a2c80b31
 narration-crash = 你让 { NODE($nodes) } 崩溃了。
-# en: fe9e08ef
+# en: 3b9f1f6a
 narration-crash-text = 没有谁得到通知。Broker 的会话结束时，即最后一次心跳的 broker.session.timeout.ms 之后，控制器会隔离它。
-# en: 5f1b1b57
+# en: 98eae536
 narration-stop = 你停止了 { NODE($nodes) }：受控关闭。
-# en: 986da02b
+# en: 77b3bdf1
 narration-stop-text = { COUNT($nodes) ->
     [1] 退出之前，它会请求控制器把 Leader 身份移交给其他同步副本。
    *[other] 退出之前，它们会请求控制器把 Leader 身份移交给其他同步副本。
 }
 # en: a0156e54
 narration-start = 你启动了 { NODE($nodes) }。
-# en: 1727e0ca
+# en: 85bec021
 narration-start-text = 先向控制器注册，再复制各副本缺少的记录，之后才能加入 ISR。
 # en: 20af2acd
 narration-roll = 你重启了 { NODE($nodes) }。
-# en: cc97ab7c
+# en: b354750a
 narration-roll-text = { COUNT($nodes) ->
     [1] 先停止，再启动，然后等它恢复。
    *[other] 逐个停止、启动并等待恢复。
 }看看 Leader 如何移走，又是否会回来。
 # en: c00af2f9
 narration-pause = 你暂停了 { NODE($nodes) }。
-# en: ab90db7a
+# en: b54779e7
 narration-pause-text = 长时间的垃圾回收就是这个样子。连接保持打开；会话结束时，控制器会将其隔离。
 # en: 1b0b4d93
 narration-resume = 你恢复了 { NODE($nodes) }。
-# en: 693caafa
+# en: e2e1b9cc
 narration-resume-text = { COUNT($nodes) ->
     [1] 它的元数据还停留在暂停之时。看看它如何得知变化。
    *[other] 它们的元数据还停留在暂停之时。看看它们如何得知变化。
 }
-# en: fd1caaee
+# en: 4b07ec99
 narration-power-loss = { CAPITAL_NODE($nodes) } 断电了。未刷盘的记录丢失了。
-# en: 474b5068
+# en: 2671a531
 narration-power-loss-text = Kafka 自己几乎不刷盘：持久性来自其他副本。看看恢复后日志止于哪里。
-# en: 1d018893
+# en: 303489c5
 narration-lose-disk = { CAPITAL_NODE($nodes) } 的磁盘丢失了，什么都没剩下。
-# en: bf8a08a1
+# en: edfc7392
 narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
 narration-isolate = 你孤立了 { NODE($nodes) }。
-# en: 25851784
+# en: a38a0ae8
 narration-isolate-text = { COUNT($nodes) ->
     [1] 它连不上其他 Broker 和控制器；客户端仍能连上它。如果它原来是 Leader，它仍会以 Leader 身份行事：
    *[other] 它们连不上其他 Broker 和控制器；客户端仍能连上它们。原来是 Leader 的仍会以 Leader 身份行事：
 }看看发往那里的记录会怎样。
-# en: 4271d416
+# en: b853f85c
 narration-slow-disk = { $by ->
     [0] { NODE($nodes) } 的磁盘不再减速。
    *[other] { NODE($nodes) } 的每次追加现在多花 { DURATION($by) }。
 }
-# en: a8c6bf9b
+# en: e25106bf
 narration-slow-text = { $by ->
     [0] 看看落后的一方如何追上。
    *[other] 看看谁因此落后，谁不得不等待。
 }
 # en: b0251646
 narration-close = 你关闭了 { NODE($nodes) }。
-# en: 00731fbc
+# en: 9a38334a
 narration-client-text = 它已写入或保存的内容保持不变。
-# en: acbe118e
+# en: c64ca866
 narration-crash-producer-text = 生产者还没发出的记录只在它的内存里，会随它一起消失，也不会报告失败。
-# en: aa1fbab7
+# en: eac117bb
 narration-controller-text = 记录不经过控制器，但没有活跃控制器，Leader 和 ISR 都不会变更。
 # en: bed2ef0f
 narration-link = { $both_ways ->
@@ -96,46 +96,46 @@ narration-link = { $both_ways ->
 }
 # en: 4ab7b2a6
 narration-links-of = { NODE($node) } 与外界之间
-# en: a8d77c69
+# en: b92efde0
 narration-all-links = 所有节点之间
 # en: c01771bc
 narration-cut = 你切断了 { $link }的网络。
-# en: 7faae48f
+# en: 9ddfe8bb
 narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。看看谁不得不等它。
 # en: 81fb651d
 narration-heal = 你修复了 { $link }的网络。
-# en: dc88face
+# en: 85309203
 narration-goes-on = 等待中的消息继续传递。
-# en: 06c0cb50
+# en: 9f7ee859
 narration-slow = { $by ->
     [0] { $link }的消息不再减速。
    *[other] { $link }的消息现在多花 { DURATION($by) }。
 }
-# en: 0bd1bf69
+# en: b17c66b3
 narration-hold = { $link }的消息被扣留。
-# en: 123b4380
+# en: 3b8d3c0a
 narration-hold-text = 它们在送达前一刻等待。逐条放行，看看每一条改变了什么。
 # en: 35183105
 narration-release = 你放行了 { $link }的消息。
-# en: fb7d4139
+# en: 95b235b6
 narration-step = 你放行了 { $link }的 { $count } 条消息。
-# en: 59d9e6b2
+# en: 19613340
 narration-step-text = 之后的消息仍会被扣留。
-# en: 0573902b
+# en: 3da7dc8c
 narration-lose = 你选择丢掉 { $link }的下一条消息。
 # en: f112f51e
 narration-reset = 你重置了 { $link }的连接。
-# en: f93b3916
+# en: 605be8c0
 narration-reset-text = 在 TCP 中，消息只会随连接一起丢失。双方都会得到通知，并重新连接。
 # en: c63a3831
 narration-add-producer = 你添加了生产者 { $node }，使用 acks={ $acks }。
-# en: f86d0429
+# en: ccaf392c
 narration-add-producer-text = 发送批次之前，它最多等待 { DURATION($linger) } 以收集更多记录（linger.ms）。
 # en: c00239e3
 narration-add-consumer = 你添加了消费者 { $node }。
-# en: e2d5e732
+# en: 1c3839db
 narration-add-consumer-text = 分到分区或订阅主题之前，它什么也不读。
-# en: 800b7243
+# en: cf5c330b
 narration-produce = { $count ->
     [1] 你的记录以 acks={ $acks } 发往 { $topic }
    *[other] 你的 { $count } 条记录以 acks={ $acks } 发往 { $topic }
@@ -143,90 +143,90 @@ narration-produce = { $count ->
     [none] 。
    *[other] ，每 { DURATION($every) } 一条。
 }
-# en: 8dc7d3a1
+# en: 7efea7b6
 narration-produce-text = { $acks ->
     [0] 生产者什么也不等。看看记录丢失时有没有谁会察觉。
     [1] Leader 一写入就响应。看看响应如何在 Follower 请求之前就发出。
    *[all] 每个同步副本都有了它，响应才发出。看看 Follower 如何请求，高水位如何跟上。
 }
-# en: 3d9e82b4
+# en: 3b119caa
 narration-produce-unreplicated = { $topic } 没有 Follower，因此 Leader 写入记录后立即响应。
-# en: 090a3b76
+# en: 2e0fdcba
 narration-rate = { $every ->
     [none] { $node } 的应用暂时不再发送。
    *[other] { $node } 的应用现在每 { DURATION($every) } 发送一条记录。
 }
-# en: f7731823
+# en: fd6c3b8d
 narration-rate-text = { $every ->
     [none] 还没发送的记录会等待新的速率。
    *[other] 看看副本是否跟得上。
 }
 # en: f2977961
 narration-consume = 你让 { $node } 读取 { $name }。
-# en: 8a1f6907
+# en: 99e236f0
 narration-consume-text = 它只能得到高水位之前的记录。
-# en: de16fc22
+# en: 04cf07b9
 narration-commit = 你让 { $node } 保存偏移量。
-# en: 73efe9d8
+# en: b26387a6
 narration-commit-text = 重启后它可以从那里继续。消费组的偏移量在 __consumer_offsets 中完成复制后才生效。
 # en: 63041fe5
 narration-reset-offsets = 你请求重置消费组 { $group } 的偏移量。
 # en: a0b1a449
 narration-delete-group = 你请求删除消费组 { $group }。
-# en: 69c61e8c
+# en: 9e5ce1a2
 narration-empty-group-text = 只有消费组没有成员时才能这样做。记录保持不变。
-# en: f8468216
+# en: 95541036
 narration-abort-by-tool = 你请求从外部中止一个事务。
-# en: 36b9eb4e
+# en: 2e807466
 narration-abort-by-tool-text = 它的记录留在日志里。有了中止标记后，read_committed 消费者会跳过它们。
 # en: 2ebc262b
 narration-request = 你向 { NODE($node) } 发送了单个请求。
-# en: 117ba1cb
+# en: 6a33bd36
 narration-request-text = 无论响应如何，它都不会重试。
-# en: 7d5ac95c
+# en: f3ab1ed4
 narration-topic = { $done ->
     [true] 你创建了主题 { $topic }。
    *[false] 你请求创建主题 { $topic }。
 }
-# en: bf0ada2d
+# en: ce22c034
 narration-topic-text = { $done ->
     [true] 各 Broker 从元数据日志得知此事，并创建各自的副本。
    *[false] 如果控制器接受，各 Broker 会从元数据日志得知此事并创建各自的副本。
 }
-# en: 9d43d2aa
+# en: 696199b3
 narration-on-fenced = 它在 { broker-list } 上也有副本：已被隔离但仍处于注册状态的 Broker 同样计入，并会在其他 Broker 不足时被使用。
-# en: ed8e3515
+# en: fdd1af02
 narration-add-partitions = { $done ->
     [true] 主题 { $topic } 现在有 { $count } 个分区。
    *[false] 你请求把 { $topic } 增加到 { $count } 个分区。
 }
-# en: 1ed4d7fb
+# en: e7072113
 narration-add-partitions-text = 每个分区是一条日志，有自己的 Leader。已有的记录不会移动，但同一个键以后可能落到另一个分区。
 # en: 42183c96
 narration-delete-topic = { $done ->
     [true] 你删除了主题 { $topic }。
    *[false] 你请求删除主题 { $topic }。
 }
-# en: 241b02b4
+# en: 4551ed6c
 narration-delete-topic-text = 它的记录随之删除。各 Broker 得知后会移除相应的日志。
 # en: 275e7ce2
 narration-unregister = { $done ->
     [true] 控制器已注销 Broker { $broker }。
    *[false] 你请求控制器注销 Broker { $broker }。
 }
-# en: 459983a5
+# en: ecee0249
 narration-unregister-text = 它的副本仍分配给它。重启之前，它既不能当 Leader，也不能加入 ISR。
-# en: c7934c04
+# en: 70d92ade
 narration-elect = { $unclean ->
     [true] 你请求了 Unclean 选举。
    *[false] 你请求了首选 Leader 选举。
 }
-# en: 64ff5127
+# en: b1cdec56
 narration-elect-text = { $unclean ->
     [true] ISR 之外的副本可能当选。它没有的记录都会丢失，无论是否已提交。
    *[false] 分配列表中的第一个副本如果存活且在 ISR 中，就会重新成为 Leader。
 }
-# en: 8a1f126f
+# en: f01dbdf8
 narration-elect-in-vain = 没有分区更换 Leader。
 # en: c78e4ca6
 narration-setting = { $is_default ->
@@ -241,232 +241,232 @@ narration-config = { $done ->
     [true] ，作用于 { $topic }。
    *[false] ，作用于整个集群。
 }
-# en: 43999b93
+# en: 5dbb7f22
 narration-min-isr-text = { $holds_high_watermark ->
     [false] 同步副本少于该值时，acks=all 会被拒绝。
    *[true] 同步副本少于该值时，acks=all 会被拒绝，高水位停止推进。副本数更少的分区则需要全部副本同步。
 }
-# en: defde732
+# en: f93d9c6d
 narration-config-text = 各 Broker 拉取到新元数据后应用它。
 # en: 784d52c9
 narration-move = 你请求把 { $name } 迁到 { broker-list }。
 # en: 47c90c4a
 narration-move-several = 你请求迁移 { $count } 个分区。
-# en: ca488c4d
+# en: 054595e7
 narration-move-text = 新增的副本先复制日志；它们进入 ISR 后，旧副本才被移除。
-# en: 7635cb94
+# en: 3a5eca0f
 narration-moved = { $name } 的副本现在位于 { broker-list }。
-# en: 836b4e02
+# en: 2420f9ff
 narration-moved-text = 迁移已完成。其中第一个是首选 Leader。
-# en: 7d1e9bb3
+# en: fc0a8ca1
 narration-not-moved = { $name } 的副本原本就在 { broker-list } 上。
 # en: de9c3c19
 narration-not-moved-text = 没有迁移任何内容。
-# en: 67172dd9
+# en: 7a0d00a8
 narration-log-dirs-ignored = 计划中的 log_dirs 未被建模：这里每个 Broker 只有一块磁盘。
-# en: 4a7d2e06
+# en: 47484e78
 narration-cancel-move = 你请求取消 { $name } 的迁移。
-# en: 576057f6
+# en: d33b66ec
 narration-cancel-several = 你请求取消 { $count } 个分区的迁移。
-# en: ef631e1b
+# en: 9430f372
 narration-cancel-move-text = 新增的副本被移除；分区保留原有的副本。
 # en: 685ba007
 narration-add-broker = 你添加了 { NODE($node) }。
-# en: e6691081
+# en: 007d6da3
 narration-add-broker-text = 它会注册并解除隔离，但一直是空的。Kafka 不会自行把副本迁到它上面。
-# en: 71072674
+# en: 886b51ff
 narration-add-controller-text = 它以观察者身份复制元数据日志，加入投票者之前没有投票权。
-# en: 35364590
+# en: 9d08c3d2
 narration-change-voter = { $add ->
     [true] 你请求把 { NODE($node) } 加入投票者。
    *[false] 你请求把 { NODE($node) } 移出投票者。
 }
-# en: 96977444
+# en: f4d7885e
 narration-change-voter-text = 这项变更是元数据日志中的一条记录，须由新投票者中的多数派复制。
-# en: de805c3c
+# en: 2458be60
 narration-alias = 从这里起，{ $name } 代表 { NODE($node) }。
-# en: 9e1aea58
+# en: 0256853c
 narration-alias-text = 这只是一个名字：集群没有任何变化。
 # en: c0797c68
 narration-followed = { $name ->
     [none] 它的分区
    *[other] { $name }
 }
-# en: e40d1661
+# en: 8e3bef9c
 narration-hold-replica = { $held ->
     [true] { CAPITAL_NODE($node) } 不再拉取 { narration-followed }。
    *[false] { CAPITAL_NODE($node) } 可以继续拉取 { narration-followed }。
 }
-# en: e2ae0c9a
+# en: 882aa432
 narration-hold-replica-text = { $held ->
     [true] Follower 缺少记录的时间达到 replica.lag.time.max.ms，就会被移出 ISR。
    *[false] Follower 到达高水位后就可以加入 ISR。
 }
-# en: dae31418
+# en: c50adfd7
 narration-retention = 你让 { NODE($node) } 上 { $name } 中偏移量 { $below } 之前的记录过期了。
-# en: 36b2b892
+# en: cc7292eb
 narration-retention-text = Broker 只删除低于其高水位的记录。其他记录的偏移量不变。
 # en: 36fb01b7
 narration-configure = 你为 { NODE($node) } 设置了 { AND($settings) }。
-# en: 1a0a0f03
+# en: 84214337
 narration-configure-text = 进程下一次读取它时生效。
-# en: 9e7523dd
+# en: ff1f49d1
 narration-rule = { $on ->
     [true] 规则 { $rule } 重新生效。
    *[false] 你关闭了规则 { $rule }。
 }
-# en: c36abe17
+# en: 50191bad
 narration-rule-text = { $on ->
     [true] 它关闭期间造成的损害不会复原。
    *[false] 从这里起，这就不是 Kafka 了。看看这条规则原本防止了什么。
 }
 # en: 700d743e
 narration-no-coordinator = 消费组 { $name } 还没有协调器。
-# en: d413a34a
+# en: 160c4c07
 narration-no-coordinator-text = { $stored_in ->
     [none] 协调器是 __consumer_offsets 某个分区的 Leader，而这个主题必须先创建。
    *[other] 协调器是 { $stored_in } 的 Leader。
 }
-# en: 2a2d9863
+# en: 56e0ba54
 narration-silent-member = { $silence ->
     [down] { $node } 已宕机，但仍算作成员。
     [paused] { $node } 已暂停，但仍算作成员。
     [not-polling] { $node } 不再调用 poll，但仍算作成员。
    *[other] { $node } 仍算作成员。
 }
-# en: 770a7406
+# en: c8d98e0c
 narration-silent-member-text = { $silence ->
     [not-polling] max.poll.interval.ms 过去之前，谁也得不到它的分区。
     [down] 它的会话结束之前，谁也得不到它的分区。
     [paused] 它的会话结束之前，谁也得不到它的分区。
    *[other] 在此期间，谁也得不到它的分区。
 }
-# en: 6a268ebd
+# en: 4012a035
 narration-rebalance = 消费组 { $name } 正在重平衡。
-# en: f727ff4f
+# en: 7acb430c
 narration-rebalance-text = { $protocol ->
     [classic] 每个成员都放弃自己的分区，重新加入。
    *[consumer] 原持有者放手后，分区才易主。其间其他分区照常读取。
 }
-# en: 84bee88f
+# en: 995336d6
 narration-no-member = { $joins ->
     [true] { $node } 请求加入消费组 { $name }。
    *[false] { $node } 已不在消费组 { $name } 中。
 }
-# en: 912146eb
+# en: 52b38f7a
 narration-no-member-text = Broker { $coordinator } 是消费组的协调器。得到分区的成员从它的已存偏移量继续。
-# en: a4631270
+# en: e1d8a61d
 narration-spare-member = { $node } 是成员，但没有可读的分区。
-# en: 561c81b4
+# en: 6a59e0c6
 narration-spare-member-text = 在消费组中，一个分区只有一个持有者。其他成员退出时，空闲的成员会接手。
-# en: 518c0633
+# en: 994ee60d
 narration-member-reads = { $many ->
     [true] { $node } 为消费组 { $name } 读取 { COUNT($owns) } 个分区。
    *[false] { $node } 为消费组 { $name } 读取 { AND($owns) }。
 }
-# en: 5a181666
+# en: 4a35bb02
 narration-member-reads-text = 它的消费位置随读取前进。已存偏移量在提交时才跟上，崩溃后留下的只有后者。
-# en: 25bf4f6c
+# en: 41d2dbc6
 narration-readers-wait = { $held } 的 read_committed 消费者停在它的第一条记录处等待
-# en: e04dd94d
+# en: a113e873
 narration-txn-stopped = { $down ->
     [true] { $node } 已宕机。
    *[false] { $node } 已暂停。
 }
-# en: 6bcc292d
+# en: ee689a5c
 narration-txn-stopped-text = { $held ->
     [none] 它没有事务挡住消费者。
    *[other] 它的事务要到超时或 { $node } 回来才会结束：{ narration-readers-wait }。
 }
-# en: 4e9e9f19
+# en: ec649598
 narration-txn-exception = { $node } 得到了 { $exception }。
-# en: 848d5319
+# en: 3c2636f0
 narration-txn-exception-text = { $state ->
     [fatal-error] 只有新的生产者才能继续。
     [abortable-error] 它必须中止事务。
    *[other] 那次调用失败了；生产者可以继续。
 }
-# en: 1941a374
+# en: 073edc57
 narration-txn-repeat-text = { $method }() 已超时，必须先再次调用它，才能做其他事。
-# en: 5a7cbcbe
+# en: 48283f70
 narration-txn-init = { $node } 向协调器申请生产者 ID。
-# en: 27ad14cd
+# en: 3362dbc7
 narration-txn-init-text = 这会中止之前使用同一 transactional.id 的生产者未结束的事务。
-# en: e3ab5edc
+# en: 315c78da
 narration-txn-open = { $node } 有一个未结束的事务。
-# en: 98a1aa02
+# en: 3f8cfcc0
 narration-txn-open-text = { $held ->
     [none] 发送记录，然后一起提交或中止。
    *[other] 它的记录照常复制，但 { narration-readers-wait }。
 }
-# en: bc6a3239
+# en: 300bc4b1
 narration-txn-superseded = { $timed_out ->
     [true] 协调器已结束 { $node } 的事务，而它还不知道。
    *[false] 协调器的 epoch 比 { $node } 的新，而它还不知道。
 }
-# en: f1b642c6
+# en: b09886fd
 narration-txn-superseded-text = { $timed_out ->
     [true] 它已超时（transaction.timeout.ms）并被中止。
    *[false] 超时或另一个使用相同 transactional.id 的生产者提升了 epoch。
 }生产者已无法提交。
-# en: f9e65c59
+# en: dcca0fc8
 narration-txn-failed = { $node } 的事务失败了。
-# en: 218bc2ce
+# en: 893f00ac
 narration-txn-failed-text = 它无法提交。
-# en: 5ab2b3a9
+# en: c103f3a7
 narration-txn-ending = { $node } 正在结束事务。
-# en: 55f2a9f5
+# en: 1b8dcdd0
 narration-txn-ending-text = 协调器先存下决定，再让每个分区写入事务标记。
-# en: e084c52a
+# en: a9b66f75
 narration-txn-committed = 事务已提交。
-# en: 6b645285
+# en: 55ed77d6
 narration-txn-committed-text = 它不再挡住读者。在它写过的每个分区中，事务标记各占了一个偏移量。
-# en: ad267eca
+# en: d931a6af
 narration-txn-aborted = 事务已中止。
-# en: 4e1d207b
+# en: 9ffe4b29
 narration-txn-aborted-text = 它的记录留在日志里。read_committed 消费者会跳过它们。
-# en: 1ba7833b
+# en: 84edc282
 narration-txn-ready = { $node } 已就绪。
-# en: db9f5053
+# en: 9505516b
 narration-txn-ready-text = 它可以开始事务了。
 # en: 861353a6
 narration-no-majority = 控制器没有多数派。
-# en: 388d811c
+# en: f8b95148
 narration-no-majority-text = { $voters } 个中必须有 { $majority } 个能互相通信。担任 Leader 的 Broker 继续服务，但 Leader、ISR 和主题都无法变更。
-# en: 7ff9b10e
+# en: 0aca498e
 narration-controller-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。
-# en: 05ca95d9
+# en: 0c0e09db
 narration-controller-active-text = { COUNT($nodes) ->
     [0] 其他控制器只要能连上它，就复制它的元数据日志。
    *[other] { CAPITAL_NODE($nodes) } 缺席，仲裁组照常运行。
 }{ $voters } 个投票者中有 { $majority } 个存下一项变更后，它才生效。
-# en: 04b09fec
+# en: ee65290f
 narration-won = { CAPITAL_NODE($node) } 赢得了 epoch { $epoch }。
-# en: fc97b78c
+# en: 1a98e94f
 narration-won-text = 多数派复制了宣告此事的记录后，它才成为活跃控制器。
-# en: aa29bfe0
+# en: 6aaec888
 narration-candidate = { CAPITAL_NODE($node) } 在 epoch { $epoch } 中请求投票。
-# en: 7c54192d
+# en: 93eb791b
 narration-candidate-text = 它需要 { $majority } 票，包括自己的一票。谁都不会投给日志比自己旧的候选者。
-# en: 20a5bbf9
+# en: b19cae9f
 narration-prospective = { CAPITAL_NODE($node) } 询问其他控制器是否愿意投票给它。
-# en: b0b50bad
+# en: f4470bcf
 narration-prospective-text = 这种预投票还不会改变什么。仍能收到 Leader 消息的投票者会拒绝。
 # en: 97ea6112
 narration-no-commit = 还没有控制器能提交变更。
-# en: 25659829
+# en: 12da67e0
 narration-no-commit-text = 收不到 Leader 消息的投票者会选举新的 Leader。其间 Broker 继续服务。
 # en: 1ed5524b
 narration-process-halted = { CAPITAL_NODE($node) } 已终止。
-# en: 17375555
+# en: 11b253fd
 narration-process-halted-why = 它自行退出了：{ halt-cause }。
-# en: 1e780336
+# en: 703d81d0
 narration-min-isr-not-per-broker = 请为主题设置它，或用 --entity-default 为整个集群设置。
 # en: 859f8066
 narration-only-controller-down = 唯一的控制器宕机了。
-# en: e95ec520
+# en: d0aac6eb
 narration-only-controller-down-text = 担任 Leader 的 Broker 继续提供服务，但 Leader、ISR 和主题都无法变更。
 # en: 98a13c24
 narration-controller-active-again = { CAPITAL_NODE($node) } 再次成为活跃控制器。
-# en: c794f69d
+# en: 42356909
 narration-only-controller-text = 它是唯一的投票者，所以独自提交每项变更。

@@ -17,9 +17,9 @@ n-partitions = { $partitions } 个分区
 broker-list = Broker { AND($brokers) }
 # en: 435533de
 sentences = { JOIN($all, separator: "") }
-# en: aec312df
+# en: 43c3b3b7
 not-known = 未知
-# en: 27bc3b98
+# en: 71186848
 rebalance-cause = { $cause ->
     [joined] { $member } 加入了
     [rejoined] { $member } 请求重新分配
@@ -30,7 +30,7 @@ rebalance-cause = { $cause ->
     [write-failed] 其分配结果未能在 __consumer_offsets 中完成复制
    *[other] { $cause }
 }
-# en: cbe1e67b
+# en: 6c20841a
 halt-cause = { $why ->
     [disk-full] 它的磁盘已满
     [disk-broken] 它必需的一块磁盘损坏了

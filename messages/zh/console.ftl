@@ -1,6 +1,6 @@
-# en: 4805a176
+# en: 80996f07
 console-offset = { $topic } 分区 { $partition } 中的偏移量 { $offset }。使用 --time latest 时它是高水位：低于它的记录可读。使用 --time earliest 时它是日志的起点。
-# en: 7f2f532a
+# en: d065010c
 console-meaning = { $kind ->
     [Topic] 主题的名称：{ $value }。
     [TopicId] 创建主题时分配的随机 ID。删除后重建的主题会得到新的 ID。

@@ -1,4 +1,4 @@
-# en: 3ed11e17
+# en: daa07e22
 error-explained = { $error ->
     [NONE] { $error }：没有错误。
     [OFFSET_OUT_OF_RANGE] { $error }：这个 Broker 的日志中没有该偏移量。
@@ -57,7 +57,7 @@ error-explained = { $error ->
     [TimeoutException] { $error }：客户端的某个时限已到。
    *[other] { librdkafka-error-explained }
 }
-# en: b0c9bfd9
+# en: b77e884f
 librdkafka-error-explained = { IDENTIFIER($error) ->
     [MSG_TIMED_OUT] { $error }：message.timeout.ms 已到期，或最后一次尝试没有及时得到响应。
     [TRANSPORT] { $error }：最后一次尝试时连接断开。无法知道批次是否已写入。

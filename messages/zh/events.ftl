@@ -2,7 +2,7 @@
 event-tool-run = 运维人员运行了 { $program }。
 # en: 314cd2be
 event-actors = { CAPITAL_NODE($nodes) }
-# en: b11fcdac
+# en: 6d367289
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。
@@ -102,102 +102,102 @@ event-acted = { $command ->
 }
 # en: 064da17e
 event-configured = 运维人员为 { NODE($nodes) } 设置了 { AND($value) }。
-# en: 9f13e7fb
+# en: 3a92fb6c
 event-election-asked = { $value ->
     [true] 运维人员请求了 Unclean 选举。
    *[false] 运维人员请求了首选 Leader 选举。
 }
-# en: fd2bfd93
+# en: b14cd808
 event-given = { COUNT($keys) ->
     [0] { $producer } 收到 { n-records }，要发往 { $topic }。
    *[other] { $producer } 收到 { n-records }，要发往 { $topic }，键为 { AND($keys) }。
 }
-# en: 48fc0388
+# en: c56ebcc5
 event-given-at-rate = { $producer } 陆续收到 { n-records }，要发往 { $topic }，每秒 { $rate } 条。
-# en: c377a752
+# en: 0cbe511c
 event-given-endlessly = 从现在起，{ $producer } 每秒收到 { $rate } 条发往 { $topic } 的记录。
 # en: 9c99184b
 event-produce-sent = { $producer } 以 acks={ $acks } 向 Broker { $to } 发送了{ $what }。
-# en: d872865d
+# en: de55cf9e
 event-appended = Broker { $broker } 追加了{ $what }。LEO { $base_offset } → { $log_end_offset }，高水位仍是 { $high_watermark }。
-# en: c720c7ab
+# en: 0ea5053f
 event-acknowledged = { $acks ->
     [0] { $producer } 认为已发送{ $what }。acks=0 时 Broker 从不响应。
     [1] { event-acknowledged-after }，因为 Leader 已写入（acks=1）。
    *[all] { event-acknowledged-after }，因为每个同步副本都已拥有（acks=all）。
 }
-# en: 3fe73b72
+# en: 6c1761dc
 event-acknowledged-after = { $base_offset ->
     [none] { $producer } 在发送 { DURATION($after) } 后得知已成功写入{ $what }
    *[other] { $producer } 在发送 { DURATION($after) } 后得知{ $what } 位于{ OFFSETS($base_offset, $records) }
 }
-# en: 25478d16
+# en: 17f7d456
 event-send-failed = { $ever_sent ->
     [true] { $producer } 放弃了{ $what }。{ error-explained }除非每次尝试都在追加之前被拒绝，否则批次仍可能已存储。
    *[false] { $producer } 放弃了{ $what }。{ error-explained }批次从未离开客户端。
 }
-# en: 12cff5a7
+# en: 969348de
 event-duplicate-recognised = Broker { $broker } 已有这个生产者的序列号 { $sequence }：{ n-records }，位于偏移量 { $base_offset }。它没有写入，给出与第一次相同的响应。
-# en: 3dec2169
+# en: dc3cd08e
 event-producer-epoch-bumped = { $epoch ->
     [none] { $producer } 的 epoch 已用完，申请新的生产者 ID。
    *[other] { $producer } 把 epoch 提升到 { $epoch }。序列号从 0 重新开始。
 }
-# en: d6d92b15
+# en: c2b04566
 event-refused = Broker { $broker } 拒绝了来自 { NODE($from) } 的 { $api }。{ error-explained }
-# en: 39298568
+# en: 28c9a355
 event-answered = { $error ->
     [none] { $client } 从 { NODE($from) } 收到了 { $api } 的响应。
    *[other] { $client } 的 { $api } 从 { NODE($from) } 得到了错误。{ error-explained }
 }
-# en: 494f9830
+# en: ff800400
 event-copied = Broker { $broker } 追加了从 Broker { $leader } 复制的{ $what }。Broker { $leader } 还不知道。
-# en: 207be94e
+# en: f3d8e7c8
 event-fetched-first = Broker { $broker } 从偏移量 { $fetch_offset } 拉取：这是它在本 epoch 的第一次拉取。现在 Broker { $leader } 知道了它的日志末端偏移量。
-# en: 9d2c0396
+# en: 27546b74
 event-fetched-more = Broker { $broker } 从偏移量 { $fetch_offset } 拉取。Broker { $leader } 由此得知之前的记录它都有了：{ $knew } → { $fetch_offset }。
-# en: 3b24a1f0
+# en: 7f672ed7
 event-fetched-less = Broker { $broker } 从偏移量 { $fetch_offset } 拉取。Broker { $leader } 由此得知它的记录比之前少了：{ $knew } → { $fetch_offset }。
-# en: 7124d7be
+# en: db39896f
 event-fetch-answered = { $records ->
     [0] Broker { $leader } 响应了 { broker-list }：没有记录，高水位为 { $high_watermark }。
    *[other] Broker { $leader } 响应了 { broker-list }：{ $what }，高水位为 { $high_watermark }。
 }
-# en: 910a2692
+# en: 8ed70a36
 event-high-watermark-moved = { $committed ->
     [0] 高水位 { $from } → { $to }。
    *[other] 高水位 { $from } → { $to }：{ $what } 已提交，消费者可以读取。
 }
-# en: 69f6adf4
+# en: 8b358177
 event-high-watermark-heard = Broker { $broker } 得知了高水位：{ $from } → { $to }。
-# en: 534cddf7
+# en: fd614eb7
 event-truncated = Broker { $broker } 截断了日志：LEO { $from } → { $to }。Leader 的日志里没有那个 epoch 的{ $what }。
-# en: 15287409
+# en: 0d819e28
 event-isr-changed = ISR { $from } → { $to }，由控制器写入。
-# en: 218042f6
+# en: 04fbfe40
 event-isr-under-minimum = { $holds_high_watermark ->
     [false] { event-isr-changed }这少于 min.insync.replicas={ $min_insync_replicas }：acks=all 被拒绝。
    *[true] { event-isr-changed }这少于 min.insync.replicas={ $min_insync_replicas }：acks=all 被拒绝，高水位无法前进。
 }
-# en: 57b04f24
+# en: 08122a82
 event-isr-proposed = { COUNT($reasons) ->
     [0] Broker { $broker } 向控制器请求 ISR { $from } → { $to }。
    *[other] Broker { $broker } 向控制器请求 ISR { $from } → { $to }：{ JOIN($reasons, separator: "；") }。
 }
-# en: d092af67
+# en: 82f63261
 event-reason-lagging = Broker { $broker } 已有 { DURATION($behind_for) } 没有追上，位于 { $log_end_offset }
-# en: 91f70bb1
+# en: 8f880104
 event-reason-never-caught-up = Broker { $broker } 一次也没有追上这个 Leader 的日志末端
-# en: 44bd9a33
+# en: 75017709
 event-reason-caught-up = Broker { $broker } 已到达高水位
-# en: d3def127
+# en: 82af8fac
 event-proposal-refused = 控制器拒绝了 Broker { $broker } 提议的 ISR。{ error-explained }
-# en: 57d83c1c
+# en: 90faebcb
 event-elr-changed = { COUNT($to) ->
     [0] ELR 被清空；原来是 { $from }。
    *[other] ELR { $from } → { $to }。其成员拥有全部已提交记录，虽不在 ISR 中，也可以当选。
 }
-# en: 3280ff74
+# en: a3e98015
 event-leader-elected = { $to ->
     [none] Leader { $from } → 无，epoch 为 { $epoch }。没有副本可以当选：分区离线。
    *[other] { $unclean ->
@@ -205,109 +205,109 @@ event-leader-elected = { $to ->
        *[false] Leader { $from } → { $to }，epoch 为 { $epoch }。
     }
 }
-# en: 6d171045
+# en: dec67fcc
 event-became-leader = Broker { $broker } 成为 epoch { $epoch } 的 Leader，LEO 为 { $log_end_offset }，高水位为 { $high_watermark }。
-# en: de0345bf
+# en: d3c6b933
 event-became-follower = { $leader ->
     [none] Broker { $broker } 得知了 epoch { $epoch }：没有 Leader，所以它不拉取。
    *[other] Broker { $broker } 在 epoch { $epoch } 成为 Broker { $leader } 的 Follower。
 }
 # en: ebe26049
 event-topic-created = 主题 { $topic } 已创建，有 { n-partitions }。
-# en: 51c0bb26
+# en: e819e312
 event-topic-deleted = 控制器删除了主题 { $topic }。各 Broker 得知后会丢弃相应的副本。
-# en: 030d33dc
+# en: 9cacb2ac
 event-partitions-added = { $count ->
     [1] 主题 { $topic } 增加了分区 { $first }。
    *[other] 主题 { $topic } 增加了分区 { $first } 到 { $last }。
 }同一个键今后可能属于另一个分区；已有的记录不会移动。
-# en: f836e5d7
+# en: b1617ffd
 event-config-changed = { $is_set ->
     [true] { event-config-owner }：{ $name }={ $value }。
    *[false] { event-config-owner }：{ $name } 恢复为默认值。
 }
-# en: 6852e4df
+# en: 8edb9944
 event-config-owner = { $is_topic ->
     [true] { $resource }
    *[false] 所有 Broker
 }
-# en: 5ef2e292
+# en: ffd79e67
 event-replicas-changed = { $partition } 的副本：{ $from } → { $to }。
 # en: 8d87a710
 event-replica-deleted = Broker { $broker } 删除了 { $partition } 的副本，该分区已不再分配给它。
-# en: 44ecf655
+# en: ead098b6
 event-log-removed = Broker { $broker } 移除了 { $partition } 已删除副本的目录。磁盘空间已释放。
-# en: 92673256
+# en: 5cc43675
 event-stray-log-found = Broker { $broker } 发现 { $partition } 的一条日志已不属于自己，把它重命名为残留（stray）日志。它会留在磁盘上，直到运维人员删除。
-# en: 5aa60467
+# en: 368e4bce
 event-log-start-moved = Broker { $broker } 删除了 { $partition } 最早的记录：日志起点从 { $from } 变为 { $to }。
-# en: d8fabaaf
+# en: 3e70b6e6
 event-log-start-restored = Broker { $broker } 上 { $partition } 已删除的记录重现了：日志起点从 { $from } 变为 { $to }。它的进程结束时，日志起始偏移量还没有写入磁盘。
-# en: a1dee693
+# en: c2f7acf2
 event-broker-registered = Broker { $broker } 向控制器注册，得到 Broker epoch { $epoch }。
-# en: 6dc6b08c
+# en: b40ec604
 event-broker-fenced = 控制器隔离了 Broker { $broker }。控制器再次收到它的消息之前，它不能担任 Leader。
-# en: 055d5b62
+# en: 63812fac
 event-broker-unfenced = 控制器解除了 Broker { $broker } 的隔离。它又可以提供服务并加入 ISR 了。
-# en: 14cd2fff
+# en: 3df20c97
 event-broker-unregistered = 控制器注销了 Broker { $broker }。它不能再担任 Leader 或加入 ISR，但在副本被重分配之前仍留在分配列表中。
-# en: ef2e3f06
+# en: 457f9e1b
 event-controlled-shutdown-began = Broker { $broker } 请求关闭。控制器先把它的 Leader 身份移走。
 # en: 6afd2fca
 event-process-started = { CAPITAL_NODE($node) } 启动了。
-# en: 12868d55
+# en: 01be08e7
 event-process-crashed = { CAPITAL_NODE($node) } 崩溃了。还没有谁知道。
 # en: 75be6ba5
 event-process-stopped = { CAPITAL_NODE($node) } 停止了。
-# en: 0798244d
+# en: 6c9abb88
 event-process-paused = { CAPITAL_NODE($node) } 暂停了，就像长时间的垃圾回收。它保留状态，但不处理消息。
-# en: 9c39de23
+# en: 51606f66
 event-process-resumed = { CAPITAL_NODE($node) } 恢复了。它先读取套接字中等待的消息，再触发过期的定时器。
-# en: e37e0c94
+# en: 6ea14b88
 event-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断。消息会等到它修复或关闭。
 # en: cffcf8f4
 event-link-healed = 从 { NODE($from) } 到 { NODE($to) } 的连接已修复。
-# en: 423690b8
+# en: dbdb4a42
 event-link-held = 从 { NODE($from) } 到 { NODE($to) } 的消息被扣留在途中。
-# en: 7d5ee86f
+# en: 655f7ce9
 event-link-slowed = 从 { NODE($from) } 到 { NODE($to) } 的消息现在多花 { DURATION($latency) }。
 # en: 299cb431
 event-finding = 不变式 { $invariant } 被违反：{ $text }
-# en: d544a072
+# en: 3009e6d2
 event-consumer-read = { $consumer } 读取了{ $what }。消费位置：{ $from } → { $position }。
-# en: 9a3a6ae8
+# en: b1788b6c
 event-consumer-saved = { $consumer } 保存了偏移量 { $offset }。重启后它从那里继续。
-# en: 04f2612b
+# en: d1c0a41f
 event-position-truncated = { $consumer } 后退了：消费位置 { $from } → { $to }。新 Leader 没有它在那里读过的记录。
-# en: 85670fa9
+# en: 4c6e8db5
 event-position-reset = { $consumer } 跳转了：消费位置 { $from } → { $to }。Leader 的日志里没有它的位置，所以由 auto.offset.reset 决定。
-# en: 81af2918
+# en: e7918ef9
 event-group-loaded = Broker { $broker } 成为消费组 { $group } 的协调器。它从日志中读出了偏移量和 { n-members }。
-# en: 18f93bd3
+# en: ec008113
 event-group-rebalances = 消费组 { $group } 必须重平衡：{ rebalance-cause }。
-# en: cba56693
+# en: 55f68465
 event-group-state-changed = 消费组 { $group } 变为 { $state }，epoch 为 { $epoch }。
-# en: 97077a2b
+# en: 2a25d9b9
 event-assignment-changed = { $change ->
     [lost] { $consumer } 失去了 { $revoked }：它不再是成员。
     [revoked] { $consumer } 放弃了 { $revoked }。
     [gained] { $consumer } 得到了 { $gained }。
    *[both] { $consumer } 放弃了 { $revoked }，得到了 { $gained }。
 }
-# en: 36bb0852
+# en: 2ef78334
 event-member-starts = { $offset ->
     [-1] { $consumer } 没有找到 { $partition } 的已提交偏移量，所以由 auto.offset.reset 决定起点。
    *[other] { $consumer } 从消费组的已提交偏移量 { $offset } 开始读取 { $partition }。
 }
-# en: ac5e1dcf
+# en: 76ad7d12
 event-offset-committed = 消费组 { $group } 提交了 { $partition } 的偏移量 { $offset }。下一个得到该分区的成员从那里开始。
-# en: a4d82fa5
+# en: c8d8dbf8
 event-commit-failed = { $consumer } 的一次提交因 { $exception } 失败。{ error-explained }
-# en: cf4aa266
+# en: 9f02007d
 event-poll-interval-exceeded = { $consumer } 退出了消费组 { $group }：它的应用超过 max.poll.interval.ms 没有调用 poll()。
-# en: 916d2149
+# en: c7c3de7b
 event-poll-failed = { $consumer } 的 poll() 抛出了 { $exception }。
-# en: eb91bedd
+# en: 4c216e3f
 event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
@@ -315,7 +315,7 @@ event-txn-call-ended = { $exception ->
        *[other] { $producer }：{ $method }() 抛出了 { $exception }。{ error-explained }
     }
 }
-# en: c0862e95
+# en: 44595f26
 event-txn-call-returned = { $producer }：{ $method }() 已返回。{ $method ->
     [initTransactions] 它有了自己的 epoch，之前使用同一 transactional.id 的生产者已被隔离。
     [beginTransaction] 还没有 Broker 知道这个事务。
@@ -324,13 +324,13 @@ event-txn-call-returned = { $producer }：{ $method }() 已返回。{ $method ->
     [abortTransaction] 它写过的记录留在日志里，read_committed 会略过它们。
    *[other] { "" }
 }
-# en: 9f39111f
+# en: 2335f569
 event-txn-call-threw = { $producer }：{ $method }() 抛出了 { $exception }。{ $exception ->
     [TimeoutException] max.block.ms 已过。请求仍在继续，仍可能成功。
     [IllegalStateException] 生产者的当前状态不允许这个调用。
    *[other] { "" }
 }
-# en: 283f6213
+# en: 90a465f8
 event-txn-state-changed = 协调器 Broker { $broker } 把 { $id } 记为 { $state }，生产者 epoch 为 { $epoch }。{ $expired ->
     [true] 它持续的时间超过了 transaction.timeout.ms。
    *[false] { $fenced ->
@@ -338,7 +338,7 @@ event-txn-state-changed = 协调器 Broker { $broker } 把 { $id } 记为 { $sta
        *[false] { event-txn-state-meaning }
     }
 }
-# en: e48b2c50
+# en: 2548d991
 event-txn-state-meaning = { $state ->
     [Empty] 只有这个 epoch 可以写入。
     [Ongoing] 它现在知道哪些分区将需要事务标记。
@@ -346,16 +346,16 @@ event-txn-state-meaning = { $state ->
     [PrepareAbort] 中止已成定局；随后写入事务标记。
    *[other] 每个分区都有了事务标记。
 }
-# en: 823d6065
+# en: 0841f348
 event-txn-marker-written = { $committed ->
     [true] 偏移量 { $offset } 是提交标记。
    *[false] 偏移量 { $offset } 是中止标记。
 }高水位越过它后，{ $partition } 中的事务就结束了。
-# en: 9326a939
+# en: a3af6098
 event-txn-markers-resumed = 新协调器 Broker { $broker } 在日志中发现 { $id } 处于 { $state }，于是发送事务标记。
-# en: 1dec0f32
+# en: 7944d45b
 event-txn-not-verified = Broker { $broker } 无法确认 { $partition } 在 { $id } 的事务中。{ error-explained }
-# en: d0601f87
+# en: 226b3481
 event-quorum-role-changed = { $role ->
     [prospective] { CAPITAL_NODE($controller) } 没有收到 Leader 的消息，发起了预投票。它的 epoch 仍是 { $epoch }。
     [candidate] { CAPITAL_NODE($controller) } 在 epoch { $epoch } 参选，并投了自己一票。
@@ -365,7 +365,7 @@ event-quorum-role-changed = { $role ->
     [observer] { CAPITAL_NODE($controller) } 跟随了 epoch { $epoch } 的 Leader，没有投票权。
    *[follower] { CAPITAL_NODE($controller) } 跟随了 epoch { $epoch } 的 Leader。
 }
-# en: 2f3ff94f
+# en: f1e479b6
 event-vote-answered = { $verdict ->
     [granted] { CAPITAL_NODE($voter) } 同意了 { NODE($candidate) } { event-vote }。
     [has-leader] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它仍有 Leader。
@@ -373,30 +373,30 @@ event-vote-answered = { $verdict ->
     [log-behind] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它自己的日志更新。
    *[other] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }。
 }
-# en: 921baf8d
+# en: 1b465e49
 event-vote = { $pre_vote ->
     [true] 的预投票请求
    *[false] 在 epoch { $epoch } 的投票请求
 }
-# en: ceb99ac2
+# en: a3bbe805
 event-controller-activated = { CAPITAL_NODE($controller) } 在 epoch { $epoch } 成为活跃控制器。每个未被隔离的 Broker 都得到了新会话。
-# en: 40fb051b
+# en: 08572066
 event-metadata-appended = { $as_leader ->
     [true] { CAPITAL_NODE($controller) } 写入了元数据日志的{ OFFSETS($from, $count) }。
    *[false] { CAPITAL_NODE($controller) } 复制了元数据日志的{ OFFSETS($from, $count) }。
 }
-# en: ff442871
+# en: 34cd8486
 event-metadata-committed = { CAPITAL_NODE($controller) } 提交了元数据日志中偏移量 { $to } 之前的部分。
-# en: 42af74aa
+# en: 718d22a4
 event-metadata-truncated = { CAPITAL_NODE($node) } 截断了元数据日志：{ $from } → { $to }。Leader 没有那些记录。
-# en: 87f3368a
+# en: 7e0f7027
 event-voters-changed = { $added ->
     [true] { CAPITAL_NODE($controller) } 写入了包含 { NODE($voter) } 的投票者集合。
    *[false] { CAPITAL_NODE($controller) } 写入了不含 { NODE($voter) } 的投票者集合。
 }它在提交之前就立即生效。
-# en: d484a67e
+# en: 8dc5f28e
 event-controller-found = Broker { $broker } 得知 { NODE($controller) } 是仲裁组的 Leader。
-# en: dca7a399
+# en: ff8a5b25
 event-not-controller = { CAPITAL_NODE($asker) } 从 { NODE($controller) } 收到 NOT_CONTROLLER。它会再次请求。
 # en: ad2b97c3
 event-raft-halted = { why-process-halted }

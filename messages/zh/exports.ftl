@@ -15,7 +15,7 @@ export-partitions = { $partitions ->
 }
 # en: 8d0c72ff
 export-error = { $error }
-# en: fbf2f24f
+# en: 16b00b8f
 export-api = { $is_of_metadata ->
     [true] 拉取元数据日志
    *[false] { $api }
@@ -23,7 +23,7 @@ export-api = { $is_of_metadata ->
     [none] { "" }
    *[other] ，{ $error }
 }
-# en: 3a707a18
+# en: ae43001f
 export-acknowledged = { $offset ->
     [none] 已确认
    *[other] 已确认 { $offset }
@@ -42,7 +42,7 @@ export-fetched = { $records ->
     [1] 记录 { $offset }
    *[other] 记录 { $offset }–{ $last }
 }
-# en: 6bdda155
+# en: 4a2f023b
 export-vote = { $pre_vote ->
     [true] 预投票
     [false] epoch { $epoch } 的投票
@@ -52,7 +52,7 @@ export-vote = { $pre_vote ->
     [false] 拒绝
    *[none] 请求
 }
-# en: 8f775bb6
+# en: 7709fbec
 figure-leader = Broker { $broker } 是 { $partition } 的 Leader。
 # en: ec84705f
 figure-isr = { COUNT($brokers) ->
@@ -61,15 +61,15 @@ figure-isr = { COUNT($brokers) ->
 }
 # en: f878fa0f
 figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
-# en: 0122789f
+# en: 3ef1562c
 figure-later = 过了一会儿。
-# en: 1fdfa576
+# en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }Leader 崩溃了，新 Leader 尚未产生。
-# en: 268b1c10
+# en: 80694656
 figure-crashed-several = { narration-for-partition }{ CAPITAL_NODE($nodes) } 崩溃了，新 Leader 尚未产生。
 # en: 36d82649
 figure-crash = { CAPITAL_NODE($nodes) } 崩溃了。
-# en: 6e8db3d9
+# en: eeff0e49
 figure-stop = { CAPITAL_NODE($nodes) } 开始受控关闭。
 # en: 78532552
 figure-started = { CAPITAL_NODE($nodes) } 启动了。
@@ -77,11 +77,11 @@ figure-started = { CAPITAL_NODE($nodes) } 启动了。
 figure-pause = { CAPITAL_NODE($nodes) } 暂停了。
 # en: 85d1b96f
 figure-resume = { CAPITAL_NODE($nodes) } 恢复了。
-# en: 84c0b3f1
+# en: 296d88fb
 figure-isolate = { CAPITAL_NODE($nodes) } 被网络隔离了。
-# en: ca8367e1
+# en: 71bffe14
 figure-cut = { $link }的网络被切断了。
-# en: 3da9cc97
+# en: 3edfd0af
 figure-heal = { $link }的网络恢复了。
-# en: db05f6e2
+# en: 257c7c79
 figure-add-broker = { CAPITAL_NODE($node) } 加入了集群。

@@ -16,15 +16,19 @@ format-offsets = { $count ->
 }
 # en: e3e4cc10
 format-broker = Broker { $id }
+# en: c339c0b4
 format-brokers = Broker { $ids }
 # en: d71b3894
 format-controller = 控制器 { $id }
+# en: f5e7761b
 format-controllers = 控制器 { $ids }
+# en: 2acc0676
 format-clients = { $names ->
     [producer] 生产者
     [consumer] 消费者
    *[other] 客户端 { $names }
 }
+# en: 49133fb0
 format-spelled = { $count }
 # en: fd57870c
 format-and = { $others } 和 { $last }

@@ -1,18 +1,18 @@
-# en: 83212a45
+# en: a852d3c7
 loss-request-reached-nobody = { $sent_to ->
     [none] 它的请求没有到达任何 Broker，而 acks=0 时生产者不等待响应。
    *[other] 它发往 Broker { $sent_to } 的请求没有到达，而 acks=0 时生产者不等待响应。
 }
-# en: 453d33cc
+# en: 56b7ab3a
 loss-not-appended = { $led ->
     [true] Broker { $broker } 拒绝了它。
    *[false] Broker { $broker } 不是 Leader，而 Follower 不接受写入。
 }acks=0 时没有响应可以带回错误。
-# en: c85b8a10
+# en: 7dc9335d
 loss-not-copied = Broker { $leader } 还没有复制它，{ $ending }；随后没有它的 Broker { $leader } 在 epoch { $epoch } 当选。
-# en: 2db6b4f8
+# en: 5a046c34
 loss-leader-replaced = Broker { $broker } 就不再是 Leader 了
-# en: 9b374db8
+# en: 137350f6
 loss-leader-stopped = Broker { $broker } 就停止了
 # en: f4c28d84
 loss-leader-crashed = Broker { $broker } 就崩溃了
@@ -20,60 +20,60 @@ loss-leader-crashed = Broker { $broker } 就崩溃了
 loss-leader-lost-power = Broker { $broker } 就断电了
 # en: 4f44cb6c
 loss-leader-lost-disk = Broker { $broker } 就丢失了磁盘
-# en: 7da5e040
+# en: 4bfad874
 loss-deposed-leader = Broker { $broker } 接收它时已不是 Leader：Broker { $leader } 已在 epoch { $epoch } 当选，而 Broker { $broker } 还不知道。
-# en: b9886ddc
+# en: 23af6938
 loss-unclean-election = 不在 ISR 中、也没有这条记录的 Broker { $leader } 在 epoch { $epoch } 当选：{ $asked ->
     [true] 有人请求了 Unclean 选举。
    *[false] ISR 中没有可用的副本，而主题允许这样做。
 }
-# en: 913989ef
+# en: da63ed60
 loss-last-known-leader = ISR 和 ELR 都为空，最后已知 Leader（Broker { $leader }）在 epoch { $epoch } 当选，却没有这条记录。
-# en: 78f48d4c
+# en: c152ac58
 loss-unflushed = { broker-list } 在将它刷盘之前断电了。
 # en: 294063a0
 loss-disk-lost = { broker-list } 丢失了磁盘。
-# en: 94831c97
+# en: 9d958f7b
 loss-then-elected = { $cause }随后 Broker { $leader } 在 epoch { $epoch } 当选，却没有这条记录。
-# en: 2eb5eb80
+# en: 354532cc
 loss-rule-off = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有这条记录。Kafka 本会防止这种情况；本次运行关闭了 Kafka 的一条规则。
-# en: aa1e8a61
+# en: 4a9d204d
 loss-topic-deleted = 它的主题被删除了。
-# en: 57160227
+# en: b9a550ad
 loss-metadata-lost = 控制器丢失了元数据日志中包含其主题的部分：它们选出的 Leader 没有这部分日志。
-# en: 50190c1f
+# en: 3ab80647
 loss-leader-without = Broker { $leader } 是 epoch { $epoch } 的 Leader，却没有这条记录。
-# en: 5c217298
+# en: 3f8a147e
 remedies-title = { $count ->
     [0] 没有哪项设置能改变这个结果。
     [1] 这样做可以改变结果：
    *[other] 以下任何一项都可以改变结果：
 }
-# en: a993e833
+# en: 238ddded
 remedies-not-needed = 不缺任何设置：生产者没有报告成功，所以应用可以重发。
 # en: 02ed2726
 remedy-setting = { $name }={ $value }
-# en: f2e8ff31
+# en: a44d2442
 remedy-rule = 规则 { $name }
 # en: 24a49565
 remedy-rule-reason = Kafka 始终遵守这条规则。
-# en: 2a8ffb78
+# en: b8b79938
 remedy-acks-all = 每个同步副本都有了它，生产者才得到答复；在此之前它会重发，也会发给下一任 Leader。
-# en: 56cf66e3
+# en: 07647775
 remedy-acks = 生产者等待响应，得知失败后重发。
-# en: 531e3fa8
+# en: eed67cb5
 remedy-min-insync-replicas = 同步副本少于 { $value } 个时，生产请求被拒绝；达到这个数时，另一个完整的副本可以当选。
-# en: 4e278820
+# en: 5a0d9752
 remedy-clean-election = 分区保持离线，直到拥有它的副本回来。
-# en: c3b6ba57
+# en: a51824a0
 remedy-replication-factor = 另外两个 Broker 也有它，其中一个会成为 Leader。
-# en: c510c997
+# en: 86ef0ef6
 remedy-flush = 每条记录在追加时强制刷盘。
-# en: 5b5fa11d
+# en: 88c02b43
 remedy-elr = 带着全部已提交记录退出 ISR 的副本可以代替丢了记录的副本当选。
-# en: 1589b3e5
+# en: ee596634
 remedy-newest-version = 有了它的 ELR，带着全部已提交记录退出 ISR 的副本可以代替丢了记录的副本当选。
-# en: b648752b
+# en: d3d9b33c
 remedy-idempotence = Leader 凭序列号认出这个批次，不再追加。使用 librdkafka 时，应用此后必须替换报告致命错误的生产者。
 # en: b6cfb042
 ledger-summary = { COUNT($parts) ->
@@ -84,7 +84,7 @@ ledger-summary = { COUNT($parts) ->
 ledger-count-committed = { $count } 条已提交
 # en: 88621da9
 ledger-count-uncommitted = { $count } 条未提交
-# en: 54a53bd3
+# en: 552a5d20
 ledger-count-waiting = { $count } 条传输中
 # en: 9eb34f1d
 ledger-count-undecided = { $count } 条未定
@@ -92,7 +92,7 @@ ledger-count-undecided = { $count } 条未定
 ledger-count-not-stored = { $count } 条未存储
 # en: f51a2764
 ledger-count-lost = { $count } 条丢失
-# en: 75438312
+# en: 5c80c652
 ledger-count-lost-after-success = { $promised ->
     [0] { $count } 条丢失（均未确认）
    *[other] { $count } 条丢失（其中 { $promised } 条已确认）
@@ -101,64 +101,64 @@ ledger-count-lost-after-success = { $promised ->
 ledger-count-duplicated = { $count } 条重复
 # en: aa83e83b
 ledger-count-aborted = { $count } 条属于已中止的事务
-# en: d28dcfb5
+# en: 0ce4a1ba
 ledger-omitted = { $count } 条较早的记录未列出；{ $harmed ->
     [0] 其中没有丢失或重复的。
    *[other] 其中 { $harmed } 条丢失或重复。
 }
-# en: 84b6221a
+# en: 1f85ecc4
 history-at = { $before_begin ->
     [true] 在故事开始前
    *[false] 在 { CLOCK($time) } s 时
 }
-# en: b1760d0d
+# en: 0a600c99
 history-sent = { $producer } { $at }以 acks={ $acks } 发送了它。
 # en: 6949a3ac
 history-sent-repeatedly = { history-sent }一共尝试了 { $attempts } 次。
-# en: 02e11b11
+# en: c17cc29b
 history-not-sent-yet = { history-sent }它还没有离开生产者。
-# en: e6a21210
+# en: a35e94be
 history-told-nothing = 它的生产者还没有结果。
-# en: b7f019b8
+# en: 57cc165d
 history-told-success = 它的生产者在 { DURATION($after) } 后报告成功，偏移量为 { $offset }。
-# en: 3778c1ff
+# en: b0ddcbe7
 history-told-unasked = 使用 acks=0，它在 { DURATION($after) } 后发出时就算完成。没有 Broker 给过生产者任何答复。
-# en: 31caba00
+# en: 00b48b10
 history-told-failure = 它的生产者在 { DURATION($after) } 后报告失败。{ error-explained }
-# en: 5f318ae2
+# en: b941cb9d
 history-told-failure-but-stored = { history-told-failure }记录却还是存下了。
-# en: 778e1505
+# en: 463be755
 history-timed-out = 它的生产者在 { DURATION($after) } 后放弃了它（TimeoutException）。{ $ever_sent ->
     [true] 它已经发出，所以生产者无法知道它是否已存储。
    *[false] 它从未发出。
 }
-# en: aeb59866
+# en: 5717a35e
 history-connection-lost = 响应到来之前连接断了，请求也不会重试。
 # en: 0db2a0f6
 history-never-appended = 从没有 Leader 追加过它。
-# en: 244e3ee4
+# en: 3e059252
 history-appended = { $again ->
     [true] Broker { $broker } { $at }再次追加了它，偏移量为 { $offset }，epoch 为 { $epoch }。
    *[false] Broker { $broker } { $at }追加了它，偏移量为 { $offset }，epoch 为 { $epoch }。
 }
-# en: 1941665e
+# en: 8654a8df
 history-in-no-log = 现在没有日志包含它。
 # en: 74c5e978
 history-holder = { $down ->
     [true] { $broker }（宕机）
    *[false] { $broker }
 }
-# en: 91191cea
+# en: 24c48db8
 history-flushed = 已在 { broker-list } 上刷盘。
-# en: f71fbae6
+# en: 010fc3bf
 history-in-page-cache = 在 { broker-list } 上只存在于页缓存中：那里断电就会丢失。
-# en: ca997e9d
+# en: e540c35e
 history-committed = { $at }提交：高水位越过了它。{ history-readers }
 # en: 61dc06a8
 history-never-committed = 它从未提交。{ history-readers }
-# en: 2cab4762
+# en: 11e0ef2e
 history-not-committed = 尚未提交。{ history-readers }
-# en: 3ceca8c9
+# en: a381f68c
 history-readers = { COUNT($read_by) ->
     [0] { $readable ->
         [true] 消费者可以读取它，但还没有谁读过。
@@ -166,34 +166,34 @@ history-readers = { COUNT($read_by) ->
     }
    *[other] { $read_by } 读过它。
 }
-# en: a0cd7aef
+# en: 2044d3c6
 history-transaction = { $state ->
     [committed] 它的事务已提交。
     [aborted] 它的事务已中止。它留在日志里：read_committed 略过它，read_uncommitted 会返回它。
    *[open] 它的事务在这里还没有标记：read_committed 消费者在它之前等待。
 }
-# en: 57196a7e
+# en: f819f3b1
 history-truncated = { $epoch ->
     [none] Broker { $broker } { $at }把它从日志中截断，以与 Leader 一致。
    *[other] Broker { $broker } { $at }跟随 epoch { $epoch }，把它从日志中截断。
 }
-# en: b42ec833
+# en: 6f4ec900
 history-power-lost = Broker { $broker } { $at }断电，这条记录随之丢失。
 # en: 03c10f5b
 history-disk-lost = Broker { $broker } { $at }丢失了磁盘。
-# en: 61711038
+# en: 4478fa84
 history-copied-again = { $removal }它现在又有了这条记录。
-# en: 6c819d97
+# en: 8b35b6f9
 history-lost = 自 { CLOCK($time) } s 起丢失。{ $cause }{ $belief }
-# en: 96312b02
+# en: 93829edc
 history-belief-none = 没有过承诺：它的生产者没有得到已存储的答复。
-# en: 10137492
+# en: abdb363a
 history-belief-assumed = 它的生产者假定它已存储。
-# en: 2d4c34d2
+# en: 1656faf4
 history-belief-success = 它的生产者报告了成功，永远不会知道它丢失了。
-# en: e9a811e1
+# en: b4d14441
 history-duplicated = 它出现了 { COUNT($offsets) } 次，位于偏移量 { AND($offsets) }：之前的一次尝试已写入但未被确认，所以它被重发了。消费者每次都会读到它。
-# en: 293ae425
+# en: 4041629e
 history-duplicated-and-acknowledged = { history-duplicated }它的生产者只知道偏移量 { $offset }。
 # en: e698552b
 loss-leader-halted = Broker { $broker } 就因磁盘已满而终止了

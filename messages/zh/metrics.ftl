@@ -1,4 +1,4 @@
-# en: 1b715b29
+# en: 9376b63a
 metric-meaning = { $name ->
     [UnderReplicatedPartitions] Leader 在此处、且有副本不在 ISR 中的分区数。一切正常时为 0。
     [UnderMinIsrPartitionCount] Leader 在此处、且 ISR 低于 min.insync.replicas 的分区数：acks=all 的生产请求被拒绝。

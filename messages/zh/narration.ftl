@@ -1,9 +1,11 @@
-# en: e004fb5f
+# en: d85fcf59
 narration-wait-shortened = 这段等待在此已缩短。
+# en: 81ed498e
 narration-of-partition = { $partition ->
     [none] { "" }
    *[other] { $partition }：
 }
+# en: ebcefdd2
 narration-for-partition = { $partition ->
     [none] { "" }
    *[other] { $partition }：
@@ -12,106 +14,106 @@ narration-for-partition = { $partition ->
 narration-process = { NODE($node) }
 # en: 831b5fae
 narration-error = { error-explained }
-# en: 60095361
+# en: 3c5031fd
 narration-error-detail = { $error }：{ $detail }
-# en: dfbf957b
+# en: 9a258019
 narration-leaderless = { narration-for-partition }没有 Leader。既不能写，也不能读。
-# en: a74358c6
+# en: 87fcf0c6
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
-# en: ff438c58
+# en: 34791aa3
 narration-single-copies = 有 { $partitions } 个分区唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
-# en: 8040d94f
+# en: ffa40714
 narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
 }
-# en: 2d862c99
+# en: 431511c6
 narration-elr-crashed = Broker { AND($brokers) } 曾拥有全部记录，但崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
-# en: 7036cdfa
+# en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }Broker { $broker } 回来了，但不能当选。
-# en: 15233631
+# en: d6e34eda
 narration-dropped-from-elr-why = 它没有正常停止，可能丢了记录，所以已退出有资格当选的副本集合（ELR）。
-# en: a52db319
+# en: 45f42249
 narration-crashed-leader = { narration-of-partition }你让 Leader 崩溃了。新 Leader 尚未指定。
-# en: 70dbf416
+# en: 75f87925
 narration-crashed-several = { narration-for-partition }你让 { NODE($nodes) } 崩溃了。新 Leader 尚未指定。
-# en: e5498248
+# en: 3efeea72
 narration-leader-down = { narration-of-partition }Leader（Broker { $broker }）已宕机。新 Leader 尚未指定。
-# en: b6d5f597
+# en: 179c58ea
 narration-session-runs = 控制器收不到它的心跳，会一直等到它的会话结束。
-# en: 0650ab27
+# en: b8e5042a
 narration-no-controller = 只有控制器能指定 Leader，而它没有在运行。
-# en: 101bd2b2
+# en: 61cec94e
 narration-elected = { narration-of-partition }现在 Broker { $broker } 是 Leader。
-# en: f3c3a275
+# en: b5f5c4d3
 narration-elected-unclean = 它没有同步：这是 Unclean 选举，它缺少的记录都丢失了。
-# en: d1d30abe
+# en: ecd0f1c9
 narration-elected-last-known = 没有哪个副本确知是完整的，所以最后一任 Leader 当选。它缺少的记录都丢失了。
-# en: dd76c6cf
+# en: 7d107dfe
 narration-elected-preferred = 它是首选 Leader，排在分配列表首位。
-# en: d798e91d
+# en: b8eb36e7
 narration-turn-to-it = { $has_followers ->
     [true] Follower、生产者和消费者都转向它。
    *[false] 生产者和消费者都转向它。
 }
-# en: 944e1839
+# en: 3bb1ce86
 narration-nothing-lost = 它拥有所有已安全的记录，因此没有任何丢失。{ $has_followers ->
     [true] Follower 和客户端都转向它。
    *[false] 客户端都转向它。
 }
 # en: 79846543
 narration-brokers-are = Broker { AND($brokers) }
-# en: 3e231e1b
+# en: d71e561c
 narration-too-few = { $holds_high_watermark ->
     [false] 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝。
    *[true] 同步副本少于 { $needed } 个（min.insync.replicas）：acks=all 被拒绝，高水位停止前进。
 }
-# en: 5435d507
+# en: 7893bbb8
 narration-unnoticed = { narration-of-partition }{ narration-brokers-are } 已宕机，但仍被算作同步。
-# en: 7325c038
+# en: 9f0a7e66
 narration-unnoticed-why = 控制器察觉之前，新记录都不会变得安全。
-# en: 67d646e8
+# en: acd305fa
 narration-left-isr = { narration-for-partition }{ narration-brokers-are } 不再同步。
-# en: e9018bc6
+# en: 830d4fcb
 narration-lagged = { broker-list } 已有 { DURATION($limit) } 没有追上（replica.lag.time.max.ms），被 Leader 移出了 ISR。
-# en: d3572049
+# en: e856397f
 narration-writing-goes-on = Leader 只等待同步副本（ISR），所以写入照常进行。
-# en: 1c7d3788
+# en: 235fd491
 narration-all-in-sync = { narration-of-partition }每个副本都是同步的。
-# en: b75634d4
+# en: 37e3cbbf
 narration-any-could-lead = 它们都可以担任 Leader。
-# en: b80fef3c
+# en: 404f24b3
 narration-joined-isr = { narration-for-partition }{ narration-brokers-are } 现在已同步。
-# en: 844289ba
+# en: 4015f226
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
-# en: dc5e3576
+# en: 1a899790
 narration-registers = { $has_old_session ->
     [true] 旧会话结束后，它会向控制器注册。
    *[false] 它向控制器注册，并得知自己的角色。
 }
-# en: 142e1f42
+# en: e53d0dcf
 narration-back-with-tail = { narration-of-partition }{ $alone ->
     [true] Broker { $broker } 回来了，日志尾部是 Leader 从未有过的记录。
    *[false] Broker { $broker } 回来了，日志尾部是 Leader 没有的记录。
 }
-# en: 8d6e1115
+# en: 40167df7
 narration-logs-part = 它现在跟随 Broker { $leader }。它的第一次拉取表明，两者的日志在偏移量 { $offset } 分叉。
-# en: 2fa79f4f
+# en: 2705f8f2
 narration-cuts-tail = { narration-for-partition }{ $alone ->
     [true] Broker { $broker } 截断了只有它才有的记录。
    *[false] Broker { $broker } 截断了 Leader 没有的记录。
 }
-# en: 38932fb2
+# en: ce22c04f
 narration-leader-decides = 以 Leader 的日志为准，而不是最长的日志。随后它会拉取缺少的记录。
-# en: f6a6cd06
+# en: f08fa708
 narration-back-as-follower = { narration-of-partition }Broker { $broker } 以 Follower 身份回来了。
-# en: 8ccd9366
+# en: 1d1146b8
 narration-catches-up = Broker { $leader } 是 Leader。副本的拉取表明它已追上后，它才算同步。
-# en: 0857af79
+# en: ad63e806
 narration-back-in-sync = { narration-for-partition }Broker { $broker } 重新同步了。
-# en: 1908e357
+# en: f2b6b5bb
 narration-tail-gone = { $alone ->
     [true] 只有它才有的记录永远没了。
    *[false] 它已截断 Leader 没有的记录。
@@ -120,25 +122,25 @@ narration-tail-gone = { $alone ->
 narration-sets-out = 你的记录正发往 Leader。
 # en: 03694773
 narration-under-way = 正在写入记录 { $name }。
-# en: 9209b670
+# en: a95b8642
 narration-not-written-yet = Leader 还没有你的记录。
-# en: aa863dbc
+# en: 22395f28
 narration-at-former-leader = 你的记录卡在发给 Broker { $broker } 的请求中，而它不是 Leader。
-# en: 75306d39
+# en: afe6efa2
 narration-waits-for-former-leader = 生产者会等到 Broker { $broker } 响应或连接关闭，最长 { DURATION($timeout) }（{ $setting }）。之后才能尝试 Leader。
-# en: 310243fe
+# en: 91fd601b
 narration-waits-for = { $acks ->
     [0] 使用 acks=0，生产者谁也不等。
     [1] 使用 acks=1，生产者等待 Leader。
    *[all] 使用 acks=all，生产者等待每个同步副本。
 }
-# en: 36a1a706
+# en: 6f2d8875
 narration-turned-away = 一个 Broker 拒绝了它，所以生产者查找 Leader 并重试。
-# en: 84221443
+# en: 98f976bb
 narration-in-producer = 它还在生产者里等待。
-# en: e4b69737
+# en: 94f157c0
 narration-last-answer = 它得到的最后一个响应是 { error-explained }
-# en: fb2f9e1c
+# en: 44bd3715
 narration-leader-obstacle = { $obstacle ->
     [cut] 生产者与 Leader（Broker { $broker }）的连接断了。
     [held] 生产者与 Leader（Broker { $broker }）之间的消息被扣留。
@@ -151,21 +153,21 @@ narration-holders = { COUNT($brokers) ->
     [1] 只有 Broker { $brokers } 有记录 { $name }。
    *[other] Broker { AND($brokers) } 有了记录 { $name }。
 }
-# en: a9e8fba1
+# en: c8e21b74
 narration-waits-for-followers = 使用 acks=all，生产者要等到 Follower 拉取了它。
-# en: 1f3fd7a6
+# en: 68fc7a8e
 narration-answers-at-once = 使用 acks=1，Leader 立即响应，不等待其他副本。
-# en: 46554f0d
+# en: f7f439ad
 narration-at-risk = 使用 acks={ $acks }，生产者已经完事。如果这个 Broker 现在崩溃，记录就会丢失。
-# en: 3bc25b80
+# en: 86913d84
 narration-done-without-copy = 使用 acks={ $acks }，生产者已经完事，尽管还没有 Follower 有这条记录。
-# en: e0071d4f
+# en: 3233fee5
 narration-fetch-tells = Follower 通过拉取下一条记录，告诉 Leader 自己已有这一条。
-# en: 2ec6eb28
+# en: 99e7997a
 narration-stands-still = 同步副本太少：高水位停止前进，没有消费者能读到它。
-# en: dfcbde2d
+# en: 0fb5ce4f
 narration-counts-on = 只要 Leader 还在等 { broker-list }，它就还不安全。
-# en: 43273503
+# en: 8d130e48
 narration-follower-obstacle = { $obstacle ->
     [cut] Leader 在等 Broker { $broker }，而两者的连接断了。
     [held] Leader 在等 Broker { $broker }，而它的消息被扣留了。
@@ -175,9 +177,9 @@ narration-follower-obstacle = { $obstacle ->
     [late] Leader 在等 Broker { $broker }，而它落后了。
    *[other] Leader 在等 Broker { $broker }。
 }Follower 超过 { DURATION($limit) }（replica.lag.time.max.ms）没有追上，就会被移出 ISR。
-# en: 4d541eb3
+# en: 6b344e23
 narration-not-at-leader = 控制器指定的 Leader 没有它。
-# en: 19a47b17
+# en: 041a1208
 narration-safe = { $deleted ->
     [true] 记录 { $name } 曾已提交，现已删除。
    *[false] { $alone ->
@@ -185,7 +187,7 @@ narration-safe = { $deleted ->
        *[false] 记录 { $name } 安全了。
     }
 }
-# en: eb696c43
+# en: 4d0dee5b
 narration-safe-why = { $deleted ->
     [true] Leader 的日志从它之后开始。
    *[false] { $everywhere ->
@@ -193,24 +195,24 @@ narration-safe-why = { $deleted ->
        *[false] 高水位越过了它，所以消费者可以读取。
     }
 }
-# en: d083dd0a
+# en: 88be5b46
 narration-answer-gets-lost = 发给生产者的下一个响应将在途中丢失。
-# en: 79341b67
+# en: 108c6d63
 narration-resent = 记录 { $name } 安全了，但生产者不知道。
-# en: bc98df2a
+# en: 1d2c1014
 narration-resent-why = 没有收到响应，所以生产者重发这条记录。
-# en: df8cdf9b
+# en: f9d67aa9
 narration-written-once = 记录 { $name } 重发了，但只写入一次。
-# en: 99df3192
+# en: 941b8906
 narration-written-once-why = 生产者是幂等的：Leader 凭序列号认出了这条记录。使用 acks=1 时它就不是幂等的。
 # en: 5429a295
 narration-duplicate = { $count ->
     [2] 记录 { $name } 在日志里出现了两次。
    *[other] 记录 { $name } 在日志里出现了 { $count } 次。
 }
-# en: 38bfe8bb
+# en: 3d49ddd9
 narration-duplicate-why = 生产者没有得到确认，于是重发。它不是幂等的，所以 Leader 分不清重试和新记录。
-# en: 9494ba88
+# en: 77f68ca3
 narration-duplicated = { $records ->
     [1] { $count ->
         [2] 记录 { $name } 在 { $partition } 中有两份。
@@ -218,40 +220,40 @@ narration-duplicated = { $records ->
     }
    *[other] { $partition } 中有 { narration-lost-count } 条记录重复了。
 }
-# en: 01ccb039
+# en: fb2577e6
 narration-duplicated-why = { $producer } 没有收到确认，于是重试。它不是幂等的，因此 Leader 无法区分重试和新记录。
-# en: 08ebcec5
+# en: 2667a7bf
 narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排在了更晚发送的 { $later } 之后。
-# en: 731ca4ca
+# en: 376eaca0
 narration-overtaken-why = 更晚的批次先被写入。{ $producer } 不是幂等的，因此 Leader 不检查顺序。
-# en: 1bc46822
+# en: 467bba22
 narration-refused = { narration-of-partition }被拒绝：同步副本太少。
-# en: 0a1f3125
+# en: e9bd8e52
 narration-refused-why = acks=all 需要 { $needed } 个（min.insync.replicas）。没有写入任何内容；生产者会继续重试。
-# en: cf908c44
+# en: 8e69dea2
 narration-send-failed = 你的记录发送失败了。
 # en: 9fe534b9
 narration-gave-up = 生产者放弃了你的记录。
-# en: 7dd6278f
+# en: 7d3e6fea
 narration-gave-up-why = 没有一次尝试及时成功，所以它向应用报告失败。
-# en: 22da8f16
+# en: 5274a027
 narration-no-leader-for-record = 没有 Leader 来接收你的记录。
-# en: 63f1be73
+# en: b6c4233c
 narration-keeps-trying = 生产者留着它，不断重试，直到有 Leader 响应。
-# en: f06c9127
+# en: 84ce20ba
 narration-sent-once = 使用 acks={ $acks }，生产者不会重发它。
-# en: f15ced26
+# en: bf3ff224
 narration-undecided = 记录 { $name } 的结局还未确定。
-# en: b31d1bdd
+# en: f62710c7
 narration-undecided-why = { $has_result ->
     [true] 只有下一任 Leader 拥有它，它才能保留。
    *[false] 如果下一任 Leader 拥有它，或生产者重新发送，它就能保留。
 }
-# en: aa1f81a9
+# en: 562fc633
 narration-safe-now = 之前在途的记录 { $name } 现在安全了。
-# en: e0dbad8e
+# en: d5649696
 narration-not-safe-yet = 记录 { $name } 还不安全。
-# en: 5b2ecc11
+# en: 801f0f43
 narration-still-has-it = 生产者还留着你的记录，会再次尝试。
 # en: 7289729d
 narration-record-lost = 记录 { $name } 丢失了。
@@ -260,31 +262,31 @@ narration-lost-count = { $exact ->
     [true] { $records }
    *[false] 至少 { $records }
 }
-# en: 8e672cbd
+# en: a7acfc37
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
-# en: d61c9142
+# en: 6d19bed7
 narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
-# en: f7ef192c
+# en: e0c67098
 narration-newest-lost = 最新的一条是记录 { $name }。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。
-# en: 5d09bed4
+# en: 9b949ca9
 narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
-# en: 1f213a53
+# en: 0ade89c1
 narration-sends-failed = { $producer } 有发送因 { $error } 而失败。
-# en: 3af93518
+# en: 1546df62
 narration-received-again = { $consumer } 再次收到了 { $partition } 的一些记录。
-# en: 794e4c53
+# en: 2dc49fde
 narration-skipped = { $consumer } 跳过了 { $partition } 的一些记录。
 # en: 1f3b9a73
 narration-partitions = { $more ->
     [0] { AND($names) }
    *[other] { $names }（及另外 { $more } 个）
 }
-# en: 437ee819
+# en: 730e6865
 narration-departure = { $why ->
     [session-ended] 控制器整个会话期间没有收到它的心跳
     [shuts-down] 它正在关闭
@@ -298,17 +300,17 @@ narration-departure = { $why ->
     [never-caught-up] 它一次也没有追上这个 Leader 的日志末端
    *[other] { $why }
 }
-# en: beadf678
+# en: fbde6b1e
 narration-change-lost = { $records ->
     [1] { $partition } 的记录 { $name } 丢失了。
    *[other] { $partition } 有 { $records } 条记录丢失，原因都相同。最新的一条是记录 { $name }。
 }{ $cause }
-# en: 049aef27
+# en: 179c4c8f
 narration-change-leaderless = { $why ->
     [none] Broker { $other } 不再是 { $partitions } 的 Leader。没有其他副本可以当选。
    *[other] Broker { $other } 不再是 { $partitions } 的 Leader：{ narration-departure }。没有其他副本可以当选。
 }
-# en: cbe66eba
+# en: a3fc28c5
 narration-change-elected = { $why ->
     [preferred] { narration-was-elected }，因为它是首选 Leader。
     [available] { narration-was-elected }：它可用，且已知它拥有全部安全的记录。
@@ -319,18 +321,18 @@ narration-change-elected = { $why ->
 }
 # en: c3a73abf
 narration-was-elected = { CAPITAL_NODE($node) } 当选为 { $partitions } 的 Leader
-# en: c16c32f0
+# en: 9abbb286
 narration-change-controller = { CAPITAL_NODE($node) } 成为活跃控制器：多数投票者选了它。
-# en: 486ee823
+# en: ba79af4e
 narration-change-truncated = { $why ->
     [truncation] { CAPITAL_NODE($node) } 截断了 { $partitions } 的{ OFFSETS($first, $count) }，以与 Leader 的日志一致。
     [power-loss] { CAPITAL_NODE($node) } 因断电丢失了 { $partitions } 的{ OFFSETS($first, $count) }：这部分还没有刷盘。
     [disk-loss] { CAPITAL_NODE($node) } 随磁盘丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
    *[other] { CAPITAL_NODE($node) } 丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
 }
-# en: 693a2557
+# en: 882b235b
 narration-change-metadata-truncated = { CAPITAL_NODE($node) } 截断了元数据日志的尾部，以与 Leader 一致。
-# en: cfb48334
+# en: 7fe288dd
 narration-change-metadata-lost = { CAPITAL_NODE($node) } 在缺少已提交元数据的情况下成为仲裁组的 Leader。这些元数据已丢失。
 # en: 77450a88
 narration-change-send-failed = { $is_at_once ->
@@ -343,52 +345,52 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { $refusal }
 }
-# en: e59b3a0c
+# en: 82a8f5cb
 narration-failed-records = { $partition ->
     [none] { $producer } 的 { n-records }
    *[other] { $producer } 发往 { $partition } 的 { n-records }
 }
-# en: 75af3f39
+# en: 8be8d79e
 narration-refused-before = 在此之前，Broker { $broker } 曾对 { n-records }返回错误。{ error-explained }
-# en: 86d9a9d8
+# en: e2e77be0
 narration-change-produce-refused = Broker { $other } 拒绝了 { $node } 发往 { $partitions } 的记录。{ error-explained }
-# en: f89095b6
+# en: c493a656
 narration-change-request-refused = 一个请求得到了错误响应。{ error-explained }
-# en: 09ff0925
+# en: b3687128
 narration-change-call-failed = { $node } 的一次调用因 { $error } 失败。
-# en: 8d7dd1d6
+# en: 7ed23352
 narration-change-left-group = { $why ->
     [not-polling] { $node } 退出了消费组：它的应用超过 max.poll.interval.ms 没有调用 poll()。
     [session-expired] 协调器把 { $node } 移出了消费组：整个会话期间都没有收到它的心跳。
     [too-slow] 协调器把 { $node } 移出了消费组：它没有在 max.poll.interval.ms 内完成重平衡中自己的部分。
    *[other] { $node } 退出了消费组。
 }
-# en: 159880c7
+# en: 97666970
 narration-change-txn-timed-out = Broker { $other } 中止了 { $why } 的事务：它的打开时间超过了 transaction.timeout.ms。
-# en: 994d7037
+# en: f8383892
 narration-change-proposal-refused = 控制器拒绝了 { NODE($node) } 为 { $partitions } 提议的 ISR。{ error-explained }
-# en: cf580cc6
+# en: c2a57283
 narration-change-left-isr = { $why ->
     [none] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ISR。
    *[other] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ISR：{ narration-departure }。
 }
-# en: e7ecf5a2
+# en: c8807d30
 narration-change-left-elr = { $why ->
     [restarted] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ELR：它没有正常停止。
    *[other] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ELR。
 }
-# en: 177a3bbe
+# en: 41be1fc4
 narration-change-joined-isr = { $why ->
     [available] { CAPITAL_NODE($node) } 作为新 Leader 加入了 { $partitions } 的 ISR。
     [caught-up] { CAPITAL_NODE($node) } 加入了 { $partitions } 的 ISR：它的拉取表明它已追上。
    *[other] { CAPITAL_NODE($node) } 加入了 { $partitions } 的 ISR。
 }
-# en: 6050c1b7
+# en: 6ddb0b49
 narration-change-created = { $node ->
     [none] 控制器创建了 { $partitions }，没有 Leader。
    *[other] 控制器创建了 { $partitions }，Leader 是 { NODE($node) }。
 }
-# en: 421332fd
+# en: 47af4382
 narration-change-more = 另有 { $count } 项次要变化未列出。
 # en: c3b72395
 narration-try-send = 用 acks=all 发送一条记录
@@ -428,27 +430,27 @@ narration-try-crash-broker = 让 Broker { $broker } 崩溃
 narration-try-crash-a-leader = 让一个 Leader 崩溃
 # en: e6dd6e26
 narration-try-crash-rack = 让机架 { $rack } 宕机
-# en: 3157de21
+# en: 68bf39b8
 narration-steady = { $partitions ->
     [1] 生产者每秒发送 { $rate } 条记录。
    *[other] 生产者每秒向 { $partitions } 个分区发送 { $rate } 条记录。
 }
-# en: 7013b800
+# en: 75a87d31
 narration-steady-back = { CAPITAL_NODE($nodes) } 回来了，{ narration-steady-sync }。
-# en: e4f944bd
+# en: c0bda55d
 narration-steady-sync = { $in_sync ->
     [true] 并且已同步
    *[false] 但尚未同步
 }
-# en: b5eae92f
+# en: 744ea37f
 narration-steady-unnoticed = 控制器还没有察觉。
-# en: 163be3ed
+# en: 82d26a7b
 narration-steady-leads = Broker { $broker } 现在是 { $name } 的 Leader。
-# en: 6e717098
+# en: 28a8b6a6
 narration-steady-new-leaders = { $partitions } 个分区有了新的 Leader。
 # en: e8c68fbd
 narration-steady-still-waiting = 写入仍在等待。
-# en: 0b684516
+# en: 3afe576c
 narration-steady-partitions = { $partitions } 个分区
 # en: c886adf9
 narration-steady-wait-for-leader = { narration-steady-partitions }的写入在等待 Leader。
@@ -460,17 +462,17 @@ narration-steady-waited = 写入最多等待了 { DURATION($wait) }。
 narration-steady-nothing-lost = 没有丢失任何记录。
 # en: 2cf935c4
 narration-steady-nothing-more-lost = 没有再丢失记录。
-# en: be796b1f
+# en: 916b982a
 narration-steady-luck = 使用 acks={ $acks } 时，这只是运气好。
-# en: 7fa177b1
+# en: acf97aed
 narration-steady-unknown-partitions = 生产者还不知道主题增加了 { narration-steady-partitions }。
 # en: 7ec08c8a
 narration-steady-stopped = 生产者已停止发送。
-# en: 35990017
+# en: 215b9be6
 narration-steady-stopped-text = 它仍会尝试送达途中的记录。
-# en: fff04e59
+# en: 3c30ceaf
 narration-will-send-once = 使用 acks=0，生产者只发送一次，即使没有送达也不会察觉。
-# en: 80fdcdaa
+# en: 4b1f5f10
 narration-steady-acks = 生产者使用 acks={ $acks } 发送。
-# en: 2df7708e
+# en: 51eab33d
 narration-steady-unreadable = { narration-steady-partitions }的新记录无法读取：同步副本太少。

@@ -1,4 +1,4 @@
-# en: 01fd4cea
+# en: 80693c54
 problem-because = { $because ->
     [none] 。
    *[other] ：{ $because }。
@@ -10,7 +10,9 @@ problem-clauses = { COUNT($others) ->
 }
 # en: 8dc909ae
 problem-faults = { $faults }。
+# en: c5c14d33
 problem-further-faults = 此外，{ $faults }。
+# en: 80441cc4
 problem-adverb = { $adverb ->
     [still] 仍然
     [also] 也
@@ -21,28 +23,29 @@ problem-partitions = { $count ->
     [1] { $partition }
    *[other] { $count } 个分区
 }
+# en: 625aa727
 problem-partitions-first = { $count ->
     [1] { $partition }
    *[other] { $count } 个分区
 }
-# en: 6f73f6d5
+# en: 32555cc5
 problem-offline = { $count ->
     [1] { $partition } 没有 Leader
    *[other] { $count } 个分区没有 Leader
 }{ problem-because }
-# en: 58cf9be0
+# en: 8b2f0b90
 problem-dead-leader = 在控制器替换宕机的 Leader 之前，无法读写 { problem-partitions }{ $because ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: 953d58eb
+# en: f735c600
 problem-dead-follower = 控制器还没有把宕机的 Follower 移出 ISR，涉及 { problem-partitions }{ $because ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: e4369728
+# en: eb874d05
 problem-blocked = 新记录无法提交，涉及 { problem-partitions }{ problem-because }
-# en: 6e7f05ba
+# en: d0b699e3
 problem-no-controller = { $has_no_majority ->
     [true] 控制器没有形成多数派
    *[false] 没有活跃控制器
@@ -50,17 +53,17 @@ problem-no-controller = { $has_no_majority ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: 7bfb1a49
+# en: 1d4940de
 problem-under-min-isr = { $count ->
     [1] { $partition } 的
    *[other] { $count } 个分区的
 }同步副本少于 min.insync.replicas{ problem-because }
-# en: f779a177
+# en: 4a922c4c
 problem-under-replicated = { $count ->
     [1] { $partition } 副本不足
    *[other] { $count } 个分区副本不足
 }{ problem-because }
-# en: abefcd52
+# en: 2c51ed13
 problem-no-internal-topic = 无法创建 { $topic }：{ $setting } 是 { $replication_factor }，但集群只有 { $brokers } 个 Broker。
 # en: dd211c49
 problem-writes = { $count ->
@@ -68,9 +71,9 @@ problem-writes = { $count ->
     [1] { problem-partitions } 的写入
    *[other] { problem-partitions }的写入
 }
-# en: fc400773
+# en: 21ff5194
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
-# en: 2757832d
+# en: 52a8695d
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
     [metadata] 在等待元数据
@@ -86,6 +89,7 @@ problem-stalled = { problem-writes }{ $obstacle ->
     [several] 在等待
    *[other] 仍在等待
 }{ problem-because }
+# en: 7ed1c6b2
 problem-cause = { $kind ->
     [offline] { $partition ->
         [none] 离线的分区选不出 Leader
@@ -97,31 +101,31 @@ problem-cause = { $kind ->
     }
    *[wait] 写入受阻
 }，因为 { $because }。
-# en: 49745738
+# en: f6fa55a6
 problem-oldest = 最早的记录已等待 { DURATION($age) }。
-# en: db0308c9
+# en: ecb94224
 problem-errors = { COUNT($errors) ->
     [1] 最近一次响应是 { $errors }。
    *[other] 最近的响应是 { AND($errors) }。
 }
-# en: e6c79f0e
+# en: b017d216
 problem-waiting-records = { CAPITAL_NODE($node) } 有 { n-records }在等待。
 # en: 09565097
 problem-waited = { $producer } 的写入最多等待了 { DURATION($wait) }。
 # en: 8cc69858
 problem-still-open = 尚未解决：{ JOIN($all, separator: "") }
-# en: 62c98663
+# en: 10cfde40
 problem-lost = { $records } 条记录丢失了{ $because ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: 45d8f029
+# en: 89c41779
 problem-share = { $records } 条是因为 { $because }
-# en: a957a85a
+# en: 7daa0f1f
 problem-shares = { JOIN($all, separator: "；") }
-# en: 207b0d38
+# en: 29797830
 problem-more-lost = 又有 { $records } 条记录丢失，共 { $total } 条。
-# en: a5d56d91
+# en: 652a554b
 problem-lost-in-all = 共有 { $records } 条记录丢失。
 # en: 56887aae
 problem-lost-earlier = 此前有 { $records } 条记录丢失。
@@ -130,14 +134,14 @@ problem-them = { $records ->
     [1] 它
    *[other] 它们
 }
-# en: c5009e3d
+# en: 04915528
 problem-never-appended = 生产者用 acks=0 把{ problem-them }发给了 Broker { $broker }，而该 Broker { $state ->
     [down] 当时已宕机
     [paused] 当时已暂停
     [cut-off] 当时连接已断开
    *[other] 从未写入{ problem-them }
 }
-# en: ce7c4c61
+# en: b7f0b9ee
 problem-not-copied = 下一任 Leader（Broker { $leader }）还没有复制{ problem-them }，Broker { $broker } 就{ $state ->
     [crashed] 崩溃了
     [power-lost] 断电了
@@ -146,7 +150,7 @@ problem-not-copied = 下一任 Leader（Broker { $leader }）还没有复制{ pr
     [cut-off] 断开连接并失去了 Leader 身份
    *[other] 失去了 Leader 身份
 }
-# en: 58961c3d
+# en: b815400f
 problem-deposed-leader = Broker { $broker } { $state ->
     [cut-off] 连接已断开，在
    *[other] 在
@@ -161,7 +165,7 @@ problem-leaders = { COUNT($brokers) ->
     [1] Leader
    *[other] 各 Leader
 }
-# en: 0172741a
+# en: 7f78dd23
 problem-leaders-replaced = { problem-leaders }（{ broker-list }）{ problem-was }{ $state ->
     [crashed] 崩溃
     [power-lost] 断电
@@ -170,15 +174,15 @@ problem-leaders-replaced = { problem-leaders }（{ broker-list }）{ problem-was
     [cut-off] 断开连接
    *[other] 被替换
 }，新 Leader 从未收到{ problem-them }
-# en: 96d41438
+# en: 7c4fce94
 problem-unclean-election = Broker { $leader } 没有{ problem-them }，却在 Unclean 选举中成为了 Leader
-# en: 8ecfe616
+# en: f9c3f3e6
 problem-last-known-leader = 最后已知的 Leader（Broker { $leader }）当选时没有{ problem-them }
-# en: 18582b94
+# en: be381270
 problem-unflushed = { broker-list } 在把{ problem-them }刷盘之前断电了
-# en: 3b8c4b85
+# en: e3928efa
 problem-disk-lost = { broker-list } 的磁盘丢失了
-# en: 933c8ee3
+# en: 2b58410f
 fault-nodes = { $capital ->
     [true] { CAPITAL_NODE($nodes) }
    *[false] { NODE($nodes) }
@@ -195,13 +199,14 @@ fault-and-isolated = { $is_isolated ->
     [true] 且被孤立
    *[false] { "" }
 }
+# en: c0e466ea
 fault-after-disk-failure = { $after_disk_failure ->
     [true] （此前磁盘发生故障）
    *[false] { "" }
 }
 # en: fa134718
 fault-down = { fault-nodes-are }宕机{ fault-and-isolated }
-# en: e103fb74
+# en: fc9128a2
 fault-halted = { fault-nodes-are }{ $is_isolated ->
     [true] 终止且被孤立
    *[false] 终止
@@ -214,14 +219,14 @@ fault-isolated = { fault-nodes-are }被孤立
 fault-client-cut-off = { fault-nodes-are }与所有 Broker 断开
 # en: ccc8d77e
 fault-cut-off = { fault-nodes-are }与 { NODE($peers) } 断开
-# en: cc1a7420
+# en: 1b2d7c5d
 fault-ends = { NODE($nodes) } 与 { NODE($peers) }
 # en: 4c6665fb
 fault-cut = { $capital ->
     [true] { $ends } 之间的连接被切断
    *[false] { $ends } 之间的连接被切断
 }
-# en: 459a11f2
+# en: 10f255c1
 fault-held = { $capital ->
     [true] { $ends } 之间的消息被扣留
    *[false] { $ends } 之间的消息被扣留
@@ -233,15 +238,17 @@ fault-slow-link = { $capital ->
 }
 # en: ec7492a5
 fault-slow-disk = { fault-nodes } 的磁盘{ fault-also }很慢，每次追加要多花 { DURATION($by) }
-# en: 2d007064
+# en: 084e9a4f
 fault-broken-disk = { fault-nodes } { fault-also }有一块磁盘损坏
-# en: eb571f04
+# en: d3e87f0e
 fault-held-back = { fault-nodes-are }被拖住，无法拉取
 # en: a25dc674
 fault-bandwidth = { fault-nodes } 的带宽{ fault-also }受限
 # en: f8349107
 fix-resume = 恢复 { NODE($nodes) }
+# en: 8b163040
 fix-restart = 重新启动 { NODE($nodes) }
+# en: f8975071
 fix-restart-them = { COUNT($nodes) ->
     [1] 重新启动它
    *[other] 重新启动它们
@@ -255,44 +262,46 @@ fix-start-them = 再重新启动{ COUNT($nodes) ->
 fix-reconnect = 重新连接 { NODE($nodes) }
 # en: 8fc5ea4c
 fix-heal = 修复 { $ends } 之间的连接
+# en: 445f8d99
 fix-heal-it = 修复该连接
 # en: 1280b943
 fix-release = 放行 { $ends } 之间的消息
+# en: 1cf3b320
 fix-release-them = 放行这些消息
 # en: 87a39053
 fix-slow-link = 去掉 { $ends } 之间的延迟
-# en: a6607b3b
+# en: 7907173e
 fix-slow-disk = 恢复 { NODE($nodes) } 的磁盘速度
-# en: 71ca1a89
+# en: 88fa2741
 fix-repair = 修复 { NODE($nodes) } 的磁盘
 # en: 3ca0e6bb
 fix-release-replicas = 让 { NODE($nodes) } 恢复拉取
-# en: e06c7451
+# en: 4a4cdc5e
 fix-bandwidth = 恢复 { NODE($nodes) } 的带宽
 # en: eb03a912
 fix-disk-space = 给 { NODE($nodes) } 增加磁盘空间
-# en: a86b6c92
+# en: b76abdb1
 fix-works = 解决办法：{ $fix }。
-# en: 373725ab
+# en: 2eac0f73
 fix-or-wait = 否则，它会在大约 { DURATION($wait) } 后自行恢复。
-# en: adb5b7f2
+# en: b0b082dc
 fix-wait = 它会在大约 { DURATION($wait) } 后自行恢复。
-# en: 036bfc43
+# en: 7cbafb60
 fix-loses-records = 可以{ $fix }，但这会丢失记录，而且没有找到更安全的办法。
-# en: 0e440a2f
+# en: 15b198ae
 fix-unclean-election = 要选出 Leader，请{ $fix ->
     [none] { "" }
    *[other] { $fix }，然后
 }触发 Unclean 选举；新 Leader 缺少的记录会丢失。
-# en: 0c53d2da
+# en: 4fc46b6e
 fix-unknown = 没有找到解决办法：无论等待还是撤销某个故障，都不能在 { DURATION($horizon) } 内解决。
-# en: 54812125
+# en: cc175ad3
 fix-prevent-loss = 要避免这样的丢失，请使用 { JOIN($settings, separator: " 加 ") }。
-# en: dfbf38be
+# en: 75cc9be9
 fix-prevention-fails = 没有找到能避免它的配置：即使使用 { JOIN($settings, separator: " 和 ") }，同样的运行仍会丢失记录。
-# en: 732d77f3
+# en: 21ab7a57
 fix-prevention-untried = 使用 { JOIN($settings, separator: " 加 ") } 应该能避免这样的丢失，但无法在这次运行上验证。
-# en: 9aafd1d0
+# en: 279ccab5
 fix-fault-of-loss = 要消除造成丢失的故障，请{ $fix }。
 # en: 823ec5b9
 fix-outage = 要恢复服务，请{ $fix }。

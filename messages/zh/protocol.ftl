@@ -1,4 +1,4 @@
-# en: 8ea1932b
+# en: 89859fb3
 field-meaning = { $name ->
     [acks] 响应之前谁必须有这些记录：0 谁都不必，1 Leader，-1（all）每个同步副本。
     [timeoutMs] Leader 最多等待 Follower 多久。

@@ -1,10 +1,10 @@
-# en: f215aed2
+# en: 0c817980
 write-error = { $why ->
     [full] 它的磁盘已满
     [broken] 它的磁盘已损坏
    *[other] 一次写入失败了
 }
-# en: d80f3993
+# en: 33e6dafe
 cleaning-cause = { $why ->
     [replaced] 有同键的新记录
     [expired] 它是墓碑或事务标记，且已过了 delete.retention.ms
@@ -12,71 +12,71 @@ cleaning-cause = { $why ->
     [no-key] 它没有键
    *[other] { $why }
 }
-# en: 8a18d76b
+# en: 25a1c0be
 event-disk-failed = { NODE($nodes) } 上 { $path } 的磁盘损坏了。
-# en: 93427dfa
+# en: 6220fdda
 event-disk-repaired = { NODE($nodes) } 上 { $path } 的磁盘恢复工作。
-# en: 44b55ce8
+# en: 9aa9e87c
 event-disk-replaced = { NODE($nodes) } 上 { $path } 的磁盘换成了空磁盘。
-# en: 6fb39597
+# en: 78d5efbc
 event-disk-resized = { $size ->
     [none] { NODE($nodes) } 上 { $path } 的空间限制已取消。
    *[other] { NODE($nodes) } 上 { $path } 的空间设为 { $size }。
 }
-# en: c8388f01
+# en: 77832c3e
 event-directory-failed = { $halts ->
     [true] Broker { $broker } 终止了。它离不开 { $path }，而{ write-error }。
    *[false] Broker { $broker } 将 { $path } 下线：{ write-error }。其中的副本：{ $replicas }。
 }
-# en: f5eff7ea
+# en: 014ab238
 event-directory-unreported = Broker { $broker } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
 # en: bdea73e9
 event-directory-changed = Broker { $broker } 把它的 { $partition } 副本迁到了 { $path }。
-# en: 0cb1294a
+# en: 25d7ec7b
 event-compacted = Broker { $broker } 压实了 { $partition } 偏移量 { $below } 之前的部分，移除了 { $removed } 条记录。{ $tombstones ->
     [0] { "" }
    *[other] 其中有 { $tombstones } 个过期的墓碑。
 }
-# en: 25423db9
+# en: 6c1068e3
 event-tombstone-missed = Broker { $broker } 在 { $partition } 中仍保留已删除的键 { $key }：它的 Leader 已移除了偏移量 { $offset } 的墓碑。
-# en: 4255af28
+# en: 12b06cd8
 event-marker-missed = Broker { $broker } 错过了 { $partition } 中一个事务的结束：它的 Leader 已移除了偏移量 { $offset } 的标记。
-# en: 54351a15
+# en: 65ecc4c9
 event-topic-auto-created = 因为 { NODE($client) } 请求了主题 { $topic }，Broker { $broker } 让它按默认值创建了出来。
-# en: b9bc2905
+# en: af02364b
 narration-directory-text = 只有写入失败时，Broker 才知道磁盘已满或损坏。
-# en: 04263571
+# en: cce1b55d
 narration-repair-disk-text = 它的记录完好无损。已将它下线的 Broker 要重启后才会再用它。
-# en: 2d0c262f
+# en: 32f8efca
 narration-replace-disk-text = 这个 Broker 失去了该磁盘上的副本，其他磁盘上的完好无损。
-# en: b7e7e130
+# en: 8ff0e3a7
 narration-change-directory-failed = { CAPITAL_NODE($node) } 将 { $path } 连同其中的副本下线：{ write-error }。
-# en: 178af1e7
+# en: a331ae40
 narration-change-directory-unreported = { CAPITAL_NODE($node) } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
 # en: d84eb159
 narration-change-directory-changed = { CAPITAL_NODE($node) } 把 { $partitions } 迁到了 { $path }。
-# en: d3362a5e
+# en: 290d74b2
 narration-change-compacted = { CAPITAL_NODE($node) } 压实了它的 { $partitions } 日志；其余记录的偏移量不变。
-# en: 3176d5c8
+# en: 5e3f75e7
 narration-change-tombstone-missed = { CAPITAL_NODE($node) } 在 { $partitions } 中保留了已删除的键 { $key }：墓碑还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
-# en: 46c3913f
+# en: 35ba8478
 narration-change-marker-missed = { CAPITAL_NODE($node) } 错过了 { $partitions } 中一个事务的结束：标记还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
-# en: d5339baf
+# en: cb2e87dd
 narration-change-auto-created = { CAPITAL_NODE($node) } 请求了不存在的 { $topic }，于是它按默认值被创建（auto.create.topics.enable）。
-# en: f7c3cf3a
+# en: a9097dbe
 why-places-by-count = Broker { $broker } 把新副本放进副本最少的目录。它不看大小，也从不自行迁移副本。
-# en: d463680b
+# en: fe4bef27
 why-directory-use = { $path } 有 { $replicas } 个副本，已用 { $used }。
-# en: 0daea913
+# en: 66e3236c
 why-directory-offline = Broker { $broker } 在写入失败时将 { $path } 下线：{ write-error }。其中的副本保持离线，直到 Broker 带着可用的磁盘重启。
-# en: de53ef43
+# en: 97f23b5b
 why-cleaned = 压实已从 Broker { $broker } 的日志中移除 { $partition } 的偏移量 { $offset }：{ $newer ->
     [none] { cleaning-cause }。
    *[other] 偏移量 { $newer } 的记录有相同的键，取代了它。
 }
-# en: bcd82b2f
+# en: fa48a396
 why-undeleted = 键 { $key } 在偏移量 { $tombstone } 被删除，但 Broker { $broker } 从未收到那个墓碑：它的 Leader 在 delete.retention.ms 之后已将其移除。所以偏移量 { $offset } 的值还在。
-# en: ec60ee73
+# en: 1caff46d
 why-not-cleaned = Broker { $broker } 的清理器还没处理偏移量 { $offset }{ $why ->
     [ratio] ：日志中新内容的比例未超过 min.cleanable.dirty.ratio。
     [active-segment] ：它在活跃日志段中，只有之后的记录才能关闭该段。
@@ -84,17 +84,17 @@ why-not-cleaned = Broker { $broker } 的清理器还没处理偏移量 { $offset
     [min-lag] ：日志段中有未满 min.compaction.lag.ms 的记录时，清理器就停在那里。
    *[other] 。
 }
-# en: 80d19dbf
+# en: e994391e
 history-cleaned = 后来压实移除了它：{ cleaning-cause }。这不算丢失。
-# en: f49e8ae4
+# en: 16e1e003
 why-kept-by-policy = 保留策略对它不适用，因为它的 cleanup.policy 不含 delete。
-# en: 0334eb3a
+# en: 35a7d5e2
 event-auto-creation-refused = Broker { $broker } 未能为 { NODE($client) } 创建主题 { $topic }：{ $error }。
 # en: 95216020
 narration-same-brokers = { $name } 的副本位于 { broker-list }。
-# en: afe986b6
+# en: 884dcf5c
 narration-directory-copying = 一个 broker 正把日志复制到自己的另一块磁盘，同时继续提供服务。
-# en: b1f69ceb
+# en: aff102a5
 narration-directory-moved = 在同一个 broker 的磁盘之间迁移，不会改变 leader 和 ISR。
-# en: ad0b66f9
+# en: 44a5a572
 narration-change-auto-creation-refused = { CAPITAL_NODE($node) } 请求了一个不存在的主题，其自动创建被拒绝：{ $error }。

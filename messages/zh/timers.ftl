@@ -1,4 +1,4 @@
-# en: f41929af
+# en: 5bf04801
 timer-due = { $kind ->
     [message] { DURATION($due_in) } 后，{ timer-owner } 收到消息
    *[other] { DURATION($due_in) } 后，{ timer-owner }：{ timer-name }
@@ -8,7 +8,7 @@ timer-owner = { $partition ->
     [none] { NODE($node) }
    *[other] { NODE($node) }（{ $partition }）
 }
-# en: d6846a0b
+# en: 14f42e00
 timer-name = { $kind ->
     [broker-heartbeat] 心跳
     [initial-registration] initial.broker.registration.timeout.ms 到期
@@ -67,7 +67,7 @@ timer-name = { $kind ->
     [late] 延后的调用
    *[other] { $kind }
 }
-# en: 3897f1c4
+# en: 1415a4c9
 timer-effect = { $kind ->
     [broker-heartbeat] Broker 每隔 broker.heartbeat.interval.ms 发送一次。
     [initial-registration] 届时还没有注册的 Broker 会退出。

@@ -2,7 +2,7 @@
 command-add-broker = Inicia un broker vacío.
 # en: 69be62bd
 menu-add-broker = Añadir un broker
-# en: 48e2e831
+# en: 8685f49f
 argument-add-broker-id = el id del nuevo broker, como b4 o 1004; por defecto: uno más que el mayor
 # en: 440f4ce4
 argument-add-broker-rack = el rack del broker
@@ -13,23 +13,23 @@ command-topic = Crea un topic con sus particiones y réplicas.
 menu-topic = Crear un topic
 # en: 79a2b184
 argument-topic-partitions = el número de particiones; por defecto: num.partitions
-# en: fbb3a6d9
+# en: 577b863e
 argument-topic-replication-factor = el número de réplicas de cada partición; por defecto: default.replication.factor
-# en: c6f1084f
+# en: 7b81ba7f
 argument-as = da nombre a la respuesta para `expect` y `print`; si se rechaza una petición con nombre, la historia
     continúa
 
-# en: 7049402b
+# en: 45ca1ae4
 command-create-partitions = Aumenta el número de particiones.
 # en: 84571523
 menu-create-partitions = Añadir particiones
-# en: c20ba82b
+# en: 2e49b46b
 argument-create-partitions-count = el número de particiones que habrá
-# en: d91fa05f
+# en: 92a2ae0c
 argument-create-partitions-assignment = las réplicas, solo de las particiones nuevas; por defecto: las elige el
     controlador
 
-# en: 80f53e2b
+# en: 2ec4f765
 command-delete-topic = Borra el topic con sus registros y ajustes.
 # en: 8a66e021
 menu-delete-topic = Borrar el topic
@@ -55,60 +55,60 @@ command-produce = Pasa registros al send() de un productor.
 menu-produce = Producir
 # en: c6517a99
 menu-produce-of-producer = Enviar registros
-# en: b9840977
+# en: ff456563
 argument-produce-key = la clave del registro, lo mismo que key=
-# en: 4aa4f66b
+# en: a55790b7
 argument-produce-tombstone = true le da un valor nulo, que borra su clave en un topic compactado
-# en: 6ab98ccf
+# en: 0348d430
 argument-produce-value = el valor del registro; por defecto: el texto de la clave
 # en: 821c0e87
 argument-produce-partition = la partición en la que escribir; por defecto: la elige el particionador
-# en: 448a1e95
+# en: f96929d4
 argument-produce-acks = si difiere del ajuste del productor, envía los registros un segundo productor, con un nombre
     como shop-acks-1
-# en: dffacd5b
+# en: 42f801f0
 argument-produce-enable-idempotence = si el productor que inicie esta línea es idempotente
-# en: 3d66bd50
+# en: 2304d367
 argument-produce-size = el tamaño de cada valor; los bytes se cuentan, pero no se guardan; por defecto: la longitud de
     su texto
-# en: 76efd1af
+# en: 31fcf216
 argument-produce-count = cuántos registros; `{"{"}n{"}"}` en la clave y el valor es el número de cada uno; por defecto:
     1
-# en: 8ade87ec
+# en: b4c13637
 argument-produce-first = número del primer registro; por defecto: 0
 # en: da87ae66
 argument-produce-digits = rellena `{"{"}n{"}"}` con ceros a la izquierda hasta este ancho
 # en: 4b3aec6c
 argument-produce-rate = registros por segundo; por defecto: todos de una vez
-# en: 54b40fce
+# en: ad6b80c4
 argument-produce-endless = con rate=, envía hasta que `rate PRODUCER 0` lo pausa, o 100,000 registros; por defecto: false
-# en: 6f5516ee
+# en: 6263c5fe
 argument-produce-from = el productor; por defecto: `producer`, que se inicia al primer uso
 
-# en: d4484c79
+# en: 047acd27
 command-rate = Cambia cuántos registros por segundo envía un productor en un `produce … rate=` en curso.
 # en: 8e5b5528
 menu-rate = Cambiar su ritmo
-# en: 9e4343e4
+# en: dd9940af
 argument-rate-per-second = registros por segundo; 0 pausa el envío
 
-# en: 8bc4df02
+# en: d1864915
 command-consume = Asigna una partición a un consumidor, que la lee sin parar.
 # en: b2c67515
 menu-consume = Consumir
 # en: 622409ad
 menu-consume-of-consumer = Leer una partición
-# en: 15bcd377
+# en: c1d45379
 argument-consume-from = `saved` empieza en el último commit, o en el primer offset si no hay ninguno; por defecto: saved
     con group.id, si no, earliest
-# en: 68a1b8df
+# en: 293e72dd
 argument-consume-by = el consumidor; por defecto: `consumer`, que se inicia al primer uso
 
-# en: a4335f09
+# en: ed3113da
 command-commit = Guarda la posición del consumidor.
 # en: 47426268
 menu-commit = Guardar su offset
-# en: 848c4fc8
+# en: 7c6d5298
 argument-commit-partition = la partición del commit; un consumidor con group.id puede omitirla para hacer commit de
     todas sus particiones
 # en: abacd464
@@ -118,7 +118,7 @@ argument-commit-by = el consumidor; por defecto: `consumer`
 # en: 7300a427
 argument-commit-mode = si se llama a commitSync() o a commitAsync(); por defecto: sync
 
-# en: bb038ed3
+# en: f09760f3
 command-crash = Termina el proceso al instante.
 # en: e724c679
 menu-crash = Tumbar (kill -9)
@@ -128,18 +128,18 @@ command-stop = Cede el liderazgo y luego termina.
 # en: 172be6b4
 menu-stop = Detener (controlado)
 
-# en: 3957ada2
+# en: 54f800f6
 command-start = Inicia el proceso con su disco de antes.
 # en: cf326051
 menu-start = Iniciar
 
-# en: a5599f5f
+# en: bc678eaf
 command-roll = Lo detiene, lo inicia y espera a que vuelva.
 # en: 2a554346
 menu-roll = Reiniciar (controlado)
-# en: c71c374e
+# en: 4caae23b
 argument-roll-wait = seguir cuando todas sus réplicas estén sincronizadas, o en cuanto sea readmitido; por defecto: isr
-# en: 58e412fc
+# en: 7154442f
 argument-max = la línea falla si una espera dura más; por defecto: 1min
 
 # en: fed70b1d
@@ -152,7 +152,7 @@ command-resume = Deja continuar al proceso pausado.
 # en: f61f4783
 menu-resume = Reanudar
 
-# en: 248f8ae3
+# en: ab7229fd
 command-power-loss = Cae y pierde lo no volcado a disco.
 # en: 23a4ea8c
 menu-power-loss = Corte de luz
@@ -173,39 +173,39 @@ argument-slow-disk-by = latencia extra por escritura; 0ms la quita
 command-retention = Borra los registros más viejos de una réplica, como haría la retención.
 # en: 5f5b7bbe
 menu-retention = Borrar registros viejos
-# en: 4f2f2871
+# en: 1e5af65b
 argument-broker = el broker que tiene la réplica
-# en: e465d76b
+# en: 48450406
 argument-retention-below = se borran los registros anteriores a este offset, pero ninguno a partir del high watermark
 
-# en: 98a87c9f
+# en: 47125aa2
 command-bandwidth = Limita la velocidad a la que la red y el disco de un broker mueven registros.
 # en: 863cef6e
 menu-bandwidth = Limitar su ancho de banda
 # en: ff744fbb
 argument-bandwidth-rate = bytes por segundo
-# en: e1a6518f
+# en: 16220612
 argument-bandwidth-only = el único dispositivo que se limita; por defecto: ambos
 
 # en: af8e72a3
 command-capacity = Fija el tamaño del disco de un broker.
 # en: 09114f4f
 menu-capacity = Fijar el tamaño de su disco
-# en: 9f667a52
+# en: 47624b1e
 argument-capacity-size = el espacio para todos los logs de un disco
-# en: 79119f24
+# en: 1b056437
 argument-capacity-dir = uno de sus log.dirs; por defecto, cada uno
-# en: c4738213
+# en: eb173b30
 command-fail-disk = Rompe el disco de un directorio de logs. El broker lo nota en su siguiente escritura allí.
 # en: c5986989
 menu-fail-disk = Romper un disco
 # en: 3ff209e8
 argument-dir = uno de los log.dirs del broker
-# en: 42a59f58
+# en: 49c45f9f
 command-repair-disk = Hace que un disco roto vuelva a funcionar, con sus registros. Un broker que lo dejó fuera de línea necesita un reinicio.
 # en: 600d5bb5
 menu-repair-disk = Reparar un disco
-# en: 42034c44
+# en: 9f523565
 command-replace-disk = Tumba el broker si está en marcha, y pone un disco vacío en un directorio de logs.
 # en: 1b5ade58
 menu-replace-disk = Sustituir un disco
@@ -214,7 +214,7 @@ menu-replace-disk = Sustituir un disco
 command-hold-replica = Impide que un seguidor haga fetch.
 # en: 5dca16bd
 menu-hold-replica = Frenar una réplica
-# en: 040e492b
+# en: 3f9af2a8
 argument-hold-replica-partition = la partición de la réplica; por defecto: todas las que sigue el broker
 
 # en: 819ef6c2
@@ -232,7 +232,7 @@ command-split = Corta todas las conexiones entre dos grupos de procesos.
 # en: 21d4456c
 menu-split = Dividir la red
 
-# en: 8cf671b9
+# en: a0800dfa
 command-cut = Bloquea todo el tráfico, sin avisar a ningún lado.
 # en: c9c29625
 menu-cut = Cortar
@@ -250,23 +250,23 @@ argument-heal-connection = las conexiones que se restauran; por defecto: todas
 command-slow = Añade latencia a cada mensaje.
 # en: a4499751
 menu-slow = Frenar
-# en: 159c5067
+# en: db36e0ce
 argument-slow-by = latencia extra por mensaje, en cada sentido que indique la línea; 0ms la quita
 
 # en: 522165f5
 command-hold = Retiene los mensajes justo antes de entregarlos.
 # en: 16173805
 menu-hold = Retener
-# en: f32cfacf
+# en: 38c0be59
 argument-hold-only = deja pasar las respuestas: `hold b2>b1:fetch only=requests` impide que b2 haga fetch, mientras b1
     sigue copiando de b2
 
-# en: a05ad85d
+# en: be90ea20
 command-release = Entrega los mensajes retenidos y deja de retener.
 # en: 894795f5
 menu-release = Soltar
 
-# en: bf722e71
+# en: e61e990b
 command-step = Deja pasar un mensaje en cada sentido retenido.
 # en: 01f53e54
 menu-step = Dejar pasar uno
@@ -278,36 +278,36 @@ command-lose = Descarta el próximo mensaje y cierra su conexión.
 # en: b673d3c5
 menu-lose = Perder el próximo mensaje
 
-# en: 6bade308
+# en: 9937c47e
 command-reset = Cierra la conexión y descarta los mensajes en vuelo.
 # en: 20821e8c
 menu-reset = Reiniciar
 
-# en: b2948928
+# en: 6294958c
 command-elect = Pide una elección al controlador, como kafka-leader-election.
 # en: dfab5d0e
 menu-elect = Elegir un líder
 # en: 380343ca
 menu-elect-of-cluster = Elegir todos los líderes
-# en: 482dcada
+# en: 6af84ab4
 argument-elect-partition = la partición que elige líder; por defecto: todas las particiones
 
-# en: 356338f6
+# en: 1dcc8297
 command-reassign = Cambia qué brokers guardan la partición.
 # en: 8a049183
 menu-reassign = Mover a otros brokers
-# en: cd370f80
+# en: ef61ea11
 argument-reassign-replicas = las réplicas de destino, primero el líder preferido
-# en: c94e3082
+# en: f369b3af
 argument-reassign-throttle = limita la copia, como --throttle, hasta que `reassign verify` quite el límite; repite la
     línea para cambiarlo
-# en: e420b113
+# en: 348e45ff
 argument-reassign-additional = si es false, la línea se rechaza mientras haya otra reasignación en curso; por defecto:
     true
-# en: 8529be8c
+# en: 4153d5cd
 argument-reassign-allow-replication-factor-change = si puede cambiar el número de réplicas; por defecto: true
 
-# en: e592383b
+# en: 6aa965f4
 command-reassign-cancel = Cancela una reasignación en curso y restaura las réplicas anteriores.
 # en: 2d1f49a5
 menu-reassign-cancel = Cancelar el traslado
@@ -317,7 +317,7 @@ command-unregister = Quita el broker de los metadatos del clúster.
 # en: 5423dc48
 menu-unregister = Dar de baja
 
-# en: b669655c
+# en: 1ea0a00f
 command-config-topic = Cambia ajustes de un topic.
 # en: a2f1f8cc
 menu-config-topic = Ajustes
@@ -327,27 +327,27 @@ command-config-cluster = Cambia los valores por defecto de todos los topics y br
 # en: 2e95fe49
 menu-config-cluster = Ajustes
 
-# en: f4fa477c
+# en: 3aa1d514
 command-config-broker = Cambia los ajustes dinámicos de un broker en marcha.
 # en: a6819450
 menu-config-broker = Límite de replicación
 
-# en: 974a5bdb
+# en: ae9ea261
 command-config-process = Cambia ajustes de un proceso.
 # en: 984ccc61
 menu-config-process = Ajustes
 
-# en: abd3bf29
+# en: 99a9a40e
 command-config-producer = Cambia ajustes de un productor.
 # en: 3fd9e68f
 menu-config-producer = Ajustes
 
-# en: 4562c7fd
+# en: 63289f9e
 command-config-consumer = Cambia ajustes de un consumidor.
 # en: b8483f1e
 menu-config-consumer = Ajustes
 
-# en: f8209482
+# en: 9d516898
 command-describe = Muestra la salida de kafka-topics --describe.
 # en: c59be057
 menu-describe = Describir
@@ -355,14 +355,14 @@ menu-describe = Describir
 menu-describe-of-cluster = Describir todos los topics
 # en: 7b498f48
 argument-describe-topic = el topic que se describe; por defecto: todos los topics
-# en: 81df9d2d
+# en: 3cddcf67
 argument-describe-only = imprime solo lo que selecciona esta opción de kafka-topics
-# en: 5cd229f6
+# en: 2181a532
 argument-exclude-internal = omite los topics propios de Kafka
-# en: 34f430ad
+# en: 79a1523f
 argument-describe-from = el broker que responde con sus propios metadatos; por defecto: los metadatos del controlador
 
-# en: 8ad301ba
+# en: d0e50170
 command-get-offsets = Muestra la salida de kafka-get-offsets.
 # en: 51c4168c
 menu-get-offsets = Ver sus offsets
@@ -370,28 +370,28 @@ menu-get-offsets = Ver sus offsets
 menu-get-offsets-of-cluster = Ver todos los offsets
 # en: 1d8635a7
 argument-get-offsets-of = un topic o una partición; por defecto: todas las particiones
-# en: 2fd94d15
+# en: bad9cd47
 argument-get-offsets-time = latest, earliest, max-timestamp, earliest-local, latest-tiered, earliest-pending-upload, sus
     números de -1 a -6, o una marca de tiempo en ms; por defecto: latest
 
-# en: 36820338
+# en: 4689dbb6
 command-reassign-list = Muestra la salida de kafka-reassign-partitions --list.
 # en: 2f1fa6c0
 menu-reassign-list = Listar reasignaciones
 
-# en: 4f4bba05
+# en: ce27d304
 command-reassign-verify = Informa sobre un plan, y quita sus límites de velocidad si no hay ninguna reasignación en
     curso.
 # en: 24b98931
 menu-reassign-verify = Verificar el traslado
-# en: 58efaea8
+# en: b9709c28
 argument-reassign-verify-partition = en vez de un plan: compara esta partición con el destino de su traslado en curso o,
     si no hay, con sus réplicas actuales
-# en: 0912867b
+# en: 1d510c37
 argument-reassign-verify-preserve-throttles = si los límites se mantienen al terminar la reasignación; por defecto:
     false
 
-# en: 1d70cd7a
+# en: 77be6b6b
 command-print = Muestra lo que lleva impreso la herramienta de Kafka correspondiente: kafka-console-producer para un
     productor, kafka-console-consumer para un consumidor, o la de administración para una petición con nombre.
 # en: 44d30cc1
@@ -422,7 +422,7 @@ menu-subscribe = Suscribir
 # en: 91ec80d7
 argument-by = un consumidor con group.id
 
-# en: cc17e527
+# en: 7c3ff73c
 command-unsubscribe = Cede sus particiones y sale del grupo, sin commit.
 # en: a2c8de01
 menu-unsubscribe = Salir de su grupo
@@ -432,12 +432,12 @@ command-stop-polling = Deja de llamar a poll(), como haría una aplicación ocup
 # en: 63a26f40
 menu-stop-polling = Dejar de llamar a poll()
 
-# en: 6ba6e561
+# en: 79ccf276
 command-resume-polling = La aplicación vuelve a llamar a poll().
 # en: 0e61f578
 menu-resume-polling = Volver a llamar a poll()
 
-# en: 1e71b5e9
+# en: ab1ab680
 command-groups-describe = Muestra la salida de kafka-consumer-groups --describe.
 # en: 2b305495
 menu-groups-describe = Describir
@@ -448,25 +448,25 @@ argument-groups-describe-show = la tabla que se imprime; por defecto: offsets
 # en: 61cd4767
 argument-groups-describe-verbose = añade épocas y asignaciones
 
-# en: c4a9e6b1
+# en: 32ddf091
 command-groups-reset-offsets = Mueve los offsets confirmados del grupo.
 # en: c5b8c5e1
 menu-groups-reset-offsets = Restablecer sus offsets
 # en: 49c8ddcb
 argument-group = el group.id del grupo
-# en: 85b6ee6e
+# en: f70e8c77
 argument-groups-reset-offsets-of = topics o particiones, separados por comas; por defecto: todos los que tienen un
     offset
 # en: 94ce2387
 argument-groups-reset-offsets-to = el nuevo offset: earliest, latest, current o un número
-# en: 643f8296
+# en: 64768726
 argument-groups-reset-offsets-shift-by = en vez de to=: avanza esta cantidad de registros, o retrocede si es negativa
-# en: 74e1b873
+# en: 1c813f6c
 argument-groups-reset-offsets-by-duration = en vez de to=: al primer registro que tenga como mucho esta antigüedad
-# en: c283436f
+# en: e65ad17f
 argument-groups-reset-offsets-execute = true los guarda y espera a que termine; por defecto: una simulación
 
-# en: 49914cda
+# en: 236e72c2
 command-groups-delete = Borra un grupo sin miembros, con sus offsets.
 # en: ce41734c
 menu-groups-delete = Borrar el grupo
@@ -493,11 +493,11 @@ command-transaction-copy = Abre una transacción de leer, procesar y escribir.
 # en: e2d51481
 menu-transaction-copy = Copiar lo consumido en una transacción
 
-# en: 228747b4
+# en: 1655592c
 command-add-controller = Inicia otro controlador, con el disco vacío.
 # en: 7ea4e8ed
 menu-add-controller = Iniciar otro controlador
-# en: 1bb0d81d
+# en: 4ecfdb38
 argument-add-controller-id = el id del nuevo controlador, como c4; por defecto: uno más que el mayor
 
 # en: fe481db0
@@ -507,7 +507,7 @@ menu-add-voter = Añadir a los votantes
 # en: ff9b3df1
 argument-controller = un controlador, por id, rol o alias
 
-# en: 173cf077
+# en: 3e8fd37d
 command-remove-voter = Convierte a un votante en observador, como kafka-metadata-quorum remove-controller.
 # en: d981d526
 menu-remove-voter = Quitar de los votantes

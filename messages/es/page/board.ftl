@@ -27,9 +27,9 @@ underReplicated = subreplicada
 underMinIsr = bajo ISR mín.
 # en: d60aeb0a
 leader = líder
-# en: e7a4b459
+# en: e095d9d6
 believesToLead = cree liderar, época { $epoch }
-# en: a1c9b45c
+# en: 4b151602
 notYetLeader = elegido sin saberlo
 # en: 9b37aff1
 follower = seguidor
@@ -61,7 +61,7 @@ highWatermark = HW { $offset }
 savedOffset = guardó { $offset }
 # en: 6085e6da
 flushedOffset = { $offset } en disco
-# en: a7dfcc6e
+# en: 66b9327a
 tileRole =
     .leader = líder
     .believes = cree liderar
@@ -76,21 +76,21 @@ tileDescription = { $behind ->
 brokers = brokers
 # en: 79be362b
 replicaOn = { $partition } en el broker { $broker }
-# en: 8510c902
+# en: a58b0f9e
 offsetsDescription = { $highWatermark ->
     [none] Offset inicial { $logStartOffset }, high watermark desconocido, offset final { $logEndOffset }.
    *[other] Offset inicial { $logStartOffset }, high watermark { $highWatermark }, offset final { $logEndOffset }.
 }
-# en: 84b0bb09
+# en: 7cc7bf01
 flushedDescription = Volcado a disco por debajo de { $offset }.
-# en: 93d5034b
+# en: 72a97b28
 divergenceDescription = Desde { $offset }, su log no es el del líder.
-# en: a4a4b2f8
+# en: 771d4b5d
 followerDescription = { $offset ->
     [-1] No sabe nada del broker { $broker } en esta época.
    *[other] Sabe que el broker { $broker } está en { $offset }.
 }
-# en: 513ebec0
+# en: c5b6a0ae
 consumerDescription = El consumidor { $node } está en { $position }.
 # en: 18f4c006
 acks = acks={ $acks }
@@ -121,11 +121,11 @@ acknowledgedRange = { $first ->
 }
 # en: acd92404
 held = retenido
-# en: 6120b8c5
+# en: d12dc917
 addedLatency = entre { $one } y { $other }: cada mensaje tarda { $ms } ms más
-# en: f517bc48
+# en: 15cedd83
 connection = Conexión entre { $one } y { $other }
-# en: f4b86fe1
+# en: bcc0da51
 parkedRequest = { $kind ->
     [produce] espera HW { $offset }
    *[other] fetch en { $offset } espera
@@ -155,7 +155,7 @@ noValue = sin valor
 value = valor { $value }
 # en: 99023841
 fromProducer = de { $producer }
-# en: fdfc7a93
+# en: 60400461
 committed = { $isCommitted ->
     [true] bajo el high watermark
    *[false] no está bajo el high watermark

@@ -1,10 +1,10 @@
 # en: 7dd2683d
 heading = ¿Y si una cosa hubiera sido distinta?
-# en: 3db8642d
+# en: 33ffb688
 introduction = Las mismas acciones se repiten en los mismos instantes, junto a la ejecución que acabas de ver.
 # en: 645271a1
 currentSetting = Esta ejecución: { $setting }
-# en: 0f393e62
+# en: 474e6f09
 settings =
     .acks = A qué espera el productor
     .min-insync-replicas = Copias que deben estar sincronizadas
@@ -18,7 +18,7 @@ acksValues =
     .none = nadie (acks=0)
     .leader = el líder (acks=1)
     .all = todo el ISR (acks=all)
-# en: 48a7de36
+# en: 2311f008
 copies = { $count ->
     [1] 1 copia
    *[other] { $count } copias
@@ -31,11 +31,11 @@ switchValues =
 switchOffRule = Desactivar una regla de Kafka
 # en: 451d24c9
 switchOn = Activarla
-# en: 768cb1f3
+# en: c2f9c0b0
 originalRun = Tal como fue
 # en: 4ca76cec
 changedRun = Con un cambio
-# en: 3771c620
+# en: a01b8d54
 chooseOtherChange = { $setting }: elegir otro cambio
 # en: 716ba9d3
 outcomePrefix = Al final:
@@ -43,7 +43,7 @@ outcomePrefix = Al final:
 notesHeading = En la ejecución cambiada
 # en: a1663261
 partitionSelector = Partición en ambos escenarios
-# en: 63c2c1c2
+# en: ff86e454
 timeSlider = Lugar en ambas ejecuciones
 # en: 6348b03b
 next = Siguiente
@@ -63,19 +63,19 @@ ruleLabel = { $state ->
 }
 # en: 2d730af3
 theRule = La regla: { $statement }
-# en: 68b1065e
+# en: 9649aee9
 momentHeading = ¿Y si hubiera ocurrido en otro momento?
 # en: 205857b1
 actAt = A los { CLOCK($time) } s: { $act }
-# en: d4cfd163
+# en: ff4adde2
 momentIntroduction = Arrastra el momento. Se cuenta desde la acción anterior, y las acciones posteriores mantienen su distancia.
 # en: 97367652
 otherChange = Otro cambio
-# en: 10ce36bc
+# en: 06ad5fd0
 computing = Probando cada momento …
-# en: 233b5117
+# en: 11322d41
 runCount = A partir de { $runs } ejecuciones del modelo.
-# en: c8888ef5
+# en: d3f57304
 tooManyMoments = Esta acción tiene demasiados momentos que probar, o sus ejecuciones son demasiado largas. El límite es de 2000 ejecuciones cortas. Elige una acción que siga de cerca a otra.
-# en: 65bc3d92
+# en: e8a62a83
 cannotMove = Esta acción no se puede mover: { $reason }

@@ -16,16 +16,16 @@ option = Opción
 copy = Copiar
 # en: b1f54f3d
 copied = Copiado.
-# en: 32967c60
+# en: beb54e0f
 notCopied = El navegador no deja copiar a esta página. El texto está seleccionado: cópialo con el teclado.
 # en: 9eaa85f2
 hint = Esta salida se actualiza en vivo. Selecciona un campo para ver qué significa.
-# en: dd2f7ddb
+# en: 9254a9f2
 hintByTool =
     .producer = Lo que kafka-console-producer imprimiría para este productor: solo reintentos y fallos.
     .consumer = Lo que kafka-console-consumer imprimiría para este consumidor.
     .ran = Todos los comandos de administración de esta ejecución, con su salida.
-# en: 38fc59ab
+# en: f837ab8d
 noOutputByTool =
     .describe = Sin salida: no coincide ninguna partición ni topic.
     .get-offsets = Sin salida: ninguna partición tiene ese offset.
@@ -37,7 +37,7 @@ noOutputByTool =
 noOutput = Sin salida.
 # en: 7699199a
 waiting = esperando la respuesta…
-# en: d56a9e42
+# en: e65c02a4
 omittedLines = { $lines ->
     [1] Se omite una línea anterior.
    *[other] Se omiten { $lines } líneas anteriores.
@@ -110,11 +110,11 @@ suggestions = Sugerencias
 transcript = Comandos y su salida
 # en: a2402435
 runningOutput = Salida de { $command }
-# en: 10f1f2de
+# en: bc72c68d
 waitingForRecords = Esperando registros. Mientras, puedes escribir otro comando.
 # en: f8b9ff5b
 failed = falló
-# en: d611c8a7
+# en: 623387d3
 notInEffect = deshecho, o posterior al momento mostrado
 # en: a3582644
 save = Guardar
@@ -122,7 +122,7 @@ save = Guardar
 saveAndRun = Guardar y ejecutar
 # en: d12df616
 cancel = Cancelar
-# en: e7150a0b
+# en: e5b4e8d5
 earlierLines = No se muestran { $count } líneas anteriores. Acota la salida con grep o head.
-# en: f67d1b4f
+# en: c4d47235
 stopped = Detenido. Esta línea no cambió nada y las siguientes no se ejecutaron.

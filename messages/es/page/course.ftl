@@ -1,6 +1,6 @@
-# en: 2294afcf
+# en: 0c0e4f56
 title = Aprende cómo guarda Kafka un registro
-# en: 6efec12b
+# en: 51c276b3
 introduction = Mira una historia y predice su resultado. Luego inténtalo tú. Todos los niveles están abiertos.
 # en: 61a427ae
 start = Empezar: { $title }
@@ -8,7 +8,7 @@ start = Empezar: { $title }
 resume = Continuar: { $title }
 # en: fe6f5eb5
 doneCount = { $done } de { $all } hechos
-# en: 505b0f4b
+# en: 9be27c18
 kinds =
     .story = Historia
     .challenge = Reto
@@ -23,21 +23,21 @@ solvedIn = { $moves ->
     [1] Resuelto en 1 jugada
    *[other] Resuelto en { $moves } jugadas
 }
-# en: d3d2d2d5
+# en: 8e541dbb
 predicted = { $right } de { $all } acertadas
 # en: 96d206cf
 levelNumber = Capítulo { $chapter }, nivel { $level } de { $levels }
 # en: 846f170b
 route = La ruta principal
-# en: 347d4bdf
+# en: 8d71f188
 routeSummary = Lo esencial, en el orden del ensayo. Empieza aquí.
 # en: 62e5a413
 routeLevelNumber = Ruta principal: { $level } de { $levels }
 # en: d4b3d5a2
 byChapter = Los { $levels } niveles, por capítulos
-# en: 79bfae7f
+# en: c4784669
 routeEnd = Esa era la ruta principal
-# en: 8e6156cd
+# en: bd74f7bc
 afterRoute = Los capítulos tienen más sobre consumidores, operación y elecciones.
 # en: 133b4c6a
 readEssay = ¿Prefieres leer? El ensayo trata lo mismo.
@@ -49,24 +49,24 @@ previous = Nivel anterior
 skip = Saltar al siguiente nivel
 # en: d8c987f1
 unknownLevel = El curso no tiene ningún nivel llamado { $name }.
-# en: dd591b12
+# en: 4edfc3a6
 storedLocally = Tu progreso y tus soluciones solo se guardan en este navegador.
-# en: fb6ad1d9
+# en: f5599acc
 notStored = Un simulador incrustado no guarda nada. Tu progreso dura hasta que salgas de esta página.
 # en: 28f6597e
 moveProgress = Pasar a otro navegador
-# en: 77fc9bd7
+# en: 43b2dd2b
 linkLabel = Abre allí este enlace. Añade tu progreso al que tenga ese navegador.
-# en: defde992
+# en: 486b3974
 progressAdded = { $count ->
     [1] Se añadió el progreso del enlace: hay 1 nivel más hecho.
    *[other] Se añadió el progreso del enlace: hay { $count } niveles más hechos.
 }
-# en: de2f9614
+# en: ed096b99
 badLink =
     .damaged = El enlace con tu progreso está dañado, quizá cortado. No se cambió nada. Cópialo de nuevo, entero.
     .newer = El enlace con tu progreso viene de un Highwater más nuevo. No se cambió nada.
-# en: 9371e95e
+# en: 5e610a2c
 storageProblems =
     .damaged = El progreso guardado en este navegador está dañado. Se deja como está, y el nuevo no se guarda.
     .newer = El progreso de este navegador lo guardó un Highwater más nuevo. Se deja como está, y el nuevo no se guarda.
@@ -75,7 +75,7 @@ storageProblems =
 backUp = Hacer una copia y volver a guardar
 # en: f943b31e
 chapter = Capítulo { $number }: { $title }
-# en: dea2a357
+# en: 3342b12f
 keep = Tres cosas para recordar
 # en: 4696807d
 comesNext = En el próximo capítulo: { $summary }
@@ -87,9 +87,9 @@ tryFreely = Pruébalo en el modo libre
 allLevels = Todos los niveles
 # en: 239c952d
 checkCluster = Revisa tu propio clúster
-# en: ce7d55ca
+# en: 1cd83a3e
 takeHome = Los ajustes que conviene llevarse
-# en: e6816bd0
+# en: 404cd0dd
 settings =
     .copies = En cada topic. Puede faltar un broker, y quedan dos copias.
     .minimum = En cada topic. El valor por defecto de Kafka es 1, con el que acks=all puede significar una sola copia.
@@ -104,17 +104,17 @@ backToEssay = ← Volver al ensayo
 prediction = Predice
 # en: 3e690478
 numbered = Predice: pregunta { $number } de { $all }
-# en: b0507cea
+# en: d3a469fa
 beforeQuestion = La historia se detiene antes de un resultado y pregunta qué esperas.
-# en: 82b0124f
+# en: c5a97835
 chooseHint = Elige una, o sigue sin elegir.
-# en: a30c9757
+# en: a75cf2de
 watchHint = Sigue, y la ejecución lo mostrará.
-# en: 3c18d532
+# en: 2941ea76
 right = La ejecución muestra que acertaste.
-# en: 6f7af021
+# en: f67644e6
 wrong = La ejecución fue por otro camino.
-# en: 68d0a269
+# en: d2b08d9d
 unanswered = Esto es lo que mostró la ejecución.
 # en: caf4a7ef
 rightAnswerPrefix = Lo que pasó:
@@ -123,14 +123,14 @@ ownAnswerPrefix = Tu respuesta:
 
 # en: 19b30701
 goal = Meta
-# en: c48634a2
+# en: 46f089a9
 goalStates =
     .holds = Se cumple:
     .open = Aún no:
     .broken = Incumplido:
 # en: f2ee518a
 moves = Tus jugadas
-# en: cee5d697
+# en: 43c9b25e
 moveCount = { $moves ->
     [0] Aún sin jugadas.
     [1] Llevas 1 jugada.
@@ -143,21 +143,21 @@ challengeSolvedIn = { $moves ->
 }
 # en: 916ea57c
 fewest = Se puede en { $moves }.
-# en: 925367c9
+# en: b8fb0732
 bestKnown = La mejor marca conocida es { $moves }.
-# en: f1718c27
+# en: 2a8fa319
 isFewest = No se conoce un camino más corto.
-# en: 91f95a59
+# en: 51b8378e
 solutionWasShown = Meta alcanzada. Una solución mostrada no cuenta: empieza de nuevo para resolverlo tú.
 # en: cfb26f31
 time = Tiempo
-# en: 14790aee
+# en: c515de97
 timeIsPaused = El tiempo está parado hasta que lo dejes correr.
-# en: 5c5e4257
+# en: a38a38f9
 beforeTest = Haz tus jugadas y luego ponlas a prueba.
-# en: 1c1e89fa
+# en: 427cfddf
 nothingHappens = En el próximo minuto solo hay latidos y fetches vacíos. Haz una jugada, o espera.
-# en: 3649c03c
+# en: 5b458467
 moveUnavailable = Esa jugada está agotada, o ahora no es posible. Un broker tarda unos segundos en apagarse o arrancar.
 # en: 6bbea6aa
 oneStep = Un paso
@@ -185,9 +185,9 @@ replayOwnSolution = Ver mi solución
 solution = Una solución
 # en: a70f5d95
 tryAgain = Intentarlo de nuevo
-# en: 862e29a5
+# en: 13736bd1
 solutionIsOutdated = Este reto ha cambiado, y tu solución guardada ya no lo resuelve. Sigue marcado como hecho.
-# en: 09316063
+# en: f11a8fca
 outcomes =
     .failed = Este intento ya no puede alcanzar el objetivo.
     .rests = Aún no. Haz o deshaz una jugada: esperar no sirve.
@@ -200,21 +200,21 @@ notMet = No se cumple: «{ $goal }».
 earlier = A los { $seconds } s:
 # en: 85bed4cb
 nothingSent = No se ha enviado ningún registro nuevo.
-# en: faf36ff9
+# en: f5600e05
 leads = El broker { $broker } lidera { $partition }.
-# en: 7f06788c
+# en: 5b60adfc
 nobodyLeads = Nadie lidera { $partition }.
-# en: 7c6a3579
+# en: 30f8e85a
 notItsTurn = No le tocaba al broker { $broker }: una elección toma el primero sincronizado de la lista.
-# en: 863c65f8
+# en: 8b947b18
 watchSlowly = Verlo despacio
-# en: 882f4179
+# en: 64996a89
 askWhy = Todas las causas
 # en: 576cdcb0
 unmadeMove = No has hecho la jugada «{ $move }».
-# en: 6d6dc198
+# en: e0051e93
 ownSolutionWasReplayed = Objetivo alcanzado. Esa era tu propia solución.
-# en: 3bce5e25
+# en: 0e79562b
 mistakes =
     .harmful = «{ $move }» fue el error: sin esa jugada, este intento gana.
     .wrongChoice = «{ $move }» fue el error: con otra jugada en su lugar, este intento gana.
@@ -233,7 +233,7 @@ brokenRule = Rompió la regla «{ $goal }».
 designTitle = Tu diseño
 # en: 59ceb922
 option = { $text } · coste { $cost }
-# en: 07d313ac
+# en: 7149957f
 budget = Coste: { $cost } de un máximo de { $budget }
 # en: a05901f3
 attack = Ataca mi diseño
@@ -245,11 +245,11 @@ attackerMoves = Las jugadas del atacante, hasta { $presses } seguidas
 shortest = El ataque más corto:
 # en: 80461c27
 playAgain = Repetir el ataque
-# en: c18a11cb
+# en: b6f110b7
 timePasses = Pasa el tiempo, hasta que se celebra cualquier elección pendiente.
 # en: b1b46281
 chosenOption = “{ $headline }: { $text }”
-# en: fccf8798
+# en: fb0a7d97
 blamed = { $count ->
     [1] Tu elección { AND($choices) } permitió este ataque.
    *[other] Tus elecciones { AND($choices) } permitieron este ataque. Cambiar una de ellas lo detiene.
@@ -258,5 +258,5 @@ blamed = { $count ->
 noSingleChoice = Ningún cambio único dentro del presupuesto basta. Cambia dos o más opciones.
 # en: ff2f66b2
 held = Tu diseño resiste.
-# en: a471e6dc
+# en: 93193639
 searched = La búsqueda probó las { $runs } secuencias de hasta { $presses } jugadas del atacante, y nada más.

@@ -1,17 +1,17 @@
 # en: f898d03a
 title = Cambiar la ejecución
-# en: 60309abd
+# en: 212e3983
 tabs =
     .settings = Ajustes
     .rules = Reglas de Kafka
 
 # en: b2c1e406
 search = Buscar ajustes
-# en: 9d5f47ea
+# en: 9663da26
 noMatch = Ningún ajuste coincide.
-# en: 35722a2d
+# en: c6814181
 notModelled = Kafka también tiene estos ajustes, pero no están modelados: { $names }
-# en: 6c5e127c
+# en: 46a573e6
 defaultOf = { $name } es el valor por defecto de los brokers para el ajuste de topic { $setting }.
 # en: 38a81aeb
 scopes =
@@ -21,7 +21,7 @@ scopes =
     .controller = Controlador
     .producer = Productor
     .consumer = Consumidor
-# en: 52effdda
+# en: 2cd584bc
 scopeSelector = Mostrar los ajustes de
 # en: 9e9d1089
 ownerSelector =
@@ -46,11 +46,11 @@ moreSettings =
     .consumer = { $count } ajustes más de consumidor
 # en: 2eb1d685
 dynamicNote = Los cambios se aplican al clúster en marcha.
-# en: 83961ecd
+# en: 4479b09a
 staticNote = Se lee al arrancar, así que un cambio repite la historia.
 # en: d323af69
 isSet = fijado
-# en: ccc7c7fc
+# en: de50ceb5
 brokersDiffer = Los brokers difieren: { $values }.
 # en: 6f91e943
 defaultIs = Por defecto { $value }
@@ -60,13 +60,13 @@ apply = Aplicar
 applyAndRerun = Aplicar y repetir
 # en: 474f2cb3
 applyFromHere = Aplicar desde aquí
-# en: d890d59e
+# en: 341e9d49
 applyFromHereHint = Solo el modelo puede hacerlo. Kafka necesitaría un reinicio o un cliente nuevo.
 # en: 4b1df4e1
 resetToDefault = Restablecer
 # en: e6c6e4cb
 applied = { $name } vale ahora { $value }.
-# en: 09751d93
+# en: 9143319e
 pending = El cambio va camino del controlador y se aplicará cuando siga la ejecución.
 # en: 3f908dbc
 wasRerun = { $isChecked ->
@@ -91,12 +91,12 @@ clusterDefault = valor del clúster
 # en: 965ed0d4
 allBrokers = todos los brokers
 
-# en: 7c3e8d85
+# en: 8499b9d5
 rulesIntroduction = Desactiva una regla de seguridad de Kafka para ver qué evita. Afecta a todos los procesos desde este
     momento.
 # en: b97b268e
 searchRules = Buscar reglas
-# en: e6c5e3a8
+# en: 2d11e903
 noRuleMatches = Ninguna regla coincide.
 # en: e6217564
 source = desde { $since } · { $source }
@@ -107,7 +107,7 @@ on = sí
 # en: 921c14fc
 switchLabel = Regla { $name }
 
-# en: 9e031ead
+# en: 88654bef
 storyIntroduction = Esta ejecución como texto, con tus acciones. Si ejecutas una versión editada, esta queda como rama.
 # en: 86e85d90
 text = Texto de la historia
@@ -134,19 +134,19 @@ runFailed = La ejecución falló:
 errorLocation = línea { $line }, columna { $column }
 # en: b61fb3fe
 loadCurrentRun = Cargar la ejecución actual
-# en: 3bc505a0
+# en: ea668c2d
 tooLarge = { $name } tiene { $bytes } bytes; el límite es { $most }.
 # en: c2407c73
 unreadable = No se pudo leer { $name }.
-# en: 07d4f463
+# en: cf49040e
 fileLoaded = { $name } está cargado y aún no se ha ejecutado.
 # en: e5450df4
 defaultTitle = Una historia tuya
 # en: 917902c0
 suggestions = Sugerencias
-# en: bf4a1848
+# en: 2114e5db
 suggestionsHint = Ctrl+Espacio salta aquí desde el texto.
 # en: fe0694c9
 syntaxHint = Cada línea es un comando, seguido de argumentos y opciones clave=valor.
-# en: 62770363
+# en: cd40e29a
 isOnStage = Este texto ya está en el escenario.

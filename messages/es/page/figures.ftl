@@ -7,7 +7,7 @@ outcomes =
     .undecided = sin decidir
     .safe = a salvo
     .impossible = imposible
-# en: 70c6832d
+# en: 5699e16b
 verdicts =
     .lost = Perdido.
     .duplicated = Guardado dos veces.
@@ -16,7 +16,7 @@ verdicts =
     .undecided = Sin decidir.
     .safe = A salvo.
     .impossible = No es posible.
-# en: 7dada92c
+# en: b3a3e2ab
 reason = { $reason ->
     [lost-after-answer] Al productor se le dijo que { $record } está escrito, pero al final el líder no tiene { $record }.
     [lost-without-answer] Al final el líder no tiene { $record }. El productor no pidió respuesta y nunca se entera.
@@ -33,7 +33,7 @@ reason = { $reason ->
     [nothing-sent] No se envía ningún registro y no se pierde ninguno.
    *[impossible] En este momento no se puede realizar una de las acciones de la historia.
 }
-# en: d881c090
+# en: d4e7cc8a
 withOthers = { $others ->
     [1] { $sentence } Otro registro tiene este resultado.
    *[other] { $sentence } Otros { $others } registros tienen este resultado.

@@ -15,17 +15,17 @@ examples =
 examplesLabel = Búsquedas comunes
 # en: b1ec8609
 otherGroup = Más historias
-# en: 4ec4e9e0
+# en: e83a2a53
 isOpen = abierta
 # en: f475c544
 storyLength = { $steps ->
     [1] { $steps } paso · { $minutes } min
    *[other] { $steps } pasos · { $minutes } min
 }
-# en: 89f432a8
+# en: 049d8320
 resultCount = { $count ->
     [1] 1 historia
    *[other] { $count } historias, primero la más cercana
 }
-# en: 2885f40c
+# en: 3e5dd611
 noMatch = Ninguna historia coincide con «{ $query }». Aquí están todas.

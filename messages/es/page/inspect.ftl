@@ -14,15 +14,15 @@ tabs =
     .console = Consola
     .story = Texto
     .change = Cambiar
-# en: f190d7d2
+# en: bb2fc2b7
 layers = También en el escenario
-# en: 221e49a5
+# en: 34e98739
 layerNames =
     .internals = el interior, al salir de esta pestaña
     .idle-messages = latidos y fetches vacíos
     .disk-layer = lo volcado a disco
     .overview = una vista de todas las particiones
-# en: 3423dfeb
+# en: a7803188
 changeHints =
     .cluster = Añade topics, clientes o controladores, convoca una elección, divide la red.
     .settings = Configura topics, brokers y clientes, o desactiva una regla de seguridad.
@@ -31,13 +31,13 @@ changeHints =
 
 # en: 82916412
 eventsTitle = Qué pasó
-# en: 0aed3ca5
+# en: 3a42000a
 empty = Nada aún. La historia empieza aquí.
 # en: 0fc80665
 goToEvent = Ir a este momento (segundos desde el inicio)
-# en: 3f525d14
+# en: 7f0e44d9
 showRule = La regla que lo explica
-# en: 418131f1
+# en: 9cd136c3
 whyRefused = ¿Por qué se rechazó?
 
 # en: f2be6af2
@@ -48,18 +48,18 @@ askAboutHighWatermark = Preguntar por el high watermark
 otherQuestions = Otras preguntas
 # en: 7257cb33
 rootCause = Causa raíz
-# en: e77cd0ce
+# en: 1d4cc6d9
 stepsBetween = { $count } pasos intermedios
 # en: 3d0387e7
 moreBranches = { $count } más
-# en: ace678c8
+# en: 45f84bcf
 allCausesApply = Todo esto a la vez:
 # en: edd302c4
 stepByStep = Paso a paso
 
 # en: b74b5116
 metricsTitle = Métricas (JMX)
-# en: 9a1dc772
+# en: 3333093c
 note = Lo que este proceso informa ahora. Las métricas PerSec son recuentos desde su arranque.
 
 # en: f1367bb5
@@ -79,9 +79,9 @@ viewSelector = Qué mostrar
 views =
     .records = Registros
     .costs = Costos
-# en: 7b2a7936
+# en: 37ede97a
 caption = Una fila por registro entregado a send(), primero el más reciente
-# en: 3ded0740
+# en: c7eb7a26
 columns =
     .record = Registro
     .producer = Productor
@@ -90,9 +90,9 @@ columns =
     .told = Respuesta recibida
     .copies = Copias, por broker
     .fate = Estado
-# en: c66800f0
+# en: 2ec23a1d
 noneYet = Aún no se ha enviado ningún registro.
-# en: 868445be
+# en: 907640c8
 historyLabel = Qué fue de { $record }
 # en: 4c08a602
 inPageCache = en la caché de páginas
@@ -106,13 +106,13 @@ processDown = proceso caído
 showFlushed = Mostrar en el escenario lo volcado a disco
 # en: 8094fdc4
 formerPlace = { $partition }, estaba @ { $offset }
-# en: 31df8937
+# en: 0a1dc95e
 acknowledged = éxito, tras { DURATION($micros) }
-# en: faf3d34f
+# en: 450819cc
 failed = { $error }, tras { DURATION($micros) }
-# en: e237ca1b
+# en: 47e6c20e
 timedOut = timeout, tras { DURATION($micros) }
-# en: eba2d6a7
+# en: e788dabf
 noResult =
     .nothing = nada aún
     .unasked = nada (acks=0)
@@ -143,7 +143,7 @@ cleaned = { $why ->
    *[other] eliminado al compactar
 }
 
-# en: 6b884631
+# en: a7e9603b
 latencyTitle = De send() a la respuesta
 # en: 66e338eb
 latencyColumns =
@@ -152,9 +152,9 @@ latencyColumns =
     .shortest = mínimo
     .median = mediana
     .longest = máximo
-# en: 93bc0e94
+# en: 5d04d92b
 latencyNote = Desde el inicio de la historia. Con acks=0, un registro cuenta como listo al enviarse.
-# en: 16ffe0e6
+# en: 12b0fc0a
 noLatencies = Ningún registro ha recibido el ack desde el inicio de la historia.
 # en: aef0242e
 bytesTitle = Lotes de registros, en bytes
@@ -167,7 +167,7 @@ byteColumns =
     .fromLeaders = copia entrante
     .toFollowers = copia saliente
     .toConsumers = consumido
-# en: 59a66ce0
+# en: edc4f8d4
 bytesNote = Guardado y volcado son tamaños actuales; las demás columnas cuentan desde el inicio de la historia. No se
     incluye la sobrecarga del protocolo.
 # en: 0cb0e66a
@@ -186,14 +186,14 @@ moreReplicas = { $count ->
 
 # en: a25bf565
 chartsTitle = Métricas en el tiempo
-# en: 65f1ebd6
+# en: c03152e4
 chartTabs =
     .alerts = Merecen alerta
     .all = Todas
-# en: 8946bb0b
+# en: 11b35b7f
 introduction = Cada gráfico suma todos los procesos en marcha (MaxLag: el máximo). Las métricas PerSec son recuentos
     desde el arranque del proceso. La línea discontinua marca el momento en pantalla.
-# en: 338af8df
+# en: 54fe8794
 sampled = Esta ejecución es larga y se muestreó a intervalos: puede faltar un pico breve.
 # en: 31bf9d42
 reading = Leyendo la ejecución…
@@ -211,7 +211,7 @@ change = { $value ->
     [none] sin datos desde { CLOCK($time) } s
    *[other] { $value } desde { CLOCK($time) } s
 }
-# en: 90e10b2a
+# en: cd45a53c
 outdated = Pausa para actualizar los gráficos.
 
 # en: 729a608c
@@ -219,11 +219,11 @@ runCount = { $count ->
     [1] { $count } ejecución. En pantalla:
    *[other] { $count } ejecuciones. En pantalla:
 }
-# en: be7f78db
+# en: 86bc8485
 ownStory = Una historia de esta página
 # en: c6e5b701
 originalDescription = la historia sin tus acciones
-# en: df81102e
+# en: 8b10e5ea
 forkedFrom = se separa de «{ $from }» a los { CLOCK($time) } s
 # en: ac7879d8
 fromOtherStory = de otra historia: { $title }
@@ -237,7 +237,7 @@ goTo = Ir a ella
 goToNamed = Ir a «{ $name }» en el mismo instante
 # en: fc877046
 compare = Comparar con
-# en: 3414d865
+# en: 96601879
 compareTitle = Alterna entre las dos ejecuciones en el mismo instante. Tecla: \ en la barra de tiempo
 # en: d15e8f13
 undo = Deshacer

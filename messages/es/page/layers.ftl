@@ -14,9 +14,9 @@ lastStable = LSO { $offset }
 logStart = inicia en { $offset }
 # en: 10015701
 notHeardYet = el líder no sabe de él
-# en: 4f3f2f8f
+# en: 1dd58960
 followerLag = atraso { DURATION($micros) }
-# en: 2ccde23e
+# en: 26569979
 highWatermarkWaitsFor = { COUNT($ids) ->
     [0] HW espera a nadie
     [1] HW espera a broker { $ids }
@@ -30,9 +30,9 @@ metadata = metadatos
 metadataOffset = offset { $offset }
 # en: e652ed70
 metadataBehind = metadatos −{ $count }
-# en: 18657e3e
+# en: 8939c7d7
 everyBrokerHasMetadata = todo broker en marcha los tiene
-# en: 916dada8
+# en: 69855103
 brokerBehind = { $count ->
     [1] broker { $id }: { $count } registro menos
    *[other] broker { $id }: { $count } registros menos
@@ -58,7 +58,7 @@ position = { $offset ->
 }
 # en: d5d077be
 lag = lag { $lag }
-# en: f1856711
+# en: 30bfbf37
 waitedFor = { $request }, desde hace { DURATION($micros) }
 # en: 2133b883
 connectionState = { $from } → { $to } { $state }
@@ -126,7 +126,7 @@ undeleted = borrado, pero sigue aquí
 controllers = controladores
 # en: dfcd028f
 log = log de metadatos
-# en: 8d796a94
+# en: 1e7843ae
 quorumState = { $state ->
     [active] deciden { $majority } de { $voters }
     [electing] habrá elección
@@ -134,7 +134,7 @@ quorumState = { $state ->
 }
 # en: c78e446b
 whyState = ¿Por qué? El estado de los controladores
-# en: 2726832e
+# en: 2f7e3717
 batchDescription = { $state ->
     [diverges] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; se truncará
     [committed] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; confirmado
@@ -190,7 +190,7 @@ secondLine = { $change ->
     [config] cambia
    *[producer-ids] product.
 }
-# en: 98601b30
+# en: eb324f1f
 change = { $change ->
     [elected] { $subject } lidera el quórum
     [voters] los votantes son { $subject }
@@ -208,7 +208,7 @@ change = { $change ->
     [config] cambia un ajuste
    *[producer-ids] { $subject } recibe un bloque de ids de productor
 }
-# en: 1c8ec5c7
+# en: 0b80a982
 role = { $role ->
     [leader] { $isActive ->
         [true] ★ activo
@@ -224,7 +224,7 @@ role = { $role ->
        *[false] sin líder
     }
 }
-# en: 5e02c4bc
+# en: b18e4707
 sameNode = un nodo con { NODE($node) }
     .short = + { NODE($node) }
 
@@ -247,7 +247,7 @@ epochLabel = { $protocol ->
 }
 # en: 5591074c
 whyLag = ¿Por qué? El lag del grupo { $name }
-# en: 0511c95b
+# en: 6419ec0e
 coordinator = { $coordinator ->
     [none] sin coordinador
    *[other] { $loading ->
@@ -279,9 +279,9 @@ rebalancing = rebalanceo
 reads = lee { $partitions }
 # en: 8cfc4b89
 holds = tiene { $partitions }
-# en: 3600cf78
+# en: 0f8ecf61
 doesNotPoll = no hace poll
-# en: 140038ed
+# en: c75b43bc
 hasNoPartition = sin partición
 # en: 7360db80
 notAMember = no es miembro
@@ -341,7 +341,7 @@ abortCell = abort
     .short = ✕
 # en: 4c1d33cc
 producerId = productor { $id }
-# en: 2c9c037d
+# en: d164d2a8
 safeToReadEnds = se puede leer hasta aquí · { $label }
 
 # en: 75b8cc50
@@ -386,7 +386,7 @@ voteAnswer = { $isGranted ->
 }
 # en: cd387ab7
 fetch = fetch { $offset }
-# en: 214c2238
+# en: 4f8607df
 diverging = trunca tu log
 # en: 10f085a9
 metadataRequest = metadatos

@@ -1,6 +1,6 @@
 # en: 25347b30
 title = Leyenda
-# en: ca8b180b
+# en: 7d52cd9b
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = Guardado aquí, pero aún sin confirmar.
@@ -18,7 +18,7 @@ meanings =
     .hole = Un hueco: este log tiene registros posteriores, pero ninguno en este offset.
     .tile = En el clúster entero, una réplica de la partición 0. El líder está relleno y tiene la estrella. Un punto ámbar indica que está subreplicada, ‖ que está atascada, y el rojo sólido que no tiene líder. Las flechas muestran los fetch de la partición enmarcada. Pulsa una casilla para ver sus logs.
     .disk = Un disco con sus réplicas, lleno hasta donde está en uso. Una cruz indica que ha fallado o está lleno.
-# en: f6a080f2
+# en: 919b6768
 marks =
     .chip = Un registro que este cliente envió o leyó. Azul es confirmado, con contorno aún no, y rojo es perdido o rechazado.
     .offset = Un offset: el lugar de un registro en el log de su partición.
@@ -30,7 +30,7 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente.
     .faultyArrow = Este camino está cortado o ralentizado, o lleva a un broker caído.
-# en: e01f6478
+# en: 990a8a0a
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.

@@ -6,13 +6,13 @@ refused = fallo
 consumer-read = registros leídos
 # en: 32143b8a
 connection-lost = conexión perdida
-# en: 920e0f90
+# en: 95da4cb2
 acted = acción
-# en: c3939307
+# en: 88e71423
 finding = regla violada
 # en: 35497b8b
 appended = añadido
-# en: ff760b73
+# en: 78d8fb42
 pulled = registros copiados
 # en: ed3e2565
 replica-deleted = réplica borrada
@@ -34,15 +34,15 @@ role-changed = cambio de rol
 fetched = posición de seguidor actualizada
 # en: 4cbf4f1c
 isr-proposed = ISR propuesto
-# en: 568ec712
+# en: d28b2a3e
 proposal-refused = propuesta de ISR rechazada
 # en: bb297819
 produce-sent = registros enviados
-# en: a0424ed6
+# en: 8c2e3c0f
 produce-refused = escritura rechazada
-# en: 3ecdc268
+# en: 116627fb
 duplicate-recognised = duplicado reconocido
-# en: 1f79b41c
+# en: 29784387
 fetch-refused = fetch rechazado
 # en: b00979f9
 fetch-answered = fetch respondido
@@ -62,7 +62,7 @@ broker-fenced = broker excluido
 broker-unfenced = broker readmitido
 # en: a36c0028
 broker-unregistered = broker dado de baja
-# en: 6b3d4d40
+# en: 76a4fd2a
 process = proceso iniciado o terminado
 # en: c4dbaec2
 partitions-added = particiones añadidas
@@ -72,7 +72,7 @@ topic-created = topic creado
 topic-deleted = topic borrado
 # en: 91ef9cd2
 config-changed = cambio de ajuste
-# en: cd8b9f85
+# en: 0e9716e0
 quorum-role-changed = cambio de rol en el quórum
 # en: 5cb0cfa1
 vote-answered = voto respondido
@@ -92,7 +92,7 @@ controller-found = controlador encontrado
 not-controller = no es el controlador
 # en: fcdf0161
 raft-halted = proceso abortado
-# en: 726f8697
+# en: ec8477ab
 producer-epoch-bumped = sube la época de productor
 # en: fca27532
 position-jumped = salto de posición
@@ -132,5 +132,5 @@ retention = segmentos borrados
 follower-restarted = seguidor vuelve al inicio del log
 # en: ee8ee201
 throttle-changed = cambio de límite de velocidad
-# en: 9ab4e573
+# en: bcf74bb5
 auto-creation-refused = creación automática rechazada

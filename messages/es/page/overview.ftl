@@ -1,6 +1,6 @@
 # en: ceffba54
 find = buscar partición
-# en: 881ef70c
+# en: 442c680b
 onlyTroubled = solo con problemas
 # en: 6256165d
 pageRange = { $first }–{ $last } de { $total }
@@ -15,7 +15,7 @@ partitionCount = { $count ->
     [1] { $count } partición
    *[other] { $count } particiones
 }
-# en: 58c59739
+# en: c1ec8ad6
 troubled =
     .noLeader = { $count } sin líder
     .underMinIsr = { $count } bajo ISR mín.
@@ -27,9 +27,9 @@ label = Todo el clúster: cada broker con sus particiones
 wholeCluster = ‹ Todo el clúster
 # en: d041ef04
 holds = particiones: { $count }
-# en: c1e3507e
+# en: f81e3ff2
 morePartitions = Más particiones en este broker: { $count }
-# en: 65e1faa5
+# en: dc55e5c2
 moreBrokers = brokers omitidos: { $count }
 # en: 7f13878e
 noRoomForTiles = sin espacio para las particiones
@@ -44,7 +44,7 @@ tilesOf = casillas: { $topic }
 # en: 391a6762
 stalled = atasco
 
-# en: c0818303
+# en: ab52829f
 told = lo que se dijo al productor
     .short = lo que se le dijo
     .shorter = sabe
@@ -62,7 +62,7 @@ whyStalled = ¿Por qué se frenó?
 whyLost = ¿Por qué la pérdida?
 # en: 4459ee96
 lost = ✕ { $count } perd.
-# en: 064f12d5
+# en: 9e4d4e62
 toCut = { $count } de más
 # en: 727a07a9
 allInSync = todas sincronizadas

@@ -1,4 +1,4 @@
-# en: 547ebde8
+# en: d98449f9
 documentTitle = Highwater: cómo mantiene Apache Kafka las copias de una partición
 # en: 60ab43a8
 name = Highwater
@@ -31,7 +31,7 @@ shortAudiences =
     .check = operadores
     .troubleshoot = de guardia
     .docs = autores
-# en: c9d114bf
+# en: a10e47b8
 skipToContent = Saltar al contenido
 # en: 306267da
 stories = Historias
@@ -53,7 +53,7 @@ whatIf = ¿Y si …?
 whatIfAcksAll = ¿Y con acks=all?
 # en: 73a44295
 help = Ayuda
-# en: 0bb4e43d
+# en: debae48f
 loadingEngine = { $acts ->
     [0] Cargando el motor…
     [1] Cargando el motor… Tu acción lo espera.
@@ -65,7 +65,7 @@ computingRun = Calculando la ejecución…
 stopComputing = Parar
 # en: d5abff57
 cannotPlayEmbed = Este ejemplo no se puede reproducir
-# en: c3e15d8b
+# en: 16a18b03
 notKafka = Esto ya no es Kafka.
 # en: 2c22103e
 rulesOff = { $count ->
@@ -74,7 +74,7 @@ rulesOff = { $count ->
 }
 # en: 9ea14fe1
 openRules = Reglas
-# en: 84a4472c
+# en: ea6c5426
 changedStoryTitle = { $title }, con cambios
 # en: 365903bc
 untitled = Un clúster de Kafka simulado.
@@ -94,9 +94,9 @@ nextLevel = Siguiente nivel
 playOn = Seguir
 # en: cc79e865
 letItCopy = Dejar copiar
-# en: 44e3fe0d
+# en: ba4d2f91
 acksChosen = El próximo registro se envía con acks={ $acks }.
-# en: a9bcdff6
+# en: c1c5861f
 acksWaitsFor =
     .none = El productor no espera a nadie. Nunca sabe si el registro se escribió.
     .leader = El productor espera a que el líder tenga el registro, y a ninguna otra copia.
@@ -106,11 +106,11 @@ clusters =
     .single = Una partición
     .partitions = Tres particiones
     .racks = Tres racks
-# en: 3f01dc17
+# en: 25c8b70d
 startFromCluster = Empezar con este clúster. Lo que has hecho aquí se conserva en Examinar.
 # en: eeb4bcc8
 changesButton = Qué cambió ({ $count })
-# en: abe178cc
+# en: b11c86a3
 changesTitle = Qué cambió desde tu acción, primero lo más importante
 # en: c4849fcb
 startOver = De nuevo
@@ -118,7 +118,7 @@ startOver = De nuevo
 undo = Deshacer
 # en: df560c7c
 openInFull = Abrir completo
-# en: 90df3310
+# en: c9c142b6
 changedUntitledStory = Una historia, con cambios
 # en: 8d2b99f6
 inspect = Examinar
@@ -143,7 +143,7 @@ shortClusters =
     .single = 1 log
     .partitions = 3 logs
     .racks = 3 racks
-# en: 663ba900
+# en: b05ee490
 clusterSwitch = Clúster de partida
 
 # en: 845ffd91
@@ -158,7 +158,7 @@ value = Valor
 partition = Partición
 # en: 66c97daa
 partitionByKey = por clave
-# en: 8246a279
+# en: 25230a50
 moreOptions = Varios registros, tamaño, cabeceras
 # en: 80a35e30
 count = Número de registros
@@ -168,13 +168,13 @@ rate = Por segundo
 rateHint = de una vez
 # en: 6897878d
 size = Tamaño de cada valor
-# en: fffd80d3
+# en: 40cc1f71
 sizeHint = p. ej. 500KB
 # en: 5c55d308
 headers = Cabeceras
 # en: 04c0d5ec
 headersHint = source:order-service,trace:7
-# en: b441c631
+# en: 1c5e29ce
 numberingHint = Un número al final de la clave se incrementa. { "{" }n{ "}" } en el valor se sustituye por ese número.
 # en: 728b0a13
 acks = acks
@@ -187,9 +187,9 @@ acksHint =
 send = Enviar
 # en: 8efae80e
 noTopic = Este clúster no tiene ningún topic en el que producir.
-# en: 37da44c4
+# en: 21a09d89
 noKeyHint = Sin clave, el productor se queda en una partición hasta completar los bytes de un lote.
-# en: 1b8228fb
+# en: 1354c651
 hashedKeyHint = Partición { $partition }, según el hash murmur2 de la clave.
 
 # en: f9277dd6
@@ -201,17 +201,17 @@ copied = Copiado.
 # en: f76bd8e7
 notCopied = El enlace está seleccionado. Cópialo con el teclado.
 
-# en: 9d1028af
+# en: b08d60f0
 httpError = { $address }: el servidor respondió { $status }. Comprueba que el sitio publica el archivo de la historia en
     esa dirección.
-# en: 0a2b0ae8
+# en: 676d36e9
 foundWebPage = { $address }: hay una página web en vez de una historia. Comprueba que el sitio publica el archivo de la
     historia en esa dirección.
-# en: b88ef137
+# en: a9683a21
 unreachable = { $address }: no se pudo obtener el archivo. Comprueba la dirección y la conexión; otro origen tiene que
     permitirlo (CORS).
 
-# en: 2e0cd632
+# en: 17e573cb
 parts =
     .story = la historia
     .link = el lector de enlaces
@@ -233,19 +233,19 @@ parts =
     .panel = este panel
 # en: b4e5a412
 partLoading = Cargando { $part }…
-# en: 855d444b
+# en: cd6349da
 partMissing =
     .title = No se pudo cargar una parte de esta página.
     .text = Falta: { $part }. Tu trabajo se conserva. Revisa la conexión y vuelve a intentarlo.
-# en: ae44f1ee
+# en: 50641c2e
 panelMissing = No se pudo cargar esta parte de la página. Tu trabajo se conserva, y la página reintenta cada pocos
     segundos.
-# en: 995c57f5
+# en: 01628ff8
 noWebAssembly =
     .title = Este navegador no ejecuta WebAssembly.
     .text = El clúster lo simula un módulo WebAssembly. Cualquier navegador reciente lo ejecuta, salvo que lo prohíban
         sus ajustes o la política de seguridad de contenido de esta página: la política necesita 'wasm-unsafe-eval'.
-# en: c446d1d6
+# en: ec763dee
 engineDidNotLoad =
     .title = No se pudo cargar el motor.
     .text = Causa: { $detail }. Revisa la conexión y vuelve a intentarlo. Si la página es tuya: sirve
@@ -257,15 +257,15 @@ storyUnknown =
     .text = Historias disponibles: { $names }.
 # en: a1434a39
 storyBroken = Esta historia no se puede reproducir.
-# en: bc6ee8e1
+# en: 67b045f9
 openingStopped =
     .title = Se detuvo antes de calcular la ejecución.
     .text = Una historia larga tarda unos segundos.
-# en: 170fbf76
+# en: 7dcdb6e1
 engineStopped =
     .title = El motor se detuvo por un error interno en el paso { $position }.
     .text = Tu ejecución se reconstruyó hasta el paso { $rebuilt }, con lo que hiciste antes.
-# en: 22ecec87
+# en: 04846d93
 engineStoppedForGood =
     .title = El motor se detuvo por un error interno y no se pudo reconstruir tu ejecución.
     .text = La historia sí puede reproducirse desde el inicio.
@@ -277,25 +277,25 @@ recoveries =
     .start-again = Empezar de nuevo
     .play-anyway = Reproducir igualmente
 
-# en: d37b307e
+# en: 0381f6a4
 failedLine =
     .title = Esta ejecución se detiene en la línea { $number }, que ya no se cumple.
     .text = Línea { $number }, «{ $text }»: { $reason }. El texto de la historia conserva esa línea y el resto como
         comentarios. CHANGELOG.md enumera las correcciones del modelo.
-# en: ec2886f3
+# en: fba270d3
 corrections = Qué se corrigió, de CHANGELOG.md (en inglés)
 # en: 261a8663
 levelUnknown =
     .title = El curso no tiene ningún nivel llamado { $name }.
     .text = Niveles disponibles: { $names }.
-# en: c283411b
+# en: d9bb5b0e
 upgraded =
     .title = Hay una versión nueva de esta página.
     .text = { $keepsWork ->
         [true] Recárgala para seguir. Tu trabajo se conserva.
        *[false] Recárgala para seguir. Este ejemplo empezará de nuevo.
     }
-# en: 43edc6a9
+# en: 517c501b
 sendingUnchanged =
     .title = Seguir enviando no se puede cambiar en este momento.
     .text = { CAPITALIZE($reason) }.

@@ -2,9 +2,9 @@
 actions = Acciones
 # en: 4161df93
 moreActions = Más acciones
-# en: ec2d0fb2
+# en: 97ef62c0
 doesNotExist = Esto no existe en el momento mostrado. Ve a un momento en que exista.
-# en: 602bbac5
+# en: c79813c7
 needsEngine = Los detalles aparecerán cuando cargue el motor.
 # en: 45aac10d
 connections = Conexiones
@@ -14,17 +14,17 @@ connectionWith = con { NODE($node) }
 connection = Entre { NODE($from) } y { NODE($to) }
 # en: 71a241d2
 appliesOnlyTo = Solo { CAPITAL_NODE($nodes) }
-# en: a8c416b6
+# en: 8775eaef
 selectMore =
     .label = Seleccionar otros también
     .help = La próxima acción se aplicará a todos.
-# en: 8a8c9179
+# en: 64420595
 chooseMore = Ahora elige los demás.
 # en: 011d9f06
 actOnAll = Actuar sobre todos
 # en: 4925f8bf
 clearSelection = Quitar selección
-# en: 8e66cf4e
+# en: 9750e396
 nothingToDo = No hay acciones disponibles para esto.
 # en: 73f26e91
 back = Atrás
@@ -49,7 +49,7 @@ directions =
 traffic = Tráfico
 # en: 6862baf9
 allTraffic = todo el tráfico
-# en: 6c25494e
+# en: c5ae289e
 addMember =
     .label = Añadir miembro de grupo
     .help = Los miembros de un grupo se reparten las particiones.
@@ -57,14 +57,14 @@ addMember =
 addTransactionalProducer =
     .label = Añadir productor transaccional
     .help = Envía registros y luego confirma o aborta.
-# en: 3f2790b3
+# en: eec50b2e
 controllersLabel = Controladores (repite la historia)
-# en: 09d59f17
+# en: 0621c6c7
 quorum = { $combined ->
     [true] { $count } en los brokers
    *[false] { $count }
 }
-# en: 861f14f7
+# en: d128fe27
 electionHelp =
     .preferred = La primera réplica de la asignación vuelve a liderar.
     .unclean = Si no hay líder, cualquier réplica viva puede liderar. Pueden perderse registros.
@@ -119,17 +119,17 @@ quorumSection = Quórum
 
 # en: 92a0d506
 title = Ayuda
-# en: 5b8888d7
+# en: 2c967d3e
 description = Un clúster simulado de Apache Kafka: reprodúcelo, retrocede, produce tus propios registros, pregunta por
     qué.
-# en: 0b531998
+# en: f55d1fe3
 howToRead = En el escenario, cada fila es un broker con su copia del log, una casilla por registro. Los registros
     confirmados están rellenos y en el agua, hasta el high watermark; los huecos aún no están confirmados. El ámbar es
     un fallo, y el rojo una pérdida o un rechazo. Una flecha es un seguidor que pide un offset al líder. «Interior»
     añade los offsets y las épocas de cada réplica, y hasta dónde sabe el líder que ha llegado.
 # en: 173406c8
 conformance = Cómo se compara el modelo con un clúster real de Kafka
-# en: 5e89cd0f
+# en: ccfd95b6
 gallery = Todas las historias, con el código para insertarlas
 # en: 4c5efadc
 globalKeys = Teclas que funcionan en todas partes
@@ -141,11 +141,11 @@ timeBarKeys = Teclas en la barra de tiempo
 glossary = Glosario
 # en: dc1fb3ed
 leftOutTitle = Lo que este modelo omite
-# en: c47b972a
+# en: 68e8bee6
 leftOutIntroduction = Todo aquí es Kafka 4.3, salvo lo que sigue. Cada punto dice qué no verás por ello.
 # en: 5fcc9d0e
 showLeftOut = Ver los { $points } puntos
-# en: 97f1bace
+# en: 1ea902e3
 globalEffects =
     .nextStep = el siguiente paso de la historia (en la página completa)
     .previousStep = el paso anterior (en la página completa)
@@ -155,7 +155,7 @@ globalEffects =
     .redo = rehacer
     .help = esta ayuda
     .escape = cerrar lo abierto, quitar la selección
-# en: 5b23b3ff
+# en: 5e62cf4d
 stageEffects =
     .move = pasar al siguiente elemento
     .ends = ir al primer broker o a la última réplica
@@ -164,7 +164,7 @@ stageEffects =
     .select = añadir un broker a la selección, como Shift y un clic
     .drag = una conexión hacia un lado para añadir latencia: cuanto más lejos, más
     .menu = abrir el menú de cualquier elemento, como un clic derecho o una pulsación larga
-# en: 83f1c0d2
+# en: 7bc34f7a
 timeBarEffects =
     .play = reproducir, pausar
     .step = un paso atrás o adelante
@@ -182,60 +182,60 @@ source = En el código de Kafka:
 switchesHeading = Partes que puedes desactivar en Ajustes:
 # en: 67dbe19d
 since = desde { $version }
-# en: 61121396
+# en: 595a28ba
 isOff = Aquí está desactivada.
 
-# en: 4f334d60
+# en: a7c8fe41
 modelMade = Las traducciones las hizo un modelo. Para corregir o añadir una, consulta docs/translations.md en el código
     fuente.
 
-# en: 0f211b81
+# en: 45233c8b
 damaged =
     .title = Este enlace está dañado.
     .text = Se cortó o se alteró y no se puede leer. Copia la dirección completa, desde #v1. hasta el último carácter.
-# en: e440fe55
+# en: 2b7da6de
 tooLong =
     .title = Este enlace es demasiado largo.
     .text = Supera el tamaño máximo de una historia y no se leyó.
-# en: a3e3831a
+# en: b3b8493a
 newerFormat =
     .title = Este enlace es más nuevo que esta página.
     .text = Tiene el formato { $version } y esta página lee el formato 1. Recarga para obtener la página más reciente.
-# en: 19745073
+# en: 5de49e2e
 invalidField =
     .title = Este enlace no se puede leer.
     .text = Su campo { $field } no es válido. El enlace se alteró o no lo creó Highwater.
-# en: bbe65bb3
+# en: 61b9bbd9
 cannotDecompress =
     .title = Este navegador no puede descomprimir enlaces.
     .text = Los enlaces van comprimidos y este navegador no tiene DecompressionStream. Usa uno reciente.
-# en: 386f5e7c
+# en: 33d24638
 storyUnknown =
     .title = Aquí no hay ninguna historia llamada { $name }.
     .text = El enlace se creó con una versión que tiene esa historia.
-# en: c4ba679b
+# en: 126faf48
 storyBroken = La historia de este enlace no se puede reproducir.
-# en: 2a17cfa4
+# en: cd34c607
 sameResult = Este enlace es de otra versión y da el mismo resultado.
-# en: a36a21df
+# en: 325c1608
 otherResult = { $isSameVersion ->
     [true] Este enlace da un resultado distinto del que daba al crearse.
    *[false] Este enlace es de otra versión y da un resultado distinto.
 }
-# en: a0dc5518
+# en: b0fcea02
 otherVersion = Se creó con el motor { $made }; este es { $here }.
-# en: add2d992
+# en: bdcd684e
 storyChanged = La historia ha cambiado desde entonces; se reproduce como es ahora.
-# en: a8f916b6
+# en: fc08ac96
 outcome = { $isSameOutcome ->
     [true] El resultado en este momento coincide con el guardado en el enlace.
    *[false] El resultado en este momento difiere del guardado en el enlace, así que su autor vio otra cosa.
 }
-# en: 9385cd03
+# en: 6272bf70
 moved =
     .title = El momento de este enlace ocurre ahora en otro instante.
     .text = Estaba en { $before } s y ahora está en { $now } s, con los mismos líderes, logs y resultados de los clientes.
-# en: f6081416
+# en: 00b52bca
 slowToPlay =
     .title = Este enlace tarda mucho en reproducirse.
     .text = Su ejecución es grande o larga, y calcularla puede llevar minutos. Puedes detenerla en cualquier momento.

@@ -7,7 +7,7 @@ tabs =
     .picture = Imagen
     .embed = Insertar
     .more = Más
-# en: c09bdb8b
+# en: 3fd3ba53
 introductions =
     .link = Abre esta historia en este momento, con todo lo que hiciste. El enlace contiene la historia y tus acciones;
         no se guarda nada en un servidor.
@@ -40,16 +40,16 @@ copyButtons =
     .picture = Copiar SVG
     .text = Copiar texto
     .diagram = Copiar diagrama
-# en: bea57553
+# en: 24df2190
 localFileNote = Este enlace apunta a un archivo de tu equipo. La parte que empieza por # se abre en cualquier copia de
     Highwater.
 # en: b1f54f3d
 copied = Copiado.
-# en: ab63c47e
+# en: 098e7289
 storyPage = Esta historia también tiene una página, con su respuesta y todos sus pasos:
-# en: 2c8b58f0
+# en: 65b4af77
 notCopied = El navegador no permitió copiar. Está seleccionado: pulsa Ctrl+C, o ⌘C en un Mac.
-# en: d1f17ff5
+# en: c1d0ff52
 preview = Cómo se ve
 # en: e0624acd
 from = Desde
@@ -59,15 +59,15 @@ to = Hasta
 seconds = s
 # en: 2eea1185
 wholeRun = Toda la ejecución
-# en: 93883523
+# en: 709e464f
 sinceCaption = Desde esta explicación
-# en: a472e65e
+# en: df5b3cb4
 includeRoutineTraffic = Con el tráfico de rutina: latidos, fetches vacíos, Metadata, ApiVersions
 # en: 4bb30c16
 playIt = Reproducir
-# en: 91d18d36
+# en: 7048e4ce
 tooLong = Esta ejecución es demasiado larga para un enlace. Puedes copiar su historia.
-# en: 30f30248
+# en: fdc5a177
 emptyInterval = No pasó nada entre estos instantes.
 # en: 49f00c38
 ownStory = Una historia mía
@@ -89,31 +89,31 @@ formats =
     .iframe = iframe
 # en: 5a0b07b2
 folder = ¿Dónde sirve tu sitio los archivos?
-# en: 3d9b5b0a
+# en: b149e7d3
 otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo permite (CORS). Un iframe no necesita
     ese permiso.
-# en: 814ae3d9
+# en: 01be5a5e
 onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
-# en: cb04d4a7
+# en: 8962ff2f
 minimalControls = Solo con la barra de tiempo
-# en: 688cd092
+# en: 32e88d3b
 withScript = Con la etiqueta script
 # en: 996a23f6
 install = Para añadirlos a tu sitio, ejecuta esto en su carpeta:
-# en: bc7a4101
+# en: f6858e2d
 installLocal = Para añadirlos a tu sitio, crea el paquete con npm run package en la carpeta del código fuente de Highwater. Pon ese
     archivo en la carpeta de tu sitio y ejecuta:
 
-# en: 39c38631
+# en: 8d03e0ec
 warning = Esta ejecución tiene los nombres de tus topics y racks. Quien reciba un enlace, un código insertado o una
     exportación podrá leerlos.
-# en: e66ecabf
+# en: 4f9db8d5
 offer = Pueden sustituirse por topic1, rack1, etc. Los ids de broker, la distribución y los ajustes se mantienen.
 # en: 92114b30
 replace = Sustituir los nombres
 # en: bb28e72f
 keep = Compartir con mis nombres
-# en: 028851df
+# en: 0b30248a
 pastedNamesTitle = Tu clúster, con otros nombres
 
 # en: ff9b8429
@@ -124,11 +124,11 @@ moment = Este momento
 interval = Un intervalo
 # en: fe57f106
 dark = Fondo oscuro
-# en: f92f78ef
+# en: 3099170b
 speed = Velocidad del GIF
-# en: e4e22410
+# en: 6bad40ba
 gifDuration = El GIF dura { $seconds } s; el límite es { $most } s. SVG y PNG muestran una imagen por cada explicación.
-# en: 2279e732
+# en: 13a421e2
 intervalReversed = El intervalo termina antes de empezar.
 # en: 9281a443
 download = Descargar { $format }
@@ -136,17 +136,17 @@ download = Descargar { $format }
 downloadGif = GIF animado …
 # en: ab36563c
 loading = Cargando el codificador …
-# en: 129fdfe0
+# en: bd1ec39a
 encoding = Creando el archivo
 # en: f4a1cabd
 stop = Detener
 # en: ed3e82b1
 stopped = Detenido.
-# en: c34a00ad
+# en: f21c9a9b
 saved = Descargado { $name }, { $kilobytes } KB.
 # en: 9455bbf1
 encoderNotLoaded = No se pudo cargar el codificador. Inténtalo de nuevo.
-# en: 58d28482
+# en: ea55aada
 failed = El navegador no pudo dibujar la imagen. SVG funciona sin eso.
 
 # en: 7639fbfe
@@ -163,15 +163,15 @@ clusterSize = { $brokers ->
 # en: 9de874c7
 titleWithHeadline = { $story }, a los { CLOCK($time) } s: { $headline }
 
-# en: eff0ee97
+# en: ccea2663
 tooManyCaptions = Un SVG o PNG muestra como máximo { $most } explicaciones, y este intervalo tiene más. Elige uno más
     corto.
-# en: 8861280b
+# en: 0d73bbca
 gifTooLong = El GIF duraría { $seconds } s, y el límite es { $most } s. Elige un intervalo más corto o más velocidad.
-# en: 93c9fbd0
+# en: 5028d3b4
 tooManyPixels = La imagen tendría { $width } × { $height } píxeles, y el límite es { $millions } millones. Un SVG no
     tiene ese límite.
-# en: b5a90532
+# en: a9767060
 makingFigure = Creando la figura …
 # en: 59ecb38b
 figureEnds =
@@ -189,13 +189,13 @@ captionHints =
     .text = Texto (opcional)
 # en: d5dd75e5
 includeCaption = Incluir la explicación { $number }, en { $time }
-# en: cd2d6338
+# en: 89ef1d83
 restoreCaption = Restaurar la propuesta
 # en: a8a2272f
 figureFormats =
     .markdown = Markdown
     .html = HTML
-# en: cf7b105d
+# en: e702a3ab
 figureObstacles =
     .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Insertar no
         tiene ese límite.
@@ -204,12 +204,12 @@ figureObstacles =
     .notReproduced = No se pudo escribir este intervalo como historia. Elige otro, o usa Insertar.
 # en: c12955d5
 playFirst = Aún no ha pasado nada. Cierra este diálogo, envía un registro o tumba un broker, y vuelve.
-# en: 128e94e4
+# en: 029c1cf4
 withoutComparison = Una figura muestra una sola ejecución. Para compartir la comparación, usa Insertar.
-# en: 9ac26fff
+# en: 8d1e1782
 slowFigure = El navegador de tus lectores tardará un poco en calcular esta ejecución. Con una grabación empieza al
     instante: ejecuta npx highwater-playground record sobre tus páginas.
 # en: 694bb893
 firstFigure = ¿Es la primera figura de este sitio?
-# en: 85ca383a
+# en: 24048fcc
 loadScript = Imprime las líneas que cargan el elemento en tus páginas. Añádelas una sola vez.

@@ -2,13 +2,13 @@
 stage = El clúster: una fila por broker, una columna por partición
 # en: 6c8ea80b
 noTopic = sin topic
-# en: 28e914b1
+# en: 2844213d
 filesStay = si hay archivos, siguen en disco
 # en: dc4530fd
 morePartitions = +{ $count }
 # en: ee6e85c4
 showPartition = Mostrar { $name }
-# en: e1e14fb9
+# en: e6cb9254
 isr = { COUNT($ids) ->
     [0] sincronizados (ISR): nadie
     [1] sincronizados (ISR): broker { $ids }
@@ -56,9 +56,9 @@ linksBriefly =
 # en: c6bff189
 leader = ★ líder
     .short = ★
-# en: d95d596a
+# en: ee274c31
 stillNamed = aún figura de líder
-# en: 6ab41fac
+# en: 95d1a865
 named = nombrado líder
 # en: 27ba7439
 leaderInOldEpoch = ★ líder, aún en época { $epoch }
@@ -73,7 +73,7 @@ downBy =
     .halted = caído
 # en: da1ca19c
 unregistered = no registrado
-# en: 61ea463f
+# en: 0e0bc606
 membership =
     .in = en el ISR
     .out = fuera del ISR
@@ -85,13 +85,13 @@ joined = entró en el ISR
 leaderUnaware = el líder no lo sabe
 # en: 0d77d7f9
 beingWritten = escribiéndose
-# en: 05b8d12b
+# en: 2ddaab82
 stillInIsr = aún en el ISR
-# en: 3929aeb6
+# en: b7ee0b8a
 notAwaited = el líder no lo espera
 # en: 4144a49d
 lastEpoch = el log acaba en la época { $epoch }
-# en: c5fe9988
+# en: 19d759b3
 eligible = elegible (ELR)
 # en: ef658ecd
 notEligible = no elegible
@@ -113,12 +113,12 @@ sequence = #{ $number }
 shownAs = se muestra como
 # en: deb07b45
 lost = perdido
-# en: 6ac5d013
+# en: cf5022c1
 diverges = se truncará
     .short = se truncará
 # en: 602012f4
 differs = difiere
-# en: 7c49747d
+# en: dbf0976f
 reused = perdido: offset { $offset } reusado
 # en: aa071839
 behind = { $records ->
@@ -127,10 +127,10 @@ behind = { $records ->
 }
 # en: e1652c53
 behindBriefly = { $records } atrás
-# en: 71a82d56
+# en: 49266bf4
 fetch = pide offset { $offset }
     .short = fetch { $offset }
-# en: 7e59537b
+# en: 65efedfe
 fetchesWait = { $count ->
     [1] 1 fetch espera
    *[other] { $count } fetch esperan
@@ -138,13 +138,13 @@ fetchesWait = { $count ->
     .short = { $count } en espera
 # en: 2c17bd64
 fetchHeld = fetch retenido
-# en: 5e0b4183
+# en: b025fa51
 answerHeld = respuesta retenida
-# en: 5b1838fc
+# en: 5e3e7334
 oldAnswerHeld = respuesta vieja retenida
 # en: 4bb5da60
 refused = rechazado
-# en: 14e0cf8e
+# en: b85b4217
 ackWaits = el ack espera las copias
     .short = ack espera
 # en: bd1f222b
@@ -165,14 +165,13 @@ consumer = consumidor
 readsFrom = del broker { $broker }
 # en: f6fe4441
 took = { $result } en { DURATION($micros) }
-# en: 3bd5ce25
+# en: af595aba
 wasTold = recibió
 # en: d6db5dae
 withAcks = { $result } con acks={ $acks }
-# en: 4f74758d
 # en: 6cfb0ab6
 hasRead = ha leído
-# en: c52c81d5
+# en: 01686a6f
 told =
     .waiting = espera
     .retrying = reintenta
@@ -191,7 +190,7 @@ toldMark =
     .reordered = en desorden
     .stored = y guardado
     .missed = { "" }
-# en: 67e694a7
+# en: 016750e3
 readMark =
     .lost = ya perdido
     .duplicate = otra vez
@@ -204,7 +203,7 @@ send = Enviar registro
 sendBriefly = Enviar
 # en: 815bb654
 keepSending = Seguir enviando
-# en: 9a45134e
+# en: e32a1698
 keepSendingHint = Envía registros sin parar, con claves que se reparten entre las particiones. El tiempo va entonces a su velocidad real.
 # en: b64487c4
 byKey = reparte por clave
@@ -215,9 +214,9 @@ spreadByKey = Repartir los registros por clave
 addTopic = + topic
 # en: e64164fe
 addBroker = + broker
-# en: d3ce3ac5
+# en: 948b68a3
 loseAnswer = Perder respuesta
-# en: 2f298c15
+# en: a3a641fe
 loseAnswerHint = Envía un registro y pierde la respuesta del líder en el camino de vuelta
 # en: ce6eb227
 waitFor = y esperar a
@@ -228,7 +227,7 @@ acks =
     .all = todo el ISR
 # en: e0de8a3e
 why = ¿Causa?
-# en: 9a560c9e
+# en: 54aba878
 stepperUnits =
     .partitions = { $count ->
         [1] partición
@@ -239,17 +238,17 @@ stepperUnits =
        *[other] copias
     }
     .minIsr = exigidas en el ISR
-# en: d71f63e2
+# en: 457f8d61
 stepperLess =
     .partitions = Menos particiones (empieza de nuevo)
     .copies = Menos copias
     .minIsr = Bajar min.insync.replicas
-# en: ff0fb92f
+# en: ce4c9300
 stepperMore =
     .partitions = Más particiones
     .copies = Más copias
     .minIsr = Subir min.insync.replicas
-# en: 6533d03a
+# en: 95fb0096
 shortRoles =
     .leaderInOldEpoch = ★ líder
     .believes-to-lead = cree liderar
@@ -291,7 +290,7 @@ inMemory = solo en memoria
     .shorter = RAM
 # en: 13039592
 onlyCopy = la única copia
-# en: 6e2242fb
+# en: 2a7aa93f
 justCut = truncado de su log
     .short = truncado
 # en: 8252a5bf
@@ -304,7 +303,7 @@ goneWithDisk = se fue con el disco
 ownEpochEnds = mi época { $epoch } acaba antes de { $offset }
 # en: da0428d9
 epochEnds = la época { $epoch } acaba antes de { $offset }
-# en: 6e6eef95
+# en: a5151e38
 heartbeats = ♡ llegan sus latidos
     .short = ♡
 # en: b0a6282b
@@ -315,18 +314,18 @@ replicationLag = lag de replicación { $lag } (broker { $broker })
     .short = lag de replicación { $lag }
 # en: b922ce3c
 requestHeld = petición retenida
-# en: 28396f29
+# en: d52accb0
 refusedTimes = { $attempts ->
     [1] ↩ rechazado
    *[other] ↩ rechazado, { $attempts } intentos
 }
 # en: f89b47b6
 saysTo = → { $receivers }: { $words }
-# en: abbb4663
+# en: 2dbbcab1
 inTransit = { $size } en camino
 # en: be11ce30
 brokerLeads = lidera el broker { $broker }
-# en: d93afd35
+# en: 54853256
 hasReadNothing = no ha leído nada
 # en: ae165f6d
 tally =
@@ -340,7 +339,7 @@ tally =
     .twice = dos veces
 # en: f2aa6158
 counted = { $count } { $what }
-# en: dd5de976
+# en: 12d81afe
 topicSettings = { $copies ->
     [1] 1 copia · mínimo { $needed } ▾
    *[other] { $copies } copias · mínimo { $needed } ▾
@@ -360,7 +359,7 @@ writeRecord = Elegir clave y valor …
 sendTo = Cambiar a { $partition }
 # en: a6785ed7
 takeOver = Actuar
-# en: 2e9557d7
+# en: 15af0b24
 takeOverHint = Muestra los botones para tumbar brokers y enviar registros
 # en: 92d50752
 figureTime = Tiempo
@@ -390,7 +389,7 @@ readElsewhere = { $count } de otras particiones
 # en: b7b098ce
 toPartition = envía a { $partition }
     .short = → { $partition }
-# en: aa34eec8
+# en: 6fe862ab
 folded = { $count ->
     [1] 1 registro no se dibuja
    *[other] { $count } registros no se dibujan
@@ -402,7 +401,7 @@ hole = hueco
 metrics = métricas
 # en: 713463e1
 eligibleButCrashed = en ELR, pero cayó
-# en: 9dcbff32
+# en: 64a670f5
 sendingRate = Seguir enviando, en registros/s
 
 # en: 78b64d74
@@ -433,15 +432,15 @@ responses =
     .ListOffsets = este offset
     .Metadata = los líderes
     .OffsetForLeaderEpoch = en este offset
-# en: 681cabb3
+# en: 7025df46
 answer = respuesta
 # en: bfece9c4
 deleted = eliminado
-# en: 8753525d
+# en: a21b9893
 createdAgain = creado de nuevo
 # en: 22568b28
 diskFailed = fallo de disco
-# en: 14e695f0
+# en: 18eabe2a
 sentAgain = reenviados; estos se truncarán
     .short = reenviados
 # en: be4de4e2
@@ -455,7 +454,7 @@ memberCount = { $count ->
 readBeforeDeletion = { $count } antes de la eliminación
 # en: bff9f051
 removed = huecos
-# en: 939f7022
+# en: 729ccfa0
 removedRecords = { $count ->
     [1] La compactación ha eliminado 1 registro
    *[other] La compactación ha eliminado { $count } registros

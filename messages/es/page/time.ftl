@@ -1,6 +1,6 @@
 # en: 4445aab9
 timeBar = Tiempo
-# en: 400aee43
+# en: 33ad3a74
 start = Al inicio
 # en: 73f26e91
 back = Atrás
@@ -25,7 +25,7 @@ paceOption = { $kind ->
     [event] por evento { $number }×
    *[other] { $number } s por segundo
 }
-# en: 29bb3f9e
+# en: 51c236a1
 scrubber = Punto de la ejecución
 # en: 70084afe
 stepNumber = paso { $steps }
@@ -33,9 +33,9 @@ stepNumber = paso { $steps }
 stepOf = { $step } de { $steps }
 # en: e9ace68f
 speed = Velocidad
-# en: a470b70a
+# en: 4abad3ae
 slowMotion = El tiempo va { $factor } veces más lento.
-# en: c889ca25
+# en: cb783b77
 writesCurve = { $withAcks0 ->
     [true] Azul: escrituras respondidas por segundo, o enviadas con acks=0.
    *[false] Azul: escrituras respondidas por segundo.
@@ -63,7 +63,7 @@ leads = { $leader ->
 }
 # en: 799aa4ce
 inSync = { $count } en el ISR
-# en: 137c8294
+# en: 028d4d93
 moments =
     .refused = rechazo
     .failed = envío fallido
@@ -76,27 +76,27 @@ acts =
 # en: f9e8b12f
 internals = Interior
 
-# en: 4f324594
+# en: 7aeb73c0
 shortenedWait = { $isBackwards ->
     [true] espera acortada: { DURATION($micros) } antes
    *[false] espera acortada: { DURATION($micros) } después
 }
-# en: b7c1a20c
+# en: 513c8cae
 eventBurst = { $micros ->
     [0] { $count } × { $event }
    *[other] { $count } × { $event }, en { DURATION($micros) }
 }
-# en: 9838865f
+# en: c1709c10
 nothingScheduled = Reproducción detenida: no queda nada programado. Inicia un proceso o produce un registro.
-# en: 75b75922
+# en: 64d97c20
 runLimitReached = Reproducción detenida: una ejecución se limita a una hora de tiempo simulado o un millón de pasos.
-# en: c4e490b0
+# en: 8c6ca48c
 clusterAtRest = El clúster está en reposo. Reproducir muestra sus latidos y sus fetches vacíos.
 # en: f1980b4d
 nextTimer = Próximo temporizador:
 # en: 2c75788b
 goToTimer = Ir allí
-# en: ffdfb23f
+# en: f7a1257e
 processActs =
     .crash = tumbar { $processes }
     .stop = detener { $processes }
@@ -107,7 +107,7 @@ processActs =
     .roll = reiniciar { $processes }
     .power-loss = corte de luz en { $processes }
     .lose-disk = perder el disco de { $processes }
-# en: 49c0019e
+# en: 353b4207
 processMoments =
     .add-broker = alta de { $processes }
     .crash = caída de { $processes }
@@ -123,10 +123,10 @@ processMoments =
 processCount = { $count } procesos
 # en: 20d48ea7
 controllers = controladores { AND($ids) }
-# en: abac9703
+# en: 3f5b8eb2
 sendingAtRunLimit = El envío se detuvo, porque una ejecución está limitada a una hora de tiempo simulado o un millón de pasos. Retrocede
     en la línea de tiempo, o empieza de nuevo.
-# en: e09f8bb6
+# en: 20f912d0
 sendingAtStreamLimit = El envío se detuvo en su límite de { $records } registros por topic. Vuelve a activar Seguir enviando para
     continuar.
 
@@ -144,15 +144,15 @@ actsAndViolations = acciones, avisos
 legend = Símbolos
 # en: 82323bf3
 legendTitle = Qué muestran los carriles
-# en: 4ff914dc
+# en: 8a486373
 bandLane =
     .leader = Quién lidera { $partition }
     .isr = Quién está en el ISR de { $partition }
-# en: ee1ae8f1
+# en: 445c3d1a
 clientLane = Qué hicieron y qué recibieron los clientes en { $partition }
 # en: ce18236b
 originalRun = original
-# en: 235f569e
+# en: c182653a
 actLane = Acciones, ramas e invariantes violados
 # en: d5890ee3
 otherPartitions = Otras particiones
@@ -163,19 +163,19 @@ leaderBand = { $leader ->
     [none] sin líder, época { $epoch }
    *[other] broker { $leader }, época { $epoch }
 }
-# en: 666201c2
+# en: 51fc0367
 interval = { $to ->
     [none] desde { CLOCK($from) } s en adelante
    *[other] desde { CLOCK($from) } s hasta { CLOCK($to) } s
 }
-# en: f56d5451
+# en: 51002e9c
 leaderDescription = { $hasLeader ->
     [true] { $band }, lidera { $interval }.
    *[false] { $band } { $interval }.
 }
 # en: d98b0e4a
 isrDescription = ISR { $isr }, { $interval }.
-# en: 96ce203e
+# en: 23ba19bf
 clientEvents =
     .sent = { $records ->
         [0] Un productor envió registros
@@ -198,7 +198,7 @@ clientEvents =
         [1] Un consumidor leyó { $records } registro
        *[other] Un consumidor leyó { $records } registros
     }
-# en: 06862936
+# en: 23b283f5
 clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }, { $count } veces a partir de aquí, { CLOCK($time) } s.
@@ -208,21 +208,21 @@ act = { $byHand ->
     [true] Tu comando a los { CLOCK($time) } s: { $line }
    *[false] Comando de la historia a los { CLOCK($time) } s: { $line }
 }
-# en: 2831a8b6
+# en: 47ea9930
 violation = { $invariant } no se cumple en { $partition }: { $statement }, { CLOCK($time) } s.
 # en: 06b3b9f6
 fork = La ejecución «{ $name }» se separa a los { CLOCK($time) } s.
-# en: 75a3f45f
+# en: 2020855d
 ledBy = { $leader ->
     [none] { $partition }, liderada por nadie
    *[other] { $partition }, liderada por el broker { $leader }
 }
-# en: c39d830e
+# en: ec30016e
 thenLedBy = { $leader ->
     [none] { $earlier }, desde { CLOCK($time) } s por nadie
    *[other] { $earlier }, desde { CLOCK($time) } s por el broker { $leader }
 }
-# en: ca83717e
+# en: 48967a93
 moreChanges = { $count ->
     [1] { $earlier }, y { $count } cambio más
    *[other] { $earlier }, y { $count } cambios más
@@ -231,7 +231,7 @@ moreChanges = { $count ->
 noOffsets = Sin offsets.
 # en: a2550d56
 offsetsDescription = High watermark de { $firstHw } a { $lastHw }, offset final de { $firstEnd } a { $lastEnd }.
-# en: 3284a4f1
+# en: 5dfe1ef8
 symbols =
     .leader = quién lidera, en el color de su época de líder
     .nobody = sin líder

@@ -1,23 +1,23 @@
 # en: 2ed33d1d
 name = Tu clúster
-# en: b22e5de5
+# en: 146b4082
 headline = Trae tu clúster y pregunta qué pasaría.
-# en: 18d938a2
+# en: e8d83393
 subtitle = ¿Puedo reiniciar este broker ahora? ¿Y si falla un rack? ¿Terminará esta reasignación? ¿Por qué no baja mi
     lag?
-# en: 92a0817e
+# en: 216f7362
 scriptIntroduction = Este script reúne lo necesario para responder. No cambia nada en tu clúster.
 # en: fcd00c50
 pasteLabel = Pega o suelta la salida de kafka-topics --describe, una configuración o un log
-# en: 3f7348d1
+# en: 4f68728e
 addLabel = Lo que pegaste es demasiado largo para editarlo aquí. Lo que pongas en este campo se le añade.
 # en: 307641b7
 placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
-# en: e65f2434
+# en: d3da232f
 otherFormats = También se leen, solos o mezclados: server.properties, recursos de Strimzi, archivos de Compose,
     valores de Helm, ajustes o código de un productor, logs, kcat -L, grupos de consumidores, estado del quórum y JSON de
     reasignación.
-# en: bd00cdb1
+# en: f1ff3449
 sample = Un ejemplo: dos líneas de kafka-topics --describe y lo que responde Highwater
 # en: 4e67f7eb
 privacyNote = Lo que pegues se queda en este navegador.
@@ -27,21 +27,21 @@ readPaste = Leer
 openFile = Abrir archivo
 # en: 991562d0
 tryExample = Probar un ejemplo
-# en: 55a547fd
+# en: 3071964a
 buildByClicking = Crear uno con clics
 # en: c6e5878c
 fromStage = Usar el clúster del escenario
 # en: 84b1295d
 back = Volver a las respuestas
-# en: 9fff30a1
+# en: c2eb8c35
 busy = Probando en una copia de tu clúster…
-# en: 900720fc
+# en: 69fba8d3
 tooLarge = Son más de { $mebibytes } MiB. Highwater lee como máximo 64 MiB de texto.
-# en: 27ff9600
+# en: 667c31a2
 failed = No funcionó ({ $detail }). Tu texto sigue aquí; inténtalo de nuevo.
 # en: 5384fe8d
 clusterReplaced = Esto reemplazó tu clúster anterior.
-# en: 93f15de3
+# en: a3f7fb36
 addInstead = Mejor añadirlo a aquel
 # en: 321a9aa2
 changePaste = Cambiar el texto
@@ -91,15 +91,15 @@ broker = Broker { $id }
 rack = rack { $name }
 # en: b7bd9ab8
 brokerButtonLabel = { $action } (broker { $id })
-# en: 0b51f253
+# en: 31046da7
 markLate = Marcar atrasado
 # en: 9a1b91b0
 markDown = Marcar caído
 # en: 0612af36
 markCaughtUp = Marcar que se puso al día
-# en: c0ff3463
+# en: c7ce8bef
 replicaCaughtUp = { $role }: { $partition } en el broker { $id }. Pulsa cuando se haya puesto al día.
-# en: cc255c2a
+# en: db26bf15
 gridLabel = Réplicas por broker y partición, tal como están ahora
 # en: 0d4b1f02
 ifRestarted = Si se reinicia ya
@@ -109,13 +109,13 @@ filter = Buscar un topic
 partitionsShown = { $shown } de { $all } particiones, primero las afectadas
 # en: b4f5c4dc
 showMore = Ver más
-# en: 3cc2840f
+# en: 3bf68999
 lateHint = Una copia atrasada sigue así hasta que la pulses para indicar que se puso al día.
-# en: a479cbca
+# en: 12c036cf
 minIsrMissing = min.insync.replicas no está en el texto. El tuyo es
 # en: 8595832d
 whatWasRead = Qué se leyó
-# en: a1523033
+# en: 2291e0f8
 noteWarnings =
     .Guessed = supuesto
     .Missing = falta
@@ -127,9 +127,9 @@ noteWarnings =
 whatToDo = Qué hacer
 # en: 831bf538
 nothingToDo = Nada que hacer
-# en: 79ec25e7
+# en: 6b9e063e
 noSteps = Sin pasos que proponer
-# en: 6f8fa554
+# en: c5cd976d
 restInSavedText = … El texto guardado los nombra todos.
 # en: 57bed72d
 morePartitions = y { $count } más
@@ -147,14 +147,14 @@ lagName = Lag
 lagGroup = Grupo
 # en: 8d6d63da
 lagTable = Offsets del grupo { $group }
-# en: c5695790
+# en: 02afda18
 lagColumns =
     .partition = Partición
     .saved = Offset guardado
     .end = Fin del log
     .lag = Lag
     .member = Miembro
-# en: a4f65886
+# en: d1847d29
 rateLabels =
     .bandwidth = Ancho de banda por broker
     .writeRate = Escrituras en todos los topics
@@ -164,7 +164,7 @@ rateExamples =
     .bandwidth = p. ej. 1 Gbit/s
     .writeRate = e.g. 20 MB/s
     .throttle = e.g. 50 MB/s
-# en: 85aac5a7
+# en: 7218baa0
 securedCluster = Pon tu dirección en la primera línea. Con TLS o SASL, pon el archivo para --command-config en la
     segunda.
 # en: 415ef303
@@ -175,7 +175,7 @@ togetherWith = Junto con…
 controller = Controlador { $id }
 # en: d5e43bbf
 controllerButtonLabel = { $action } (controlador { $id })
-# en: 8326938f
+# en: 037471db
 kafkaVersion = Versión de Kafka
 # en: d4cb809b
 notSaved = Este navegador no puede guardar tu clúster, así que se perderá si recargas o sales de esta página.
@@ -192,7 +192,7 @@ rackField = Rack
 nameField = Nombre
 # en: 0413b6c3
 partitions = Particiones
-# en: 6486b3fc
+# en: 3552c6dd
 copies = Copias
 # en: 2343a1ec
 minIsr = ISR mín.
@@ -206,9 +206,9 @@ addTopic = Añadir topic
 remove = Quitar { $what }
 # en: b789aeb8
 fieldLabel = { $field } de { $what }
-# en: bbd53644
+# en: 33a905a7
 idTaken = Otro broker tiene este id.
-# en: d2cafa66
+# en: ec1a57fc
 quorumSize = { $combined ->
     [true] { $count ->
         [1] { $count } controlador dentro de los brokers
@@ -224,9 +224,9 @@ asPasted = según lo pegado, o uno que nunca falla
 # en: 40bdbe75
 done = Listo
 
-# en: ffba57a4
+# en: 6400ae08
 title = Los datos que deciden esta respuesta
-# en: 83469b6b
+# en: 4b36c006
 names =
     .copies = Copias
     .min-isr = min.insync.replicas
@@ -240,7 +240,7 @@ names =
     .acks = acks
     .idempotence = Idempotencia
     .unread-lines = Líneas no entendidas
-# en: ea89ae68
+# en: b2b6a42b
 origins =
     .read = línea { $line }
     .chosen = tu elección

@@ -1,14 +1,14 @@
-# en: 0bdbb12a
+# en: c1556549
 site-description = Mira cómo Apache Kafka replica una partición. Envía registros, cambia acks, tumba brokers, retrocede
     en el tiempo y pregunta por qué, en tu navegador.
-# en: a09da477
+# en: 154ba359
 site-needs-script = Esta es una imagen fija del modo libre. Para reproducirlo hacen falta JavaScript y WebAssembly, pero
     esto se lee sin ellos:
 # en: 32bba2ee
 site-compared = Highwater es un modelo de Apache Kafka 4.3. Mira cómo se compara con un clúster real.
-# en: 5aad9468
+# en: 0595117a
 site-trademark = Apache Kafka es una marca de la Apache Software Foundation, que no participa en este proyecto.
-# en: c70eb25f
+# en: 4e5ed466
 site-model-made = Esta traducción la hizo un modelo.
 # en: c9fe90af
 site-outline = Índice
@@ -26,14 +26,14 @@ site-on-this-page = En esta página
 site-kinds = Guías, errores, ajustes e historias
 # en: f70e0659
 site-stories-title = ¿Qué quieres saber de Kafka?
-# en: d07574e5
+# en: 3f7ea1a4
 site-stories-description = Cada historia responde a una pregunta sobre la replicación, con un clúster que puedes
     observar, rebobinar y cambiar.
 # en: 8e5f2168
 site-other-stories = Más historias
 # en: 652938c3
 site-story-length = { $steps } pasos · { $minutes } min
-# en: 36fe8477
+# en: 611ecd7e
 site-not-kafka = Esta historia desactiva una de las reglas de seguridad de Kafka, para mostrar lo que esa regla evita.
 # en: c3c85987
 site-answer = La respuesta
@@ -49,37 +49,37 @@ site-in-this-story = En esta historia
 site-related = Historias relacionadas
 # en: 44f02626
 site-embed = Insertar
-# en: 3bde76cf
+# en: 7ff42789
 site-embed-paste = Pega esto en tu página. La primera línea carga Highwater, una sola vez para todas las historias de la página.
-# en: c30ee603
+# en: b3015c15
 site-embed-host = Para servir los archivos de Highwater desde tu propio sitio, instala su paquete y ejecuta:
-# en: 1f4d405a
+# en: 91970684
 site-embed-more = Generadores de sitios, figuras e historias propias
 # en: f74cdcb6
 site-errors = Errores
-# en: baf60b37
+# en: cdc05a87
 site-errors-title = Los errores de Kafka, explicados
-# en: 4590ea21
+# en: 9f19655b
 site-errors-description = Qué significa cada error, qué lo causa y qué hacer.
 # en: 94a27a66
 site-error-title = { $name }: qué significa { $exception } en Kafka
 # en: c5e1db99
 site-name-and-meaning = { $name }: { $meaning }
-# en: 4a301b4b
+# en: 70bff00a
 site-in-java = En Java, con su mensaje por defecto
 # en: 4d867892
 site-formerly = En clientes antiguos, como { $release }
 # en: 44e54d77
 site-error-code = Código de error
-# en: 8f2b2b8e
+# en: e29c5db3
 site-retriable = Es una RetriableException
 # en: de8c308a
 site-yes = sí
 # en: 5e842f1e
 site-no = no
-# en: fc6efc8c
+# en: 83eceb0e
 site-settings-title = Los ajustes de Kafka, en acción
-# en: b45859e3
+# en: 1f443bf2
 site-settings-description = Qué hace cada ajuste, su valor por defecto en Kafka y qué recomendamos.
 # en: 0b3ce322
 site-setting-title = { $name } en Kafka: significado y valor por defecto
@@ -101,26 +101,26 @@ site-scope-controller = un controlador
 site-scope-producer = un productor
 # en: 31b6912d
 site-scope-consumer = un consumidor
-# en: 8bfd78d5
+# en: c098fb83
 site-example = Un ejemplo
-# en: d7b12b26
+# en: 0942b8c8
 site-stories-about = Historias sobre esto
-# en: 72498758
+# en: ecae1cca
 site-stories-with = Historias en las que aparece de paso ({ $count })
 # en: 6475fc55
 site-search-title = ¿Qué buscas?
-# en: cdf91596
+# en: f4aea873
 site-search-description = Pega una línea de un log de Kafka, o busca en las guías, los errores, los ajustes, las
     historias y el manual.
-# en: 3348fab0
+# en: 75b33439
 site-search-needs-script = La búsqueda necesita JavaScript.
-# en: 4a1d9604
+# en: 58756b0e
 site-search-loading = Cargando la búsqueda…
-# en: 8b05dc2d
+# en: 6d1d6c5d
 site-search-failed = No se pudo cargar la búsqueda. Pulsa Intro en el campo para reintentarlo.
-# en: 628dff8a
+# en: 45234d7b
 site-search-found = Lo más cercano primero
-# en: b43e6c55
+# en: dafe33d8
 site-browse = O recorre las listas:
 # en: 05b84179
 site-kind-story = Historia
@@ -138,26 +138,26 @@ site-copy = Copiar
 site-copied = Copiado
 # en: 8b24bd3e
 site-not-copied = Pulsa Ctrl+C o ⌘C
-# en: b97a7ad2
+# en: 4a76220e
 site-not-found-title = No hay ninguna página en esta dirección
-# en: 42c4f62b
+# en: c7ef4d98
 site-not-found-description = El enlace puede ser antiguo o estar mal escrito. Busca lo que necesitabas.
 # en: 94887107
 site-runbooks = Guías
-# en: fe5f174e
+# en: 8cfaa42d
 site-runbooks-title = ¿Qué le pasa a tu Kafka?
-# en: 3d82fdeb
+# en: 7ac677a5
 site-runbooks-description = Cada guía parte de un síntoma: si los datos corren peligro, cómo distinguir las causas y qué
     hacer.
-# en: d3169c26
+# en: 2c27fda1
 site-paste-line = Pega una línea de un log
-# en: 1f0b1b68
+# en: a8224a30
 site-runbooks-producers = Falla un productor
 # en: b6413a4a
 site-runbooks-brokers = Brokers y particiones
-# en: 1fd51b75
+# en: 3660861d
 site-runbooks-consumers = Un consumidor se atasca, o no recibe lo que debe
-# en: 66320a53
+# en: 1f8ce350
 site-danger = ¿Corren peligro los datos?
 # en: dd58a40d
 site-passes = ¿Se arregla solo?
@@ -185,22 +185,22 @@ site-printer-controller = Controlador
 site-printer-tool = Herramientas de Kafka
 # en: 5b440a2b
 site-check = Cómo saberlo
-# en: c19a03ff
+# en: fd73561e
 site-remedy = Remedio
 # en: af878537
 site-cost = Coste:
-# en: 9860a0e9
+# en: ef21a9e5
 site-watch = La causa y su remedio, en una ejecución
-# en: 3c78dfa0
+# en: 3e3a3b63
 site-not-modelled = El modelo de Highwater no tiene esta causa, así que su remedio no se ha ejecutado. Fuente en Kafka:
 # en: c64d25ff
 site-paste-title = Comprueba tu propio clúster
-# en: 1c2cd756
+# en: a3f6412b
 site-paste-label = Pega la salida de este comando para saber qué está en riesgo y qué puedes reiniciar. No sale de tu
     navegador.
 # en: 436a68ae
 site-paste-button = Abrir en Tu clúster
-# en: 8f0baaf0
+# en: 303e43e5
 site-runbook-made = Las salidas vienen del modelo de Kafka de Highwater, de las mismas ejecuciones que las figuras.
     Algunos plazos están acortados en ellas.
 # en: 29b39e68
@@ -209,7 +209,7 @@ site-runbooks-about = Guías
 site-scope-cluster = todo el clúster
 # en: fbf78390
 site-recommendation = Recomendación
-# en: 881f8a87
+# en: 39a7a5e0
 site-values-compared = Los valores, comparados
 # en: a97b2e4b
 site-kind-runbook = Guía
@@ -221,14 +221,14 @@ site-undo = Para deshacerlo:
 site-alert = Una alerta para la próxima vez
 # en: ebcd8fa1
 site-about-commands = Antes de ejecutar un comando: versiones y valores que sustituir
-# en: d94e00e3
+# en: b1dd45e3
 site-commands-assume = Los comandos funcionan con Kafka 3.6 o posterior en modo KRaft, salvo que una nota diga otra cosa.
     Sustituye localhost:9092 por la dirección de un broker, y añade --command-config si usas TLS o SASL. Si systemd,
     Docker o Kubernetes ejecuta tus brokers, páralos y arráncalos con él. Sustituye todo lo que esté entre ángulos.
-# en: befae0f0
+# en: e6f09449
 site-value-topic = El topic afectado. Algunas herramientas lo leen como una expresión regular, en la que un punto vale
     por cualquier carácter.
-# en: e9ada025
+# en: 59a36b19
 site-value-partition = El número de la partición afectada. Repite el paso con cada una.
 # en: fdf8072e
 site-value-group = El group.id de los consumidores.
@@ -236,17 +236,17 @@ site-value-group = El group.id de los consumidores.
 site-value-transactional-id = El transactional.id del productor.
 # en: deea13d5
 site-value-broker = El node.id del broker.
-# en: 09a9f817
+# en: 563c495e
 site-value-config-file = El archivo de propiedades del nodo, como config/server.properties. Ejecuta el comando en su
     máquina.
-# en: 4c7081cf
+# en: 973a210f
 site-value-log-dir = La entrada de log.dirs que tiene la partición o el problema. Ejecuta el comando en la máquina de
     ese broker.
-# en: 0a698e58
+# en: 82171527
 site-value-server-log = El archivo de log del propio nodo, por defecto logs/server.log.
-# en: 9c3043e4
+# en: d0e70dc6
 site-value-backup-dir = Un directorio vacío con sitio suficiente, fuera de log.dirs.
-# en: ae38b6b4
+# en: 11c01b8f
 site-needs-version = Necesita Kafka { $version } o posterior.
 # en: aa0aaf74
 site-older-command = Con versiones anteriores, usa
@@ -254,9 +254,9 @@ site-older-command = Con versiones anteriores, usa
 site-example-output = Salida de ejemplo
 # en: 5f951df2
 site-scope-nodes = brokers y controladores
-# en: 5f77acb4
+# en: 6923ab1e
 site-search-none = Ninguna página encaja. Prueba el nombre de un error, o elige un síntoma abajo.
-# en: 0b03678b
+# en: 8872ccda
 site-search-weak = Ninguna página encaja bien. Estas comparten algunas palabras. También puedes elegir un síntoma abajo.
 # en: 1ccbe3df
 site-symptoms = Síntomas

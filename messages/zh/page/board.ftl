@@ -27,9 +27,9 @@ underReplicated = 副本不足
 underMinIsr = 低于最小 ISR
 # en: d60aeb0a
 leader = Leader
-# en: e7a4b459
+# en: e095d9d6
 believesToLead = 自认为 Leader，epoch { $epoch }
-# en: a1c9b45c
+# en: 4b151602
 notYetLeader = 已当选，尚不知情
 # en: 9b37aff1
 follower = Follower
@@ -61,7 +61,7 @@ highWatermark = HW { $offset }
 savedOffset = 已存 { $offset }
 # en: 6085e6da
 flushedOffset = { $offset } 已刷盘
-# en: a7dfcc6e
+# en: 66b9327a
 tileRole =
     .leader = Leader
     .believes = 自认为 Leader
@@ -76,21 +76,21 @@ tileDescription = { $behind ->
 brokers = Broker
 # en: 79be362b
 replicaOn = Broker { $broker } 上的 { $partition }
-# en: 8510c902
+# en: a58b0f9e
 offsetsDescription = { $highWatermark ->
     [none] 日志起始偏移量 { $logStartOffset }，高水位 未知，日志末端偏移量 { $logEndOffset }。
    *[other] 日志起始偏移量 { $logStartOffset }，高水位 { $highWatermark }，日志末端偏移量 { $logEndOffset }。
 }
-# en: 84b0bb09
+# en: 7cc7bf01
 flushedDescription = { $offset } 之前的记录已刷盘。
-# en: 93d5034b
+# en: 72a97b28
 divergenceDescription = 从 { $offset } 起，它的日志与 Leader 不一致。
-# en: a4a4b2f8
+# en: 771d4b5d
 followerDescription = { $offset ->
     [-1] 它在本 epoch 还没有收到 Broker { $broker } 的消息。
    *[other] 它知道 Broker { $broker } 位于 { $offset }。
 }
-# en: 513ebec0
+# en: c5b6a0ae
 consumerDescription = 消费者 { $node } 位于 { $position }。
 # en: 18f4c006
 acks = acks={ $acks }
@@ -118,11 +118,11 @@ acknowledgedRange = { $first ->
 }
 # en: acd92404
 held = 扣留
-# en: 6120b8c5
+# en: d12dc917
 addedLatency = { $one } 与 { $other } 之间：每条消息多花 { $ms } ms
-# en: f517bc48
+# en: 15cedd83
 connection = { $one } 与 { $other } 的连接
-# en: f4b86fe1
+# en: bcc0da51
 parkedRequest = { $kind ->
     [produce] 等待 HW { $offset }
    *[other] 拉取 { $offset } 等待中
@@ -152,7 +152,7 @@ noValue = 无值
 value = 值 { $value }
 # en: 99023841
 fromProducer = 来自 { $producer }
-# en: fdfc7a93
+# en: 60400461
 committed = { $isCommitted ->
     [true] 低于高水位
    *[false] 不低于高水位

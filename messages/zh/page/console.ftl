@@ -16,16 +16,16 @@ option = 选项
 copy = 复制
 # en: b1f54f3d
 copied = 已复制。
-# en: 32967c60
+# en: beb54e0f
 notCopied = 浏览器不允许本页复制。文本已选中，请用键盘复制。
 # en: 9eaa85f2
 hint = 此输出实时更新。选择一个字段可查看其含义。
-# en: dd2f7ddb
+# en: 9254a9f2
 hintByTool =
     .producer = kafka-console-producer 会为这个生产者打印的内容：只有重试和失败。
     .consumer = kafka-console-consumer 会为这个消费者打印的内容。
     .ran = 本次运行的所有管理命令及其输出。
-# en: 38fc59ab
+# en: f837ab8d
 noOutputByTool =
     .describe = 没有输出：没有匹配的分区或主题。
     .get-offsets = 没有输出：没有分区有这样的偏移量。
@@ -36,7 +36,7 @@ noOutputByTool =
 noOutput = 没有输出。
 # en: 7699199a
 waiting = 等待响应…
-# en: d56a9e42
+# en: e65c02a4
 omittedLines = { $lines ->
     [1] 已省略前面 1 行。
    *[other] 已省略前面 { $lines } 行。
@@ -109,11 +109,11 @@ suggestions = 建议
 transcript = 命令及其输出
 # en: a2402435
 runningOutput = { $command } 的输出
-# en: 10f1f2de
+# en: bc72c68d
 waitingForRecords = 正在等待记录。其间可以继续输入命令。
 # en: f8b9ff5b
 failed = 失败
-# en: d611c8a7
+# en: 623387d3
 notInEffect = 已撤销，或晚于当前时刻
 # en: a3582644
 save = 保存
@@ -121,7 +121,7 @@ save = 保存
 saveAndRun = 保存并运行
 # en: d12df616
 cancel = 取消
-# en: e7150a0b
+# en: e5b4e8d5
 earlierLines = 前面 { $count } 行未显示。可用 grep 或 head 缩小输出。
-# en: f67d1b4f
+# en: c4d47235
 stopped = 已停止。这一行没有改变任何内容，其后各行未运行。

@@ -1,17 +1,17 @@
 # en: f898d03a
 title = 修改运行
-# en: 60309abd
+# en: 212e3983
 tabs =
     .settings = 设置
     .rules = Kafka 的规则
 
 # en: b2c1e406
 search = 搜索设置
-# en: 9d5f47ea
+# en: 9663da26
 noMatch = 没有匹配的设置。
-# en: 35722a2d
+# en: c6814181
 notModelled = Kafka 还有这些设置，但模型中没有：{ $names }
-# en: 6c5e127c
+# en: 46a573e6
 defaultOf = { $name } 是主题设置 { $setting } 在 Broker 上的默认值。
 # en: 38a81aeb
 scopes =
@@ -21,7 +21,7 @@ scopes =
     .controller = 控制器
     .producer = 生产者
     .consumer = 消费者
-# en: 52effdda
+# en: 2cd584bc
 scopeSelector = 显示哪类设置
 # en: 9e9d1089
 ownerSelector =
@@ -46,11 +46,11 @@ moreSettings =
     .consumer = 另有 { $count } 项设置（消费者）
 # en: 2eb1d685
 dynamicNote = 修改会应用到运行中的集群。
-# en: 83961ecd
+# en: 4479b09a
 staticNote = 启动时读取，因此修改后会重新运行故事。
 # en: d323af69
 isSet = 已设
-# en: ccc7c7fc
+# en: de50ceb5
 brokersDiffer = 各 Broker 的值不同：{ $values }。
 # en: 6f91e943
 defaultIs = 默认 { $value }
@@ -60,13 +60,13 @@ apply = 应用
 applyAndRerun = 应用并重新运行
 # en: 474f2cb3
 applyFromHere = 从此刻起应用
-# en: d890d59e
+# en: 341e9d49
 applyFromHereHint = 只有模型能这样做。Kafka 需要重启或新建客户端。
 # en: 4b1df4e1
 resetToDefault = 恢复默认
 # en: e6c6e4cb
 applied = 已将 { $name } 设为 { $value }。
-# en: 09751d93
+# en: 9143319e
 pending = 修改正在发往控制器，运行继续后生效。
 # en: 3f908dbc
 wasRerun = { $isChecked ->
@@ -90,11 +90,11 @@ clusterDefault = 集群默认值
 # en: 965ed0d4
 allBrokers = 所有 Broker
 
-# en: 7c3e8d85
+# en: 8499b9d5
 rulesIntroduction = 关闭 Kafka 的一条安全规则，看看它防止了什么。从此刻起对所有进程生效。
 # en: b97b268e
 searchRules = 搜索规则
-# en: e6c5e3a8
+# en: 2d11e903
 noRuleMatches = 没有匹配的规则。
 # en: e6217564
 source = 始于 { $since } · { $source }
@@ -105,7 +105,7 @@ on = 开
 # en: 921c14fc
 switchLabel = 规则 { $name }
 
-# en: 9e031ead
+# en: 88654bef
 storyIntroduction = 本次运行的文本，包含你的操作。运行修改后的版本时，本次运行会保留为分支。
 # en: 86e85d90
 text = 故事文本
@@ -132,19 +132,19 @@ runFailed = 运行失败：
 errorLocation = 第 { $line } 行，第 { $column } 列
 # en: b61fb3fe
 loadCurrentRun = 载入当前运行
-# en: 3bc505a0
+# en: ea668c2d
 tooLarge = { $name } 有 { $bytes } 字节，上限是 { $most }。
 # en: c2407c73
 unreadable = 无法读取 { $name }。
-# en: 07d4f463
+# en: cf49040e
 fileLoaded = { $name } 已载入，尚未运行。
 # en: e5450df4
 defaultTitle = 你自己的故事
 # en: 917902c0
 suggestions = 建议
-# en: bf4a1848
+# en: 2114e5db
 suggestionsHint = 在文本中按 Ctrl+Space 可跳到这里。
 # en: fe0694c9
 syntaxHint = 每行一条命令，后接参数和 key=value 选项。
-# en: 62770363
+# en: cd40e29a
 isOnStage = 这段文本已在舞台上。

@@ -7,7 +7,7 @@ outcomes =
     .undecided = 未定
     .safe = 安全
     .impossible = 不可行
-# en: 70c6832d
+# en: 5699e16b
 verdicts =
     .lost = 丢失。
     .duplicated = 存了两次。
@@ -16,7 +16,7 @@ verdicts =
     .undecided = 尚未确定。
     .safe = 安全。
     .impossible = 不可行。
-# en: 7dada92c
+# en: b3a3e2ab
 reason = { $reason ->
     [lost-after-answer] 生产者被告知 { $record } 已写入，但最终 Leader 没有 { $record }。
     [lost-without-answer] 最终 Leader 没有 { $record }。生产者没有要求响应，所以永远不会知道。
@@ -33,7 +33,7 @@ reason = { $reason ->
     [nothing-sent] 没有发送记录，也没有记录丢失。
    *[impossible] 在这个时刻，故事中有一个操作无法执行。
 }
-# en: d881c090
+# en: d4e7cc8a
 withOthers = { $sentence }另有 { $others } 条记录也是这个结果。
 # en: 99fa3e04
 after = { DURATION($time) } 后

@@ -15,14 +15,14 @@ examples =
 examplesLabel = 常见搜索
 # en: b1ec8609
 otherGroup = 更多故事
-# en: 4ec4e9e0
+# en: e83a2a53
 isOpen = 当前打开
 # en: f475c544
 storyLength = { $steps } 步 · { $minutes } 分钟
-# en: 89f432a8
+# en: 049d8320
 resultCount = { $count ->
     [1] 1 个故事
    *[other] { $count } 个故事，最相关的在前
 }
-# en: 2885f40c
+# en: 3e5dd611
 noMatch = 没有与“{ $query }”匹配的故事。以下是全部故事。

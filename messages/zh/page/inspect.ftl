@@ -14,15 +14,15 @@ tabs =
     .console = 控制台
     .story = 故事文本
     .change = 修改
-# en: f190d7d2
+# en: bb2fc2b7
 layers = 舞台上还显示
-# en: 221e49a5
+# en: 34e98739
 layerNames =
     .internals = 内部细节（离开此标签页后保留）
     .idle-messages = 心跳和空闲拉取
     .disk-layer = 已刷盘的部分
     .overview = 所有分区的概览
-# en: 3423dfeb
+# en: a7803188
 changeHints =
     .cluster = 添加主题、客户端或控制器，发起选举，分割网络。
     .settings = 配置主题、Broker 和客户端，或关闭一条安全规则。
@@ -31,13 +31,13 @@ changeHints =
 
 # en: 82916412
 eventsTitle = 发生了什么
-# en: 0aed3ca5
+# en: 3a42000a
 empty = 还没有事件。故事从这里开始。
 # en: 0fc80665
 goToEvent = 跳到这一时刻（开始后的秒数）
-# en: 3f525d14
+# en: 7f0e44d9
 showRule = 背后的规则
-# en: 418131f1
+# en: 9cd136c3
 whyRefused = 为什么被拒绝？
 
 # en: f2be6af2
@@ -48,18 +48,18 @@ askAboutHighWatermark = 询问高水位
 otherQuestions = 其他问题
 # en: 7257cb33
 rootCause = 根本原因
-# en: e77cd0ce
+# en: 1d4cc6d9
 stepsBetween = 中间 { $count } 步
 # en: 3d0387e7
 moreBranches = 另有 { $count } 个
-# en: ace678c8
+# en: 45f84bcf
 allCausesApply = 以下同时成立：
 # en: edd302c4
 stepByStep = 逐步说明
 
 # en: b74b5116
 metricsTitle = 指标（JMX）
-# en: 9a1dc772
+# en: 3333093c
 note = 这个进程当前上报的值。PerSec 指标是它启动以来的累计次数。
 
 # en: f1367bb5
@@ -79,9 +79,9 @@ viewSelector = 显示内容
 views =
     .records = 记录
     .costs = 开销
-# en: 7b2a7936
+# en: 37ede97a
 caption = 交给 send() 的每条记录占一行，最新的在前
-# en: 3ded0740
+# en: c7eb7a26
 columns =
     .record = 记录
     .producer = 生产者
@@ -90,9 +90,9 @@ columns =
     .told = 生产者得到的答复
     .copies = 各 Broker 的副本
     .fate = 状态
-# en: c66800f0
+# en: 2ec23a1d
 noneYet = 还没有发送过记录。
-# en: 868445be
+# en: 907640c8
 historyLabel = { $record } 的去向
 # en: 4c08a602
 inPageCache = 在页缓存中
@@ -106,13 +106,13 @@ processDown = 进程已停止
 showFlushed = 在舞台上显示已刷盘的数据
 # en: 8094fdc4
 formerPlace = { $partition }，曾在 @ { $offset }
-# en: 31df8937
+# en: 0a1dc95e
 acknowledged = 成功，用时 { DURATION($micros) }
-# en: faf3d34f
+# en: 450819cc
 failed = { $error }，用时 { DURATION($micros) }
-# en: e237ca1b
+# en: 47e6c20e
 timedOut = 超时，用时 { DURATION($micros) }
-# en: eba2d6a7
+# en: e788dabf
 noResult =
     .nothing = 暂无
     .unasked = 无（acks=0）
@@ -143,7 +143,7 @@ cleaned = { $why ->
    *[other] 被压实移除
 }
 
-# en: 6b884631
+# en: a7e9603b
 latencyTitle = 从 send() 到收到响应
 # en: 66e338eb
 latencyColumns =
@@ -152,9 +152,9 @@ latencyColumns =
     .shortest = 最短
     .median = 中位数
     .longest = 最长
-# en: 93bc0e94
+# en: 5d04d92b
 latencyNote = 自故事开始起统计。acks=0 时，记录一发出就算完成。
-# en: 16ffe0e6
+# en: 12b0fc0a
 noLatencies = 故事开始以来还没有记录得到确认。
 # en: aef0242e
 bytesTitle = 记录批次（字节）
@@ -167,7 +167,7 @@ byteColumns =
     .fromLeaders = 复制流入
     .toFollowers = 复制流出
     .toConsumers = 消费
-# en: 59a66ce0
+# en: edc4f8d4
 bytesNote = “已存储”和“已刷盘”是当前大小，其他各列自故事开始起累计。不含协议开销。
 # en: 0cb0e66a
 replicaSizes = 各副本的大小
@@ -182,13 +182,13 @@ moreReplicas = + { $count } 个副本
 
 # en: a25bf565
 chartsTitle = 指标随时间的变化
-# en: 65f1ebd6
+# en: c03152e4
 chartTabs =
     .alerts = 值得告警
     .all = 所有指标
-# en: 8946bb0b
+# en: 11b35b7f
 introduction = 每张图是所有运行中进程的总和（MaxLag 取最大值）。PerSec 指标是进程启动以来的累计次数。虚线标出当前显示的时刻。
-# en: 338af8df
+# en: 54fe8794
 sampled = 本次运行较长，因此按间隔采样：短暂的峰值可能被漏掉。
 # en: 31bf9d42
 reading = 正在读取运行…
@@ -206,16 +206,16 @@ change = { $value ->
     [none] { CLOCK($time) } s 起为 未上报
    *[other] { CLOCK($time) } s 起为 { $value }
 }
-# en: 90e10b2a
+# en: cd45a53c
 outdated = 暂停即可更新图表。
 
 # en: 729a608c
 runCount = { $count } 次运行。当前显示：
-# en: be7f78db
+# en: 86bc8485
 ownStory = 本页的故事
 # en: c6e5b701
 originalDescription = 不含你的操作的故事
-# en: df81102e
+# en: 8b10e5ea
 forkedFrom = 在 { CLOCK($time) } s 从“{ $from }”分出
 # en: ac7879d8
 fromOtherStory = 来自另一个故事：{ $title }
@@ -229,7 +229,7 @@ goTo = 前往
 goToNamed = 前往“{ $name }”的同一时刻
 # en: fc877046
 compare = 对比
-# en: 3414d865
+# en: 96601879
 compareTitle = 在两次运行的同一时刻之间切换。快捷键：在时间栏中按 \
 # en: d15e8f13
 undo = 撤销

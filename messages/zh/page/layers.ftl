@@ -14,9 +14,9 @@ lastStable = LSO { $offset }
 logStart = 始于 { $offset }
 # en: 10015701
 notHeardYet = Leader 尚未收到它的消息
-# en: 4f3f2f8f
+# en: 1dd58960
 followerLag = 落后 { DURATION($micros) }
-# en: 2ccde23e
+# en: 26569979
 highWatermarkWaitsFor = { COUNT($ids) ->
     [0] HW 等待：无
    *[other] HW 等待：Broker { $ids }
@@ -29,9 +29,9 @@ metadata = 元数据
 metadataOffset = 偏移量 { $offset }
 # en: e652ed70
 metadataBehind = 元数据 −{ $count }
-# en: 18657e3e
+# en: 8939c7d7
 everyBrokerHasMetadata = 运行中的 Broker 都已是最新
-# en: 916dada8
+# en: 69855103
 brokerBehind = Broker { $id } 缺 { $count } 条记录
 # en: c37adc31
 elr = ELR { $ids }
@@ -54,7 +54,7 @@ position = { $offset ->
 }
 # en: d5d077be
 lag = 滞后 { $lag }
-# en: f1856711
+# en: 30bfbf37
 waitedFor = { $request }，已等 { DURATION($micros) }
 # en: 2133b883
 connectionState = { $from } → { $to } { $state }
@@ -122,7 +122,7 @@ undeleted = 已删除，却仍在
 controllers = 控制器
 # en: dfcd028f
 log = 元数据日志
-# en: 8d796a94
+# en: 1e7843ae
 quorumState = { $state ->
     [active] 需 { $majority }/{ $voters } 同意
     [electing] 即将选举
@@ -130,7 +130,7 @@ quorumState = { $state ->
 }
 # en: c78e446b
 whyState = 为什么？控制器的状态
-# en: 2726832e
+# en: 2f7e3717
 batchDescription = { $state ->
     [diverges] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }；将被截断
     [committed] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }；已提交
@@ -183,7 +183,7 @@ secondLine = { $change ->
     [config] 已变更
    *[producer-ids] ID
 }
-# en: 98601b30
+# en: eb324f1f
 change = { $change ->
     [elected] { $subject } 成为仲裁组的 Leader
     [voters] 投票者为 { $subject }
@@ -201,7 +201,7 @@ change = { $change ->
     [config] 一项设置变更
    *[producer-ids] { $subject } 得到一段生产者 ID
 }
-# en: 1c8ec5c7
+# en: 0b80a982
 role = { $role ->
     [leader] { $isActive ->
         [true] ★ 活跃
@@ -217,7 +217,7 @@ role = { $role ->
        *[false] 无 Leader
     }
 }
-# en: 5e02c4bc
+# en: b18e4707
 sameNode = 与 { NODE($node) } 同一节点
     .short = + { NODE($node) }
 
@@ -237,7 +237,7 @@ epochLabel = { $protocol ->
 }
 # en: 5591074c
 whyLag = 为什么？消费组 { $name } 的滞后
-# en: 0511c95b
+# en: 6419ec0e
 coordinator = { $coordinator ->
     [none] 无协调器
    *[other] { $loading ->
@@ -269,9 +269,9 @@ rebalancing = 重平衡中
 reads = 读取 { $partitions }
 # en: 8cfc4b89
 holds = 持有 { $partitions }
-# en: 3600cf78
+# en: 0f8ecf61
 doesNotPoll = 未调用 poll
-# en: 140038ed
+# en: c75b43bc
 hasNoPartition = 未分到分区
 # en: 7360db80
 notAMember = 不是成员
@@ -328,7 +328,7 @@ abortCell = 中止
     .short = ✕
 # en: 4c1d33cc
 producerId = 生产者 { $id }
-# en: 2c9c037d
+# en: d164d2a8
 safeToReadEnds = 可读取到此为止 · { $label }
 
 # en: 75b8cc50
@@ -373,7 +373,7 @@ voteAnswer = { $isGranted ->
 }
 # en: cd387ab7
 fetch = 拉取 { $offset }
-# en: 214c2238
+# en: 4f8607df
 diverging = 请截断日志
 # en: 10f085a9
 metadataRequest = 元数据

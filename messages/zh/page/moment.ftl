@@ -6,13 +6,13 @@ refused = 失败
 consumer-read = 记录已读取
 # en: 32143b8a
 connection-lost = 连接断开
-# en: 920e0f90
+# en: 95da4cb2
 acted = 操作
-# en: c3939307
+# en: 88e71423
 finding = 规则被违反
 # en: 35497b8b
 appended = 已追加
-# en: ff760b73
+# en: 78d8fb42
 pulled = 记录已复制
 # en: ed3e2565
 replica-deleted = 副本已删除
@@ -34,15 +34,15 @@ role-changed = 角色变更
 fetched = Follower 位置更新
 # en: 4cbf4f1c
 isr-proposed = 提议 ISR
-# en: 568ec712
+# en: d28b2a3e
 proposal-refused = ISR 提议被拒绝
 # en: bb297819
 produce-sent = 记录已发送
-# en: a0424ed6
+# en: 8c2e3c0f
 produce-refused = 生产请求被拒绝
-# en: 3ecdc268
+# en: 116627fb
 duplicate-recognised = 识别出重复
-# en: 1f79b41c
+# en: 29784387
 fetch-refused = 拉取被拒绝
 # en: b00979f9
 fetch-answered = 拉取已响应
@@ -62,7 +62,7 @@ broker-fenced = Broker 被隔离
 broker-unfenced = Broker 解除隔离
 # en: a36c0028
 broker-unregistered = Broker 已注销
-# en: 6b3d4d40
+# en: 76a4fd2a
 process = 进程启动或结束
 # en: c4dbaec2
 partitions-added = 分区已增加
@@ -72,7 +72,7 @@ topic-created = 主题已创建
 topic-deleted = 主题已删除
 # en: 91ef9cd2
 config-changed = 配置变更
-# en: cd8b9f85
+# en: 0e9716e0
 quorum-role-changed = 仲裁组角色变更
 # en: 5cb0cfa1
 vote-answered = 投票已答复
@@ -92,7 +92,7 @@ controller-found = 找到控制器
 not-controller = 不是活跃控制器
 # en: fcdf0161
 raft-halted = 进程已终止
-# en: 726f8697
+# en: ec8477ab
 producer-epoch-bumped = 生产者 epoch 提升
 # en: fca27532
 position-jumped = 消费位置跳变
@@ -132,5 +132,5 @@ retention = 日志段被删除
 follower-restarted = Follower 从日志起点重来
 # en: ee8ee201
 throttle-changed = 限流变更
-# en: 9ab4e573
+# en: bcf74bb5
 auto-creation-refused = 自动创建被拒绝

@@ -1,6 +1,6 @@
 # en: ceffba54
 find = 查找分区
-# en: 881ef70c
+# en: 442c680b
 onlyTroubled = 只看异常的
 # en: 6256165d
 pageRange = { $first }–{ $last } / { $total }
@@ -12,7 +12,7 @@ next = 下一页分区
 inSync = { $count }/{ $of } 同步
 # en: b12004bf
 partitionCount = { $count } 个分区
-# en: 58c59739
+# en: c1ec8ad6
 troubled =
     .noLeader = { $count } 无 Leader
     .underMinIsr = { $count } 低于最小 ISR
@@ -24,9 +24,9 @@ label = 整个集群：每个 Broker 及其分区
 wholeCluster = ‹ 整个集群
 # en: d041ef04
 holds = 分区数：{ $count }
-# en: c1e3507e
+# en: f81e3ff2
 morePartitions = 此 Broker 上还有 { $count } 个分区
-# en: 65e1faa5
+# en: dc55e5c2
 moreBrokers = 另有 { $count } 个 Broker 未显示
 # en: 7f13878e
 noRoomForTiles = 没有空间显示分区
@@ -41,7 +41,7 @@ tilesOf = 方块：{ $topic }
 # en: 391a6762
 stalled = 停滞
 
-# en: c0818303
+# en: ab52829f
 told = 生产者得知的结果
     .short = 得知的结果
     .shorter = 得知
@@ -59,7 +59,7 @@ whyStalled = 为什么停滞？
 whyLost = 为什么丢失？
 # en: 4459ee96
 lost = ✕ { $count } 丢失
-# en: 064f12d5
+# en: 9e4d4e62
 toCut = { $count } 待截断
 # en: 727a07a9
 allInSync = 所有副本已同步

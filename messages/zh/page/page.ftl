@@ -1,4 +1,4 @@
-# en: 547ebde8
+# en: d98449f9
 documentTitle = Highwater：Apache Kafka 如何维护分区的副本
 # en: 60ab43a8
 name = Highwater
@@ -31,7 +31,7 @@ shortAudiences =
     .check = 运维人员
     .troubleshoot = 值班人员
     .docs = 作者
-# en: c9d114bf
+# en: a10e47b8
 skipToContent = 跳到正文
 # en: 306267da
 stories = 故事
@@ -53,7 +53,7 @@ whatIf = 如果……？
 whatIfAcksAll = 如果 acks=all？
 # en: 73a44295
 help = 帮助
-# en: 0bb4e43d
+# en: debae48f
 loadingEngine = { $acts ->
     [0] 正在加载引擎…
     [1] 正在加载引擎… 你的操作正在等待。
@@ -65,13 +65,13 @@ computingRun = 正在计算运行…
 stopComputing = 停止
 # en: d5abff57
 cannotPlayEmbed = 无法播放此示例
-# en: c3e15d8b
+# en: 16a18b03
 notKafka = 这已经不是 Kafka 了。
 # en: 2c22103e
 rulesOff = 已关闭 { $count } 条安全规则。
 # en: 9ea14fe1
 openRules = 规则
-# en: 84a4472c
+# en: ea6c5426
 changedStoryTitle = { $title }（已修改）
 # en: 365903bc
 untitled = 一个模拟的 Kafka 集群。
@@ -91,9 +91,9 @@ nextLevel = 下一关
 playOn = 继续
 # en: cc79e865
 letItCopy = 让它复制
-# en: 44e3fe0d
+# en: ba4d2f91
 acksChosen = 下一条记录将以 acks={ $acks } 发送。
-# en: a9bcdff6
+# en: c1c5861f
 acksWaitsFor =
     .none = 生产者不等待任何人，也永远不知道记录是否已写入。
     .leader = 生产者等到 Leader 有了记录为止，不等其他副本。
@@ -103,11 +103,11 @@ clusters =
     .single = 一个分区
     .partitions = 三个分区
     .racks = 三个机架
-# en: 3f01dc17
+# en: 25c8b70d
 startFromCluster = 从这个集群开始。你在这里做过的操作保留在“查看”中。
 # en: eeb4bcc8
 changesButton = 变化（{ $count }）
-# en: abe178cc
+# en: b11c86a3
 changesTitle = 你操作之后的变化，最重要的在前
 # en: c4849fcb
 startOver = 重新开始
@@ -115,7 +115,7 @@ startOver = 重新开始
 undo = 撤销
 # en: df560c7c
 openInFull = 完整打开
-# en: 90df3310
+# en: c9c142b6
 changedUntitledStory = 一个故事（已修改）
 # en: 8d2b99f6
 inspect = 查看
@@ -140,7 +140,7 @@ shortClusters =
     .single = 1 日志
     .partitions = 3 日志
     .racks = 3 机架
-# en: 663ba900
+# en: b05ee490
 clusterSwitch = 起始集群
 
 # en: 845ffd91
@@ -155,7 +155,7 @@ value = 值
 partition = 分区
 # en: 66c97daa
 partitionByKey = 根据键
-# en: 8246a279
+# en: 25230a50
 moreOptions = 多条记录、大小、消息头
 # en: 80a35e30
 count = 记录数
@@ -165,13 +165,13 @@ rate = 每秒
 rateHint = 一次发完
 # en: 6897878d
 size = 每个值的大小
-# en: fffd80d3
+# en: 40cc1f71
 sizeHint = 例如 500KB
 # en: 5c55d308
 headers = 消息头
 # en: 04c0d5ec
 headersHint = source:order-service,trace:7
-# en: b441c631
+# en: 1c5e29ce
 numberingHint = 键末尾的数字会递增。值中的 { "{" }n{ "}" } 会替换为该数字。
 # en: 728b0a13
 acks = acks
@@ -184,9 +184,9 @@ acksHint =
 send = 发送
 # en: 8efae80e
 noTopic = 这个集群没有可写入的主题。
-# en: 37da44c4
+# en: 21a09d89
 noKeyHint = 没有键时，生产者写满一个批次的字节数后才换分区。
-# en: 1b8228fb
+# en: 1354c651
 hashedKeyHint = 根据键的 murmur2 哈希，落在分区 { $partition }。
 
 # en: f9277dd6
@@ -198,14 +198,14 @@ copied = 已复制。
 # en: f76bd8e7
 notCopied = 链接已选中，请用键盘复制。
 
-# en: 9d1028af
+# en: b08d60f0
 httpError = { $address }：服务器返回 { $status }。请检查站点是否在该地址发布了故事文件。
-# en: 0a2b0ae8
+# en: 676d36e9
 foundWebPage = { $address }：得到的是网页，不是故事。请检查站点是否在该地址发布了故事文件。
-# en: b88ef137
+# en: a9683a21
 unreachable = { $address }：无法获取文件。请检查地址和网络连接；跨源访问需要对方允许（CORS）。
 
-# en: 2e0cd632
+# en: 17e573cb
 parts =
     .story = 故事
     .link = 链接读取器
@@ -227,17 +227,17 @@ parts =
     .panel = 此面板
 # en: b4e5a412
 partLoading = 正在加载{ $part }…
-# en: 855d444b
+# en: cd6349da
 partMissing =
     .title = 本页的一部分未能加载。
     .text = 缺少：{ $part }。你的操作都已保留。请检查网络后重试。
-# en: ae44f1ee
+# en: 50641c2e
 panelMissing = 页面的这一部分未能加载。你的操作都已保留，页面每隔几秒会重试一次。
-# en: 995c57f5
+# en: 01628ff8
 noWebAssembly =
     .title = 此浏览器不能运行 WebAssembly。
     .text = 集群由 WebAssembly 模块模拟。较新的浏览器都能运行它，除非浏览器设置或本页的内容安全策略禁止：策略中需要 'wasm-unsafe-eval'。
-# en: c446d1d6
+# en: ec763dee
 engineDidNotLoad =
     .title = 引擎未能加载。
     .text = 原因：{ $detail }。请检查网络后重试。如果这是你的页面：请把 highwater-playground.wasm 和其他文件放在脚本旁边，或在使用打包工具时导入 'highwater-playground/inline'。
@@ -247,15 +247,15 @@ storyUnknown =
     .text = 可用的故事：{ $names }。
 # en: a1434a39
 storyBroken = 无法播放这个故事。
-# en: bc6ee8e1
+# en: 67b045f9
 openingStopped =
     .title = 运行尚未算完就已停止。
     .text = 较长的故事需要几秒钟。
-# en: 170fbf76
+# en: 7dcdb6e1
 engineStopped =
     .title = 引擎因内部错误停在第 { $position } 步。
     .text = 你的运行已重建到第 { $rebuilt } 步，包括你之前的操作。
-# en: 22ecec87
+# en: 04846d93
 engineStoppedForGood =
     .title = 引擎因内部错误而停止，你的运行未能重建。
     .text = 故事本身可以从头播放。
@@ -267,24 +267,24 @@ recoveries =
     .start-again = 重新开始
     .play-anyway = 仍然播放
 
-# en: d37b307e
+# en: 0381f6a4
 failedLine =
     .title = 这次运行停在第 { $number } 行，该行已不再成立。
     .text = 第 { $number } 行“{ $text }”：{ $reason }。故事文本以注释形式保留了该行及其后的内容。CHANGELOG.md 列出了对模型的修正。
-# en: ec2886f3
+# en: fba270d3
 corrections = 修正了什么，摘自 CHANGELOG.md（英文）
 # en: 261a8663
 levelUnknown =
     .title = 课程中没有名为 { $name } 的关卡。
     .text = 可用的关卡：{ $names }。
-# en: c283411b
+# en: d9bb5b0e
 upgraded =
     .title = 这个页面有新版本。
     .text = { $keepsWork ->
         [true] 请重新加载后继续。你的操作会保留。
        *[false] 请重新加载后继续。这个示例会重新开始。
     }
-# en: 43edc6a9
+# en: 517c501b
 sendingUnchanged =
     .title = 此刻无法更改“持续发送”。
     .text = { CAPITALIZE($reason) }。

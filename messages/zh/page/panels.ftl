@@ -2,9 +2,9 @@
 actions = 操作
 # en: 4161df93
 moreActions = 更多操作
-# en: ec2d0fb2
+# en: 97ef62c0
 doesNotExist = 它在当前时刻不存在。请跳到它存在的时刻。
-# en: 602bbac5
+# en: c79813c7
 needsEngine = 引擎加载完成后会显示详情。
 # en: 45aac10d
 connections = 连接
@@ -14,17 +14,17 @@ connectionWith = 与 { NODE($node) }
 connection = { NODE($from) } 与 { NODE($to) } 之间
 # en: 71a241d2
 appliesOnlyTo = 仅 { CAPITAL_NODE($nodes) }
-# en: a8c416b6
+# en: 8775eaef
 selectMore =
     .label = 同时选择其他项
     .help = 下一个操作将作用于所有选中项。
-# en: 8a8c9179
+# en: 64420595
 chooseMore = 现在选择其他项。
 # en: 011d9f06
 actOnAll = 操作所有选中项
 # en: 4925f8bf
 clearSelection = 清除选择
-# en: 8e66cf4e
+# en: 9750e396
 nothingToDo = 此项没有可用的操作。
 # en: 73f26e91
 back = 返回
@@ -49,7 +49,7 @@ directions =
 traffic = 流量
 # en: 6862baf9
 allTraffic = 所有流量
-# en: 6c25494e
+# en: c5ae289e
 addMember =
     .label = 添加消费组成员
     .help = 消费组的成员共同分担分区。
@@ -57,14 +57,14 @@ addMember =
 addTransactionalProducer =
     .label = 添加事务生产者
     .help = 发送记录，然后提交或中止。
-# en: 3f2790b3
+# en: eec50b2e
 controllersLabel = 控制器（会重新运行故事）
-# en: 09d59f17
+# en: 0621c6c7
 quorum = { $combined ->
     [true] { $count } 个，合并部署
    *[false] { $count }
 }
-# en: 861f14f7
+# en: d128fe27
 electionHelp =
     .preferred = 分配列表中的第一个副本重新成为 Leader。
     .unclean = 没有 Leader 时，任何存活的副本都可以担任。可能丢失记录。
@@ -119,13 +119,13 @@ quorumSection = 仲裁组
 
 # en: 92a0d506
 title = 帮助
-# en: 5b8888d7
+# en: 2c967d3e
 description = 一个模拟的 Apache Kafka 集群：播放、回退、生产自己的记录、追问原因。
-# en: 0b531998
+# en: f55d1fe3
 howToRead = 舞台上每一行是一个 Broker 和它的日志副本，每个方框是一条记录。已提交的记录是实心的，位于水中，直到高水位；空心的尚未提交。琥珀色表示故障，红色表示丢失或拒绝。箭头表示 Follower 向 Leader 请求某个偏移量。“内部细节”会加上每个副本的偏移量和 epoch，以及 Leader 所知的该副本的进度。
 # en: 173406c8
 conformance = 模型与真实 Kafka 集群的对比
-# en: 5e89cd0f
+# en: ccfd95b6
 gallery = 所有故事及其嵌入代码
 # en: 4c5efadc
 globalKeys = 全局快捷键
@@ -137,11 +137,11 @@ timeBarKeys = 时间栏中的快捷键
 glossary = 术语表
 # en: dc1fb3ed
 leftOutTitle = 本模型省略了什么
-# en: c47b972a
+# en: 68e8bee6
 leftOutIntroduction = 除下列各点外，这里的一切都与 Kafka 4.3 一致。每一点都说明了你因此看不到什么。
 # en: 5fcc9d0e
 showLeftOut = 显示全部 { $points } 点
-# en: 97f1bace
+# en: 1ea902e3
 globalEffects =
     .nextStep = 故事的下一步（完整页面）
     .previousStep = 故事的上一步（完整页面）
@@ -151,7 +151,7 @@ globalEffects =
     .redo = 重做
     .help = 本帮助
     .escape = 关闭已打开的内容，清除选择
-# en: 5b23b3ff
+# en: 5e62cf4d
 stageEffects =
     .move = 移到下一项
     .ends = 移到第一个 Broker 或最后一个副本
@@ -159,7 +159,7 @@ stageEffects =
     .select = 把 Broker 加入选择，相当于按住 Shift 点击
     .drag = 把连接拖向一旁以增加延迟：拖得越远，延迟越大
     .menu = 打开任意项的菜单，相当于右键或长按
-# en: 83f1c0d2
+# en: 7bc34f7a
 timeBarEffects =
     .play = 播放、暂停
     .step = 后退或前进一步
@@ -177,59 +177,59 @@ source = 在 Kafka 源码中：
 switchesHeading = 可在“设置”中关闭的部分：
 # en: 67dbe19d
 since = 始于 { $version }
-# en: 61121396
+# en: 595a28ba
 isOff = 它在这里已关闭。
 
-# en: 4f334d60
+# en: a7c8fe41
 modelMade = 译文由模型生成。如需纠正或添加译文，请参阅源码中的 docs/translations.md。
 
-# en: 0f211b81
+# en: 45233c8b
 damaged =
     .title = 此链接已损坏。
     .text = 它被截断或改动过，无法读取。请复制完整地址，从 #v1. 直到最后一个字符。
-# en: e440fe55
+# en: 2b7da6de
 tooLong =
     .title = 此链接太长。
     .text = 它超过了故事的大小上限，未被读取。
-# en: a3e3831a
+# en: b3b8493a
 newerFormat =
     .title = 此链接比本页面新。
     .text = 它的格式是 { $version }，本页面读取格式 1。请刷新以获取最新页面。
-# en: 19745073
+# en: 5de49e2e
 invalidField =
     .title = 无法读取此链接。
     .text = 它的字段 { $field } 无效。链接被改动过，或不是 Highwater 生成的。
-# en: bbe65bb3
+# en: 61b9bbd9
 cannotDecompress =
     .title = 此浏览器无法解压链接。
     .text = 链接经过压缩，而此浏览器不支持 DecompressionStream。请使用较新的浏览器。
-# en: 386f5e7c
+# en: 33d24638
 storyUnknown =
     .title = 这里没有名为 { $name } 的故事。
     .text = 生成此链接的版本中有这个故事。
-# en: c4ba679b
+# en: 126faf48
 storyBroken = 无法播放此链接的故事。
-# en: 2a17cfa4
+# en: cd34c607
 sameResult = 此链接来自另一个版本，结果相同。
-# en: a36a21df
+# en: 325c1608
 otherResult = { $isSameVersion ->
     [true] 此链接的结果与生成时不同。
    *[false] 此链接来自另一个版本，结果不同。
 }
-# en: a0dc5518
+# en: b0fcea02
 otherVersion = 它由引擎 { $made } 生成，当前引擎是 { $here }。
-# en: add2d992
+# en: bdcd684e
 storyChanged = 故事此后有过修改，现按当前版本播放。
-# en: a8f916b6
+# en: fc08ac96
 outcome = { $isSameOutcome ->
     [true] 这一时刻的结果与链接中保存的一致。
    *[false] 这一时刻的结果与链接中保存的不同，所以它的作者看到的是另一种结果。
 }
-# en: 9385cd03
+# en: 6272bf70
 moved =
     .title = 此链接的时刻现在出现在另一个时间。
     .text = 它原来在 { $before } s，现在在 { $now } s；Leader、日志和客户端结果都相同。
-# en: f6081416
+# en: 00b52bca
 slowToPlay =
     .title = 播放这个链接需要很长时间。
     .text = 它的运行规模大或时间长，可能需要计算几分钟。你可以随时停止。

@@ -2,13 +2,13 @@
 stage = 集群：每行一个 Broker，每列一个分区
 # en: 6c8ea80b
 noTopic = 无主题
-# en: 28e914b1
+# en: 2844213d
 filesStay = 旧文件（如有）仍在磁盘上
 # en: dc4530fd
 morePartitions = +{ $count }
 # en: ee6e85c4
 showPartition = 显示 { $name }
-# en: e1e14fb9
+# en: e6cb9254
 isr = { COUNT($ids) ->
     [0] 同步（ISR）：无
    *[other] 同步（ISR）：Broker { $ids }
@@ -55,9 +55,9 @@ linksBriefly =
 # en: c6bff189
 leader = ★ Leader
     .short = ★
-# en: d95d596a
+# en: ee274c31
 stillNamed = 名义上仍是 Leader
-# en: 6ab41fac
+# en: 95d1a865
 named = 已被指定为 Leader
 # en: 27ba7439
 leaderInOldEpoch = ★ Leader，仍在 epoch { $epoch }
@@ -72,7 +72,7 @@ downBy =
     .halted = 宕机
 # en: da1ca19c
 unregistered = 未注册
-# en: 61ea463f
+# en: 0e0bc606
 membership =
     .in = 同步
     .out = 未同步
@@ -84,13 +84,13 @@ joined = 已恢复同步
 leaderUnaware = Leader 尚不知
 # en: 0d77d7f9
 beingWritten = 正在写入
-# en: 05b8d12b
+# en: 2ddaab82
 stillInIsr = 仍列为同步
-# en: 3929aeb6
+# en: b7ee0b8a
 notAwaited = Leader 不等它
 # en: 4144a49d
 lastEpoch = 日志止于 epoch { $epoch }
-# en: c5fe9988
+# en: 19d759b3
 eligible = 可当选（ELR）
 # en: ef658ecd
 notEligible = 无当选资格
@@ -112,21 +112,21 @@ sequence = #{ $number }
 shownAs = 显示为
 # en: deb07b45
 lost = 丢失
-# en: 6ac5d013
+# en: cf5022c1
 diverges = 将被截断
     .short = 将被截断
 # en: 602012f4
 differs = 不一致
-# en: 7c49747d
+# en: dbf0976f
 reused = 丢失：偏移量 { $offset } 已重用
 # en: aa071839
 behind = 落后 { $records } 条记录
 # en: e1652c53
 behindBriefly = 落后 { $records } 条
-# en: 71a82d56
+# en: 49266bf4
 fetch = 拉取偏移量 { $offset }
     .short = 拉取 { $offset }
-# en: 7e59537b
+# en: 65efedfe
 fetchesWait = { $count ->
     [1] 1 个拉取等待
    *[other] { $count } 个拉取等待
@@ -134,13 +134,13 @@ fetchesWait = { $count ->
     .short = { $count } 个等待
 # en: 2c17bd64
 fetchHeld = fetch 被扣留
-# en: 5e0b4183
+# en: b025fa51
 answerHeld = 响应被扣留
-# en: 5b1838fc
+# en: 5e3e7334
 oldAnswerHeld = 旧响应被扣留
 # en: 4bb5da60
 refused = 被拒绝
-# en: 14e0cf8e
+# en: b85b4217
 ackWaits = 确认在等待副本
     .short = 确认等待
 # en: bd1f222b
@@ -161,14 +161,13 @@ consumer = 消费者
 readsFrom = 来自 broker { $broker }
 # en: f6fe4441
 took = { $result }，用时 { DURATION($micros) }
-# en: 3bd5ce25
+# en: af595aba
 wasTold = 得到答复
 # en: d6db5dae
 withAcks = { $result }（acks={ $acks }）
-# en: 4f74758d
 # en: 6cfb0ab6
 hasRead = 已读取
-# en: c52c81d5
+# en: 01686a6f
 told =
     .waiting = 等待中
     .retrying = 重试中
@@ -187,7 +186,7 @@ toldMark =
     .reordered = 乱序
     .stored = 但已存储
     .missed = { "" }
-# en: 67e694a7
+# en: 016750e3
 readMark =
     .lost = 后来丢失
     .duplicate = 重读
@@ -200,7 +199,7 @@ send = 发送一条记录
 sendBriefly = 发送
 # en: 815bb654
 keepSending = 持续发送
-# en: 9a45134e
+# en: e32a1698
 keepSendingHint = 持续发送记录，按键分散到各个分区。此时时间以真实速度流逝。
 # en: b64487c4
 byKey = 按键分散记录
@@ -211,9 +210,9 @@ spreadByKey = 按键分散记录
 addTopic = + 主题
 # en: e64164fe
 addBroker = + Broker
-# en: d3ce3ac5
+# en: 948b68a3
 loseAnswer = 丢掉响应
-# en: 2f298c15
+# en: a3a641fe
 loseAnswerHint = 发送一条记录，并让 Leader 的响应在返回途中丢失
 # en: ce6eb227
 waitFor = 并等待
@@ -224,22 +223,22 @@ acks =
     .all = 同步副本
 # en: e0de8a3e
 why = 为何？
-# en: 9a560c9e
+# en: 54aba878
 stepperUnits =
     .partitions = 个分区
     .copies = 副本
     .minIsr = 个须同步
-# en: d71f63e2
+# en: 457f8d61
 stepperLess =
     .partitions = 减少分区（重新开始）
     .copies = 减少副本
     .minIsr = 调低 min.insync.replicas
-# en: ff0fb92f
+# en: ce4c9300
 stepperMore =
     .partitions = 增加分区
     .copies = 增加副本
     .minIsr = 调高 min.insync.replicas
-# en: 6533d03a
+# en: 95fb0096
 shortRoles =
     .leaderInOldEpoch = ★ Leader
     .believes-to-lead = 自认为 Leader
@@ -281,7 +280,7 @@ inMemory = 仅在内存中
     .shorter = 内存
 # en: 13039592
 onlyCopy = 唯一的副本
-# en: 6e2242fb
+# en: 2a7aa93f
 justCut = 已从日志中截断
     .short = 截断
 # en: 8252a5bf
@@ -294,7 +293,7 @@ goneWithDisk = 随磁盘消失
 ownEpochEnds = 我的 epoch { $epoch } 在 { $offset } 之前结束
 # en: da0428d9
 epochEnds = epoch { $epoch } 在 { $offset } 之前结束
-# en: 6e6eef95
+# en: a5151e38
 heartbeats = ♡ 心跳正常
     .short = ♡
 # en: b0a6282b
@@ -305,18 +304,18 @@ replicationLag = 复制滞后 { $lag }（Broker { $broker }）
     .short = 复制滞后 { $lag }
 # en: b922ce3c
 requestHeld = 请求被扣留
-# en: 28396f29
+# en: d52accb0
 refusedTimes = { $attempts ->
     [1] ↩ 被拒绝
    *[other] ↩ 被拒绝，已试 { $attempts } 次
 }
 # en: f89b47b6
 saysTo = → { $receivers }：{ $words }
-# en: abbb4663
+# en: 2dbbcab1
 inTransit = { $size } 传输中
 # en: be11ce30
 brokerLeads = Broker { $broker } 是 Leader
-# en: d93afd35
+# en: 54853256
 hasReadNothing = 尚未读取
 # en: ae165f6d
 tally =
@@ -330,7 +329,7 @@ tally =
     .twice = 重复
 # en: f2aa6158
 counted = { $count } { $what }
-# en: dd5de976
+# en: 12d81afe
 topicSettings = { $copies } 个副本 · { $needed } 个须同步 ▾
     .short = { $copies } 个副本 · 设置 ▾
     .shorter = 主题设置 ▾
@@ -344,7 +343,7 @@ writeRecord = 选择键和值…
 sendTo = 切换到 { $partition }
 # en: a6785ed7
 takeOver = 接手
-# en: 2e9557d7
+# en: 15af0b24
 takeOverHint = 显示用于让 Broker 崩溃和发送记录的按钮
 # en: 92d50752
 figureTime = 时间
@@ -371,7 +370,7 @@ readElsewhere = 其他分区的 { $count } 条
 # en: b7b098ce
 toPartition = 发送到 { $partition }
     .short = → { $partition }
-# en: aa34eec8
+# en: 6fe862ab
 folded = { $count } 条记录未画出
 # en: 79078d67
 hole = 空洞
@@ -380,7 +379,7 @@ hole = 空洞
 metrics = 指标
 # en: 713463e1
 eligibleButCrashed = 在 ELR，但已崩溃
-# en: 9dcbff32
+# en: 64a670f5
 sendingRate = 持续发送，每秒记录数
 
 # en: 78b64d74
@@ -411,15 +410,15 @@ responses =
     .ListOffsets = 这个偏移量
     .Metadata = 各 Leader
     .OffsetForLeaderEpoch = 止于此偏移量
-# en: 681cabb3
+# en: 7025df46
 answer = 响应
 # en: bfece9c4
 deleted = 已删除
-# en: 8753525d
+# en: a21b9893
 createdAgain = 已重新创建
 # en: 22568b28
 diskFailed = 磁盘故障
-# en: 14e695f0
+# en: 18eabe2a
 sentAgain = 已重发，这些将被截断
     .short = 已重发
 # en: be4de4e2
@@ -430,5 +429,5 @@ memberCount = { $count } 个成员
 readBeforeDeletion = 删除前的 { $count } 条
 # en: bff9f051
 removed = 已清
-# en: 939f7022
+# en: 729ccfa0
 removedRecords = 日志压缩已清除 { $count } 条记录

@@ -1,6 +1,6 @@
 # en: 4445aab9
 timeBar = 时间
-# en: 400aee43
+# en: 33ad3a74
 start = 回到开头
 # en: 73f26e91
 back = 返回
@@ -25,7 +25,7 @@ paceOption = { $kind ->
     [event] 按事件 { $number }×
    *[other] 每秒 { $number } s
 }
-# en: 29bb3f9e
+# en: 51c236a1
 scrubber = 运行中的位置
 # en: 70084afe
 stepNumber = 第 { $steps } 步
@@ -33,9 +33,9 @@ stepNumber = 第 { $steps } 步
 stepOf = { $step } / { $steps }
 # en: e9ace68f
 speed = 速度
-# en: a470b70a
+# en: 4abad3ae
 slowMotion = 时间放慢了 { $factor } 倍。
-# en: c889ca25
+# en: cb783b77
 writesCurve = { $withAcks0 ->
     [true] 蓝色：每秒得到响应或以 acks=0 发出的写入。
    *[false] 蓝色：每秒得到响应的写入。
@@ -60,7 +60,7 @@ leads = { $leader ->
 }
 # en: 799aa4ce
 inSync = { $count } 个同步
-# en: 137c8294
+# en: 028d4d93
 moments =
     .refused = 被拒绝
     .failed = 发送失败
@@ -73,27 +73,27 @@ acts =
 # en: f9e8b12f
 internals = 内部细节
 
-# en: 4f324594
+# en: 7aeb73c0
 shortenedWait = { $isBackwards ->
     [true] 等待已缩短：{ DURATION($micros) } 之前
    *[false] 等待已缩短：{ DURATION($micros) } 之后
 }
-# en: b7c1a20c
+# en: 513c8cae
 eventBurst = { $micros ->
     [0] { $count } × { $event }
    *[other] { $count } × { $event }，{ DURATION($micros) } 内
 }
-# en: 9838865f
+# en: c1709c10
 nothingScheduled = 播放已停止：没有待发生的事了。请启动一个进程，或生产一条记录。
-# en: 75b75922
+# en: 64d97c20
 runLimitReached = 播放已停止：一次运行最多一小时模拟时间或一百万步。
-# en: c4e490b0
+# en: 8c6ca48c
 clusterAtRest = 集群已平静下来。点“播放”可观看它的心跳和空闲拉取。
 # en: f1980b4d
 nextTimer = 下一个定时器：
 # en: 2c75788b
 goToTimer = 前往
-# en: ffdfb23f
+# en: f7a1257e
 processActs =
     .crash = 崩溃 { $processes }
     .stop = 停止 { $processes }
@@ -104,7 +104,7 @@ processActs =
     .roll = 重启 { $processes }
     .power-loss = 断电： { $processes }
     .lose-disk = 磁盘丢失： { $processes }
-# en: 49c0019e
+# en: 353b4207
 processMoments =
     .add-broker = { $processes } 加入
     .crash = { $processes } 崩溃
@@ -120,9 +120,9 @@ processMoments =
 processCount = { $count } 个进程
 # en: 20d48ea7
 controllers = 控制器 { AND($ids) }
-# en: abac9703
+# en: 3f5b8eb2
 sendingAtRunLimit = 发送已停止，因为一次运行最多只有一小时模拟时间或一百万步。请在时间线上回退，或重新开始。
-# en: e09f8bb6
+# en: 20f912d0
 sendingAtStreamLimit = 发送已达到每个主题 { $records } 条记录的上限而停止。再次打开“持续发送”即可继续。
 
 # en: 6b9268f5
@@ -139,15 +139,15 @@ actsAndViolations = 操作、告警
 legend = 轨道图例
 # en: 82323bf3
 legendTitle = 各轨道显示的内容
-# en: 4ff914dc
+# en: 8a486373
 bandLane =
     .leader = 谁是 { $partition } 的 Leader
     .isr = 谁在 { $partition } 的 ISR 中
-# en: ee1ae8f1
+# en: 445c3d1a
 clientLane = 客户端在 { $partition } 上的操作和得到的答复
 # en: ce18236b
 originalRun = 原始
-# en: 235f569e
+# en: c182653a
 actLane = 操作、分支和被违反的不变式
 # en: d5890ee3
 otherPartitions = 其他分区
@@ -158,19 +158,19 @@ leaderBand = { $leader ->
     [none] 无 Leader，epoch { $epoch }
    *[other] Broker { $leader }，epoch { $epoch }
 }
-# en: 666201c2
+# en: 51fc0367
 interval = { $to ->
     [none] 从 { CLOCK($from) } s 起
    *[other] 从 { CLOCK($from) } s 到 { CLOCK($to) } s
 }
-# en: f56d5451
+# en: 51002e9c
 leaderDescription = { $hasLeader ->
     [true] { $band }，担任 Leader { $interval }.
    *[false] { $band } { $interval }.
 }
 # en: d98b0e4a
 isrDescription = ISR { $isr }, { $interval }.
-# en: 96ce203e
+# en: 23ba19bf
 clientEvents =
     .sent = { $records ->
         [0] 生产者发送了 记录
@@ -190,7 +190,7 @@ clientEvents =
         [0] 消费者读取了 记录
        *[other] 消费者读取了 { $records } 条记录
     }
-# en: 06862936
+# en: 23b283f5
 clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }，从这里起共 { $count } 次, { CLOCK($time) } s.
@@ -200,27 +200,27 @@ act = { $byHand ->
     [true] { CLOCK($time) } s 时你的命令：{ $line }
    *[false] { CLOCK($time) } s 时故事的命令：{ $line }
 }
-# en: 2831a8b6
+# en: 47ea9930
 violation = { $invariant } 在 { $partition } 中不成立：{ $statement }，{ CLOCK($time) } s。
 # en: 06b3b9f6
 fork = 运行“{ $name }”在 { CLOCK($time) } s 分出。
-# en: 75a3f45f
+# en: 2020855d
 ledBy = { $leader ->
     [none] { $partition }，Leader：无
    *[other] { $partition }，Leader：Broker { $leader }
 }
-# en: c39d830e
+# en: ec30016e
 thenLedBy = { $leader ->
     [none] { $earlier }，{ CLOCK($time) } s 起：无
    *[other] { $earlier }，{ CLOCK($time) } s 起：Broker { $leader }
 }
-# en: ca83717e
+# en: 48967a93
 moreChanges = { $earlier }，另有 { $count } 次变更
 # en: 88328ed7
 noOffsets = 没有偏移量。
 # en: a2550d56
 offsetsDescription = 高水位从 { $firstHw } 到 { $lastHw }，日志末端偏移量从 { $firstEnd } 到 { $lastEnd }。
-# en: 3284a4f1
+# en: 5dfe1ef8
 symbols =
     .leader = 谁是 Leader，颜色表示其 Leader epoch
     .nobody = 无 Leader

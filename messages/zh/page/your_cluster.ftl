@@ -1,20 +1,20 @@
 # en: 2ed33d1d
 name = 你的集群
-# en: b22e5de5
+# en: 146b4082
 headline = 带上你的集群，问问会发生什么。
-# en: 18d938a2
+# en: e8d83393
 subtitle = 现在能重启这个 Broker 吗？一个机架故障会怎样？这次重分配能完成吗？滞后为什么降不下来？
-# en: 92a0817e
+# en: 216f7362
 scriptIntroduction = 这个脚本收集回答所需的信息，不会改动你的集群。
 # en: fcd00c50
 pasteLabel = 粘贴或拖入 kafka-topics --describe 的输出、配置或日志
-# en: 3f7348d1
+# en: 4f68728e
 addLabel = 粘贴的内容太长，无法在此编辑。在此输入的内容会追加到它后面。
 # en: 307641b7
 placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
-# en: e65f2434
+# en: d3da232f
 otherFormats = 还可以读取以下内容，单独或混合均可：server.properties、Strimzi 资源、Compose 文件、Helm values、生产者的配置或代码、日志、kcat -L、消费者组、仲裁状态和重分配 JSON。
-# en: bd00cdb1
+# en: f1ff3449
 sample = 示例：kafka-topics --describe 的两行输出，以及 Highwater 的回答
 # en: 4e67f7eb
 privacyNote = 粘贴的内容只留在这个浏览器里。
@@ -24,21 +24,21 @@ readPaste = 读取
 openFile = 打开文件
 # en: 991562d0
 tryExample = 试试示例
-# en: 55a547fd
+# en: 3071964a
 buildByClicking = 点选搭建
 # en: c6e5878c
 fromStage = 使用舞台上的集群
 # en: 84b1295d
 back = 返回解答
-# en: 9fff30a1
+# en: c2eb8c35
 busy = 正在集群的模拟副本上试验…
-# en: 900720fc
+# en: 69fba8d3
 tooLarge = 内容超过 { $mebibytes } MiB。Highwater 最多读取 64 MiB 文本。
-# en: 27ff9600
+# en: 667c31a2
 failed = 没有成功（{ $detail }）。你的文本还在，请重试。
 # en: 5384fe8d
 clusterReplaced = 已替换你之前的集群。
-# en: 93f15de3
+# en: a3f7fb36
 addInstead = 改为并入之前的集群
 # en: 321a9aa2
 changePaste = 修改粘贴内容
@@ -88,15 +88,15 @@ broker = Broker { $id }
 rack = 机架 { $name }
 # en: b7bd9ab8
 brokerButtonLabel = { $action }（Broker { $id }）
-# en: 0b51f253
+# en: 31046da7
 markLate = 标为落后
 # en: 9a1b91b0
 markDown = 标为宕机
 # en: 0612af36
 markCaughtUp = 标为已追上
-# en: c0ff3463
+# en: c7ce8bef
 replicaCaughtUp = { $role }：Broker { $id } 上的 { $partition }。追上后请按此处。
-# en: cc255c2a
+# en: db26bf15
 gridLabel = 按 Broker 和分区列出的副本现状
 # en: 0d4b1f02
 ifRestarted = 若现在重启
@@ -106,13 +106,13 @@ filter = 查找主题
 partitionsShown = 共 { $all } 个分区，显示 { $shown } 个，受影响的在前
 # en: b4f5c4dc
 showMore = 显示更多
-# en: 3cc2840f
+# en: 3bf68999
 lateHint = 落后的副本会一直落后，直到你按下它，表示它已追上。
-# en: a479cbca
+# en: 12c036cf
 minIsrMissing = 文本中没有 min.insync.replicas。你的设置是
 # en: 8595832d
 whatWasRead = 读到的内容
-# en: a1523033
+# en: 2291e0f8
 noteWarnings =
     .Guessed = 推测
     .Missing = 缺失
@@ -124,9 +124,9 @@ noteWarnings =
 whatToDo = 该怎么做
 # en: 831bf538
 nothingToDo = 无需操作
-# en: 79ec25e7
+# en: 6b9e063e
 noSteps = 没有可建议的步骤
-# en: 6f8fa554
+# en: c5cd976d
 restInSavedText = … 保存的文本中有完整列表。
 # en: 57bed72d
 morePartitions = 另有 { $count } 个
@@ -144,14 +144,14 @@ lagName = 滞后
 lagGroup = 消费组
 # en: 8d6d63da
 lagTable = 消费组 { $group } 的偏移量
-# en: c5695790
+# en: 02afda18
 lagColumns =
     .partition = 分区
     .saved = 已存偏移量
     .end = 日志末端
     .lag = 滞后
     .member = 成员
-# en: a4f65886
+# en: d1847d29
 rateLabels =
     .bandwidth = 单个 Broker 的带宽
     .writeRate = 所有主题的写入量
@@ -161,7 +161,7 @@ rateExamples =
     .bandwidth = 例如 1 Gbit/s
     .writeRate = 例如 20 MB/s
     .throttle = 例如 50 MB/s
-# en: 85aac5a7
+# en: 7218baa0
 securedCluster = 在第一行填入你的地址。如果使用 TLS 或 SASL，在第二行填入 --command-config 所用的文件。
 # en: 415ef303
 warnings = 粘贴内容中的问题
@@ -171,7 +171,7 @@ togetherWith = 同时加上…
 controller = 控制器 { $id }
 # en: d5e43bbf
 controllerButtonLabel = { $action }（控制器 { $id }）
-# en: 8326938f
+# en: 037471db
 kafkaVersion = Kafka 版本
 # en: d4cb809b
 notSaved = 此浏览器无法保存你的集群，刷新或离开本页后它就会丢失。
@@ -188,7 +188,7 @@ rackField = 机架
 nameField = 名称
 # en: 0413b6c3
 partitions = 分区数
-# en: 6486b3fc
+# en: 3552c6dd
 copies = 副本数
 # en: 2343a1ec
 minIsr = 最小 ISR
@@ -202,9 +202,9 @@ addTopic = 添加主题
 remove = 移除 { $what }
 # en: b789aeb8
 fieldLabel = { $what } 的{ $field }
-# en: bbd53644
+# en: 33a905a7
 idTaken = 另一个 Broker 已使用此 ID。
-# en: d2cafa66
+# en: ec1a57fc
 quorumSize = { $combined ->
     [true] { $count } 个控制器，与 Broker 合并部署
    *[false] { $count } 个控制器
@@ -214,9 +214,9 @@ asPasted = 按粘贴内容，或一个永不故障的控制器
 # en: 40bdbe75
 done = 完成
 
-# en: ffba57a4
+# en: 6400ae08
 title = 决定这个回答的事实
-# en: 83469b6b
+# en: 4b36c006
 names =
     .copies = 副本数
     .min-isr = min.insync.replicas
@@ -230,7 +230,7 @@ names =
     .acks = acks
     .idempotence = 幂等性
     .unread-lines = 未能理解的行
-# en: ea89ae68
+# en: b2b6a42b
 origins =
     .read = 第 { $line } 行
     .chosen = 你的选择

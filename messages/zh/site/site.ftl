@@ -1,12 +1,12 @@
-# en: 0bdbb12a
+# en: c1556549
 site-description = 看 Apache Kafka 如何复制一个分区。在浏览器里发送记录、改变 acks、让 Broker 崩溃、回到过去，并追问原因。
-# en: a09da477
+# en: 154ba359
 site-needs-script = 这是自由探索的静态画面。播放需要 JavaScript 和 WebAssembly，但以下内容无需它们即可阅读：
 # en: 32bba2ee
 site-compared = Highwater 是 Apache Kafka 4.3 的模型。查看它与真实集群的对比。
-# en: 5aad9468
+# en: 0595117a
 site-trademark = Apache Kafka 是 Apache 软件基金会的商标，该基金会未参与本项目。
-# en: c70eb25f
+# en: 4e5ed466
 site-model-made = 本译文由模型生成。
 # en: c9fe90af
 site-outline = 目录
@@ -24,13 +24,13 @@ site-on-this-page = 本页内容
 site-kinds = 排障手册、错误、设置和故事
 # en: f70e0659
 site-stories-title = 关于 Kafka，你想知道什么？
-# en: d07574e5
+# en: 3f7ea1a4
 site-stories-description = 每个故事回答一个关于副本复制的问题，并附有一个可以观看、回退和修改的集群。
 # en: 8e5f2168
 site-other-stories = 更多故事
 # en: 652938c3
 site-story-length = { $steps } 步 · { $minutes } 分钟
-# en: 36fe8477
+# en: 611ecd7e
 site-not-kafka = 这个故事关闭了 Kafka 的一条安全规则，以展示该规则防止了什么。
 # en: c3c85987
 site-answer = 答案
@@ -46,37 +46,37 @@ site-in-this-story = 本故事中
 site-related = 相关故事
 # en: 44f02626
 site-embed = 嵌入
-# en: 3bde76cf
+# en: 7ff42789
 site-embed-paste = 把这段代码粘贴到你的页面中。第一行加载 Highwater，同一页面上的所有故事只需加载一次。
-# en: c30ee603
+# en: b3015c15
 site-embed-host = 要从自己的站点提供 Highwater 的文件，请安装它的软件包并运行：
-# en: 1f4d405a
+# en: 91970684
 site-embed-more = 站点生成器、图和你自己的故事
 # en: f74cdcb6
 site-errors = 错误
-# en: baf60b37
+# en: cdc05a87
 site-errors-title = Kafka 错误解释
-# en: 4590ea21
+# en: 9f19655b
 site-errors-description = 每个错误的含义、原因和处理办法。
 # en: 94a27a66
 site-error-title = { $name }：Kafka 的 { $exception } 是什么意思
 # en: c5e1db99
 site-name-and-meaning = { $name }：{ $meaning }
-# en: 4a301b4b
+# en: 70bff00a
 site-in-java = Java 异常及其默认消息
 # en: 4d867892
 site-formerly = 旧版客户端（如 { $release }）
 # en: 44e54d77
 site-error-code = 错误码
-# en: 8f2b2b8e
+# en: e29c5db3
 site-retriable = 属于 RetriableException
 # en: de8c308a
 site-yes = 是
 # en: 5e842f1e
 site-no = 否
-# en: fc6efc8c
+# en: 83eceb0e
 site-settings-title = Kafka 设置的实际作用
-# en: b45859e3
+# en: 1f443bf2
 site-settings-description = 每项设置的作用、Kafka 的默认值，以及我们的建议。
 # en: 0b3ce322
 site-setting-title = Kafka 的 { $name }：含义与默认值
@@ -98,25 +98,25 @@ site-scope-controller = 控制器
 site-scope-producer = 生产者
 # en: 31b6912d
 site-scope-consumer = 消费者
-# en: 8bfd78d5
+# en: c098fb83
 site-example = 示例
-# en: d7b12b26
+# en: 0942b8c8
 site-stories-about = 相关故事
-# en: 72498758
+# en: ecae1cca
 site-stories-with = 顺带涉及它的故事（{ $count }）
 # en: 6475fc55
 site-search-title = 你在找什么？
-# en: cdf91596
+# en: f4aea873
 site-search-description = 粘贴一行 Kafka 日志，或搜索排障手册、错误、设置、故事和手册。
-# en: 3348fab0
+# en: 75b33439
 site-search-needs-script = 搜索需要 JavaScript。
-# en: 4a1d9604
+# en: 58756b0e
 site-search-loading = 正在加载搜索…
-# en: 8b05dc2d
+# en: 6d1d6c5d
 site-search-failed = 无法加载搜索。在输入框中按回车键重试。
-# en: 628dff8a
+# en: 45234d7b
 site-search-found = 最接近的排在前面
-# en: b43e6c55
+# en: dafe33d8
 site-browse = 也可以浏览列表：
 # en: 05b84179
 site-kind-story = 故事
@@ -134,25 +134,25 @@ site-copy = 复制
 site-copied = 已复制
 # en: 8b24bd3e
 site-not-copied = 请按 Ctrl+C 或 ⌘C
-# en: b97a7ad2
+# en: 4a76220e
 site-not-found-title = 这个地址没有页面
-# en: 42c4f62b
+# en: c7ef4d98
 site-not-found-description = 链接可能已过时或有拼写错误。请搜索你要找的内容。
 # en: 94887107
 site-runbooks = 排障
-# en: fe5f174e
+# en: 8cfaa42d
 site-runbooks-title = 你的 Kafka 出了什么问题？
-# en: 3d82fdeb
+# en: 7ac677a5
 site-runbooks-description = 每篇排障手册都从一个症状出发：数据有没有危险，怎样区分原因，该怎么处理。
-# en: d3169c26
+# en: 2c27fda1
 site-paste-line = 粘贴一行日志
-# en: 1f0b1b68
+# en: a8224a30
 site-runbooks-producers = 生产者失败
 # en: b6413a4a
 site-runbooks-brokers = Broker 和分区
-# en: 1fd51b75
+# en: 3660861d
 site-runbooks-consumers = 消费者卡住，或收到的记录不对
-# en: 66320a53
+# en: 1f8ce350
 site-danger = 数据有危险吗？
 # en: dd58a40d
 site-passes = 会自行恢复吗？
@@ -180,21 +180,21 @@ site-printer-controller = 控制器
 site-printer-tool = Kafka 的工具
 # en: 5b440a2b
 site-check = 怎样判断
-# en: c19a03ff
+# en: fd73561e
 site-remedy = 处理办法
 # en: af878537
 site-cost = 代价：
-# en: 9860a0e9
+# en: ef21a9e5
 site-watch = 在一次运行中看原因和处理办法
-# en: 3c78dfa0
+# en: 3e3a3b63
 site-not-modelled = Highwater 的模型没有这个原因，因此它的处理办法没有运行过。Kafka 中的出处：
 # en: c64d25ff
 site-paste-title = 检查你自己的集群
-# en: 1c2cd756
+# en: a3f6412b
 site-paste-label = 粘贴这条命令的输出，了解哪里有风险、哪些可以重启。内容不会离开你的浏览器。
 # en: 436a68ae
 site-paste-button = 在“你的集群”中打开
-# en: 8f0baaf0
+# en: 303e43e5
 site-runbook-made = 这些输出来自 Highwater 的 Kafka 模型，与图示出自同一次运行。其中有些超时时间被缩短了。
 # en: 29b39e68
 site-runbooks-about = 排障手册
@@ -202,7 +202,7 @@ site-runbooks-about = 排障手册
 site-scope-cluster = 整个集群
 # en: fbf78390
 site-recommendation = 建议
-# en: 881f8a87
+# en: 39a7a5e0
 site-values-compared = 不同取值的对比
 # en: a97b2e4b
 site-kind-runbook = 排障手册
@@ -214,13 +214,13 @@ site-undo = 撤销方法：
 site-alert = 为下一次准备的告警
 # en: ebcd8fa1
 site-about-commands = 运行命令之前：版本和占位符
-# en: d94e00e3
+# en: b1dd45e3
 site-commands-assume = 除非另有说明，这些命令适用于 KRaft 模式的 Kafka 3.6 及更高版本。请把 localhost:9092 换成某个 Broker
     的地址；使用 TLS 或 SASL 时加上 --command-config。如果 Broker 由 systemd、Docker 或 Kubernetes
     管理，请用它们来停止和启动。尖括号中的内容都要替换。
-# en: befae0f0
+# en: e6f09449
 site-value-topic = 受影响的主题。有些工具把它当作正则表达式，其中的点匹配任意字符。
-# en: e9ada025
+# en: 59a36b19
 site-value-partition = 受影响的分区的编号。对每个分区重复该步骤。
 # en: fdf8072e
 site-value-group = 消费者的 group.id。
@@ -228,15 +228,15 @@ site-value-group = 消费者的 group.id。
 site-value-transactional-id = 生产者的 transactional.id。
 # en: deea13d5
 site-value-broker = Broker 的 node.id。
-# en: 09a9f817
+# en: 563c495e
 site-value-config-file = 节点的配置文件，如 config/server.properties。请在它的机器上运行命令。
-# en: 4c7081cf
+# en: 973a210f
 site-value-log-dir = log.dirs 中有该分区或有问题的那一项。请在该 Broker 的机器上运行命令。
-# en: 0a698e58
+# en: 82171527
 site-value-server-log = 节点自己的日志文件，默认是 logs/server.log。
-# en: 9c3043e4
+# en: d0e70dc6
 site-value-backup-dir = log.dirs 之外的一个空目录，空间要足够。
-# en: ae38b6b4
+# en: 11c01b8f
 site-needs-version = 需要 Kafka { $version } 或更高版本。
 # en: aa0aaf74
 site-older-command = 旧版本请用
@@ -244,9 +244,9 @@ site-older-command = 旧版本请用
 site-example-output = 输出示例
 # en: 5f951df2
 site-scope-nodes = Broker 和控制器
-# en: 5f77acb4
+# en: 6923ab1e
 site-search-none = 没有合适的页面。请输入错误的名称，或从下面选一个症状。
-# en: 0b03678b
+# en: 8872ccda
 site-search-weak = 没有很合适的页面。这些页面只包含其中一些词。你也可以从下面选一个症状。
 # en: 1ccbe3df
 site-symptoms = 症状
