@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use kafka_tools::TOOLS;
+use scenario::language::token::tokens;
 use scenario::language::verb::{ChoiceOption, VerbCommand};
 use scenario::story::Story;
 use scenario::verbs::Verbs;
@@ -11,6 +12,7 @@ use scenario::verbs::walk::{Run, Walk};
 use serde::Serialize;
 
 use crate::session::SessionView;
+use crate::story::hash::story_hash;
 use crate::story::outline::{CLOSING_ID, DESIGN_ID};
 use crate::story::{StoryError, story_error};
 
@@ -58,6 +60,8 @@ pub struct DesignView {
     pub budget: u32,
     /// The most presses in one attack.
     pub presses: usize,
+    /// The same for all stories that pose this challenge, whatever their wording and the options they are written with.
+    pub hash: String,
 }
 
 /// The story with one option of each choice, after one sequence of presses.
@@ -86,6 +90,25 @@ fn text_of(id: &str, headline: &str, text: &str) -> VerbText {
     VerbText { id: id.into(), headline: headline.into(), text: text.into() }
 }
 
+fn challenge_hash(story: &Verbs) -> String {
+    let without_wording = |line: &str| {
+        let words = tokens(1, line).unwrap_or_default();
+        let labels = match words.first().map(|word| word.text.as_str()) {
+            Some("verb") => 1..2,
+            Some("option" | "design") => 1..3,
+            Some("when") => 2..4,
+            _ => 0..0,
+        };
+        let kept = words.iter().enumerate().filter(|(index, word)| match &word.key {
+            Some(key) => key != "closing",
+            None => !labels.contains(index),
+        });
+        Vec::from_iter(kept.map(|(_, word)| word.written())).join(" ")
+    };
+    let with_first_options = story.text(&vec![0; story.choices.len()]);
+    story_hash(&Vec::from_iter(with_first_options.lines().map(without_wording)).join("\n"))
+}
+
 /// `None` if the story has no verbs.
 pub fn outline(text: &str) -> Result<Option<VerbOutline>, StoryError> {
     let Some(story) = read(text)? else { return Ok(None) };
@@ -104,6 +127,7 @@ pub fn outline(text: &str) -> Result<Option<VerbOutline>, StoryError> {
                     closing: text_of(CLOSING_ID, &design.closing, ""),
                     budget: design.budget,
                     presses: design.presses,
+                    hash: challenge_hash(&story),
                 });
             }
             VerbCommand::Option(_) => {}

@@ -2216,7 +2216,11 @@ export type DesignView = { task: VerbText, closing: VerbText, budget: number,
 /**
  * The most presses in one attack.
  */
-presses: number, };
+presses: number, 
+/**
+ * The same for all stories that pose this challenge, whatever their wording and the options they are written with.
+ */
+hash: string, };
 
 export type VerbRun = { options: Array<number>, 
 /**

@@ -77,3 +77,14 @@ for (const { kind, name, text } of course().flatMap(({ levels }) => levels)) {
     }
   });
 }
+
+test('a design challenge is recognised by its rules, and not by its wording or its chosen options', () => {
+  const levels = course().flatMap((chapter) => chapter.levels);
+  const text = levels.find(({ name }) => name === 'design_on_a_budget')?.text ?? assert.fail();
+  /** @param {string} story */
+  const isSame = (story) => engine.verbOutline(story)?.design?.hash === engine.verbOutline(text)?.design?.hash;
+  assert.ok(isSame(text.replaceAll('"Replicas"', '"Copies"').replaceAll('Broker 2 is', 'The second broker is')));
+  assert.ok(isSame(engine.withOptions(text, Uint32Array.from([1, 1, 1, 1]))));
+  assert.ok(!isSame(text.replace('stop b2', 'stop b3')));
+  assert.ok(!isSame(text.replace('budget=2', 'budget=3')));
+});

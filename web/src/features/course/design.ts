@@ -116,21 +116,6 @@ export class DesignPlay {
   }
 }
 
-/** Whether two stories pose the same challenge, with whichever options they are written. */
-export function isSameDesign(engine: Engine, first: string, second: string): boolean {
-  const challengeOf = (text: string) => {
-    const { design, verbs, choices = [] } = engine.verbOutline(text) ?? {};
-    return JSON.stringify([
-      design?.task.headline,
-      design?.budget,
-      design?.presses,
-      verbs,
-      choices.map(({ options }) => options),
-    ]);
-  };
-  return challengeOf(first) === challengeOf(second);
-}
-
 function* searchForAttack(walk: Walk, { captions }: VerbOutline): SlicedWork<DesignVerdict> {
   let deadline = performance.now() + SLICE_MS;
   let runs = 0;

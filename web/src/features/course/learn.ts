@@ -18,7 +18,6 @@ import { courseLabels } from '../../text/labels/course';
 import { isOnSite, sitePage } from '../../text/site_pages';
 import { withTranslatedTitles } from '../../text/translation';
 import { CoursePage, PROGRESS_LINK, ROUTE_END } from './course_page';
-import { isSameDesign } from './design';
 import style from './learn.css?inline';
 import { type Lesson, lessonOf } from './lesson';
 import type { LessonContext, Notes } from './lesson_context';
@@ -124,8 +123,10 @@ export class Learn implements Driver {
   /** A link has only the story of a design. This finds the level that it came from. */
   #findLinkedDesign(): void {
     const text = this.#store.state.shownRun?.lesson === 'design' ? this.#lessonText : null;
-    const poses = ({ kind, text: levelText }: Level) =>
-      kind === 'design' && text && levelText && this.#store.read(({ engine }) => isSameDesign(engine, levelText, text));
+    const hashOf = (story: string | null) =>
+      story && this.#store.read(({ engine }) => engine.verbOutline(story)?.design?.hash);
+    const hash = hashOf(text);
+    const poses = (level: Level) => hash && level.kind === 'design' && hashOf(level.text) === hash;
     this.#linkedDesign = this.#course.levels.find(poses)?.name;
   }
 
