@@ -46,7 +46,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
       .click();
     assert.equal(await page.locator('.st-wait').count(), 1);
     await inspector
-      .getByText(/purgatory|waits/i)
+      .getByText(/the response is delayed until every in-sync replica/)
       .first()
       .waitFor();
     await page.locator('.st-internals').getByText('order-service', { exact: true }).click();

@@ -167,7 +167,7 @@ test('a design that falls is attacked on the stage, and one that holds is stored
     await levelShown(page, 'design_on_a_budget');
     /** @type {(choice: string, option: string | RegExp) => Promise<void>} */
     const choose = (choice, option) =>
-      page.getByRole('group', { name: choice }).getByRole('button', { name: option }).click();
+      page.getByRole('group', { name: choice, exact: true }).getByRole('button', { name: option }).click();
     await control(page, 'Attack my design').click();
     await verdict(page).getByText('An acknowledged record is lost.').waitFor();
     await playUntil(page, page.locator('.now').getByText('An acknowledged record is lost.'));

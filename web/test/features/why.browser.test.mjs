@@ -47,7 +47,8 @@ test('by keyboard a term opens its meaning, a sentence its rule, and a refusal i
     const word = await term.textContent();
     assert.equal(await page.getByRole('button', { name: word, exact: true }).first().textContent(), word);
     await term.press('Enter');
-    await page.locator('#definition').getByText(word, { exact: false }).first().waitFor();
+    // The heading has the singular.
+    await page.locator('#definition strong').getByText(word.replace(/s$/, '')).waitFor();
     await page.keyboard.press('Escape');
 
     await goTo(page, /NOT_ENOUGH_REPLICAS/);
