@@ -28,7 +28,7 @@ export function textBox(grid: Grid | undefined, row: Rect, layout: StageLayout):
 /** Whether a note that does not fit its usual place is tried in another. */
 export const isWorthMoving = ({ priority = PRIORITY.usual }: Note) => priority > PRIORITY.aside;
 
-/** A chip cannot follow other words on a line, so a note about one record names it in its text instead. */
+/** A note about one record that names it in its text, which takes less room than a chip. */
 function withoutChip(note: Note): Note {
   const [chip, ...others] = note.chips ?? [];
   if (chip === undefined || others.length > 0 || note.earlier) return note;
@@ -45,7 +45,8 @@ function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: r
   const below = { ...box, y, height: bottom(box) + 2 - y };
   // A figure's rows are so low that a countdown would never fit with its bar.
   const sameLine = ({ bar, ...note }: Note): Note => ({
-    ...withoutChip(note),
+    ...note,
+    ...(note.chips?.length === 1 && { isLarge: false }),
     ...(bar && profileOf(plan.frame).hasDetail && { bar }),
     startsLine: false,
   });
@@ -54,10 +55,15 @@ function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: r
   const leftOver = rest.omitted.filter((note) => notes.includes(note));
   const kept = role.filter((note) => !roleLine.omitted.includes(note) || rest.omitted.includes(note));
   const given = [...kept, ...leftOver];
-  const onRoleLine = [...kept, ...leftOver.map(sameLine)];
-  const first = leftOver.length === 0 ? roleLine : flow(onRoleLine, above, layout);
-  const omitted = given.filter((_, index) => first.omitted.includes(onRoleLine[index] as Note));
-  return { shapes: [...first.shapes, ...rest.shapes], height: box.height, omitted };
+  const afterRole = (moved: readonly Note[], isDense: boolean) => {
+    const all = [...kept, ...moved.map(sameLine)];
+    const { shapes, omitted } = moved.length === 0 ? roleLine : flow(all, above, layout, { isDense });
+    return { shapes, omitted: given.filter((_, index) => omitted.includes(all[index] as Note)) };
+  };
+  // A record keeps its chip on the role's line if that leaves nothing out.
+  const withChips = leftOver.some(({ chips }) => chips?.length === 1) ? afterRole(leftOver, true) : undefined;
+  const { shapes, omitted } = withChips?.omitted.length === 0 ? withChips : afterRole(leftOver.map(withoutChip), false);
+  return { shapes: [...shapes, ...rest.shapes], height: box.height, omitted };
 }
 
 /**
