@@ -217,9 +217,9 @@ narration-config-text = Each broker applies the change once it has fetched the n
 narration-move = You asked to move { $name } to { broker-list }.
 narration-move-several = You asked to move { $count } partitions.
 narration-move-text = The new replicas copy the log first. Once they're in the ISR, the old ones are removed.
-narration-moved = The replicas of { $name } are now on { broker-list }.
+narration-moved = Partition { $name } is now on { broker-list }.
 narration-moved-text = The reassignment is complete. The first replica is the preferred leader.
-narration-not-moved = The replicas of { $name } were already on { broker-list }.
+narration-not-moved = Partition { $name } was already on { broker-list }.
 narration-not-moved-text = Nothing was moved.
 narration-log-dirs-ignored = The plan's log_dirs are not modelled, because each broker here has only one disk.
 narration-cancel-move = You asked to cancel the reassignment of { $name }.
@@ -281,10 +281,10 @@ narration-silent-member = { $silence ->
    *[other] { SUBJECT($node) } is still a member of its group.
 }
 narration-silent-member-text = { $silence ->
-    [not-polling] Its partitions won't be reassigned until max.poll.interval.ms has passed.
-    [down] Its partitions won't be reassigned until its session expires.
-    [paused] Its partitions won't be reassigned until its session expires.
-   *[other] Its partitions won't be reassigned in the meantime.
+    [not-polling] The member keeps its partitions until max.poll.interval.ms has passed.
+    [down] The member keeps its partitions until its session expires.
+    [paused] The member keeps its partitions until its session expires.
+   *[other] The member keeps its partitions in the meantime.
 }
 narration-rebalance = Group { $name } is rebalancing.
 narration-rebalance-text = { $protocol ->
@@ -322,7 +322,7 @@ narration-txn-exception = { SUBJECT($node) } threw { $exception }.
 narration-txn-exception-text = { $state ->
     [fatal-error] The error is fatal, so the application needs a new producer.
     [abortable-error] The producer has to abort the transaction.
-   *[other] Only that call failed, and the producer can continue.
+   *[other] The error isn't fatal, so the producer can continue.
 }
 narration-txn-repeat-text = { $method }() timed out and must be retried before any other call.
 narration-txn-init = { SUBJECT($node) } is requesting a producer ID from its coordinator.
@@ -345,8 +345,8 @@ narration-txn-failed-text = It can't be committed.
 narration-txn-ending = { SUBJECT($node) } is ending its transaction.
 narration-txn-ending-text = The coordinator records the decision first, and then has a marker written to each partition.
 narration-txn-committed = The transaction has been committed.
-narration-txn-committed-text = The commit marker takes up one offset in each partition that the transaction wrote to,
-    and no consumers are blocked.
+narration-txn-committed-text = No consumers are blocked. A commit marker takes up one offset in each partition that the
+    transaction wrote to.
 narration-txn-aborted = The transaction has been aborted.
 narration-txn-aborted-text = The aborted records stay in the log, but read_committed consumers skip them.
 narration-txn-ready = { SUBJECT($node) } is ready.

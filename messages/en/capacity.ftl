@@ -126,7 +126,8 @@ why-throttle-is-shared = { $out_of_sync ->
    *[other] The quota is shared with { $out_of_sync } other replicas that are catching up.
 }
 why-copies-from = Broker { $broker } replicates { $partition } from broker { $leader }, and each side has its own
-    throttle. A throttle only applies if the broker has a rate set and the topic lists its replica as throttled.
+    throttle. A throttle only applies if the broker has a rate set and the topic lists that broker's replica as
+    throttled.
 why-throttle-not-set = Broker { $broker } has no { $side }.replication.throttled.rate set, and its replica isn't listed
     in { $side }.replication.throttled.replicas.
 why-throttle-without-rate = Broker { $broker }'s replica is listed in { $side }.replication.throttled.replicas, but that
@@ -149,7 +150,7 @@ why-transfer = { $api ->
    *[other] A { $api } request from { NODE($from) } to { NODE($to) } is still being transferred,
 } with { $left } of { $total } to go. At the current rate of { $rate }, that will take { DURATION($ends_in) }.
 why-transfer-of-backlog = The response contains the backlog of { AND($catching_up) }. { CAPITAL_NODE($to) } only sends
-    one fetch at a time to this leader, so all the partitions it follows there have to wait.
+    one fetch at a time to this leader, so every partition it replicates from that leader has to wait.
 why-shared-with = { COUNT($others) ->
     [0] Nothing else is using it at the moment.
    *[other] It is shared with { AND($others) }.
@@ -176,9 +177,10 @@ why-disk-use = { $has_deleted ->
         files, which are kept until log.segment.delete.delay.ms has elapsed.
    *[false] Broker { $broker }'s logs take up { $used } of its { $capacity } disk.
 }
-why-halted = Broker { $broker } halted because its disk was full. Its records are intact, but it won't
-    start again until it has more disk space.
-why-needs-space = Broker { $broker }'s records are intact, but it won't start again until it has more disk space.
+why-halted = Broker { $broker } halted because its disk was full. The records are intact, but the broker won't start
+    again until it has more disk space.
+why-needs-space = Broker { $broker }'s records are intact, but the broker won't start again until it has more disk
+    space.
 why-log-size = The log of { $partition } takes up { $bytes }.
 why-kept-without-limit = The topic has no size limit (retention.bytes=-1), and Kafka never deletes data just to free up
     space.
@@ -257,9 +259,9 @@ narration-rack = { $capital ->
    *[false] rack { $rack }
 }
 narration-rack-replicas = { $partitions ->
-    [0] Every partition has at least one replica outside { broker-list }.
-    [one] { SPELLED($partitions) } partition has no replicas except on { broker-list }.
-   *[other] { SPELLED($partitions) } partitions have no replicas except on { broker-list }.
+    [0] No partition is stored only on { broker-list }.
+    [one] { SPELLED($partitions) } partition is stored only on { broker-list }.
+   *[other] { SPELLED($partitions) } partitions are stored only on { broker-list }.
 }
 narration-rack-too-few = Without { broker-list }, { $partition } loses { $inside } of its { $replicas } replicas,
     leaving fewer than the { $needed } that acks=all requires (min.insync.replicas).
@@ -295,8 +297,8 @@ narration-retention-deleted = { $by_size ->
     [true] Retention has deleted the oldest records of { $partition } (retention.bytes).
    *[false] Retention has deleted the oldest records of { $partition } (retention.ms).
 }
-narration-follower-restarted = Retention deleted records that broker { $broker } still needed, so it discarded its log
-    of { $partition } and resumed from the leader's log start offset.
+narration-follower-restarted = Broker { $broker } needed records that retention had deleted, so it discarded its log of
+    { $partition } and resumed from the leader's log start offset.
 narration-change-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
 narration-change-recovery-began = { CAPITAL_NODE($node) } started log recovery after an unclean shutdown.
 narration-change-recovery-ended = { CAPITAL_NODE($node) } finished recovering its logs.

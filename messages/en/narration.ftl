@@ -1,7 +1,7 @@
 ### The captions after an act: the state of a partition, the progress of a record, the list of changes, and what to try
 ### next. A problem's sentence may be appended to a headline, so a text names its subject where "it" could be misread.
 
-narration-wait-shortened = Playback shortens the wait.
+narration-wait-shortened = The wait is fast-forwarded.
 # These name the partition in a headline, if there are several. A language may put them before the sentence instead.
 narration-of-partition = { $partition ->
     [none] { "" }
@@ -13,7 +13,7 @@ narration-for-partition = { $partition ->
 }
 narration-process = { NODE($node) }
 narration-error = { error-explained }
-narration-error-detail = The error was { $error }: { $detail }
+narration-error-detail = Error { $error }: “{ $detail }”
 
 ## Leadership
 
@@ -85,7 +85,7 @@ narration-keeps-leading = Broker { $leader } is still the leader.
 
 narration-back = Broker { $broker } is back.
 narration-registers = { $has_old_session ->
-    [true] It can't register with the controller until its old session expires.
+    [true] The broker can't register again until its old session expires.
    *[false] It registers with the controller to find out its role.
 }
 narration-back-with-tail = { $alone ->
@@ -223,7 +223,7 @@ narration-still-has-it = The producer still has your record and is retrying.
 narration-record-lost = Record { $name } is lost.
 narration-records-lost = { SPELLED($records) } records{ narration-for-partition } are lost.
 narration-lost-differently = They were lost in different ways. The most recent is record { $name }.
-narration-newest-lost = The most recent is record { $name }.
+narration-newest-lost = The newest lost record is { $name }.
 narration-only-it-had = Only broker { $broker } had it.
 narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.

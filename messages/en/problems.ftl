@@ -79,7 +79,7 @@ problem-stalled = { problem-writes } are{ problem-adverb } { $obstacle ->
     [former-leader] waiting for the producer to switch to the new leader
     [too-few] waiting for more in-sync replicas
     [follower] waiting for a follower that can't fetch
-    [slow-follower] waiting for a slow follower
+    [slow-follower] waiting for replication
     [producer-id] waiting for a producer ID
     [several] waiting
    *[other] still waiting
@@ -152,7 +152,7 @@ problem-not-copied = broker { $broker } { $state ->
    *[other] was replaced as leader
 } before the new leader, broker { $leader }, had replicated { problem-them }
 problem-deposed-leader = broker { $broker } { $state ->
-    [cut-off] was cut off and still accepted
+    [cut-off] was cut off but still accepted
    *[other] accepted
 } { problem-them } after broker { $leader } had taken over as leader
 problem-was = { COUNT($brokers) ->
@@ -266,7 +266,7 @@ fix-disk-space = give { NODE($nodes) } more disk space
 ## What a trial on a copy of the run has found.
 
 fix-works = To fix this, { $fix }.
-fix-or-wait = Otherwise, it will resolve on its own in about { DURATION($wait) }.
+fix-or-wait = Otherwise, this will resolve on its own in about { DURATION($wait) }.
 fix-wait = This will resolve on its own in about { DURATION($wait) }.
 fix-loses-records = You could { $fix }, but that would lose records. No safer fix was found.
 fix-unclean-election = To get a leader, { $fix ->

@@ -52,17 +52,17 @@ event-auto-creation-refused = Broker { $broker } couldn't auto-create topic { $t
 
 ## Captions
 
-narration-same-brokers = The replicas of { $name } are on { broker-list }.
+narration-same-brokers = Partition { $name } is on { broker-list }.
 narration-directory-copying = A broker is copying the log to another of its disks, and keeps serving it in the meantime.
 narration-directory-moved = Moving a replica between disks on the same broker doesn't change the leader or the ISR.
 narration-change-auto-creation-refused = { SUBJECT($node) } requested a topic that doesn't exist, and auto-creation
     was rejected with { $error }.
-narration-directory-text = A broker doesn't notice that a disk is full or has failed until a write to it fails.
-narration-repair-disk-text = The records on it are intact. If the broker has taken the disk offline, it won't use it
-    again until it is restarted.
+narration-directory-text = A broker only notices a full or failed disk when a write to that disk fails.
+narration-repair-disk-text = The records on the disk are intact. If the broker took the disk offline, it stays offline
+    until the broker restarts.
 narration-replace-disk-text = The broker has lost the replicas that were on that disk, but those on its other disks are
     intact.
-narration-change-directory-failed = { CAPITAL_NODE($node) } took { $path } and its replicas offline because
+narration-change-directory-failed = { CAPITAL_NODE($node) } took the replicas in { $path } offline because
     { write-error }.
 narration-change-directory-unreported = { CAPITAL_NODE($node) } started shutting down because it couldn't report its
     failed log directory within log.dir.failure.timeout.ms.
@@ -99,13 +99,13 @@ why-undeleted = Key { $key } was deleted at offset { $tombstone }, but broker { 
 why-not-cleaned = { $why ->
     [ratio] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because the dirty part of the log
         doesn't exceed min.cleanable.dirty.ratio.
-    [active-segment] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because it is in the active
-        segment, which can't roll until another record is written.
-    [unstable] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because it stops at the first
+    [active-segment] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because that offset is in the
+        active segment, which can't roll until another record is written.
+    [unstable] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because cleaning stops at the first
         segment with a record that is uncommitted or part of an open transaction.
-    [min-lag] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because it stops at the first segment
-        with a record newer than min.compaction.lag.ms.
+    [min-lag] Broker { $broker }'s log cleaner hasn't processed offset { $offset } because cleaning stops at the first
+        segment with a record newer than min.compaction.lag.ms.
    *[other] Broker { $broker }'s log cleaner hasn't processed offset { $offset } yet.
 }
 history-cleaned = Compaction has since removed it because { cleaning-cause }. That doesn't count as a loss.
-why-kept-by-policy = Retention doesn't apply, because the topic's cleanup.policy doesn't include delete.
+why-kept-by-policy = Retention doesn't apply, because the topic's cleanup.policy doesn't include “delete”.

@@ -11,9 +11,9 @@ why-record-deleted = Offset { $offset } was deleted, either by retention or on r
     starts at offset { $log_start_offset }.
 why-record-not-stable = { SUBJECT($consumer) } uses isolation.level=read_committed, so it can only read up to the last
     stable offset, which is { $last_stable_offset }. { CAPITALIZE($record) } is held back by the transaction that starts
-    there, which is either still open or waiting for its marker to be committed.
-why-record-undecided = { $partition } has no active leader, so there is no way to tell whether { $record } is committed,
-    and consumers can't read it.
+    at that offset. That transaction is either still open or waiting for its marker to be committed.
+why-record-undecided = { $partition } has no active leader, so consumers can't read { $record }, and there is no way to
+    tell whether it is committed.
 why-record-not-readable = { SUBJECT($consumer) } can't read { $record } until the high watermark, currently
     { $high_watermark }, moves past it.
 why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it can be read.
@@ -32,19 +32,20 @@ why-consumer-passed-over = { SUBJECT($consumer) } hasn't read offset { $offset }
 why-not-assigned = { SUBJECT($consumer) } isn't reading { $partition } because that partition isn't assigned to it.
 why-position-came = { $start ->
     [chosen] { " " }The application chose where to start.
-    [saved] { " " }It hadn't saved a later position to resume from.
-    [committed] { " " }It started from the group's committed offset, which was { $committed }.
-    [nothing-committed] { " " }The group had no committed offset, so auto.offset.reset determined where it started.
-    [out-of-range] { " " }Its position was outside the leader's log, so it was reset according to auto.offset.reset.
-    [beyond-truncation] { " " }It didn't notice that the log had been truncated below its position and refilled with
-        other records.
-    [earlier-topic] { " " }It had kept its position from a deleted topic with the same name.
+    [saved] { " " }No later position had been saved to resume from.
+    [committed] { " " }Reading started from the group's committed offset, which was { $committed }.
+    [nothing-committed] { " " }The group had no committed offset, so auto.offset.reset determined where reading started.
+    [out-of-range] { " " }The consumer's position was outside the leader's log and was reset according to
+        auto.offset.reset.
+    [beyond-truncation] { " " }The consumer didn't notice that the log had been truncated below its position and
+        refilled with other records.
+    [earlier-topic] { " " }The consumer had kept its position from a deleted topic with the same name.
    *[other] { "" }
 }
 why-received-again = { SUBJECT($consumer) } reread { n-records } from { $partition }, starting at offset
     { $first }.{ why-position-came }
-why-received-after-another = { SUBJECT($consumer) } reread { n-records } from { $partition } that { $earlier }, in the
-    same group, had already received, starting at offset { $first }.{ why-position-came }
+why-received-after-another = { SUBJECT($consumer) } reread { n-records } from { $partition } (starting at offset
+    { $first }) that { $earlier } had already received as a member of the same group.{ why-position-came }
 why-skipped = { $count ->
     [1] { SUBJECT($consumer) } skipped offset { $first } of { $partition }.
    *[other] { SUBJECT($consumer) } skipped { $count } offsets of { $partition }, starting at offset { $first }.
@@ -100,8 +101,8 @@ why-stored-by = Broker { $broker } appended the record { $ago ->
    *[other] { DURATION($ago) } ago
 }, at offset { $offset } of { $partition }, as the leader in epoch { $epoch }.
 why-stored-again = { $again ->
-    [1] The producer resent it, and it was appended a second time.
-   *[other] The producer resent it, and it was appended { $again } more times.
+    [1] The producer resent the record, and it was appended a second time.
+   *[other] The producer resent the record, and it was appended { $again } more times.
 }
 why-lost-by-truncation = Broker { $broker } discarded the record { $ago ->
     [0] just now
@@ -130,7 +131,7 @@ why-records-lost = { $record ->
     }
    *[other] { CAPITALIZE($record) } was lost
 }{ problem-because }
-why-newest-lost = These steps follow the most recent of the lost records.
+why-newest-lost = Here is what happened to the most recent of the lost records.
 why-kept-with = Using { JOIN($settings, separator: " with ") } would have prevented this, because { $reason }
 why-lies-on = { COUNT($brokers) ->
     [1] The record is in the log on broker { $brokers }.
@@ -168,23 +169,24 @@ why-held-back-by = Broker { $broker } { $ago ->
 } starting at offset { $log_end_offset }.
 why-held-back-without-fetch = Broker { $broker } hasn't fetched from the leader yet in this epoch.
 why-counted-as-joining = Broker { $broker } is about to join the ISR, so the leader is already waiting for it.
-why-counted-as-leaving = Broker { $broker } is about to leave the ISR, but the leader has to wait for it until the
-    controller approves the change.
-why-counted-as-caught-up = Broker { $broker } isn't in the ISR, but it caught up recently, so the leader waits for it to
-    give it a chance to join.
+why-counted-as-leaving = Broker { $broker } is about to leave the ISR, but the leader has to keep waiting for it until
+    the controller approves the change.
+why-counted-as-caught-up = Broker { $broker } isn't in the ISR, but it caught up recently. The leader is waiting for
+    this follower so that it has a chance to join.
 why-has-more-than-leader-knows = { $leader_knows ->
-    [-1] Its log end offset is { $log_end_offset }, but the leader won't know that until the next fetch arrives.
-   *[other] Its log end offset has since moved from { $leader_knows } to { $log_end_offset }, but the leader won't know
-        that until the next fetch arrives.
+    [-1] The follower's log end offset is { $log_end_offset }, but the leader won't know that until the next fetch
+        arrives.
+   *[other] The follower's log end offset has since moved from { $leader_knows } to { $log_end_offset }, but the leader
+        won't know that until the next fetch arrives.
 }
-why-follower-high-watermark = A follower only learns the high watermark from fetch responses. It has advanced to
-    { $leaders } on the leader, broker { $leader }, but is still { $high_watermark } on broker { $broker }.
+why-follower-high-watermark = The high watermark has advanced to { $leaders } on the leader (broker { $leader }) but is
+    still { $high_watermark } on broker { $broker }, because a follower only learns the new value from a fetch response.
 why-follower-has-high-watermark = Broker { $broker } is up to date with the leader's high watermark of
-    { $high_watermark }. When that changes, it will get the new value in a fetch response.
+    { $high_watermark }. When the high watermark changes, the broker will get the new value in a fetch response.
 why-told-with-divergence = Broker { $leader } has already sent the new high watermark of { $high_watermark }, but in a
     response that told broker { $broker } to truncate its log, and a follower ignores everything else in such a
-    response. Within a fetch session, the leader won't send it again until there is a new record, or its high watermark
-    or log start offset changes.
+    response. Within a fetch session, the leader won't send the value again until there is a new record, or its high
+    watermark or log start offset changes.
 
 ## Messages and connections
 
@@ -210,11 +212,10 @@ why-asked = { SUBJECT($from) } is waiting for { NODE($to) } to respond to a { $a
     [0] just now
    *[other] { DURATION($ago) } ago
 }.
-why-received = { CAPITAL_NODE($to) } hasn't yet responded to the { $api } request from { NODE($from) }, which it read
-    { $ago ->
+why-received = { CAPITAL_NODE($to) } read the { $api } request from { NODE($from) } { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-}.
+} and hasn't responded yet.
 why-waits-in-socket = The { $api } message has reached { NODE($node) }, but is sitting unread in the socket buffer.
 why-behind = The { $api } message is queued behind { $before ->
     [one] another message
@@ -247,15 +248,15 @@ why-backs-off = { SUBJECT($node) } will retry in { DURATION($ends_in) }. The del
 
 ## Fetching
 
-why-fetch-parked = Broker { $broker }'s fetch for { $partition } at offset { $fetch_offset } is parked on broker
-    { $leader }, which has no new records to return. The leader will respond as soon as a record arrives, or in
-    { DURATION($ends_in) } at the latest.
+why-fetch-parked = Broker { $broker }'s fetch for { $partition } at offset { $fetch_offset } is parked on the leader
+    (broker { $leader }) because there are no new records to return. The leader will respond as soon as a record
+    arrives, or in { DURATION($ends_in) } at the latest.
 why-fetch-without-it = Broker { $broker }'s current fetch from broker { $leader } doesn't include { $partition }, but
     the next one will.
 why-fetching-stopped = Broker { $broker } stopped fetching { $partition } after an error, and won't resume until there
     is a new leader epoch.
-why-replica-held-back = The hold-replica command is keeping broker { $broker } from fetching { $partition }. It will
-    resume when you let the replica catch up.
+why-replica-held-back = The hold-replica command is keeping broker { $broker } from fetching { $partition }. Fetching
+    will resume when you let the replica catch up.
 why-fetch-waits = { $partition } has no record at offset { $fetch_offset } yet. The broker will respond as soon as there
     is one, or send an empty response in { DURATION($ends_in) }.
 why-fetch-waits-for-bytes = { $min_bytes ->
@@ -274,48 +275,47 @@ why-in-isr = { $caught_up_ago ->
         [0] currently counts as caught up with the leader, and is
        *[other] was last caught up with the leader { DURATION($caught_up_ago) } ago, and is still
     } in the ISR of { $partition }. { $log_end_offset ->
-        [-1] The leader doesn't know its log end offset yet,
+        [-1] The leader doesn't know this follower's log end offset yet,
        *[other] Its last known log end offset is { $log_end_offset },
-    } but membership depends on how recently a follower caught up, not on how many records it is behind.
+    } but ISR membership depends on how recently a follower caught up, not on how many records behind it is.
 }
 why-not-in-isr = Broker { $broker } isn't in the ISR of { $partition }.
 why-cannot-join = Broker { $broker } can't join the ISR while { $partition } has no active leader.
-why-leader-unaware = The leader won't add broker { $broker } to the ISR until its own metadata lists that broker as an
-    active replica.
+why-leader-unaware = Broker { $broker } can't join the ISR until the leader's metadata lists it as an active replica.
 why-leader-is-in-isr = Broker { $broker } is the leader of { $partition }, and the leader is always in the ISR.
 why-not-a-replica = { $partition } is assigned only to { COUNT($assigned) ->
     [1] broker { $assigned }
    *[other] brokers { AND($assigned) }
 }, so broker { $broker } has no replica of it.
-why-joining = Broker { $broker } has been proposed for the ISR of { $partition }. It already counts towards the high
-    watermark, but it won't be a member unless the controller confirms the change.
+why-joining = The leader has proposed adding broker { $broker } to the ISR of { $partition }. The follower already
+    counts towards the high watermark, but it won't be in the ISR unless the controller confirms the change.
 why-leaving = { $caught_up_ago ->
     [none] Broker { $broker } hasn't caught up with the leader in this epoch, so it is being removed from the ISR of
         { $partition }.
-   *[other] Broker { $broker } hasn't been caught up with the leader for { DURATION($caught_up_ago) }, so it is being
+   *[other] Broker { $broker } was last caught up with the leader { DURATION($caught_up_ago) } ago, so it is being
         removed from the ISR of { $partition }.
 } { $log_end_offset ->
-    [-1] The leader doesn't know its log end offset.
+    [-1] The leader doesn't know this follower's log end offset.
    *[other] Its last known log end offset is { $log_end_offset }.
-} It remains a member until the controller confirms the change.
-why-needs-high-watermark = It has to catch up to the high watermark of { $high_watermark } before it can join, but it
-    has only reached offset { $log_end_offset }.
-why-needs-epoch-start = It has to catch up to offset { $epoch_start_offset }, the start of the current leader epoch,
-    before it can join. So far it has only reached offset { $log_end_offset }.
+} The follower stays in the ISR until the controller confirms the change.
+why-needs-high-watermark = The follower has to catch up to the high watermark of { $high_watermark } before it can join
+    the ISR, but it has only reached offset { $log_end_offset }.
+why-needs-epoch-start = The follower has to catch up to offset { $epoch_start_offset }, the start of the current leader
+    epoch, before it can join the ISR. So far it has only reached offset { $log_end_offset }.
 why-never-fetched-in-epoch = Broker { $broker } hasn't fetched yet in leader epoch { $epoch }, so the leader doesn't
-    know its log end offset.
+    know this follower's log end offset.
 why-fetched-as-former = Broker { $broker }'s last fetch doesn't count, because its broker epoch doesn't match the
     registration in the leader's metadata. This can happen around a restart.
-why-joins-with-next-fetch = It meets the conditions for joining, but the leader has to receive another fetch before it
-    asks the controller to add the replica.
+why-joins-with-next-fetch = The follower meets the conditions for joining the ISR, but the leader won't ask the
+    controller to add it until another fetch arrives.
 why-isr-needs-controller = The ISR of { $partition } can't change until the leader, broker { $leader }, gets through to
     the controller.
 why-proposal-pending = { $refused ->
     [none] The leader, broker { $leader }, has asked the controller to change the ISR of { $partition } and is waiting
         for the response.
-   *[other] The controller responded with { $refused } when broker { $leader } asked to change the ISR of
-        { $partition }, so the broker is waiting for a metadata update.
-} In the meantime, it uses the larger of the old and new ISRs.
+   *[other] The controller responded with { $refused } when the leader (broker { $leader }) asked to change the ISR of
+        { $partition }, so the leader is waiting for a metadata update.
+} In the meantime, the leader uses the larger of the old and new ISRs.
 why-leader-has-other-isr = Broker { $leader } and the controller disagree about the ISR. The broker's version contains
     { COUNT($isr) ->
     [1] only broker { $isr }
@@ -326,7 +326,7 @@ why-leader-has-other-isr = Broker { $leader } and the controller disagree about 
    *[other] contains brokers { AND($on_record) }
 }.
 why-acts-in-epoch = Broker { $broker } is on leader epoch { $epoch } for { $partition }, but the leader is on epoch
-    { $on_record }. It can't replicate until the two epochs match.
+    { $on_record }. Replication can't continue until the two epochs match.
 why-acts-without-role = Broker { $broker } hasn't yet learned its role for { $partition }, whose leader is on epoch
     { $on_record }.
 why-may-lag = { $ends_in ->
@@ -334,8 +334,8 @@ why-may-lag = { $ends_in ->
    *[other] A follower has { DURATION($limit) } to catch up (replica.lag.time.max.ms), and this one has
         { DURATION($ends_in) } left.
 }
-why-at-leaders-end = It has every record the leader has, so it will stay in sync as long as nothing new is written.
-    After a write, it has { DURATION($limit) } to catch up (replica.lag.time.max.ms).
+why-at-leaders-end = The follower has all of the leader's records, so it will stay in sync as long as nothing new is
+    written. After a write, it will have { DURATION($limit) } to catch up (replica.lag.time.max.ms).
 why-will-leave-isr = { $lag_ends_in ->
     [0] Broker { $broker } has been behind for longer than replica.lag.time.max.ms.
    *[other] Unless it catches up, broker { $broker } will exceed replica.lag.time.max.ms in { DURATION($lag_ends_in) }.
@@ -370,15 +370,15 @@ why-elected = { $before ->
 why-ground-led-already = It was already the leader and kept the role.
 why-ground-preferred = The controller chose it because it was active and came first in the replica assignment at the
     time, which made it the preferred leader.
-why-ground-first-in-isr = The controller chose it because it was the first active in-sync replica in the assignment,
-    regardless of log length.
+why-ground-first-in-isr = The controller chose the first active in-sync replica in the assignment, regardless of log
+    length.
 why-ground-first-in-elr = The ISR was empty, so the controller chose the first active ELR member in the assignment.
 why-ground-last-known-leader = The ISR and the ELR were both empty, so the controller fell back on the last known
-    leader. It may be missing committed records.
+    leader, even though that broker may be missing committed records.
 why-ground-unclean = This was an unclean election. The new leader wasn't in the ISR or the ELR, so it may be missing
     committed records.
-why-ground-without-consent = It wasn't in the ISR or the ELR, and no unclean election had been allowed, so a real Kafka
-    cluster wouldn't have elected it.
+why-ground-without-consent = The new leader wasn't in the ISR or the ELR, and no unclean election had been allowed, so a
+    real Kafka cluster wouldn't have elected it.
 why-does-not-act-yet = Broker { $broker } is listed as the leader of { $partition } in epoch { $epoch }, but isn't
     currently acting as one.
 why-still-acts = Broker { $broker } still believes it is the leader of { $partition } in epoch { $epoch }, and will act
@@ -406,10 +406,10 @@ why-not-elected-leaving = Broker { $broker } can't be elected because it is bein
 why-not-elected-unclean-shutdown = Broker { $broker } can't be elected because it didn't shut down cleanly, so its disk
     may be missing records it had acknowledged.
 why-not-elected-directory-lost = Broker { $broker } can't be elected because, according to the controller, its replica
-    is on a disk that has failed or been replaced. It has to report a working disk first.
+    is on a disk that has failed or been replaced. The broker has to report a working disk first.
 why-not-elected-not-in-isr = Broker { $broker } isn't in the ISR and may be missing committed records, so it could only
     become leader through an unclean election.
-why-no-candidate = Even when it is back, broker { $broker } could only become leader through an unclean election,
+why-no-candidate = Even after it returns, broker { $broker } could only become leader through an unclean election,
     because it isn't in the ISR or the ELR of { $partition }.
 why-not-elected-in-elr = Broker { $broker } is in the ELR, so it has every committed record, but it can only be elected
     if no ISR member is available.
@@ -428,7 +428,7 @@ why-awaits-election = Broker { $broker } has become eligible, but the controller
 why-unclean-election-allowed = { $ends_in ->
     [none] Because unclean.leader.election.enable=true, the controller can elect a replica that may be missing records.
    *[other] Because unclean.leader.election.enable=true, the controller will elect any active replica in
-        { DURATION($ends_in) }, even though it may be missing records.
+        { DURATION($ends_in) }, even one that may be missing records.
 }
 why-unclean-election-disabled = Because unclean.leader.election.enable=false, the controller won't elect a replica that
     may be missing committed records unless an operator triggers an unclean election.
@@ -460,8 +460,8 @@ why-process-halted-with = { CAPITAL_NODE($node) } runs in the same process as { 
 why-cannot-start = Broker { $broker } is down, and exits every time it is started because replica.fetch.wait.max.ms is
     higher than { $setting }.
 why-broker-not-registered = Broker { $broker } isn't registered with the controller.
-why-registers-once = A broker registers only once after it starts, and broker { $broker } has already done so. The
-    controller will reject its heartbeats until it is restarted.
+why-registers-once = A broker registers only once after it starts, and broker { $broker } has already done so. Until the
+    broker is restarted, the controller will reject its heartbeats.
 why-fenced = The controller has fenced broker { $broker }.
 why-fenced-after-silence = Broker { $broker } was fenced { $ago ->
     [0] just now
@@ -503,7 +503,7 @@ why-next-registration = Broker { $broker }'s current process isn't registered, s
 why-old-session = Broker { $broker }'s previous process is still registered, and its session won't expire for another
     { DURATION($ends_in) } (broker.session.timeout.ms). Until then, the controller will reject the new process with
     DUPLICATE_BROKER_REGISTRATION.
-why-needs-own-registration = It can't be unfenced until it has read its own registration, at offset
+why-needs-own-registration = The broker can't be unfenced until it has read its own registration, at offset
     { $registration_offset } of the metadata log. So far it has reached offset { $metadata_offset }.
 why-metadata-behind = { $records ->
     [0] Broker { $broker } has read the metadata log up to offset { $newest }, but won't apply it until the controller
@@ -553,8 +553,8 @@ why-batch-behind-another = { $numbered ->
     [true] An earlier batch for { $partition } has a lower sequence number and has to complete first.
    *[false] Only one request can be in flight at a time, so the previous batch for { $partition } has to complete first.
 }
-why-lingers = It is waiting for more records to fill the batch, and will send it in { DURATION($ends_in) } (linger.ms),
-    or sooner if the batch fills up.
+why-lingers = The producer is waiting for more records. It will send the batch in { DURATION($ends_in) } (linger.ms), or
+    sooner if the batch fills up.
 why-records-in-flight-limit = At least five records for { $partition } are still unacknowledged. At that point, an
     idempotent librdkafka producer stops sending to the partition.
 why-epoch-bump-pending = { SUBJECT($producer) } has a gap in its sequence numbers. Before it sends anything else, it
@@ -566,7 +566,7 @@ why-in-flight-limit = { $limit ->
     [one] { SUBJECT($node) } already has { $limit } request in flight to broker { $broker },
    *[other] { SUBJECT($node) } already has { $limit } requests in flight to broker { $broker },
 } which is the most that max.in.flight.requests.per.connection allows.
-why-knows-no-leader = { SUBJECT($node) } has no leader for { $partition } in its metadata.
+why-knows-no-leader = { SUBJECT($node) }'s metadata lists no leader for { $partition }.
 why-metadata-first = { SUBJECT($node) } has to refresh its metadata before it sends anything else.
 why-position-unsettled = { $resets ->
     [true] { SUBJECT($consumer) } has no position in { $partition } yet, so it is asking the leader for the earliest or
@@ -575,7 +575,8 @@ why-position-unsettled = { $resets ->
         log.
 }
 why-nothing-waits = { SUBJECT($node) } isn't waiting for anything.
-why-read-failed = poll() failed for { $partition } in { $consumer }, so the application has to choose a new position.
+why-read-failed = A call to poll() on { $consumer } failed for { $partition }, so the application has to choose a new
+    position.
 why-asks-for-metadata = { SUBJECT($node) } had to refresh its metadata and retry. { $leader ->
     [none] The partition had no leader at the time.
    *[other] According to the controller, the leader was broker { $leader }.
@@ -658,10 +659,12 @@ why-group-lag-without-leader = Group { $group }'s committed offset for { $partit
     can't be calculated while the partition has no active leader.
 why-group-lag-without-offset = Group { $group } hasn't committed an offset for { $partition }, so tools don't report a
     lag.
-why-group-only-markers = The offsets in between contain only transaction markers, which applications never see.
-    Committing the last record's offset + 1 leaves them in the lag, whereas committing the consumer's position doesn't.
-why-group-pending-in-transaction = Offset { $offset } has been committed as part of a transaction. It takes effect when
-    the transaction's marker is written to __consumer_offsets. Until then, a new owner of the partition has to wait.
+why-group-only-markers = The offsets in between contain only transaction markers, which applications never see. The
+    markers count as lag if the application commits the last record's offset plus one, but not if it commits the
+    consumer's position.
+why-group-pending-in-transaction = Offset { $offset } has been committed as part of a transaction. The offset takes
+    effect when the transaction's marker is written to __consumer_offsets. Until then, a new owner of the partition has
+    to wait.
 why-group-nobody-reads = { $members ->
     [0] The group has no members, so it isn't consuming { $partition }.
     [1] The group has one member, but { $partition } isn't assigned to it.
@@ -684,7 +687,7 @@ why-group-committed = The last commit from { $consumer } succeeded.
 why-group-commit-failed = The last commit from { $consumer } failed with { $exception }. The underlying error was
     { error-explained }
 why-group-is = { $state ->
-    [none] No coordinator currently has group { $group } loaded.
+    [none] Group { $group } isn't currently loaded on any coordinator.
    *[other] Group { $group } is in the { $state } state in epoch { $epoch }, and has { $members ->
         [0] no members
        *[other] { n-members }
@@ -700,8 +703,8 @@ why-group-waits-for = { COUNT($to_give_up) ->
     [0] The coordinator is waiting for a { $api } request from { $consumer }.
    *[other] The coordinator is waiting for { $consumer } to release { AND($to_give_up) }.
 }
-why-group-abandoned = The coordinator still lists an earlier instance of { $consumer } as a member, although it no
-    longer sends heartbeats.
+why-group-abandoned = The coordinator still lists an earlier instance of { $consumer } as a member, although that
+    instance no longer sends heartbeats.
 why-group-session-ends = The session for { $consumer } will expire in { DURATION($ends_in) }, and its partitions will
     then be reassigned to the other members.
 why-group-next-heartbeat = { SUBJECT($consumer) } will send its next heartbeat in { DURATION($due_in) }.
@@ -714,9 +717,9 @@ why-group-throws = Calls to poll() on { $consumer } throw { $exception }.
 why-group-fetches-offsets = { SUBJECT($consumer) } is fetching the group's committed offsets from the coordinator.
 why-group-joining = { SUBJECT($consumer) } is joining its group, and won't read anything until it has joined.
 why-group-spare = { SUBJECT($consumer) } has no partitions assigned. Each partition goes to a single member, and there
-    aren't enough to go round.
-why-group-lives-in = Group { $group } is stored in { $partition }. That partition's leader is the group coordinator, and
-    it only responds once its writes have been replicated.
+    aren't enough partitions to go round.
+why-group-lives-in = Group { $group } is stored in { $partition }, whose leader is the group coordinator. The
+    coordinator responds only after its writes to that partition have been replicated.
 why-group-partition-missing = The group's partition of __consumer_offsets doesn't exist. The brokers expect the topic to
     have { n-partitions } (offsets.topic.num.partitions).
 why-group-loading = Broker { $broker } has just become the leader and is still loading the partition's log.
@@ -734,7 +737,7 @@ why-txn-at-coordinator = According to its coordinator, broker { $coordinator }, 
 why-txn-holds = The transaction that starts at offset { $first_offset } belongs to producer ID { $producer_id }.
 why-txn-holds-with-id = The transaction that starts at offset { $first_offset } belongs to producer ID { $producer_id }
     (transactional.id={ $transactional_id }).
-why-txn-ongoing = The producer hasn't committed or aborted the transaction yet. It will time out in
+why-txn-ongoing = The producer hasn't committed or aborted yet. The transaction will time out in
     { DURATION($times_out_in) } (transaction.timeout.ms), and the coordinator will abort it at the first check after
     that.
 why-txn-timed-out = The transaction has exceeded transaction.timeout.ms. The coordinator will abort it at its next
@@ -762,8 +765,8 @@ why-txn-in-error = { $is_fatal ->
     [true] { SUBJECT($producer) } has hit a fatal error and can only be closed.
    *[false] { SUBJECT($producer) } has hit an error and can only abort its transaction.
 } The error was { error-explained }
-why-txn-coordinated-in = The coordinator for { $key } is the leader of { $partition }, and it has to replicate every
-    change in that partition.
+why-txn-coordinated-in = The coordinator for { $key } is the leader of { $partition }. Every change that the coordinator
+    makes has to be replicated in that partition.
 why-txn-no-internal-topic = { $topic } can't be created. It needs { $replication_factor ->
     [one] { $replication_factor } replica
    *[other] { $replication_factor } replicas
@@ -772,11 +775,11 @@ why-txn-no-internal-topic = { $topic } can't be created. It needs { $replication
    *[other] { $brokers } brokers
 }.
 why-txn-awaits-verification = This is the transaction's first write to the partition, so broker { $broker } has to
-    verify it with the coordinator for { $transactional_id } before appending it.
+    verify the transaction with the coordinator for { $transactional_id } before appending any records.
 why-txn-not-verified = The leader couldn't verify that the partition is part of the transaction, so this has nothing to
     do with the partition's ISR. Verification failed with { error-explained }
 why-txn-state-not-replicated = Broker { $coordinator } has written the { $state } state to { $partition }, and will
-    respond once the high watermark moves past it.
+    respond once the high watermark moves past that record.
 
 ## The controller quorum
 
@@ -786,8 +789,8 @@ n-voters = { $voters ->
 }
 why-quorum-active = { CAPITAL_NODE($node) } is the active controller in epoch { $epoch }. It can reach { $reached } of
     { n-voters }, including itself, and needs { $needed } to commit a change.
-why-quorum-no-majority = The controllers have lost their majority. { why-quorum-needs } Until it recovers, no leaders
-    can be elected, no ISRs can change and nothing can be created.
+why-quorum-no-majority = The controllers have lost their majority. { why-quorum-needs } Until the quorum recovers, no
+    leaders can be elected, no ISRs can change and nothing can be created.
 why-quorum-needs = The quorum needs { $needed } of its { n-voters }, but { $reached ->
     [0] none is available
     [1] no two of them can reach each other
@@ -809,14 +812,14 @@ why-quorum-asks-for-votes = { $pre_vote ->
    *[false] { CAPITAL_NODE($node) } is requesting votes in epoch { $epoch }.
 } { $refused ->
     [0] It has { $granted } of the { $needed } it needs, with no rejections so far.
-    [one] It has { $granted } of the { $needed } it needs, and { $refused } voter has rejected it.
-   *[other] It has { $granted } of the { $needed } it needs, and { $refused } voters have rejected it.
+    [one] It has { $granted } of the { $needed } it needs, and { $refused } voter has rejected the request.
+   *[other] It has { $granted } of the { $needed } it needs, and { $refused } voters have rejected the request.
 }
 why-quorum-resigned = { CAPITAL_NODE($node) } was the leader in epoch { $epoch }, but has resigned.
 why-quorum-knows-no-leader = { CAPITAL_NODE($node) } doesn't know which controller is the quorum leader, and is trying
     to find out.
-why-quorum-on-another-disk = The voter set lists it with a disk that it no longer has, so it can't vote until it is
-    removed and added again.
+why-quorum-on-another-disk = The voter set lists this controller with a disk that it no longer has, so the controller
+    can't vote until it is removed and added again.
 why-quorum-uncommitted = { $records ->
     [one] { CAPITAL_NODE($node) } has { $records } uncommitted record in its metadata log.
    *[other] { CAPITAL_NODE($node) } has { $records } uncommitted records in its metadata log.
@@ -829,10 +832,11 @@ why-quorum-times-out = { $role ->
         first.
     [resigned] { CAPITAL_NODE($node) } will move to the next epoch in { DURATION($ends_in) } unless it discovers a
         successor first.
-   *[other] { CAPITAL_NODE($node) } will abandon this round in { DURATION($ends_in) } unless the vote is decided first.
+   *[other] { CAPITAL_NODE($node) } will abandon this round of voting in { DURATION($ends_in) } unless there is a result
+        first.
 }
 why-quorum-answer-waits = { CAPITAL_NODE($node) } won't respond to the { $api } request until the metadata log is
-    committed up to offset { $offset }. Its high watermark is currently { $high_watermark }.
+    committed up to offset { $offset }. That log's high watermark is currently { $high_watermark }.
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller,
     because its metadata fetches haven't found the new one yet.
 
@@ -879,10 +883,10 @@ why-took = Writing { $record } to { $partition } took { DURATION($total) }, from
     received the result.
 why-spent-in-producer = The record waited { DURATION($micros) } in the producer before being sent.
 why-spent-until-append = { $attempts ->
-    [1] Once sent, it waited { DURATION($micros) } for the leader to append it.
-   *[other] Once sent, it waited { DURATION($micros) } for a leader to append it, across { $attempts } attempts.
+    [1] Once sent, the record waited { DURATION($micros) } for the leader to append it.
+   *[other] Once sent, the record waited { DURATION($micros) } for a leader to append it, across { $attempts } attempts.
 }
-why-spent-replicating = After the append, it waited { DURATION($micros) } to be committed (acks=all).
+why-spent-replicating = After the append, the record waited { DURATION($micros) } to be committed (acks=all).
 why-spent-until-answer = The result took another { DURATION($micros) } to reach the producer.
 why-meanwhile = That was the main delay. Here is a snapshot taken { $after ->
     [0] right
@@ -903,8 +907,8 @@ why-writes-refused = Broker { $broker } is rejecting acks=all writes with NOT_EN
     [1] broker { $isr }
    *[other] brokers { AND($isr) }
 }, and min.insync.replicas requires { $min_insync_replicas } replicas. { $commits ->
-    [true] It still accepts and commits writes with acks=1 or acks=0.
-   *[false] It still accepts writes with acks=1 or acks=0, but can't commit them.
+    [true] The broker still accepts and commits writes with acks=1 or acks=0.
+   *[false] The broker still accepts writes with acks=1 or acks=0, but can't commit them.
 }
 why-assigned = The replica assignment for { $partition } lists { broker-list }.
 why-reassigned = This assignment comes from a reassignment that was requested { $ago ->
@@ -914,11 +918,11 @@ why-reassigned = This assignment comes from a reassignment that was requested { 
 why-assigned-by-hand = The assignment was specified when the partition was created, rather than chosen by the
     controller.
 why-placed-by-controller = { $has_racks ->
-    [true] The controller chose the assignment when it created the partition. It places replicas round-robin across the
-        racks, and across the brokers in each rack, from a random starting point,
-   *[false] The controller chose the assignment when it created the partition. It places replicas round-robin across the
-        registered brokers from a random starting point,
-} and ignores load and disk space.
+    [true] The controller chose the assignment when it created the partition. Starting at a random point, it places
+        replicas round-robin across the racks and the brokers in each rack.
+   *[false] The controller chose the assignment when it created the partition. Starting at a random point, it places
+        replicas round-robin across the registered brokers.
+} It ignores load and disk space.
 why-assigned-before-run = The assignment wasn't set by any request in this run, so there is no record of who chose it.
 why-replicas-stay = Kafka never moves replicas automatically, even when a broker fails or is added. Moving one requires
     a reassignment.
@@ -926,8 +930,8 @@ why-on-fenced-broker = Broker { $broker } is fenced but still registered, so it 
     assigned new ones if there aren't enough other brokers.
 why-only-replica = The only replica of { $partition } is on broker { $broker } (replication factor 1), so no other
     broker can take over.
-why-shared-rack = Rack { $rack } holds { COUNT($brokers) } of the { $replicas } replicas of { $partition }, on
-    { broker-list }, so losing the rack takes them down together.
+why-shared-rack = Rack { $rack } holds { COUNT($brokers) } of the { $replicas } replicas of { $partition } (on
+    { broker-list }), so a rack failure would take those replicas down together.
 why-min-isr-capped = min.insync.replicas={ $configured } is treated as { $replicas } here, because Kafka caps it at the
     replication factor of { $partition }.
 why-min-isr-out-of-reach = min.insync.replicas={ $configured } is higher than the replication factor of { $partition },

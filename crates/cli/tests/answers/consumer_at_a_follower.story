@@ -2,7 +2,7 @@
 # instead. Asked about the record (`why canary-0 b2 1`), it says "it may be read" and, two lines on, "near may not read"
 # it. Right: the leader is at 2, broker 2 at 1; a follower learns it only from a fetch response, due in about 300 ms.
 # ask: why near
-# must: fetch response|parked on broker 1
+# must: fetch response|parked on the leader \(broker 1\)
 # ask: why canary-0 b2 1
 # must: A follower only serves records below its own high watermark, which is currently 1
 # must-not: it can be read|near can't read

@@ -1,7 +1,7 @@
 # The consumer has read old0 to old2 at offsets 1 to 3, which an unclean election gives to new0 to new2. It is told to go on at
 # offset 4, without a leader epoch to validate, and never gets those three. Source: SubscriptionState.maybeValidatePosition; KIP-320.
 # ask: explain
-# must: reader skipped 3 offsets of t-0, starting at offset 1. It didn't notice that the log had been truncated below its position
+# must: reader skipped 3 offsets of t-0, starting at offset 1. The consumer didn't notice that the log had been truncated below its position
 # ask: why reader
 # must: skipped 3 offsets
 cluster brokers=3

@@ -1,6 +1,6 @@
 # A consumer keeps its position by the name of a partition, so it never gets b0 and b1. Source: SubscriptionState.assignment.
 # ask: explain
-# must: consumer skipped 2 offsets of t-0, starting at offset 0. It had kept its position from a deleted topic
+# must: consumer skipped 2 offsets of t-0, starting at offset 0. The consumer had kept its position from a deleted topic
 cluster brokers=1
 topic t assignment=1
 produce t a{n} count=2

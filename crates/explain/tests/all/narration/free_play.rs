@@ -9,7 +9,7 @@ use super::{ENGLISH, english, narration_at};
 
 /// The first caption after the user has crashed a leader.
 const CRASHED_LEADER: &str = "You crashed the leader. No new leader has been elected yet. | The leader's heartbeats \
-    have stopped, and the controller is waiting for its session to expire. Playback shortens the wait.";
+    have stopped, and the controller is waiting for its session to expire. The wait is fast-forwarded.";
 
 #[test]
 fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
@@ -84,10 +84,7 @@ fn a_record_like_an_earlier_one_is_told_briefly() {
 fn an_old_session_is_named_only_while_it_runs() {
     let mut user = User::new();
     user.acts("crash b3", 1).acts("start b3", 2);
-    assert_eq!(
-        user.captions,
-        ["Broker 3 is back. | It can't register with the controller until its old session expires."]
-    );
+    assert_eq!(user.captions, ["Broker 3 is back. | The broker can't register again until its old session expires."]);
 }
 
 #[test]
@@ -189,7 +186,7 @@ fn a_setting_is_told_in_words_with_what_follows_from_it() {
     user.acts("stop b3", 5).assert_last_caption("Broker 3 is no longer in sync. | With fewer than 3 replicas in sync");
     user.acts("slow b1-b2 by=2s", 1).assert_last_caption("Messages between broker 1 and broker 2 now take 2 s longer.");
     user.acts("elect preferred orders-0", 1)
-        .assert_last_caption("The request was rejected. | The error was ELECTION_NOT_NEEDED");
+        .assert_last_caption("The request was rejected. | Error ELECTION_NOT_NEEDED: “");
 }
 
 #[test]
@@ -298,7 +295,7 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     let user = || User::of(story);
     let crashed = user().acts("crash rack=a", 1).captions.pop().unwrap();
     assert!(crashed.starts_with("You crashed rack a. No new leader has been elected for orders-0 yet."), "{crashed}");
-    assert!(crashed.contains("One partition has no replicas except on brokers 1 and 2."), "{crashed}");
+    assert!(crashed.contains("One partition is stored only on brokers 1 and 2."), "{crashed}");
     user().acts("power-loss rack=b", 0).assert_last_caption("Rack b lost power, so");
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
