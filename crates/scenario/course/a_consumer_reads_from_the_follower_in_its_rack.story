@@ -12,17 +12,17 @@ consume orders-0 from=0 by=consumer-2
 run 1s
 slow b1-b3 by=10ms
 begin
-say start "Each broker is in its own rack. Both consumers have read A." "One reads from the leader, as usual, while consumer-2 reads from broker 3 in its own rack. That requires client.rack, plus replica.selector.class on the brokers."
+say start "Each broker is in its own rack. Both consumers have read A." "One reads from the leader, while consumer-2 reads from broker 3, which shares its rack. This needs client.rack on the client and replica.selector.class on brokers."
 focus orders-0 consumer-1 consumer-2
 run 20ms
 produce orders value=k1 from=producer
 run until b3.orders-0 leo=2
-say copied "Broker 3 has B, but won't serve it yet." "A follower only serves records below its own high watermark. Broker 3's hasn't passed B, so consumer-2 has only read A."
+say copied "Broker 3 has B, but won't serve it yet." "A follower only serves records below its own high watermark. Broker 3's high watermark hasn't passed B, so consumer-2 has only read A."
 focus orders-0@1 b3 consumer-2 followers high-watermark racks
 expect b3.orders-0 hw=1
 expect consumer-2.orders-0 position=1
 run until consumer-1.orders-0 position=2
-say leader-first "The consumer that reads from the leader gets B first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until its next fetch response."
+say leader-first "The consumer that reads from the leader gets B first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until the next fetch response arrives."
 focus orders-0@1 consumer-1 followers high-watermark racks
 expect b3.orders-0 hw=1
 expect consumer-2.orders-0 position=1

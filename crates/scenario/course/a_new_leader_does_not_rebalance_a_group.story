@@ -13,7 +13,7 @@ produce orders value=b{n} count=2 partition=1 from=producer
 run until billing.orders-1 saved=2
 settle
 begin
-say start "Each member of the group reads one partition." "Here consumer-1 reads orders-0 from broker 1, and consumer-2 reads orders-1. The group's generation, which counts its rebalances, is 1."
+say start "Each member of the group reads one partition." "Here, consumer-1 reads orders-0 from broker 1, and consumer-2 reads orders-1. The group's generation, which counts its rebalances, is 1."
 focus orders-0 orders-1
 ask group "Broker 1, which consumer-1 is reading from, is about to crash. What happens to the group?"
 answer wrong "It rebalances its partitions" "billing epoch=2.." "It would rebalance if a member left or joined." replace="crash b1" with="close consumer-2; run 10s"
@@ -23,7 +23,7 @@ expect billing epoch=1 coordinator=3
 run 200ms
 crash b1
 run 200ms
-say crash "The leader of orders-0 is down, but consumer-1 stays assigned." "It keeps the partition because group membership depends on heartbeats to the coordinator, broker 3, which is still up."
+say crash "The leader of orders-0 is down, but consumer-1 stays assigned." "Group membership depends on heartbeats to the coordinator, broker 3. That broker is still up, so consumer-1 keeps the partition."
 run until orders-0 leader=2
 say elected "Broker 2 is now the leader of orders-0." "The group plays no part in the election and keeps saving its offsets. Until it next refreshes its metadata, consumer-1 still points at broker 1."
 focus orders-0

@@ -53,7 +53,7 @@ say fetched "The followers fetch C from the leader." "The leader never pushes re
 focus fetches
 run until orders-0 hw=3
 draw offsets followers roles producer consumer fetches high-watermark isr
-say committed "Every in-sync replica has C, so it is committed." "The water covers the committed records, and its edge is called the high watermark. Consumers can read up to that point."
+say committed "Every in-sync replica has C, so it is committed." "In the picture, water covers the committed records, and its edge is called the high watermark. Consumers can read up to that point."
 focus high-watermark
 run until producer acknowledged=3
 run until consumer received=3

@@ -31,7 +31,7 @@ expect time since=none at=5ms
 expect orders-0 leo=3 hw=3
 run 600ms
 label one
-say acks-1 "With acks=1, a write is complete once the leader has it." "The leader responded without waiting for its followers, and broker 2 doesn't have E yet. Had the leader crashed before either had it, E would have been lost."
+say acks-1 "With acks=1, a write is complete once the leader has it." "The leader didn't wait for its followers, and broker 2 doesn't have E yet. Had the leader crashed before either follower copied E, the record would be lost."
 focus orders-0@4 producer-2
 show until producer-2 acknowledged=2
 produce orders value=k1 from=producer-2
@@ -41,7 +41,7 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "With acks=all, a write waits for every in-sync replica." "The high watermark passes F only now that both followers have it and have fetched again. The tick is the acknowledgement on its way to the producer."
+say acks-all "With acks=all, a write waits for every in-sync replica." "Both followers have F and have fetched again, so the high watermark can finally pass it. The tick is the acknowledgement on its way to the producer."
 focus orders-0@5 producer-3
 show until orders-0 hw=6
 produce orders value=k2 from=producer-3

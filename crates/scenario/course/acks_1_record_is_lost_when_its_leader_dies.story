@@ -14,7 +14,7 @@ begin
 say start "There are three replicas, but the producer waits for only one." "With acks=1, broker 1 responds as soon as the record is in its own log. The followers normally fetch it a moment later."
 focus orders-0 producer
 run 20ms
-say slow-network "The network between broker 1 and its followers stalls." "Only its fetch responses are held up. The cluster hasn't noticed yet, so broker 1 is still the leader and all three replicas count as in sync."
+say slow-network "The network between broker 1 and its followers stalls." "Only broker 1's fetch responses are held up. The cluster hasn't noticed yet, so broker 1 is still the leader and all three replicas count as in sync."
 show for 550ms
 hold b1>b2:fetch
 hold b1>b3:fetch
@@ -34,7 +34,7 @@ run 100ms
 label crashed
 crash b1
 release all
-say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in its session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
+say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in broker 1's session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
 focus b1
 ask fate "Broker 1 will come back with B in its log. What happens to B?"
 answer wrong "The other brokers copy it, so it is kept" "orders-0 contains=m1" "It would be kept if the next leader had fetched it before the crash. Records never flow from a follower to the leader." replace="hold b1>b2:fetch" with="run 0s"
@@ -43,7 +43,7 @@ answer wrong "The producer sends it again" "orders-0 contains=m1 and producer ac
 run until orders-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 is the new leader, in epoch 1." "It has every committed record, but B was never committed and isn't in its log. The red mark only shows where B would have been."
+say elected "Broker 2 is the new leader, in epoch 1." "Broker 2 has every committed record, but B was never committed and isn't in its log. The red mark only shows where B would have been."
 focus orders-0
 show for 5ms
 expect orders-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -53,7 +53,7 @@ run until b3.orders-0 role=follower epoch=1
 run 1s
 produce orders value=m2 from=producer-2
 run until producer-2 acknowledged=1
-say reused "Offset 1 now holds a different record, C." "The red mark for B is only there for you, since the logs on brokers 2 and 3 have no gap. The consumer reads C and never sees B."
+say reused "Offset 1 now holds a different record, C." "The red mark for B is only an annotation, and the real logs on brokers 2 and 3 have no gap. The consumer reads C and never sees B."
 focus orders-0@1
 show for 10ms
 expect orders-0@1 value=m2 epoch=1 producer=producer-2
@@ -61,7 +61,7 @@ expect orders-0 leo=2 hw=2
 run until consumer.orders-0 position=2
 run 1s
 start b1
-say return "Broker 1 comes back with B in its log." "It is now a follower and fetches from offset 2. But the logs have diverged, because at offset 1 the leader has C, from a newer epoch."
+say return "Broker 1 comes back with B in its log." "Broker 1 is now a follower and fetches from offset 2. But the logs have diverged, because at offset 1 the leader has C, from a newer epoch."
 focus orders-0@1 b1
 show until b1.orders-0 role=follower
 expect b1.orders-0@1 value=m1 epoch=0

@@ -13,7 +13,7 @@ run 1s
 cut b3-b1:fetch
 produce orders value=k1 from=producer
 run until b1 UnderReplicatedPartitions=1
-say under-replicated "Broker 3 can't fetch and has fallen out of sync." "The partition now counts towards UnderReplicatedPartitions. The follower's own MaxLag can stay at 0, because it is only updated by fetch responses."
+say under-replicated "Broker 3 can't fetch and has fallen out of sync." "The partition now counts towards UnderReplicatedPartitions. Broker 3's own MaxLag metric can stay at 0, because only fetch responses update it."
 focus orders-0 b3
 show for 10ms
 expect b3 MaxLag=0
@@ -21,7 +21,7 @@ run 5s
 expect b1 IsrShrinksPerSec=1
 stop b2
 run until b2 state=down
-say under-min-isr "Broker 2 stops too, leaving too few replicas in sync." "The partition now counts towards UnderMinIsrPartitionCount. It rejects writes with acks=all, but consumers can still read committed records."
+say under-min-isr "Broker 2 stops too, leaving too few replicas in sync." "The partition now counts towards UnderMinIsrPartitionCount. Writes with acks=all are rejected, but consumers can still read committed records."
 ask metric "Next, the leader is stopped too. What happens to the total of UnderReplicatedPartitions across the running brokers?"
 answer wrong "It stays at 1" "b1 UnderReplicatedPartitions=1 or b3 UnderReplicatedPartitions=1" "It would stay at 1 as long as there was a leader to count the partition." replace="stop b1" with="run 0s"
 answer wrong "It rises" "b3 UnderReplicatedPartitions=2.." "The metric counts partitions rather than missing replicas, and this topic has only one partition."
@@ -31,7 +31,7 @@ run 5s
 stop b1
 run until b1 state=down
 reveal
-say offline "Broker 1 stops as well, and the partition has no leader." "It now counts towards OfflinePartitionsCount. The other two metrics miss offline partitions, because only leaders report them."
+say offline "Broker 1 stops as well, and the partition has no leader." "The partition now counts towards OfflinePartitionsCount. The under-replicated and under-min-ISR metrics miss it, because only leaders report them."
 expect c1 OfflinePartitionsCount=1
 expect b3 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0
 run 5s

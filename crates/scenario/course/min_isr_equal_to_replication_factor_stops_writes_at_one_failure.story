@@ -17,7 +17,7 @@ answer wrong "It fails, because the partition is offline" "orders-0 leader=none"
 run 20ms
 stop b3
 run until b3 state=down max=20s
-say stopped "Only two replicas are in sync, which isn't enough." "Nothing more can be committed while the ISR is too small. Broker 3 therefore has every committed record and stays an eligible leader replica (ELR)."
+say stopped "Only two replicas are in sync, which isn't enough." "Nothing more can be committed while the ISR is too small, so broker 3 still has every committed record. That makes it an eligible leader replica (ELR)."
 expect orders-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=3
 request produce b1 orders-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS

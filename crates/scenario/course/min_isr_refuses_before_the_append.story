@@ -33,7 +33,7 @@ expect b1.orders-0 leo=2
 run 20ms
 produce orders value=k3 acks=1
 run until producer acknowledged=2
-say accepted "With acks=1, E is acknowledged but not committed." "Only acks=all writes are rejected, such as C and D (from the admin tool). With the ISR too small, the high watermark stays at 1, so consumers can't read E."
+say accepted "With acks=1, E is acknowledged but not committed." "Only acks=all writes, such as C and the admin tool's D, are rejected. With the ISR too small, the high watermark stays at 1, so consumers can't read E."
 focus orders-0@2 producer
 expect b1.orders-0 leo=3 hw=1
 run 20ms

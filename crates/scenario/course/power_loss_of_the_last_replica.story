@@ -18,7 +18,7 @@ expect b3.orders-0 leo=3 flushed=2
 run 20ms
 isolate b2
 run until orders-0 isr=1,3 max=20s
-say two "Broker 2 is cut off, fenced and removed from the ISR." "Once the leader learns of this, the other two brokers can commit records without broker 2. That makes it ineligible to become leader."
+say two "Broker 2 is cut off, fenced and removed from the ISR." "Once the leader learns of this, the other two brokers can commit records without broker 2. That makes broker 2 ineligible to become leader."
 expect orders-0 leader=1 epoch=0 partition-epoch=1 elr=
 isolate b3
 run until orders-0 isr=1 max=20s
@@ -27,7 +27,7 @@ expect orders-0 leader=1 epoch=0 partition-epoch=2 elr=3
 run 1s
 power-loss b1
 expect b1.orders-0 leo=2
-say dark "Broker 1 is down, and its copy of C is gone." "It lost power before C reached its disk, since acks=all guarantees replication but not a flush. The two remaining copies are on unreachable brokers."
+say dark "Broker 1 is down, and its copy of C is gone." "Broker 1 lost power before C reached the disk, and acks=all only guarantees replication, not a flush. The two remaining copies are on unreachable brokers."
 focus orders-0@2
 ask first-back "Broker 1 comes back while the others are still cut off. Which broker is the leader then?"
 answer wrong "Broker 1, because it was the last in-sync replica" "orders-0 leader=1" "It would be elected after a clean shutdown, which proves that its log is complete." replace="power-loss b1" with="stop b1; run until b1 state=down"
@@ -58,6 +58,6 @@ settle
 expect b1.orders-0 leo=3 hw=3
 expect b1.orders-0@2 value=m2 epoch=0
 expect orders-0 leader=3 epoch=2 partition-epoch=7 isr=1,2,3 leo=3 hw=3
-say end "Record C is back on all three brokers." "Setting min.insync.replicas=2 guarantees only two copies, enough to survive one power loss. If both brokers lost power before a flush, a record could be lost."
+say end "Record C is back on all three brokers." "With min.insync.replicas=2, only two copies are guaranteed. A record survives one power loss, but may be lost if both brokers holding it lose power before a flush."
 focus orders-0@2
 run 20ms

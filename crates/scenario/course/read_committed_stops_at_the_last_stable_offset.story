@@ -13,7 +13,7 @@ run 700ms
 expect consumer-1.orders-0 position=1
 expect consumer-2.orders-0 position=1
 begin
-say start "Two consumers have reached the end of the log." "Here consumer-1 sets isolation.level=read_committed, while consumer-2 uses the default, read_uncommitted. Both have read A."
+say start "Two consumers have reached the end of the log." "Here, consumer-1 sets isolation.level=read_committed, while consumer-2 uses the default, read_uncommitted. Both have read A."
 focus orders-0 consumer-1 consumer-2
 ask open "A transaction writes two records and stays open. Then another producer writes D. What does the read_committed consumer get?"
 answer wrong "Only D, which isn't part of a transaction" "consumer-1 received=2" "It would get only D once the transaction was aborted. Until the transaction ends, the consumer can't skip its records." replace="run until opened error=NONE" with="run 1s; request write-txn-markers b1 orders-0 producer-id=900 producer-epoch=1 result=abort; run 1s"
@@ -26,7 +26,7 @@ produce orders value=m3 from=producer
 run until producer acknowledged=2
 run until consumer-2.orders-0 position=4
 reveal
-say open "Four records are committed, but consumer-1 has read only one." "B and C belong to producer 900's open transaction. A read_committed consumer stops where that starts, at the last stable offset, so D has to wait too."
+say open "Four records are committed, but consumer-1 has read only one." "B and C belong to producer 900's open transaction. That transaction starts at the last stable offset, where read_committed consumers stop, so D has to wait too."
 focus orders-0@1 orders-0@2 consumer-1
 expect orders-0 leo=4 hw=4 last-stable-offset=1
 expect consumer-1.orders-0 position=1
@@ -37,7 +37,7 @@ run 600ms
 request write-txn-markers b1 orders-0 producer-id=900 producer-epoch=1 result=commit as=ended
 run until b1.orders-0 leo=5
 run 100ms
-say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until it is replicated, the last stable offset can't advance, and consumer-1 waits."
+say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until the marker is replicated, the last stable offset can't advance, and consumer-1 waits."
 expect orders-0@4 control=commit producer-id=900
 expect orders-0 hw=4 last-stable-offset=1
 expect ended error=waiting
@@ -54,7 +54,7 @@ run until second error=NONE
 run until consumer-2.orders-0 position=6
 request write-txn-markers b1 orders-0 producer-id=900 producer-epoch=2 result=abort as=aborted
 run until consumer-1.orders-0 position=7 max=5s
-say aborted "A second transaction aborts, but record E stays in the log." "The abort marker is at offset 6. The record is hidden from consumer-1, but consumer-2 has already read it."
+say aborted "A second transaction aborts, but record E stays in the log." "The abort marker is at offset 6. Record E is hidden from consumer-1, but consumer-2 has already read it."
 focus orders-0@5
 expect orders-0@5 value=u5 producer-id=900 producer-epoch=1 sequence=0
 expect orders-0@6 control=abort

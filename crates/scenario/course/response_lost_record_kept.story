@@ -11,7 +11,7 @@ settle
 run 700ms
 expect orders-0 leader=1 isr=1,2,3 leo=2 hw=2
 begin
-say start "Two producers with acks=all have each written a record." "Neither is idempotent, and each will lose a response. Then producer-1 will give up (retries=0), while producer-2 will retry, which is the default."
+say start "Two producers with acks=all have each written a record." "Neither is idempotent, and each will lose a response. When that happens, producer-1 will give up (retries=0), while producer-2 will retry (the default)."
 focus orders-0 producer-1 producer-2
 run 20ms
 produce orders value=k1 from=producer-1

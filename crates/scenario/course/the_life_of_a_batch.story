@@ -73,7 +73,7 @@ expect orders-1 leo=0 hw=0
 run 100ms
 label crashed
 crash b1
-say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in its session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
+say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in broker 1's session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
 focus b1 orders-0
 run 1s
 produce orders value=ord-1045 headers=source:producer partition=0 from=producer

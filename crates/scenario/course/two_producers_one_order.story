@@ -27,7 +27,7 @@ run 5ms
 produce orders value=app-second partition=0 from=producer-2
 produce orders value=app-second partition=1 from=producer-2
 run until producer-2 acknowledged=4
-say app-in "Both partitions have producer-2's record, but only one has producer-1's." "Although producer-1 sent first, only partition 1 has its record. The one for partition 0 is still in flight."
+say app-in "Two records from producer-2 have arrived, but only one from producer-1." "Each partition has a record from producer-2. Although producer-1 sent first, only its record for partition 1 has arrived. The one for partition 0 is in flight."
 focus orders-0@2 orders-1@2
 expect orders-0@2 value=app-second
 expect orders-1@2 value=web-first

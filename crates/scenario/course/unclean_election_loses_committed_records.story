@@ -62,7 +62,7 @@ run 1s
 start b1
 run until b1.orders-0 leo=1 max=20s
 reveal
-say lost "Broker 1 comes back and truncates records B and C." "They were committed with acks=all, and these were the last copies. In effect, they were lost as soon as the unclean election was triggered."
+say lost "Broker 1 comes back and truncates records B and C." "Both were committed with acks=all, and broker 1 had the last copies. In effect, they were lost as soon as the unclean election was triggered."
 run until orders-0 isr=1,2
 run 1s
 expect orders-0 leader=2 epoch=2 partition-epoch=5 leo=2 hw=2

@@ -7,7 +7,7 @@ settle
 run 6s
 
 begin
-say start "Broker 1 is the leader, and all three have A and B." "A separate process, the controller, chooses the leader. Every two seconds, each broker sends it a heartbeat to show that it is alive."
+say start "Broker 1 is the leader, and all three have A and B." "A separate process, the controller, chooses the leader. Every two seconds, each broker shows that it is alive by sending the controller a heartbeat."
 focus controller
 run 20ms
 crash b1
@@ -21,7 +21,7 @@ answer right "Between 7 and 11 seconds" "orders-0 leader=2 and time at=7s..11s" 
 answer wrong "Until someone repairs broker 1" "not orders-0 leader=2" "That would be true if broker 1 had the only replica." replace="assignment=1,2,3" with="assignment=1"
 run until orders-0 leader=2
 reveal
-say elected "The controller makes broker 2 the leader." "It hasn't heard from broker 1 for 9 seconds. The partition's brokers are listed as 1, 2, 3, and it picks the first one that is still in sync."
+say elected "The controller makes broker 2 the leader." "The controller hasn't heard from broker 1 for 9 seconds, so it picks the first broker in the partition's list (1, 2, 3) that is still in sync."
 focus b2 controller
 show until b2.orders-0 role=leader
 run until consumer received=3

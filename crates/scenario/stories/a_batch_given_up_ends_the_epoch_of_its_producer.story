@@ -15,7 +15,7 @@ run 20ms
 label sent
 produce orders.placed k1 from=order-service
 run until orders.placed-0 hw=2
-say stored "Record k1 is committed, but the response can't get back." "The request reached broker 1, but the link is cut in the other direction. The response is stuck there, and the producer is still waiting."
+say stored "Record k1 is committed, but the response can't get back." "The request reached broker 1, but the link is cut in the other direction. The response is stuck in transit, so the producer is still waiting."
 focus orders.placed-0@1 order-service sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 run until order-service failed=1 max=10s
@@ -38,7 +38,7 @@ expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=3 max=20s
-say resent "The application resends k1, and now it is in the log twice." "Calling send() again creates a new record, so it gets sequence number 1, following k2's 0. Only the application could have known that it was the same order."
+say resent "The application resends k1, and now it is in the log twice." "Calling send() again creates a new record, which gets sequence number 1 (k2 had 0). Only the application could have known that it was the same order."
 focus orders.placed-0@1 orders.placed-0@3 sequences
 expect orders.placed-0@3 key=k1 producer-epoch=1 sequence=1
 expect order-service sent=4 acknowledged=3 failed=1

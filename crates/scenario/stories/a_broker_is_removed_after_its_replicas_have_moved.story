@@ -6,7 +6,7 @@ producer shop
 produce orders ord-{n} first=1 count=3 from=shop
 settle
 begin
-say start "Broker 3, the leader of orders-0, is being decommissioned." "Broker 4 has room for its replica. First, let's see what happens if broker 3 is just stopped."
+say start "Broker 3, the leader of orders-0, is being decommissioned." "Broker 4 has room for broker 3's replica. First, let's see what happens if broker 3 is just stopped."
 focus orders-0 b3
 run 200ms
 stop b3
@@ -30,7 +30,7 @@ run 200ms
 unregister b3 as=removal
 run until removal error=NONE
 settle
-say unregistered "Broker 3 is unregistered, and the controller no longer tracks it." "Until now it was a fenced broker, which can still be assigned replicas of new topics. Running kafka-cluster unregister stops that, but doesn't move any replicas."
+say unregistered "Broker 3 is unregistered, and the controller no longer tracks it." "Until now, broker 3 was only fenced and could still get replicas of new topics. Running kafka-cluster unregister prevents that, but doesn't move any replicas."
 focus b3 controller
 expect c1 FencedBrokerCount=0 ActiveBrokerCount=3
 describe orders

@@ -17,7 +17,7 @@ expect billing received=2
 run 20ms
 delete-topic orders
 run 4s
-say back "The topic is back, but without its records." "The deletion succeeded. But when billing's next fetch failed, it requested metadata for orders, which recreated the topic with the default settings."
+say back "The topic is back, but without its records." "The deletion succeeded, but billing requested metadata for orders when its next fetch failed. That request recreated the topic with the default settings."
 focus orders-0 billing
 expect b1.orders-0 leo=0
 run 20ms

@@ -16,14 +16,14 @@ run 20ms
 transaction begin shop
 produce orders o{n} count=3 first=1 from=shop
 run until shop acknowledged=3
-say written "Records o1 to o3 are written at offsets 0, 1 and 2." "Their transaction is still open, so app hasn't read any of them. The shop is about to commit it."
+say written "Records o1 to o3 are written at offsets 0, 1 and 2." "Their transaction is still open, so app hasn't read any of them. The shop is about to commit the transaction."
 run 20ms
 transaction commit shop
 run until orders-0 hw=4
 say marker "The commit takes up an offset too." "Offset 3 holds a marker, which records how the transaction ended. The three orders and the marker are still on their way to app, so its lag is 4."
 expect orders-0 log=o1,o2,o3,commit
 run until app.orders-0 position=4
-say read "The application receives three records, but never the marker." "Its consumer skips the marker and moves to position 4. The last record the application saw was o3, at offset 2, so it is about to commit offset 3."
+say read "The application receives three records, but never the marker." "Its consumer skips the marker and moves to position 4. But the last record the application saw was o3, at offset 2, so the application will commit offset 3."
 focus orders-0 app
 show for 10ms
 expect app received=3

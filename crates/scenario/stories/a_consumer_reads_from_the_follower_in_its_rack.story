@@ -12,17 +12,17 @@ consume orders.placed-0 from=0 by=in-rack-c
 run 1s
 slow b1-b3 by=10ms
 begin
-say start "Each broker is in its own rack. Both consumers have read k0." "One reads from the leader, as usual, while in-rack-c reads from broker 3 in its own rack. That requires client.rack, plus replica.selector.class on the brokers."
+say start "Each broker is in its own rack. Both consumers have read k0." "One reads from the leader, while in-rack-c reads from broker 3, which shares its rack. This needs client.rack on the client and replica.selector.class on brokers."
 focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has k1, but won't serve it yet." "A follower only serves records below its own high watermark. Broker 3's hasn't passed k1, so in-rack-c has only read k0."
+say copied "Broker 3 has k1, but won't serve it yet." "A follower only serves records below its own high watermark. Broker 3's high watermark hasn't passed k1, so in-rack-c has only read k0."
 focus orders.placed-0@1 b3 in-rack-c followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer that reads from the leader gets k1 first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until its next fetch response."
+say leader-first "The consumer that reads from the leader gets k1 first." "The record is committed, and the acknowledgement is on its way to the producer. Broker 3's high watermark won't move until the next fetch response arrives."
 focus orders.placed-0@1 anywhere followers high-watermark racks
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1

@@ -14,10 +14,10 @@ run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
-say written "The drafts topic is in only one of the three logs." "Its records aren't committed until two of the three logs have them. Until then, no client or broker can learn that the topic exists."
+say written "The drafts topic is in only one of the three logs." "The topic's metadata records aren't committed until two of the three logs have them. Until then, no client or broker can learn that the topic exists."
 show for 10ms
 run 100s
-say swap "Controller 1 has stepped down, but its log still has the topic." "Next, it crashes and the other two start. They form a majority, and neither knows about the topic."
+say swap "Controller 1 has stepped down, but its log still has the topic." "Next, controller 1 will crash and the other two will start. They form a majority, but neither knows about the topic."
 crash old
 start second third
 run until quorum state=active
@@ -27,7 +27,7 @@ expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none
 settle
-say cut "Controller 1 is a follower, and the new topic is gone." "The new leader's record has replaced the topic's records, because the later epoch wins regardless of log length. An uncommitted topic never really existed."
+say cut "Controller 1 is a follower, and the new topic is gone." "A record from the new leader has replaced the topic's records, because the later epoch wins regardless of log length. An uncommitted topic never really existed."
 expect old role=follower
 expect quorum topics=orders
 run 1s

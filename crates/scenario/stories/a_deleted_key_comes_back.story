@@ -33,7 +33,7 @@ expect b1.prices-0 offsets=2,3
 run 20ms
 start b2
 settle
-say missed "Broker 2 is back in sync, but still has the deleted key." "It fetched from offset 1 and received offset 2. Gaps are normal in a compacted log, so it can't tell that it missed the tombstone for tea."
+say missed "Broker 2 is back in sync, but still has the deleted key." "It fetched from offset 1 and received offset 2. Gaps are normal in a compacted log, so the broker can't tell that it missed the tombstone for tea."
 focus prices-0@0 b2
 expect prices-0 isr=1,2
 expect b1.prices-0 values=jam:5,oil:9

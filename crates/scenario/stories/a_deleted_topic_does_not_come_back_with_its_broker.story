@@ -27,12 +27,12 @@ say again "The topic is recreated with the same name, and it is empty." "Its off
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 is still down and has none of the new topic's data. It is about to start, so watch whether it brings back the shop's three deleted records."
+say returns "The new topic has one record, new-0." "Broker 3 is still down, so it has none of the new topic's data. When it starts, watch whether it brings back the shop's three deleted records."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3
 settle
-say stray "Broker 3 is back, and it only has new-0." "None of the old records came back. When a broker finds a log with an old topic ID, it sets it aside as a stray directory for an operator to remove."
+say stray "Broker 3 is back, and it only has new-0." "None of the old records came back. A log with an old topic ID is set aside as a stray directory for an operator to remove."
 focus orders-0@0 b3
 expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1

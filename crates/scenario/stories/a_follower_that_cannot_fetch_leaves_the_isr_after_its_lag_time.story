@@ -21,7 +21,7 @@ expect b2.orders.placed-0 leo=2 leader-knows=2
 expect b3.orders.placed-0 leo=1 leader-knows=1
 expect orders.placed-0 hw=1 isr=1,2,3
 run 28s
-say not-yet "Broker 3 is near the lag limit, but still in the ISR." "Lag is measured in time, and its timer is counting down replica.lag.time.max.ms (30 s). The leader checks every 15 s, so removal takes 30 to 45 s."
+say not-yet "Broker 3 is near the lag limit, but still in the ISR." "Lag is measured in time, and broker 3's timer is counting down from 30 s (replica.lag.time.max.ms). The leader checks every 15 s, so removal takes 30 to 45 s."
 expect b1.orders.placed-0 hw=1 isr=1,2,3
 expect b3 state=running
 run until b1.orders.placed-0 isr=1,2 max=60s    # 30 to 45 s: lag limit 30 s, checked every 15 s

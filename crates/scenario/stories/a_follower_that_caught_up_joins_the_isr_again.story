@@ -20,11 +20,11 @@ focus orders.placed-0 b3
 show for 1us
 heal b3-b1
 run until b3.orders.placed-0 leo=6 max=60s
-say copied "Broker 3 has every record, but isn't in the ISR yet." "The leader has only seen its fetch from offset 1. The next fetch, from offset 6, will show that it has reached the high watermark."
+say copied "Broker 3 has every record, but isn't in the ISR yet." "The leader has only seen the fetch from offset 1. The next one, from offset 6, will show that broker 3 has reached the high watermark."
 expect b3.orders.placed-0 leo=6 hw=6
 expect orders.placed-0 isr=1,2 partition-epoch=1
 run until b3.orders.placed-0 leader-knows=6
-say asked "Broker 3 has caught up, so the leader proposes a larger ISR." "Its fetch from offset 6 has arrived, and the proposal is on its way to the controller. From now on, the high watermark waits for broker 3 too."
+say asked "Broker 3 has caught up, so the leader proposes a larger ISR." "The fetch from offset 6 has arrived, and the proposal is on its way to the controller. From now on, the high watermark waits for broker 3 too."
 expect b1.orders.placed-0 isr=1,2
 run until orders.placed-0 isr=1,2,3
 say written "The controller has updated the ISR to 1, 2, 3." "Broker 3 is back in sync. The leader epoch is still 0, because broker 1 is still the leader."

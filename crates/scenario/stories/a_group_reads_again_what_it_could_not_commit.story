@@ -20,7 +20,7 @@ say read "Consumer app-1 has read o0 and o1." "Its position, 2, exists only in m
 focus orders-0 app-1
 expect billing.orders-0 saved=0
 run until billing.orders-0 saved=2
-say committed "An offset commit is a record in another topic." "It was written to __consumer_offsets, whose leader, broker 3, is the group's coordinator. In this cluster, that topic has only one replica."
+say committed "An offset commit is a record in another topic." "The commit was written to __consumer_offsets, which has only one replica in this cluster. That topic's leader, broker 3, is the group's coordinator."
 focus orders-0 __consumer_offsets-0
 run 200ms
 crash b3
@@ -38,7 +38,7 @@ run 500ms
 say crashed "Consumer app-1 has crashed and lost its position." "Its partition isn't reassigned yet, because only a coordinator can remove a member from the group."
 start b3
 run until billing state=Stable
-say back "Broker 3 is back as the group's coordinator." "It loads the group and offset 2 from its log. Although app-1 is down, it keeps orders-0 until a full session timeout passes without a heartbeat."
+say back "Broker 3 is back as the group's coordinator." "It loads the group and offset 2 from its log. Although app-1 is down, orders-0 stays assigned to it until a full session timeout passes without a heartbeat."
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
 say moved "Consumer app-2 gets the partition and asks where to start." "It asks the coordinator, broker 3, for the group's committed offset. The response will be offset 2."

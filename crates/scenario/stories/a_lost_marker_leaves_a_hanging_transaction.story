@@ -17,7 +17,7 @@ focus orders-0 pay
 run 20ms
 transaction commit pay
 run until pay transaction-state=CompleteCommit
-say committed "The transaction commits, but only broker 1 has the marker." "With min.insync.replicas=1 that is enough, so pay's transaction is complete. The coordinator never resends a marker once it has been acknowledged."
+say committed "The transaction commits, but only broker 1 has the marker." "With min.insync.replicas=1, one copy is enough, so the pay producer's transaction is complete. The coordinator never resends an acknowledged marker."
 run 20ms
 stop b1
 settle
@@ -31,7 +31,7 @@ run until shop acknowledged=1
 say reopened "Broker 2 is now the leader, and its log has no marker." "The election was unclean, so broker 1's marker will be truncated. The new leader sees an open transaction, and read_committed consumers stop at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
-say hanging "The transaction hangs, and app is stuck at offset 0." "The coordinator only times out transactions it knows are open, and it has none for pay. You can detect this with kafka-transactions find-hanging."
+say hanging "The transaction hangs, and app is stuck at offset 0." "The coordinator only times out transactions it knows are open, and it considers pay's to be complete. You can detect this with kafka-transactions find-hanging."
 expect app.orders-0 position=0
 kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 run 20ms

@@ -19,7 +19,7 @@ expect billing epoch=1 coordinator=3
 run 200ms
 crash b1
 run 200ms
-say crash "The leader of orders-0 is down, but app-1 stays assigned." "It keeps the partition because group membership depends on heartbeats to the coordinator, broker 3, which is still up."
+say crash "The leader of orders-0 is down, but app-1 stays assigned." "Group membership depends on heartbeats to the coordinator, broker 3. That broker is still up, so app-1 keeps the partition."
 run until orders-0 leader=2
 say elected "Broker 2 is now the leader of orders-0." "The group plays no part in the election and keeps saving its offsets. Consumer app-1 still points at broker 1 until it next refreshes its metadata."
 focus orders-0

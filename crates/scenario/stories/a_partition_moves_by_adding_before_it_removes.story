@@ -19,7 +19,7 @@ show until b4.orders.placed-0 role=follower
 describe orders.placed
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until b4.orders.placed-0 leo=20 max=5s
-say copied "Broker 4 has copied the whole log." "It isn't in the ISR yet, because its fetch from offset 20 is still in flight. The leader only adds a follower once a fetch shows that it has caught up."
+say copied "Broker 4 has copied the whole log." "Broker 4 isn't in the ISR yet, because its fetch from offset 20 is still in flight. The leader only adds a follower once a fetch shows that it has caught up."
 run until orders.placed-0 isr=1,2,4
 say moved "Broker 4 joins the ISR, and broker 3's replica is removed." "The controller does both in a single change. Broker 1 is still the leader, now in epoch 1. Broker 2 hasn't received the update and is still in epoch 0."
 focus orders.placed-0 b3 b4
@@ -28,7 +28,7 @@ expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "Broker 4 is the preferred leader, but broker 1 still leads." "A second reassignment put it first in the replica list, which makes it the preferred leader. Moving leadership takes an election, which comes next."
+say order "Broker 4 is the preferred leader, but broker 1 still leads." "A second reassignment put broker 4 first in the replica list, which makes it the preferred leader. Moving leadership takes an election, which comes next."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1
@@ -45,7 +45,7 @@ run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A reassignment is stuck, because broker 3 is down." "Broker 2 took over from broker 4, as it was listed first and in sync. The new replica on broker 3 can't copy the log, so this reassignment would wait forever."
+say cancel "A reassignment is stuck, because broker 3 is down." "Broker 2, the first in-sync replica in the list, took over from broker 4. The new replica on broker 3 can't copy the log, so this reassignment would wait forever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3

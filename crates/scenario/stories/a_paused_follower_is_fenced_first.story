@@ -31,7 +31,7 @@ say fenced "The controller fences broker 3 and removes it from the ISR." "Broker
 focus orders.placed-0 b3
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 run until order-service acknowledged=2
-say told "Broker 1 learns of the change, and k1 is committed." "Both remaining ISR members have k1, so the high watermark is 3. A follower that was alive but unable to fetch would have delayed it by 30 to 45 s."
+say told "Broker 1 learns of the change, and k1 is committed." "Both remaining ISR members have k1, so the high watermark is 3. A follower that was alive but unable to fetch would have delayed the commit by 30 to 45 s."
 focus orders.placed-0@2 order-service
 expect orders.placed-0 leo=3 hw=3
 run 2s

@@ -9,7 +9,7 @@ settle
 bandwidth b1 1MB/s only=network
 run 1s
 begin
-say start "Broker 1 can send 1 MB per second." "It is the leader of orders, which broker 2 replicates. It also has the only replica of archive, which holds six records of 1 MB each."
+say start "Broker 1 can send 1 MB per second." "It is the leader of orders, which broker 2 replicates. Broker 1 also has the only replica of archive, which holds six records of 1 MB each."
 focus b1 orders-0 archive-0
 expect archive-0 size=6MB..6.001MB replicas=1
 run 20ms
@@ -21,7 +21,7 @@ expect shop latency=0ms..5ms
 run 100ms
 reassign archive-0 replicas=1,2
 run until b2.archive-0 leo=1
-say moving "A reassignment adds a replica of archive on broker 2." "Broker 2 fetches it as fast as the network allows. Each response carries 1 MB and takes a second."
+say moving "A reassignment adds a replica of archive on broker 2." "Broker 2 copies the log as fast as the network allows. Each response carries 1 MB and takes a second."
 focus archive-0 orders-0 b2
 show for 300ms
 expect archive-0 reassigning=true
@@ -29,7 +29,7 @@ expect b2.archive-0 backlog=5MB..5.001MB
 run 400ms
 produce orders o2 from=shop
 run until b1.orders-0 leo=2
-say waiting "Broker 1 has o2, but the producer is still waiting." "Record a1 is saturating the network. By default, a follower fetches all topics from a leader in one request, so o2 has to wait for the next megabyte."
+say waiting "Broker 1 has o2, but the producer is still waiting." "Copying record a1 is saturating the network. By default, a follower fetches all topics from a leader in one request, so o2 has to wait for the next megabyte."
 focus orders-0@1 archive-0 shop
 show for 400ms
 expect orders-0 hw=1 isr=1,2
@@ -53,7 +53,7 @@ expect shop latency=0ms..5ms
 expect archive-0 reassigning=true
 label throttled
 run until archive-0 reassigning=false
-say end "The reassignment is complete, and broker 2 has all of archive." "A throttle slows down the reassignment in exchange for lower latency everywhere else. It stays in place until you verify the reassignment."
+say end "The reassignment is complete, and broker 2 has all of archive." "A throttle slows down the reassignment in exchange for lower latency everywhere else. The throttle stays in place until you verify the reassignment."
 focus archive-0 orders-0
 show until b1.archive-0 isr=1,2
 expect time since=throttled at=5s..

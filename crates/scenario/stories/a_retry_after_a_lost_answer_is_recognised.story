@@ -9,7 +9,7 @@ run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=1 hw=1
 expect order-service producer-id=0 producer-epoch=0
 begin
-say start "An idempotent producer gives each record a sequence number." "The #0 below w0 is its sequence number. By default, the Java producer counts from 0 in each partition, under a producer ID that it gets from a broker."
+say start "An idempotent producer gives each record a sequence number." "The #0 below w0 is that record's sequence number. By default, the Java producer counts from 0 in each partition, under a producer ID that it gets from a broker."
 focus orders.placed-0@0 order-service sequences
 run 20ms
 produce orders.placed k1 from=order-service

@@ -35,7 +35,7 @@ produce orders.placed o3 acks=1 from=order-service
 run 100ms
 produce orders.placed o4 acks=1 from=order-service
 run 100ms
-say behind "Broker 3 is three records behind, but still in the ISR." "More batches arrive while it is writing. The lag limit, replica.lag.time.max.ms, applies to the time since it last caught up, not to the number of records."
+say behind "Broker 3 is three records behind, but still in the ISR." "More batches arrive while broker 3 is writing. The limit (replica.lag.time.max.ms) is on the time since a follower last caught up, not on the number of records."
 focus orders.placed-0 b3
 expect b1.orders.placed-0 leo=5 hw=2 isr=1,2,3
 expect b3.orders.placed-0 leo=2

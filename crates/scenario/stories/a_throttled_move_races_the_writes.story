@@ -18,7 +18,7 @@ show until b2.clicks-0 leo=1
 expect clicks-0 reassigning=true adding=2
 expect b2 follower-throttle=500KB
 run 3500ms
-say behind "Broker 2 has copied c1, but it is falling further behind." "The leader received three more records meanwhile, so broker 2 is now four behind. The throttle forces it to pause, and it applies to new records too."
+say behind "Broker 2 has copied c1, but it is falling further behind." "Meanwhile, the leader received three more records, so broker 2 is now four behind. The throttle, which also applies to new records, forces broker 2 to pause."
 focus clicks-0 b2
 expect b2.clicks-0 leo=2 backlog=4MB..4.1MB
 run 4s
@@ -29,7 +29,7 @@ expect printed-line "Reassignment of partition clicks-0 is still in progress."
 expect b2.clicks-0 leo=4 backlog=6MB..6.1MB
 run 20ms
 reassign clicks-0 replicas=2 throttle=3MB/s
-say raised "The throttle is raised to 3 MB per second." "Broker 2 is now only four records behind. A throttle limits the average rate, so bursts can still fill the network. To change it, resubmit the reassignment."
+say raised "The throttle is raised to 3 MB per second." "Broker 2 is now only four records behind. A throttle limits the average rate, so bursts can still fill the network. To change the limit, resubmit the reassignment."
 focus clicks-0 b2
 show for 1750ms
 expect b2 follower-throttle=3MB

@@ -20,7 +20,7 @@ reassign refunds-0 replicas=1,2,3
 settle
 config topic refunds min.insync.replicas=2
 settle
-say repaired "A reassignment gives the topic three replicas." "Raising the default doesn't affect existing topics. For future ones, raise default.replication.factor or turn off automatic topic creation."
+say repaired "A reassignment gives the topic three replicas." "Raising default.replication.factor doesn't affect existing topics. To protect future topics, raise that setting or turn off automatic topic creation."
 focus refunds-0
 expect refunds-0 isr=1,2,3
 run 20ms

@@ -14,7 +14,7 @@ run 1s
 crash second third
 topic refunds assignment=2,3 as=creation
 run until old uncommitted-topics=refunds
-say written "The refunds topic is in the metadata log, but not committed." "Only controller 1 has it. Until a second controller does, the request gets no response and no broker creates the topic."
+say written "The refunds topic is in the metadata log, but not committed." "Only controller 1 has the topic in its log. Until a second controller does, the request gets no response and no broker creates the topic."
 show for 10ms
 run 100s
 print creation
@@ -22,7 +22,7 @@ say timed-out "Controller 1 has no majority, but keeps refunds in its log." "Aft
 expect quorum state=no-majority topics=orders
 run 1s
 start second
-say returns "Controller 2 comes back with a shorter log." "It doesn't have refunds, and first tries to fetch from its old leader. A controller never votes for a log that is behind its own, so only controller 1 can win."
+say returns "Controller 2 comes back with a shorter log." "It doesn't have refunds, and first tries to fetch from its old leader. Controllers never vote for a candidate that is behind them, so only controller 1 can win."
 run until quorum state=active
 settle
 say exists "The refunds topic exists after all." "Controller 1 was re-elected, and its whole log is now committed. A timeout only means that the outcome is unknown."

@@ -27,7 +27,7 @@ expect time since=none at=5ms
 expect orders.placed-0 leo=3 hw=3
 run 600ms
 label one
-say acks-1 "With acks=1, a write is complete once the leader has it." "The leader responded without waiting for its followers, and broker 2 doesn't have k1 yet. Had the leader crashed before either had it, k1 would have been lost."
+say acks-1 "With acks=1, a write is complete once the leader has it." "The leader didn't wait for its followers, and broker 2 doesn't have k1 yet. Had the leader crashed before either follower copied k1, the record would be lost."
 focus orders.placed-0@4 leader-only
 show until leader-only acknowledged=2
 produce orders.placed k1 from=leader-only
@@ -37,7 +37,7 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders.placed-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "With acks=all, a write waits for every in-sync replica." "The high watermark passes k2 only now that both followers have it and have fetched again. The tick is the acknowledgement on its way to the producer."
+say acks-all "With acks=all, a write waits for every in-sync replica." "Both followers have k2 and have fetched again, so the high watermark can finally pass it. The tick is the acknowledgement on its way to the producer."
 focus orders.placed-0@5 every-replica
 show until orders.placed-0 hw=6
 produce orders.placed k2 from=every-replica

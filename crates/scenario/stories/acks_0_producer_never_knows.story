@@ -21,7 +21,7 @@ produce metrics r1 from=sensor
 run until sensor acknowledged=2
 # linger 5 ms, and the socket takes it
 expect time since=sent at=5ms..5.1ms
-say fast "Record r1 counts as done before any broker has it." "It is still on its way to broker 2, but the producer already lists it as sent. The producer will never learn its offset."
+say fast "Record r1 counts as done before any broker has it." "The record is still on its way to broker 2, but the producer already lists it as sent and will never learn which offset it gets."
 focus metrics-0 sensor
 show for 150us
 expect metrics-0 leo=1
@@ -41,7 +41,7 @@ expect metrics-0 leader=1 epoch=1
 run 20ms
 produce metrics r2 from=sensor
 run until sensor acknowledged=3
-say sent-wrong "Record r2 counts as sent, but it is heading for a follower." "Its dotted path ends at broker 2, which will neither write it nor forward it. With acks=0, there is no response to report the error."
+say sent-wrong "Record r2 counts as sent, but it is heading for a follower." "The dotted path ends at broker 2, which will neither write r2 nor forward it. With acks=0, there is no response to report the error."
 focus metrics-0 sensor
 show for 220us
 run 20ms

@@ -14,7 +14,7 @@ begin
 say start "There are three replicas, but the producer waits for only one." "With acks=1, broker 1 responds as soon as the record is in its own log. The followers normally fetch it a moment later."
 focus orders.placed-0 order-service
 run 20ms
-say slow-network "The network between broker 1 and its followers stalls." "Only its fetch responses are held up. The cluster hasn't noticed yet, so broker 1 is still the leader and all three replicas count as in sync."
+say slow-network "The network between broker 1 and its followers stalls." "Only broker 1's fetch responses are held up. The cluster hasn't noticed yet, so broker 1 is still the leader and all three replicas count as in sync."
 show for 550ms
 hold b1>b2:fetch
 hold b1>b3:fetch
@@ -34,12 +34,12 @@ run 100ms
 label crashed
 crash b1
 release all
-say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in its session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
+say crash "Broker 1 has crashed, but the cluster hasn't noticed yet." "The bar shows the time left in broker 1's session. The controller waits for 9 seconds after the last heartbeat before it treats a broker as down."
 focus b1
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 is the new leader, in epoch 1." "It has every committed record, but m1 was never committed and isn't in its log. The red mark only shows where m1 would have been."
+say elected "Broker 2 is the new leader, in epoch 1." "Broker 2 has every committed record, but m1 was never committed and isn't in its log. The red mark only shows where m1 would have been."
 focus orders.placed-0
 show for 5ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -49,7 +49,7 @@ run until b3.orders.placed-0 role=follower epoch=1
 run 1s
 produce orders.placed m2 from=careful
 run until careful acknowledged=1
-say reused "Offset 1 now holds a different record, m2." "The red mark for m1 is only there for you, since the logs on brokers 2 and 3 have no gap. The consumer reads m2 and never sees m1."
+say reused "Offset 1 now holds a different record, m2." "The red mark for m1 is only an annotation, and the real logs on brokers 2 and 3 have no gap. The consumer reads m2 and never sees m1."
 focus orders.placed-0@1
 show for 10ms
 expect orders.placed-0@1 key=m2 epoch=1 producer=careful
@@ -57,7 +57,7 @@ expect orders.placed-0 leo=2 hw=2
 run until reporting.orders.placed-0 position=2
 run 1s
 start b1
-say return "Broker 1 comes back with m1 in its log." "It is now a follower and fetches from offset 2. But the logs have diverged, because at offset 1 the leader has m2, from a newer epoch."
+say return "Broker 1 comes back with m1 in its log." "Broker 1 is now a follower and fetches from offset 2. But the logs have diverged, because at offset 1 the leader has m2, from a newer epoch."
 focus orders.placed-0@1 b1
 show until b1.orders.placed-0 role=follower
 expect b1.orders.placed-0@1 key=m1 epoch=0

@@ -43,7 +43,7 @@ expect orders.placed-0 leader=none partition-epoch=4
 describe orders.placed
 start b1
 run until orders.placed-0 elr=
-say one-back "Broker 1 is starting, and it isn't eligible either." "It has just registered, so now no replica is known to be complete. The controller doesn't compare logs, and only remembers the last leader."
+say one-back "Broker 1 is starting, and it isn't eligible either." "Broker 1 has just registered after its crash, so now no replica is known to be complete. The controller doesn't compare logs and only remembers the last leader."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=5 last-known-elr=1
 run until orders.placed-0 leader=1
 say last-known "Broker 1, the last known leader, is elected in epoch 2." "When no replica is eligible, Kafka falls back on the last known leader, even if unclean.leader.election.enable is false."

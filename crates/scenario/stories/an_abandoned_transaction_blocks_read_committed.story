@@ -11,7 +11,7 @@ produce orders o1 from=shop
 run until app.orders-0 position=1
 settle
 begin
-say start "The pay producer shares a partition with another producer." "It hasn't started its transaction yet. The app consumer uses isolation.level=read_committed, so it can't read past a transaction that is still open."
+say start "The pay producer shares a partition with another producer." "The pay producer hasn't started its transaction yet. The app consumer uses isolation.level=read_committed, so it can't read past an open transaction."
 focus orders-0 pay app
 run 20ms
 transaction begin pay
@@ -28,7 +28,7 @@ say blocked "The pay producer has crashed, blocking the shop's records." "Record
 expect orders-0 hw=4 last-stable-offset=1
 expect app.orders-0 position=1
 run 2s
-say waiting "The pay producer is gone, but its transaction stays open." "It is still listed as open in __transaction_state. A lost connection doesn't end a transaction, but transaction.timeout.ms (60 s by default) does."
+say waiting "The pay producer is gone, but its transaction stays open." "The transaction is still listed as open in __transaction_state. Losing the connection doesn't end it, but reaching transaction.timeout.ms (60 s by default) will."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
 say timed-out "The abort is recorded in __transaction_state." "A transaction is aborted once it exceeds its timeout, which producers can lower. Broker 2, the coordinator, replicated the abort and is sending the marker to orders-0."

@@ -12,21 +12,21 @@ run 1s
 isolate old
 label cut
 run 1s
-say alone "Controller 1 still thinks it is the leader." "An idle leader keeps writing empty records, and it has written two more. No other controller can fetch them, so neither is committed."
+say alone "Controller 1 still thinks it is the leader." "An idle leader keeps writing empty records, and controller 1 has written two more. No other controller can fetch them, so neither is committed."
 run until quorum state=active
 say two "The other two controllers have elected a new leader." "For a moment, two controllers both think they are the leader. Only the one with a majority can commit anything."
 run until old role=prospective
 expect time at=3.5s..5.5s since=cut
-say resigned "Controller 1 has stepped down." "It gave up epoch 1 after 3 seconds without fetches from a majority. It must win a pre-vote before it can call an election, and it can't while it is cut off."
+say resigned "Controller 1 has stepped down." "It gave up epoch 1 after 3 seconds without fetches from a majority. To call an election, it must first win a pre-vote, which is impossible while it is cut off."
 settle
 alias successor active
 produce orders b from=shop
 run until shop acknowledged=2
-say heals "Controller 1 has six records that the others don't." "They are empty and uncommitted. The partition is unaffected, and record b was written in the meantime. The network is about to be restored."
+say heals "Controller 1 has six records that the others don't." "Those records are empty and uncommitted. The partition is unaffected, and record b was written in the meantime. The network is about to be restored."
 heal all
 run until old role=follower
 settle
-say follows "Controller 1 is now a follower, and its log matches the others." "The new leader's record has replaced its six empty ones. Its return didn't trigger an election, so controller 2 is still active in epoch 2."
+say follows "Controller 1 is now a follower, and its log matches the others." "A record from the new leader has replaced the six empty ones. Controller 1's return didn't trigger an election, so controller 2 is still active in epoch 2."
 show for 10ms
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2

@@ -7,7 +7,7 @@ produce orders.placed warm-up acks=1
 settle
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "Both followers are cut off, but they are still in the ISR." "The topic has min.insync.replicas=2. The leader still has a parked fetch from before the cut, and it only removes a follower that has lagged for too long."
+say start "Both followers are cut off, but they are still in the ISR." "The leader only removes a follower that has lagged for too long, and it still has a parked fetch from before the cut. The topic has min.insync.replicas=2."
 show for 10ms
 focus orders.placed-0
 cut b2-b1
@@ -23,7 +23,7 @@ expect answer error=waiting
 run until b1.orders.placed-0 isr=1 max=10s
 # Lag limit 3 s, checked every 1.5 s; last caught up is up to 0.5 s before the cut.
 expect time since=sent at=2.4s..4.5s
-say shrunk "The ISR shrinks to the leader, and the high watermark is stuck." "It can't advance while the ISR is smaller than min.insync.replicas, so record A is neither rejected nor committed."
+say shrunk "The ISR shrinks to the leader, and the high watermark is stuck." "The high watermark can't advance while the ISR is smaller than min.insync.replicas, so record A is neither rejected nor committed."
 focus orders.placed-0@1
 expect orders.placed-0 hw=1 isr=1 elr=2,3
 expect answer error=waiting
@@ -36,7 +36,7 @@ expect answer base-offset=1
 expect b1.orders.placed-0 leo=2 hw=1
 heal all
 run until orders.placed-0 hw=2 max=60s
-say later "Record A is committed after all." "Once two replicas were in sync again, the high watermark moved past it. If the client had resent the record, it would have been stored twice."
+say later "Record A is committed after all." "Once two replicas were in sync again, the high watermark moved past A. If the client had resent the record, it would have been stored twice."
 focus orders.placed-0@1
 expect b1.orders.placed-0 leo=2
 settle

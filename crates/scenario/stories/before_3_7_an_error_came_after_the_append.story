@@ -21,7 +21,7 @@ say appended "Both links are cut, so only the leader has k1." "Neither follower 
 focus orders.placed-0@1
 run until order-service failed=1
 run until reporting.orders.placed-0 position=2
-say error "The producer gets an error, but the consumer receives k1." "Once alone in the ISR, the leader committed k1 and returned NOT_ENOUGH_REPLICAS_AFTER_APPEND. Since Kafka 3.7, it wouldn't commit the record."
+say error "The producer gets an error, but the consumer receives k1." "Once alone in the ISR, the leader committed k1 and returned NOT_ENOUGH_REPLICAS_AFTER_APPEND. Kafka 3.7 and later wouldn't commit k1."
 focus orders.placed-0@1 order-service reporting
 expect order-service error=NOT_ENOUGH_REPLICAS_AFTER_APPEND
 expect orders.placed-0 isr=1 hw=2

@@ -13,7 +13,7 @@ say start "Three controllers are running, and two are about to crash." "The rema
 run 1s
 crash second third
 run until old role=prospective
-say none "There is no active controller." "The active controller steps down after 3 seconds without a majority. On its own, controller 1 can't win an election or commit its six empty records."
+say none "There is no active controller." "An active controller steps down after 3 seconds without a majority. On its own, controller 1 can't win an election or commit the six empty records in its log."
 expect quorum state=no-majority
 produce orders b from=shop
 run until shop acknowledged=2
@@ -23,13 +23,13 @@ run 1s
 crash b3
 request produce b1 orders-0 value=c acks=all timeout=5s as=waiting
 run 12s
-say stuck "Broker 3 is down, but it stays in the ISR." "Only a controller can remove it, so the high watermark and every acks=all write wait for it. Record A is stored, but its request has timed out."
+say stuck "Broker 3 is down, but it stays in the ISR." "With no active controller to remove broker 3, the high watermark and every acks=all write must wait for it. Record A is stored, but the request has timed out."
 expect waiting error=REQUEST_TIMED_OUT base-offset=2
 expect orders-0 leader=1 isr=1,2,3 leo=3 hw=2
 run 1s
 start second
 run until quorum state=active
-say back "A second controller restores the majority." "Controller 1 is active again. A newly elected controller gives every unfenced broker a fresh session, so broker 3's won't expire for another 9 seconds."
+say back "A second controller restores the majority." "Controller 1 is active again. A newly elected controller gives every unfenced broker a fresh session, so broker 3 won't be fenced for another 9 seconds."
 show for 10ms
 run until orders-0 isr=1,2
 settle

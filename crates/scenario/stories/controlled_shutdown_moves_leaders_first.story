@@ -22,7 +22,7 @@ expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping
 run until b2.orders.placed-0 role=leader
 produce orders.placed b1 from=order-service
-say meanwhile "Broker 1 is still up, but only as a follower." "The producer has a new record, b1, waiting. Broker 1 will exit once all brokers know the new leader, and until then it can redirect clients."
+say meanwhile "Broker 1 is still up, but only as a follower." "A new record, b1, is waiting at the producer. Broker 1 will exit once all brokers know the new leader. Until then, it can redirect clients."
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s

@@ -16,12 +16,12 @@ run 1s
 say down "Everything is down." "With no controller to change them, the leader and the ISR stay as they were. Next, the brokers and one controller start up."
 start old b1 b2 b3
 run until old role=prospective
-say one "One controller is not enough." "It was the leader before the crash, but it has to be re-elected. The brokers are stuck in startup, and a broker that can't register exits after 60 seconds."
+say one "One controller is not enough." "That controller was the leader before the crash, but must be re-elected. The brokers are stuck in startup, and a broker that can't register exits after 60 seconds."
 expect quorum state=no-majority
 run 2s
 start second
 run until quorum state=active
-say majority "A controller is active again, but the brokers are still starting." "Broker 1 is still listed as the leader, and all three are still in the ISR. A restarted broker can't register until its old session has expired."
+say majority "A controller is active again, but the brokers are still starting." "Broker 1 is still listed as the leader, and all three are still in the ISR. But no restarted broker can register until its old session has expired."
 show for 10ms
 expect quorum topics=orders
 start third

@@ -12,12 +12,12 @@ focus orders.placed-0
 run 20ms
 stop b3
 run until b3 state=down
-say two "Broker 3 is out of the ISR." "It has only just stopped, and the leader doesn't know yet. The two remaining members are just enough to satisfy min.insync.replicas."
+say two "Broker 3 is out of the ISR." "Broker 3 has only just stopped, and the leader doesn't know yet. The two remaining members are just enough to satisfy min.insync.replicas."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=
 run 20ms
 stop b2
 run until b2 state=down
-say one "Broker 2 has left the ISR, but can still be elected." "It is now an eligible leader replica (ELR). Nothing more can be committed while the ISR is too small, so it will have every committed record."
+say one "Broker 2 has left the ISR, but can still be elected." "It is now an eligible leader replica (ELR). Nothing more can be committed while the ISR is too small, so broker 2 is guaranteed to have every committed record."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 isr=1 elr=2
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
@@ -54,7 +54,7 @@ describe orders.placed
 run 20ms
 start b1
 run until b1.orders.placed-0 leo=2
-say cut "Broker 1 comes back and truncates B." "That record was written with acks=1 and existed only in its log. If broker 1 had been started first, it would have become the leader and kept B."
+say cut "Broker 1 comes back and truncates B." "That record was written with acks=1 and existed only on broker 1. If that broker had been started first, it would have become the leader and kept B."
 run until orders.placed-0 isr=1,2,3
 settle
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=6 elr= leo=2 hw=2

@@ -12,7 +12,7 @@ subscribe orders by=reader
 run until reader received=1 max=30s
 settle
 begin
-say start "Order o1 has been read, but there is no invoice yet." "The reader has o1, and the writer hasn't started a transaction. The application must write the invoice and commit offset 1 atomically."
+say start "Order o1 has been read, but there is no invoice yet." "The application's reader has o1, but its writer hasn't started a transaction. The application must write the invoice and commit offset 1 atomically."
 focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices

@@ -12,7 +12,7 @@ request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 expect orders.placed-0 leo=2 hw=1
 begin
-say start "Broker 1 is alone in the ISR, which is one replica short." "The followers can't reach it and are missing an earlier record, A. With min.insync.replicas=2, a leader on its own rejects all writes with acks=all."
+say start "Broker 1 is alone in the ISR, which is one replica short." "The followers can't reach broker 1 and are missing an earlier record, A. With min.insync.replicas=2, a leader on its own rejects all writes with acks=all."
 focus orders.placed-0 order-service
 hold order-service>b1
 run 20ms
@@ -27,17 +27,17 @@ say sent "Records p1 to p5 are in flight, and none is written yet." "They are be
 focus orders.placed-0 order-service
 step order-service>b1
 run 20ms
-say refused "Record p1 needs a retry, while p2 to p5 are still held." "The leader rejected p1, because it has too few in-sync replicas for acks=all. The retry will queue up behind the other four records."
+say refused "Record p1 needs a retry, while p2 to p5 are still held." "The leader rejected p1 because there are too few in-sync replicas for acks=all. The retry will queue up behind the other four records."
 focus orders.placed-0 order-service
 expect orders.placed-0 leo=2
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
-say healed "The controller has expanded the ISR to brokers 1, 2 and 3." "Broker 2 joined last, which the leader doesn't know yet. Records p1 to p5 are still held. Without sequence numbers, the retry of p1 would be written last."
+say healed "The controller has expanded the ISR to brokers 1, 2 and 3." "The leader doesn't know yet about broker 2, which joined last. Records p1 to p5 are still held. Without sequence numbers, the retry of p1 would be written last."
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first, after rejecting p2 to p5." "They arrived before p1, while sequence number 1 was still missing. Record p2 is marked for retry, and the three crosses are the other rejections."
+say gap "Broker 1 writes p1 first, after rejecting p2 to p5." "Those four arrived before p1, while sequence number 1 was still missing. Record p2 is marked for retry, and the three crosses are the other rejections."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s

@@ -17,12 +17,12 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
-say first "Broker 2 has a0 and a1, but every high watermark is 0." "The leader thinks broker 2 is still at offset 0, because its next fetch, for offset 2, is being held. Broker 3's fetch is held too, so its log is empty."
+say first "Broker 2 has a0 and a1, but every high watermark is 0." "Broker 2's next fetch, for offset 2, is being held, so the leader thinks broker 2 is still at offset 0. Broker 3's log is empty because its fetch is held too."
 focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
-say second "Broker 2's fetch for offset 2 is parked at the leader." "Its next fetch will stop at the pause symbol. Broker 3's fetch is still held on the long arrow, so the high watermark stays at 0."
+say second "Broker 2's fetch for offset 2 is parked at the leader." "Broker 2's next fetch will stop at the pause symbol. Broker 3's fetch (on the long arrow) is still being held, so the high watermark stays at 0."
 focus followers high-watermark
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0
@@ -31,13 +31,13 @@ run 5ms
 expect b3.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b3>b1:fetch
 run 5ms
-say third "The leader's high watermark is 2, but the followers' is 0." "Both fetched from offset 2, which advanced the leader's high watermark. Their fetches (the dots) are parked, and only a response can give them the new value."
+say third "The leader's high watermark is 2, but the followers' is 0." "Both followers fetched from offset 2, which advanced the leader's high watermark. Those fetches (the dots) are parked, and only a response can carry the new value."
 focus followers high-watermark
 expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "Both followers now have a high watermark of 2 as well." "After half a second, the parked fetches returned, and the next two are being held. The response to a parked fetch has the latest high watermark, even if it's empty."
+say parked "Both followers now have a high watermark of 2 as well." "The parked fetches returned after half a second, and the next two are being held. Even an empty response to a parked fetch carries the latest high watermark."
 focus followers high-watermark
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
@@ -60,7 +60,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "The leader's high watermark is 3, but broker 3's is still 2." "The leader sees broker 3 at offset 4 and broker 2 at offset 3. Broker 3 got b4 immediately, and an immediate response carries the previous high watermark."
+say before-itself "The leader's high watermark is 3, but broker 3's is still 2." "The leader sees broker 3 at offset 4 and broker 2 at offset 3. Broker 3's fetch returned b4 immediately, and such a response carries the previous high watermark."
 focus followers high-watermark
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
@@ -70,7 +70,7 @@ run until b1.orders.placed-0 hw=5
 settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
-say end "With the fetches released, all three replicas agree." "All three high watermarks are past b4. A follower learns the value late, from fetch responses, and if it is elected it starts from the last one it received."
+say end "With the fetches released, all three replicas agree." "All three high watermarks are past b4. Followers learn the value late, from fetch responses, and a newly elected leader starts from the last value it received."
 focus followers high-watermark
 show for 10ms
 run 20ms

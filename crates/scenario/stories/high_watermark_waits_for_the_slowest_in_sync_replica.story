@@ -31,7 +31,7 @@ expect orders.placed-0 hw=1
 run until orders.placed-0 hw=2
 # answer 200.2 to 200.4 ms, next fetch 200.25 to 200.5 ms
 expect time since=appended at=400.45ms..400.9ms
-say committed "The high watermark finally moves past k1." "Broker 3's fetch for offset 2 arrived after 200 ms each way on its slow link. Without broker 3 in the ISR, k1 would have been committed within a millisecond."
+say committed "The high watermark finally moves past k1." "Broker 3's fetch for offset 2 has arrived over the slow link (200 ms each way). Without broker 3 in the ISR, k1 would have been committed within a millisecond."
 run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s

@@ -30,7 +30,7 @@ expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "Broker 2 has committed C, while B waits on broker 1." "Record B was sent with acks=all, and broker 1 can't commit it without followers. A and B stay above its high watermark, where consumers can't read them."
+say real "Broker 2 has committed C, while B waits on broker 1." "Record B was sent with acks=all, and broker 1 can't commit it without followers. Both A and B stay above broker 1's high watermark, so consumers can't read them."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3
@@ -41,18 +41,18 @@ request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3
 run until old-at-2 error=FENCED_LEADER_EPOCH
 run until old-at-3 error=FENCED_LEADER_EPOCH
 run until old-at-1 error=NONE
-say fenced "Only broker 1 is still in epoch 0." "Brokers 2 and 3 are in epoch 1, so they reject epoch 0 fetches with FENCED_LEADER_EPOCH. The zombie still serves a0 and a1, below its high watermark."
+say fenced "Only broker 1 is still in epoch 0." "Brokers 2 and 3 are in epoch 1, so they reject epoch 0 fetches with FENCED_LEADER_EPOCH. Broker 1 still serves a0 and a1, which are below its high watermark."
 focus orders.placed-0 b1 epochs
 expect old-at-1 hw=2 records=2
 run until z3 error=REQUEST_TIMED_OUT max=10s
-say timed-out "The request to write B times out." "No follower is fetching from the zombie, so its high watermark stays at 2. It can't shrink its ISR either, because that requires the controller."
+say timed-out "The request to write B times out." "No follower is fetching from the zombie leader, so its high watermark stays at 2. The zombie can't shrink its ISR either, because that requires the controller."
 focus orders.placed-0@3 b1
 expect z3 base-offset=3
 expect b1.orders.placed-0 role=leader epoch=0 leo=4 hw=2
 heal b1
 label healed
 run until b1.orders.placed-0 role=follower
-say learns "Broker 1 reconnects, learns of epoch 1 and becomes a follower." "A zombie is never told to resign. Like any broker, it learns about the election from the metadata. Its log still ends with A and B, from epoch 0."
+say learns "Broker 1 reconnects, learns of epoch 1 and becomes a follower." "A zombie is never told to resign. Like any broker, it learns about the election from the metadata. Broker 1's log still ends with A and B, from epoch 0."
 expect b1.orders.placed-0 epoch=1
 run until b1.orders.placed-0 leo=2
 say truncated "Broker 1 truncates records A and B." "They were written in epoch 0, which ends at offset 2 in broker 2's log. Broker 1 now fetches from that offset, where epoch 1 starts."

@@ -23,7 +23,7 @@ focus orders-0
 expect orders-0 leader=1 elr=
 run 1s
 power-loss b1
-say dark "Broker 1 loses power, and its copy of m2 is gone." "As the last member of the ISR, it isn't removed, so it is the only broker that can be elected next."
+say dark "Broker 1 loses power, and its copy of m2 is gone." "In Kafka 3.9, the last member of the ISR isn't removed, so only broker 1 can be elected next."
 focus orders-0@2 b1
 expect b1.orders-0 leo=2
 run until orders-0 leader=none max=20s

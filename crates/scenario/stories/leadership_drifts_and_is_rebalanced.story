@@ -30,7 +30,7 @@ expect orders.placed-2 leader=1 epoch=1 isr=1,2,3
 describe orders.placed
 pace steady per-second=30s
 run until orders.placed-2 leader=3 max=400s
-say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds), it moves leadership back to the preferred leaders, as long as they are in sync."
+say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds), the controller moves leadership back to the preferred leaders, as long as they are in sync."
 focus orders.placed-2 b3 preferred controller
 show for 10ms
 # The check runs every 300 s since the controller started, a few seconds before begin.

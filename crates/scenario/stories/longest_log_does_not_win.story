@@ -19,7 +19,7 @@ run 600ms
 produce orders.placed y{n} first=5 count=5 acks=1
 run until b1.orders.placed-0 leo=10
 run 100ms
-say lengths "The logs now end at offsets 10, 2 and 5." "Fetch responses to both followers are held, but the ISR allows 30 s of lag, so both stay in it. Only the two records that all three brokers have are committed."
+say lengths "The logs now end at offsets 10, 2 and 5." "Fetch responses are held, but both followers stay in the ISR because 30 s of lag is allowed. Only the two records that all three brokers have are committed."
 focus orders.placed-0@1
 expect b1.orders.placed-0 leo=10 hw=2
 expect b2.orders.placed-0 leo=2 hw=2
@@ -30,7 +30,7 @@ release all
 say crash "Broker 1 crashes, and one of the other two will take over." "Broker 2 has two records and broker 3 has five, and both are in the ISR. The controller will choose between them when broker 1's session expires."
 focus orders.placed-0@1 b1
 run until orders.placed-0 leader=2 max=20s
-say elected "Broker 2 is elected, even though it has the shortest log." "The election picks the first live ISR member in the assignment. Broker 2 has both committed records, but the other eight are lost."
+say elected "Broker 2 is elected, even though it has the shortest log." "The election picks the first live ISR member in the assignment. Broker 2 has both committed records, but the eight uncommitted ones are lost."
 focus orders.placed-0@1 b2
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
@@ -44,7 +44,7 @@ run until orders.placed-0 hw=3
 run 1s
 start b1
 run until b1.orders.placed-0 leo=2 max=20s
-say longest "Broker 1 truncates its log to two records." "The longest log loses eight records written with acks=1, none of which was committed. Next, broker 1 copies z2, a new record that reuses offset 2."
+say longest "Broker 1 truncates its log to two records." "Its log was the longest, and it loses eight uncommitted records that were written with acks=1. Next, broker 1 copies z2, a new record that reuses offset 2."
 focus orders.placed-0@2 b1
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2

@@ -13,7 +13,7 @@ focus orders.placed-0 order-service
 run 20ms
 stop b3
 run until b3 state=down max=20s
-say stopped "Only two replicas are in sync, which isn't enough." "Nothing more can be committed while the ISR is too small. Broker 3 therefore has every committed record and stays an eligible leader replica (ELR)."
+say stopped "Only two replicas are in sync, which isn't enough." "Nothing more can be committed while the ISR is too small, so broker 3 still has every committed record. That makes it an eligible leader replica (ELR)."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=3
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
@@ -33,7 +33,7 @@ expect orders.placed-0 leo=2 hw=1
 label sent
 produce orders.placed m2 from=order-service
 run 3s
-say retrying "The order service keeps retrying m2." "With too few in-sync replicas, m2 can't be written. The producer retries for two minutes, backing off for up to 1 s each time, while the application waits."
+say retrying "The order service keeps retrying m2." "With too few in-sync replicas, m2 can't be written. The service's producer retries for two minutes, backing off for up to 1 s each time, while the application waits."
 focus orders.placed-0 order-service
 expect order-service sent=2 acknowledged=1 failed=0
 start b3

@@ -28,7 +28,7 @@ expect b1.orders.placed-0 leo=2
 run 20ms
 produce orders.placed k3 acks=1
 run until producer acknowledged=2
-say accepted "With acks=1, k3 is acknowledged but not committed." "Only acks=all writes are rejected, such as k2 and A (from the admin tool). With the ISR too small, the high watermark stays at 1, so consumers can't read k3."
+say accepted "With acks=1, k3 is acknowledged but not committed." "Only acks=all writes, such as k2 and the admin tool's A, are rejected. With the ISR too small, the high watermark stays at 1, so consumers can't read k3."
 focus orders.placed-0@2 producer
 expect b1.orders.placed-0 leo=3 hw=1
 run 20ms

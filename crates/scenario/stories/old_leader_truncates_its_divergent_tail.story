@@ -29,7 +29,7 @@ run 20ms
 hold b1>b2:fetch                        # each of its fetches waits until we let it through
 start b1
 run until b1.orders.placed-0 role=follower epoch=1
-say return "Broker 1 restarts as a follower." "It still has x2 to x4, which the leader doesn't have, and its high watermark is 2. We'll hold its fetches and release them one at a time."
+say return "Broker 1 restarts as a follower." "Its high watermark is 2, and it still has x2 to x4, which the leader doesn't have. We'll hold broker 1's fetches and release them one at a time."
 focus followers high-watermark
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
@@ -43,7 +43,7 @@ expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms
 step b1>b2
 run until b1.orders.placed-0 leo=6
-say copied "Broker 1 now has b2 to b5, just like the leader." "The logs matched up to offset 2, so it received the epoch 1 records. Its next fetch, for offset 6, is held, so the leader thinks it is still at offset 2."
+say copied "Broker 1 now has b2 to b5, just like the leader." "Once the logs matched up to offset 2, broker 1 received the epoch 1 records. The leader still sees it at offset 2, because the fetch for offset 6 is being held."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 expect b1.orders.placed-0 leo=6 hw=6 epochs=0@0,1@2
 expect b1.orders.placed-0@2 key=b2 epoch=1

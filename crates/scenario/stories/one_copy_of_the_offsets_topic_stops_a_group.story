@@ -10,7 +10,7 @@ produce orders a{n} count=2 from=shop
 run until billing.orders-0 saved=2
 settle
 begin
-say start "While orders has three replicas, __consumer_offsets has one." "It was created with offsets.topic.replication.factor=1. The billing group stores its offsets there, so its leader, broker 3, is the group's coordinator."
+say start "While orders has three replicas, __consumer_offsets has one." "The offsets topic was created with offsets.topic.replication.factor=1. It stores the billing group's offsets, so its leader, broker 3, is the group's coordinator."
 focus orders-0 __consumer_offsets-0
 expect billing coordinator=3
 run 200ms
@@ -33,7 +33,7 @@ start b3
 run until app assigned=orders-0 max=90s
 run until billing.orders-0 saved=4
 settle
-say back "Broker 3 is back, and app resumes from its last commit." "Raising offsets.topic.replication.factor now would have no effect, because Kafka only reads it when it creates the topic."
+say back "Broker 3 is back, and app resumes from its last commit." "Raising offsets.topic.replication.factor now would have no effect, because the setting only applies when the topic is created."
 focus app __consumer_offsets-0
 expect billing coordinator=3
 run 200ms

@@ -7,18 +7,18 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "Broker 1 has two disks and leads a partition on each." "Each replica is stored in one of its broker's log.dirs. The replica of orders is in /data/2."
+say start "Broker 1 has two disks and leads a partition on each." "Each replica is stored in one of the directories listed in log.dirs. Broker 1's replica of orders is in /data/2."
 focus orders-0 b1
 expect b1.clicks-0 dir=/data/1
 expect b1.orders-0 dir=/data/2
 run 20ms
 fail-disk b1 /data/2
 settle
-say failed "The /data/2 disk has failed, and broker 2 now leads orders." "Broker 1 noticed when a write failed and reported it to the controller in a heartbeat. There was no need to wait for a session to expire."
+say failed "Broker 1's /data/2 disk has failed, so broker 2 leads orders." "Broker 1 detected the problem when a write failed, then reported it to the controller in a heartbeat. There was no need to wait for a session to expire."
 focus orders-0 b1 b2
 expect orders-0 leader=2 isr=2
 run 20ms
-say alive "Broker 1 is still up, and still the leader of clicks." "It would halt if its last disk failed, or the disk with its metadata log. Kafka doesn't rebuild the offline replica on the remaining disk."
+say alive "Broker 1 is still up, and still the leader of clicks." "The broker would halt if it lost its last disk or the one that holds its metadata log. Kafka doesn't rebuild the offline replica on the remaining disk."
 focus clicks-0 b1
 expect clicks-0 leader=1 isr=1,2
 run 20ms

@@ -41,7 +41,7 @@ run 20ms
 start rack=a
 run until till acknowledged=2
 settle
-say end "Zone a is back, and p1 is written." "If broker.rack is set, Kafka spreads new topics across zones automatically. It doesn't check manual assignments or move existing replicas."
+say end "Zone a is back, and p1 is written." "If broker.rack is set, Kafka spreads new topics across zones automatically. However, it doesn't check manual assignments or move existing replicas."
 focus payments-0@1 orders-0 racks
 expect orders-0 isr=2,3,4
 expect payments-0 isr=1,2,3 log=p0,p1

@@ -12,7 +12,7 @@ produce orders.placed b1 from=order-service
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=2 hw=2
 begin
-say start "Broker 2 has been the leader since broker 1 crashed." "Broker 1 is still the preferred leader. That is always the first replica in the assignment, whether it is up or down."
+say start "Broker 2 has been the leader since broker 1 crashed." "Broker 1 is still the preferred leader, because that role always belongs to the first replica in the assignment, whether it is up or down."
 focus orders.placed-0
 describe orders.placed
 run 20ms
@@ -39,7 +39,7 @@ expect b1.orders.placed-0 epochs=0@0,1@1,2@2
 label sent
 produce orders.placed c2 from=order-service
 run until order-service acknowledged=3
-say found "Record c2 is written to broker 1." "It took two attempts. The former leader rejected the first with NOT_LEADER_OR_FOLLOWER and pointed to the new leader, which cost a few milliseconds."
+say found "Record c2 is written to broker 1." "The write took two attempts, costing a few milliseconds. The old leader rejected the first with NOT_LEADER_OR_FOLLOWER and named the new leader."
 focus orders.placed-0@2 order-service
 expect time since=sent at=5ms..20ms
 expect orders.placed-0@2 key=c2 epoch=2

@@ -33,7 +33,7 @@ run until b2.orders.placed-0 role=follower
 label sent
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=2
-say found "Record k1 reaches broker 1 on the second attempt." "Only the leader accepts writes. When a former leader rejects one, it says who the new leader is, so the producer can retry immediately."
+say found "Record k1 reaches broker 1 on the second attempt." "Only the leader accepts writes. When a former leader rejects a write, the response identifies the new leader, so the producer can retry immediately."
 focus orders.placed-0@1 order-service
 show for 10ms
 # linger 5 ms; to broker 2 and back 0.45 to 0.9 ms, to broker 1 and back 0.45 to 0.9 ms: no back-off of 100 ms.

@@ -21,7 +21,7 @@ run until opened error=NONE
 produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
-say open "The careful consumer has read 1 of 4 committed records." "A and B belong to producer 900's open transaction. A read_committed consumer stops where that starts, at the last stable offset, so m3 has to wait too."
+say open "The careful consumer has read 1 of 4 committed records." "A and B belong to producer 900's open transaction. That transaction starts at the last stable offset, where read_committed consumers stop, so m3 has to wait too."
 focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1
@@ -32,7 +32,7 @@ run 600ms
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
 run until b1.orders.placed-0 leo=5
 run 100ms
-say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until it is replicated, the last stable offset can't advance, and the careful consumer waits."
+say marker "Fetches are held, so only the leader has the commit marker." "A transaction ends with a marker, which is also a record. Until the marker is replicated, the last stable offset can't advance, and the careful consumer waits."
 expect orders.placed-0@4 control=commit producer-id=900
 expect orders.placed-0 hw=4 last-stable-offset=1
 expect ended error=waiting

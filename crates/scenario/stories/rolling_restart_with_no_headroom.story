@@ -31,25 +31,25 @@ describe orders.placed
 stop b2
 run until b2 state=down max=20s
 label down
-say too-early "Broker 2 is stopped too early." "That leaves only broker 1 in the ISR, which isn't enough. There was no headroom, because broker 3 is running but only in-sync replicas count."
+say too-early "Broker 2 is stopped too early." "That leaves only broker 1 in the ISR, which isn't enough. Although broker 3 is running, only in-sync replicas count, so there was no headroom."
 expect orders.placed-0 leader=1 isr=1 elr=2 partition-epoch=2
 request produce b1 orders.placed-0 value=refused acks=all
 run until answer error=NOT_ENOUGH_REPLICAS
 produce orders.placed m2 from=order-service
 start b2
 run 2s
-say stopped "Record m2 has to wait while broker 2 restarts." "The ISR is too small, so a write from the admin client failed. A broker can't rejoin until its old session expires, up to 9 s after its last heartbeat."
+say stopped "Record m2 has to wait while broker 2 restarts." "The ISR is too small, which is also why the admin client's write failed. A broker can't rejoin until its old session expires, up to 9 s after its last heartbeat."
 focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
 run until order-service acknowledged=3 max=30s
-say resumed "Broker 2 is back in sync, and m2 is written." "It took many retries and several seconds (the admin error is from earlier). Had broker 1 also stopped in that time, the partition would have gone offline."
+say resumed "Broker 2 is back in sync, and m2 is written." "The write took many retries over several seconds. Had broker 1 also stopped then, the partition would have gone offline. The admin client's error is from earlier."
 focus orders.placed-0@2 b2
 expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3
 heal b3-b1:fetch
 run until orders.placed-0 isr=1,2,3 max=60s
-say gate "Now that all three are in sync, broker 2 can shut down." "Broker 3 has caught up (the admin error is from earlier). A running process isn't enough, so between restarts, wait until no partition is under-replicated."
+say gate "Now that all three are in sync, broker 2 can shut down." "Broker 3 has caught up. Between restarts, wait until no partition is under-replicated, as a running process isn't enough. The admin client's error is from earlier."
 focus orders.placed-0 isr
 show until b1.orders.placed-0 isr=1,2,3
 roll b2                                 # this one waits for the ISR

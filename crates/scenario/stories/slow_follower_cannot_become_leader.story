@@ -12,7 +12,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2 is in sync, but it has a slow disk." "Each write will take it 25 s, starting with k1, which is still at the producer. Broker 2 is alive and in the ISR, so it could take over if broker 1 failed now."
+say start "Broker 2 is in sync, but it has a slow disk." "Each append will take 25 s, starting with k1, which is still at the producer. Broker 2 is alive and in the ISR, so it could take over if broker 1 failed now."
 show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s
@@ -21,7 +21,7 @@ label slow
 slow-disk b2 by=25s
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leader-knows=3
-say behind "Broker 3 has k1, but broker 2 is one record behind." "Broker 2 is still appending k1, since each write takes it 25 s. As long as it is in the ISR, writes with acks=all have to wait for it."
+say behind "Broker 3 has k1, but broker 2 is one record behind." "Broker 2 is still appending k1, because each append takes 25 s. As long as broker 2 is in the ISR, writes with acks=all have to wait for it."
 focus orders.placed-0@2 b2
 show for 5s
 expect orders.placed-0 isr=1,2,3 hw=2

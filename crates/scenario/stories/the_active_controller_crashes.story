@@ -19,12 +19,12 @@ say served "Record b is written without an active controller." "Broker 1 is stil
 focus orders-0@1 shop
 run until quorum state=active
 expect time at=1.5s..4.1s since=crash
-say elected "Controller 2 is elected with a majority of two out of three." "It is the active controller in epoch 2, and controller 3 follows it. It already had the metadata log, so there is nothing to load."
+say elected "Controller 2 is elected with a majority of two out of three." "It is the active controller in epoch 2, and controller 3 follows it. Controller 2 already had the metadata log, so there is nothing to load."
 settle
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 describe-quorum status
 run 1s
-say returns "The quorum carries on without the old controller." "Controller 1 is still in epoch 1, when it was the leader, while the others are in epoch 2. It is about to restart."
+say returns "The quorum carries on without the old controller." "Controller 1, the leader in epoch 1, is about to restart. It is still in that epoch, while the others have moved on to epoch 2."
 start old
 run until old role=follower
 settle

@@ -27,7 +27,7 @@ stop b3
 run until b3 state=down
 topic refunds replication-factor=3 as=third
 settle
-say down "Broker 3 is down, but it still gets a replica of refunds." "It counts because it is still registered. The new partition starts with two replicas in its ISR and waits for the third."
+say down "Broker 3 is down, but it still gets a replica of refunds." "Broker 3 counts towards the replication factor because it is still registered. The new partition starts with two replicas in its ISR and waits for the third."
 focus refunds-0 b3
 expect third error=NONE
 expect refunds-0 isr=1,2

@@ -6,7 +6,7 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "Each of the two sites has two replicas." "There are also three controllers, two of which must agree. If the link between the sites fails, only one side can have that majority."
+say start "Each of the two sites has two replicas." "There are also three controllers, and any change needs two of them. If the link between the sites fails, only one side can have that majority."
 focus orders-0 racks quorum
 run 1s
 split rack=east,c1,c2 rack=west,c3
@@ -43,7 +43,7 @@ expect shop acknowledged=2
 run 20ms
 start c2
 run until shop acknowledged=3
-say end "With a second controller running, the west site takes over." "Here, controller 2 came back. If it were in a third site, it wouldn't have failed with the east, and the cluster could survive losing any one site."
+say end "With a second controller running, the west site takes over." "Here, controller 2 came back. Had it been in a third site, it wouldn't have failed with the east site, and the cluster could have survived losing any one site."
 focus orders-0@2 c2 racks quorum
 expect orders-0 leader=3 isr=3,4 log=o0,o1,o2
 expect b1 state=down

@@ -23,7 +23,7 @@ run 5ms
 produce orders.placed app-second partition=0 from=app
 produce orders.placed app-second partition=1 from=app
 run until app acknowledged=4
-say app-in "Both partitions have app's record, but only one has web's." "The web producer sent first, and its record is in partition 1. Its record for partition 0 is still in flight."
+say app-in "Two records from app have arrived, but only one from web." "Each partition has a record from app. The web producer sent first, and its record for partition 1 has arrived, but the one for partition 0 is still in flight."
 focus orders.placed-0@2 orders.placed-1@2
 expect orders.placed-0@2 key=app-second
 expect orders.placed-1@2 key=web-first

@@ -57,7 +57,7 @@ expect orders.placed-0 leo=2 hw=2
 run 1s
 start b1
 run until b1.orders.placed-0 leo=1 max=20s
-say lost "Broker 1 comes back and truncates records b1 and b2." "They were committed with acks=all, and these were the last copies. In effect, they were lost as soon as the unclean election was triggered."
+say lost "Broker 1 comes back and truncates records b1 and b2." "Both were committed with acks=all, and broker 1 had the last copies. In effect, they were lost as soon as the unclean election was triggered."
 run until orders.placed-0 isr=1,2
 run 1s
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=5 leo=2 hw=2

@@ -16,7 +16,7 @@ start b1
 run until orders.placed-0 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say again "Broker 1 leads in epoch 2, but broker 3 doesn't know." "It is cut off from the controller's updates, so it thinks its old leader is still in epoch 0. For a moment, broker 2 also thinks it is still the leader."
+say again "Broker 1 leads in epoch 2, but broker 3 doesn't know." "Broker 3 is cut off from the controller's updates, so it thinks broker 1 still leads in epoch 0. For a moment, broker 2 also thinks it is still the leader."
 expect b3.orders.placed-0 epoch=0
 heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s
@@ -25,7 +25,7 @@ run 60s
 say out "Broker 3 is up and connected, but out of the ISR." "It knows about epoch 2, yet a minute later it still doesn't have k1. Its fetcher wasn't restarted, so it keeps sending the old epoch, which the leader rejects."
 expect orders.placed-0 isr=1,2
 run 120s
-say for-ever "Two minutes later, the follower still hasn't rejoined." "It would stay that way forever. A real follower restarts its fetcher in each new epoch and would be back within a second."
+say for-ever "Two minutes later, the follower still hasn't rejoined." "It would stay out of the ISR forever. A real follower restarts its fetcher in each new epoch and would be back within a second."
 expect orders.placed-0 isr=1,2
 expect b3.orders.placed-0 leo=1
 run 20ms

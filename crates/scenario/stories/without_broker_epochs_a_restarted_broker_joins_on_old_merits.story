@@ -22,22 +22,22 @@ release b3>b1:fetch
 run until b3.orders.placed-0 leo=2 max=20s
 run 1s
 power-loss b3
-say power-loss "After catching up, broker 3 loses its log in a power cut." "The leader's proposal to add it back to the ISR is still in flight."
+say power-loss "After catching up, broker 3 loses its log in a power cut." "The leader's proposal to add broker 3 back to the ISR is still in flight."
 run 10s
 hold b3>b1:fetch                        # it does not fetch yet
 start b3
 run until b3 state=running max=30s
 expect b3.orders.placed-0 leo=0
-say back "Broker 3 restarts with an empty log." "The leader still thinks it has two records, and the proposal is still being held. A restart gives it a new broker epoch, which should invalidate that proposal."
+say back "Broker 3 restarts with an empty log." "The leader still thinks broker 3 has two records, and the ISR proposal is still held. A restart means a new broker epoch, which should invalidate that proposal."
 focus orders.placed-0 b3 controller
 release b1>c1:alter-partition
 run 100ms
-say joined "The controller adds broker 3 to the ISR despite its empty log." "Its fetch is held, so it is still missing k0 and k1. A real controller would see that the proposal predates broker 3's restart and reject it."
+say joined "The controller adds broker 3 to the ISR despite its empty log." "Broker 3's fetch is held, so it is still missing k0 and k1. A real controller would reject the proposal because it predates broker 3's restart."
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1
 run 5s
-say lost "Broker 1 hands over to broker 3, losing k0 and k1." "Broker 3 was in the ISR, so it could be elected without having a single record. Broker 2 follows it, so its log is now empty too."
+say lost "Broker 1 hands over to broker 3, losing k0 and k1." "Broker 3 was in the ISR, so it could be elected without having a single record. Broker 2 now follows broker 3, so both of their logs are empty."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app partition=0
 settle
 run 700ms
 begin
-say start "Broker 3 is the leader of partition 0, in epoch 0." "It will crash after only broker 2 has fetched its latest record. Broker 1 will then become the leader without that record."
+say start "Broker 3 is the leader of partition 0, in epoch 0." "Broker 3 will crash when only broker 2 has copied the latest record. Broker 1 will then become the leader without that record."
 focus orders.placed-0 b2
 hold b3>b1:fetch
 produce orders.placed k1 acks=1 partition=0
@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 2 still has k1, and the leader's response is being held." "Broker 3 has crashed, and broker 1 now leads partition 0 in epoch 1, without k1. Its response will tell broker 2 to truncate to offset 1."
+say answer "Broker 2 still has k1, and the leader's response is being held." "Broker 3 has crashed, and broker 1 now leads partition 0 in epoch 1, without k1. The held response will tell broker 2 to truncate to offset 1."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
@@ -27,7 +27,7 @@ run until orders.placed-1 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run until b2.orders.placed-0 leo=1 max=10s
-say third "Broker 3 leads again in epoch 2, and broker 2 truncates k1." "Broker 2 now matches the new leader of partition 0, which no longer has k1. Broker 1's response to its earlier fetch is still being held."
+say third "Broker 3 leads again in epoch 2, and broker 2 truncates k1." "Broker 2's log for partition 0 now matches broker 3's, which no longer has k1. The response from broker 1 to an earlier fetch is still being held."
 expect b2.orders.placed-0 leo=1
 produce orders.placed k2 from=app partition=0
 run 2s
@@ -38,7 +38,7 @@ say fits "Record k2 is committed, and broker 1 is the leader again." "Broker 3 i
 expect b2.orders.placed-0 leo=2
 step b1>b2:fetch
 run 10ms
-say cut "Broker 2 truncates k2, even though it is committed." "It acted on the stale response, which was meant for k1, so its log now ends at offset 1. A new response would restore k2, but it is being held."
+say cut "Broker 2 truncates k2, even though it is committed." "Broker 2 acted on a stale response to a fetch it sent when it still had k1, so its log now ends at offset 1. The new response that would restore k2 is being held."
 expect b2.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2 leo=2 hw=2
 expect finding I-10 I-09 I-11 I-13

@@ -35,7 +35,7 @@ stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
 step b1>b2:fetch
 run 10ms
-say hole "The stale response puts k2 at offset 2, leaving offset 1 empty." "Broker 3 shuts down, so broker 1 takes over and k1 is back, but broker 2 has a hole there. A real follower discards a response that doesn't match its log end offset."
+say hole "The stale response puts k2 at offset 2, leaving offset 1 empty." "Broker 3 shuts down, and the new leader, broker 1, has k1 where broker 2 has a hole. A real follower discards a response that doesn't match its log end offset."
 expect b2.orders.placed-0@2 key=k2
 expect finding I-01 I-07 I-09 I-10
 release all

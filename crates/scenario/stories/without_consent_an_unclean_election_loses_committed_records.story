@@ -15,12 +15,12 @@ hold b3>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say alone "Record k1 is acknowledged, but only broker 1 has it." "Both followers' fetches are being held, so broker 1 is the only in-sync replica. If it goes down, Kafka by default won't elect another broker."
+say alone "Record k1 is acknowledged, but only broker 1 has it." "Both followers' fetches are being held, so broker 1 is the only in-sync replica. By default, Kafka won't elect another broker if broker 1 goes down."
 expect orders.placed-0 isr=1 leo=2 hw=2
 crash b1
 release all
 run 12s
-say lost "Broker 2 is elected anyway, even though it doesn't have k1." "It was outside the ISR and now forms a new one, so the acknowledged k1 is lost. By default (unclean.leader.election.enable=false), Kafka waits for broker 1."
+say lost "Broker 2 is elected anyway, even though it doesn't have k1." "Broker 2 was outside the ISR and now forms a new one, so the acknowledged k1 is lost. By default (unclean.leader.election.enable=false), Kafka waits for broker 1."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-12 I-13 I-16 I-20

@@ -31,7 +31,7 @@ crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 becomes the leader without k1." "The controller assumed that it still had every committed record. Both of the other brokers have k1."
+say lost "Broker 2 becomes the leader without k1." "The controller assumed that broker 2 still had every committed record, but only the other two brokers have k1."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16 I-20

@@ -25,14 +25,14 @@ say three "Broker 1 leads in epoch 2, but each broker's epoch is different." "Th
 expect b2.orders.placed-0 role=leader epoch=1
 expect b3.orders.placed-0 epoch=0
 run 950ms
-say counted "Broker 3 fetches and stays in the ISR, unlike broker 2." "Broker 3 is still in epoch 0, yet the epoch 2 leader counts its fetches. Broker 2 thinks it is the leader, so it doesn't fetch and has dropped out."
+say counted "Broker 3 fetches and stays in the ISR, unlike broker 2." "The leader, in epoch 2, counts broker 3's fetches even though they are from epoch 0. Broker 2 thinks it is the leader, so it doesn't fetch and has dropped out."
 produce orders.placed k1 acks=all
 run 150ms
 expect orders.placed-0 isr=1,3 leo=2 hw=2
 expect b3.orders.placed-0 leo=2
 step c1>b3:metadata
 run 100ms
-say truncated "Broker 3 learns of epoch 1 and truncates k1." "It matched its log to that of broker 2, which is no longer the leader. Yet it is still in the ISR in epoch 2."
+say truncated "Broker 3 learns of epoch 1 and truncates k1." "Broker 3 truncated its log to match broker 2, which is no longer the leader. Even so, broker 3 is still in the ISR in epoch 2."
 expect b3.orders.placed-0 leo=1
 expect finding I-10 I-09 I-11 I-13
 crash b1

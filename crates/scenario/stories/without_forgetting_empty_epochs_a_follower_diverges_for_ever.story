@@ -17,7 +17,7 @@ run until orders.placed-0 isr=1,2,3 max=20s
 expect b2.orders.placed-0 epochs=0@0,1@1
 elect preferred orders.placed-0
 run until b2.orders.placed-0 role=follower
-say again "Broker 1 is the leader again, in epoch 2." "Broker 2's log ends in epoch 1, in which it wrote nothing. When it fetches, broker 1 will respond that epoch 0 ends at offset 1."
+say again "Broker 1 is the leader again, in epoch 2." "Broker 2's log ends in epoch 1, in which it wrote nothing. When broker 2 fetches, broker 1 will respond that epoch 0 ends at offset 1."
 show for 50ms
 run 100ms
 produce orders.placed k1 acks=1

@@ -28,11 +28,11 @@ start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 becomes the leader again and writes k3." "It wasn't in sync, so the election was unclean. Offset 1 holds k1 again, and the committed record k2 is lost. Broker 2 has k2, but is starting too late."
+say unclean "Broker 1 becomes the leader again and writes k3." "Broker 1 wasn't in sync, so the election was unclean. Offset 1 holds k1 again, and the committed record k2 is lost. Broker 2 still has k2, but restarts too late."
 show for 10ms
 start b2
 run 5s
-say kept "At offset 1, one log has k1 and the other has k2." "Broker 2 truncated nothing and appended k3 after the lost k2. A response without an epoch can hide a divergence like this, which then stays forever."
+say kept "At offset 1, one log has k1 and the other has k2." "Broker 2 truncated nothing and appended k3 after the lost k2. A response without an epoch can hide a divergence like this permanently."
 focus orders.placed-0@1
 expect b1.orders.placed-0@1 key=k1
 expect b2.orders.placed-0@1 key=k2

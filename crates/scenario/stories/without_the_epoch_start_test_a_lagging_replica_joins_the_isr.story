@@ -23,7 +23,7 @@ hold b3>b2:fetch                        # broker 3 does not tell its new leader 
 hold b2>b4:fetch                        # broker 4 asks, and gets nothing
 run until b2.orders.placed-0 role=leader max=20s
 run 600ms
-say joined "Broker 4 rejoins the ISR without k1." "The response with k1 is held. So is broker 3's fetch, which keeps the high watermark at 1, so offset 1 is enough. Real Kafka requires 2, where epoch 1 starts."
+say joined "Broker 4 rejoins the ISR without k1." "The response with k1 is held. Broker 3's held fetch keeps the high watermark at 1, so offset 1 is enough to rejoin. Real Kafka requires 2, the start of epoch 1."
 expect b4.orders.placed-0 leo=1
 expect orders.placed-0 isr=2,3,4
 expect finding I-13 I-17

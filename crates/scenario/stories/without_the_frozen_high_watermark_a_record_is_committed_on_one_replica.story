@@ -16,7 +16,7 @@ run until b2 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=2
 produce orders.placed k1 acks=1
 run 1s
-say committed "Record k1 is committed, but it is on only one replica." "The high watermark has passed it, despite too few in-sync replicas. Broker 2 is stopped and doesn't have k1, yet it is still eligible for election."
+say committed "Record k1 is committed, but it is on only one replica." "The high watermark has passed k1, despite too few in-sync replicas. Broker 2 is stopped and doesn't have k1, yet it is still eligible for election."
 expect orders.placed-0 leo=2 hw=2
 expect finding I-15 I-11
 crash b1

@@ -18,7 +18,7 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Broker 3 is back in the ISR, but three records behind." "It is over the lag limit, yet a fetch from offset 1 was enough to rejoin, even with the high watermark at 4. The response with k1 to k3 is being held."
+say joined "Broker 3 is back in the ISR, but three records behind." "Although broker 3 is over the lag limit, it rejoined by fetching from offset 1 while the high watermark was 4. The response with k1 to k3 is being held."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13

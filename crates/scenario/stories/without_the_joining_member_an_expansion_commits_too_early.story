@@ -24,7 +24,7 @@ say joined "Broker 3 is in the ISR, but the leader doesn't know." "The controlle
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
-say early "Broker 3 is in the ISR, but k2 is acknowledged without it." "The response carrying k2 to broker 3 is being held. The leader still doesn't know that broker 3 has rejoined, so it doesn't wait for it."
+say early "Broker 3 is in the ISR, but k2 is acknowledged without it." "The response carrying k2 to broker 3 is being held. The leader doesn't wait, because it still doesn't know that broker 3 has rejoined."
 expect b3.orders.placed-0 leo=2
 expect orders.placed-0 leo=3 hw=3
 expect app acknowledged=3

@@ -17,7 +17,7 @@ produce orders.placed k1 from=app
 run 20s
 produce orders.placed k2 acks=1
 run 1s
-say early "Broker 3 is in the ISR, but missing two acknowledged records." "Its fetch is held, and the leader committed k1 and k2 without it. But the request to shrink the ISR is held too, so the controller hasn't approved it."
+say early "Broker 3 is in the ISR, but missing two acknowledged records." "The leader committed k1 and k2 without broker 3, whose fetch is held. But the request to shrink the ISR is held too, so the controller hasn't approved the change."
 expect orders.placed-0 isr=1,2,3 leo=3 hw=3
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
@@ -25,7 +25,7 @@ expect finding I-11 I-09 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 becomes the leader, and k1 and k2 are lost." "As far as the controller knows, it never left the ISR. A real leader keeps waiting for a follower until its removal is confirmed."
+say lost "Broker 3 becomes the leader, and k1 and k2 are lost." "As far as the controller knows, broker 3 never left the ISR. A real leader keeps waiting for a follower until its removal is confirmed."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -21,7 +21,7 @@ isolate b1                              # its clients still reach it
 hold b3>b2:fetch                        # broker 3 does not reach its new leader yet
 run until b3.orders.placed-0 epoch=1 max=20s
 run 10ms
-say cut "Broker 3 truncates k1, but it is still in the ISR." "Broker 2 has replaced broker 1, which is cut off and doesn't know it. Comparing leader epochs would have saved k1. The fetch that would restore it is held."
+say cut "Broker 3 truncates k1, but it is still in the ISR." "Broker 2 is now the leader, but broker 1 is cut off and doesn't know. The fetch that would restore k1 is being held. Comparing leader epochs would have saved k1."
 focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 leader=2 isr=2,3

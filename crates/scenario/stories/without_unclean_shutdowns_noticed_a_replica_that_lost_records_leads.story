@@ -21,7 +21,7 @@ say offline "All brokers are down, and brokers 1 and 3 are eligible leaders." "B
 expect orders.placed-0 elr=1,3
 start b1
 run 5s
-say lost "Broker 1 comes back and is elected with an empty log." "A power loss is an unclean shutdown, so real Kafka would remove broker 1 from the ELR. It would wait for broker 3, which has all three records."
+say lost "Broker 1 comes back and is elected with an empty log." "A power loss is an unclean shutdown, so real Kafka would remove broker 1 from the ELR and wait for broker 3, which has all three records."
 expect orders.placed-0 leader=1
 expect b1.orders.placed-0 leo=0
 expect finding I-12 I-13 I-16 I-20

@@ -24,7 +24,7 @@ expect finding I-11 I-09 I-10 I-13
 crash b2
 run until orders.placed-0 epoch=2 max=20s
 run 100ms
-say lost "Broker 3 becomes the leader without k1." "It was in the ISR, so the controller assumed that it had every committed record."
+say lost "Broker 3 becomes the leader without k1." "Because broker 3 was in the ISR, the controller assumed that it had every committed record."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
