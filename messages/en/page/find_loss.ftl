@@ -65,7 +65,7 @@ counted =
         [3] three lost disks
        *[other] { $count } lost disks
     }
-lost = Yes. It takes { $failures }.
+lost = Yes. A record is lost after { $failures }.
 recommended = These are the recommended settings.
 recommendedAsAssumed = If the assumed values are correct, these are the recommended settings.
 stillLost = They can still lose a record.
@@ -123,8 +123,8 @@ acts =
     .await-election = The election timer fires
 asGiven = With these settings
 withChange = With { AND($changes) }
-endsLost = Record lost
-endsKept = Record kept
+endsLost = Loses the record
+endsKept = Keeps the record
 record =
     .unsent = The record has not been sent yet.
     .unacknowledged = Not acknowledged yet.

@@ -75,7 +75,7 @@ counted =
        *[other] { $count } discos perdidos
     }
 # en: d86335e0
-lost = Sí. Basta con { $failures }.
+lost = Sí. Se pierde un registro con { $failures }.
 # en: 96bc3f3c
 recommended = Estos son los ajustes recomendados.
 # en: 64807b0b

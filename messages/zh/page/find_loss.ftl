@@ -61,7 +61,7 @@ counted =
     .power-loss = { $count } 次断电
     .lose-disk = { $count } 次磁盘丢失
 # en: d86335e0
-lost = 会。只需 { $failures }。
+lost = 会丢失记录。只需 { $failures }。
 # en: 96bc3f3c
 recommended = 这些就是推荐的设置。
 # en: 64807b0b

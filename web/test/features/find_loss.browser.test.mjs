@@ -33,7 +33,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   });
   await page.route('**/*.loss.wasm*', (route) => released.then(() => route.continue()));
   await page.goto(`${site.address}?check`);
-  await answerHas(page, 'Yes. It takes two network cuts and one power loss.');
+  await answerHas(page, 'Yes. A record is lost after two network cuts and one power loss.');
   assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
   await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Previously it took 3.');
   await answerHas(page, 'one network cut, one crash and one power loss');
@@ -47,7 +47,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   await control(page, 'Check the new settings').click();
   await answerHas(page, 'These are the recommended settings.');
   await choose(page, 'Replication factor', '2');
-  await answerHas(page, 'Yes. It takes one crash and one power loss.');
+  await answerHas(page, 'Yes. A record is lost after one crash and one power loss.');
   const settings = 'replication.factor=2&min.insync.replicas=2&unclean.leader.election.enable=false&acks=all';
   assert.equal(query(page), `?check&${settings}`);
   await page.reload();
@@ -58,7 +58,7 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   assert.match(await of(page, 'text'), /^power-loss b\d$.*^expect producer acknowledged=1 lost=1$/ms);
   assert.equal(query(page), '');
   await page.goBack();
-  await answerHas(page, 'Yes. It takes one crash and one power loss.');
+  await answerHas(page, 'Yes. A record is lost after one crash and one power loss.');
 
   await page.goto(`${site.address}?check&ACKS=2.`);
   await answerHas(page, 'acks=2: expected 0, 1 or all.');
