@@ -105,11 +105,11 @@ formats =
 folder = Where does your site serve the files?
 
 # Followed by two commands.
-install = To add them to your site, run this in its folder:
+install = To add Highwater’s files to your site, run this in the site’s folder:
 
 # Like `install`, where the package has no address to be installed from.
-installLocal = To add them to your site, build the package by running npm run package in Highwater’s source folder. Copy
-    the resulting file to your site’s folder, and run:
+installLocal = To add Highwater’s files to your site, build the package by running npm run package in Highwater’s source
+    folder. Copy the resulting file to your site’s folder, and run:
 otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe doesn’t have this
     restriction.
 onlyLocal = This address works only on your computer. Your readers need an address on your site, such as /highwater/.

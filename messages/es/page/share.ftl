@@ -99,10 +99,10 @@ minimalControls = Solo con la barra de tiempo
 # en: 32e88d3b
 withScript = Con la etiqueta script
 # en: 996a23f6
-install = Para añadirlos a tu sitio, ejecuta esto en su carpeta:
+install = Para añadir los archivos de Highwater a tu sitio, ejecuta esto en su carpeta:
 # en: f6858e2d
-installLocal = Para añadirlos a tu sitio, crea el paquete con npm run package en la carpeta del código fuente de Highwater. Pon ese
-    archivo en la carpeta de tu sitio y ejecuta:
+installLocal = Para añadir los archivos de Highwater a tu sitio, crea el paquete con npm run package en la carpeta de su
+    código fuente. Pon ese archivo en la carpeta de tu sitio y ejecuta:
 
 # en: 8d03e0ec
 warning = Esta ejecución tiene los nombres de tus topics y racks. Quien reciba un enlace, un código insertado o una

@@ -91,9 +91,9 @@ minimalControls = 只带时间栏
 # en: 32e88d3b
 withScript = 包含 script 标签
 # en: 996a23f6
-install = 要把它们添加到你的网站，请在网站的文件夹中运行：
+install = 要把 Highwater 的文件添加到你的网站，请在网站的文件夹中运行：
 # en: f6858e2d
-installLocal = 要把它们添加到你的网站，请在 Highwater 的源码文件夹中用 npm run package 打包。把生成的文件放进网站的文件夹，然后运行：
+installLocal = 要把 Highwater 的文件添加到你的网站，请在 Highwater 的源码文件夹中用 npm run package 打包。把生成的文件放进网站的文件夹，然后运行：
 
 # en: 8d03e0ec
 warning = 本次运行含有你的主题名和机架名。拿到链接、嵌入代码或导出内容的人都能看到它们。
