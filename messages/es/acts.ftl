@@ -275,11 +275,11 @@ narration-move = Pediste mover { $name } hacia { broker-list }.
 narration-move-several = Pediste mover { $count } particiones.
 # en: 054595e7
 narration-move-text = Las réplicas añadidas copian primero el log; las retiradas se van cuando aquellas están en el ISR.
-# en: 3a5eca0f
+# en: bc1a20b9
 narration-moved = Las réplicas de { $name } están ahora en { broker-list }.
 # en: 2420f9ff
 narration-moved-text = El traslado terminó. La primera es el líder preferido.
-# en: fc0a8ca1
+# en: a97618d0
 narration-not-moved = Las réplicas de { $name } ya estaban en { broker-list }.
 # en: de9c3c19
 narration-not-moved-text = No se trasladó nada.
@@ -355,7 +355,7 @@ narration-silent-member = { $silence ->
     [not-polling] { $node } no hace poll, pero aún cuenta como miembro.
    *[other] { $node } aún cuenta como miembro.
 }
-# en: c8d98e0c
+# en: 4ce4a725
 narration-silent-member-text = { $silence ->
     [not-polling] Nadie recibe sus particiones hasta que pase max.poll.interval.ms.
     [down] Nadie recibe sus particiones hasta que acabe su sesión.
@@ -401,7 +401,7 @@ narration-txn-stopped-text = { $held ->
 }
 # en: ec649598
 narration-txn-exception = { $node } recibió { $exception }.
-# en: 3c2636f0
+# en: e2300689
 narration-txn-exception-text = { $state ->
     [fatal-error] Solo un productor nuevo puede seguir.
     [abortable-error] Tiene que abortar la transacción.
@@ -440,7 +440,7 @@ narration-txn-ending = { $node } termina su transacción.
 narration-txn-ending-text = El coordinador guarda primero la decisión. Luego hace escribir un marcador en cada partición.
 # en: a9b66f75
 narration-txn-committed = La transacción está confirmada.
-# en: 55ed77d6
+# en: e10d724c
 narration-txn-committed-text = No frena a ningún lector. En cada partición donde escribió, un marcador ocupó su propio offset.
 # en: d931a6af
 narration-txn-aborted = La transacción está abortada.

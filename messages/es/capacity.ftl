@@ -164,7 +164,7 @@ why-throttle-is-shared = { $out_of_sync ->
     [1] Comparte la velocidad con { $out_of_sync } réplica más que se está poniendo al día.
    *[other] Comparte la velocidad con otras { $out_of_sync } réplicas que se están poniendo al día.
 }
-# en: 0a65e820
+# en: d16ee83d
 why-copies-from = El broker { $broker } copia { $partition } del broker { $leader }. Cada uno tiene su propio límite,
     que necesita una velocidad en el broker y su réplica en una lista del topic.
 # en: de011590
@@ -193,7 +193,7 @@ why-transfer = { $api ->
     [Fetch] Se está transfiriendo una respuesta Fetch desde { NODE($from) } hacia { NODE($to) }:
    *[other] Se está transfiriendo una petición { $api } desde { NODE($from) } hacia { NODE($to) }:
 } faltan { $left } de { $total }, lo que lleva { DURATION($ends_in) } a la velocidad actual de { $rate }.
-# en: ada2cc12
+# en: bdb52c03
 why-transfer-of-backlog = Lleva el atraso de { AND($catching_up) }. { CAPITAL_NODE($to) } solo tiene un fetch a la vez con este líder, así que todas sus particiones lo esperan.
 # en: 85b8d241
 why-shared-with = { COUNT($others) ->
@@ -223,9 +223,9 @@ why-disk-use = { $has_deleted ->
     [true] Los logs del broker { $broker } usan { $used } de { $capacity }. Eso incluye { $deleted } de archivos borrados, que quedan durante log.segment.delete.delay.ms.
    *[false] Los logs del broker { $broker } usan { $used } de { $capacity }.
 }
-# en: 003bea00
+# en: df96f4b4
 why-halted = El broker { $broker } se paró en seco porque una escritura no cupo en su disco. Sus registros están intactos. No arranca hasta que su disco tenga más espacio.
-# en: 102cfc25
+# en: a8eab07c
 why-needs-space = Los registros del broker { $broker } están intactos, pero no volverá a arrancar hasta que tenga más espacio en disco.
 # en: 780a3c74
 why-log-size = El log de { $partition } ocupa { $bytes }.
@@ -316,7 +316,7 @@ narration-rack = { $capital ->
     [true] El rack { $rack }
    *[false] el rack { $rack }
 }
-# en: 7e9a01a5
+# en: 0afd1b3f
 narration-rack-replicas = { $partitions ->
     [0] Todas las particiones tienen alguna réplica que no está en { broker-list }.
     [1] { $partitions } partición solo tiene réplicas en { broker-list }.
@@ -368,7 +368,7 @@ narration-retention-deleted = { $by_size ->
     [true] La retención borró los registros más antiguos de { $partition } (retention.bytes).
    *[false] La retención borró los registros más antiguos de { $partition } (retention.ms).
 }
-# en: 9c4675e3
+# en: fc32f98f
 narration-follower-restarted = La retención adelantó al broker { $broker }: vació su log de { $partition } y volvió a empezar por el inicio del log del líder.
 # en: df2d83ba
 narration-change-halted = { CAPITAL_NODE($node) } se paró en seco: { halt-cause }.

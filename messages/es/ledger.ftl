@@ -58,13 +58,13 @@ remedies-not-needed = No faltó ningún ajuste: el productor no informó de éxi
 remedy-setting = { $name }={ $value }
 # en: a44d2442
 remedy-rule = regla { $name }
-# en: 24a49565
+# en: 5bfc496d
 remedy-rule-reason = Kafka siempre aplica esta regla.
 # en: b8b79938
 remedy-acks-all = el productor solo recibe el ack cuando lo tienen todas las réplicas sincronizadas; hasta entonces lo reenvía, también al siguiente líder.
 # en: 07647775
 remedy-acks = el productor espera una respuesta, se entera del fallo y lo reenvía.
-# en: eed67cb5
+# en: befdd6b4
 remedy-min-insync-replicas = con menos de { $value } réplicas sincronizadas, la escritura se rechaza; con esa cantidad, otra réplica completa puede liderar.
 # en: 5a0d9752
 remedy-clean-election = la partición sigue offline hasta que vuelve una réplica que lo tiene.

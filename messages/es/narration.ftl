@@ -1,4 +1,4 @@
-# en: d85fcf59
+# en: cc68500d
 narration-wait-shortened = Aquí se acorta esa espera.
 # en: 81ed498e
 narration-of-partition = { $partition ->
@@ -14,7 +14,7 @@ narration-for-partition = { $partition ->
 narration-process = { NODE($node) }
 # en: 831b5fae
 narration-error = { error-explained }
-# en: 3c5031fd
+# en: fe219170
 narration-error-detail = { $error }: { $detail }
 # en: 9a258019
 narration-leaderless = { narration-for-partition }Nadie lidera. No se puede escribir ni leer.
@@ -99,7 +99,7 @@ narration-joined-isr = { narration-for-partition }{ narration-brokers-are } ya e
 narration-keeps-leading = El broker { $leader } sigue liderando.
 # en: 6556a339
 narration-back = El broker { $broker } volvió.
-# en: 1a899790
+# en: 030e94b2
 narration-registers = { $has_old_session ->
     [true] Se registra en el controlador, una vez acabada su sesión anterior.
    *[false] Se registra en el controlador y conoce su papel.
@@ -281,7 +281,7 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
 # en: 6d19bed7
 narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
-# en: e0c67098
+# en: 18f4ae25
 narration-newest-lost = El más reciente es el registro { $name }.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.

@@ -76,7 +76,7 @@ problem-writes = { $count ->
 }
 # en: 21ff5194
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
-# en: 52a8695d
+# en: 92d97bc6
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
     [metadata] esperan metadatos
@@ -165,7 +165,7 @@ problem-not-copied = el broker { $broker } { $state ->
     [cut-off] quedó incomunicado y fue sustituido como líder
    *[other] fue sustituido como líder
 } antes de que el siguiente líder, el broker { $leader }, { problem-them } copiara
-# en: b815400f
+# en: d84c8b99
 problem-deposed-leader = el broker { $broker } { $state ->
     [cut-off] estaba incomunicado, y { problem-them } aceptó
    *[other] { problem-them } aceptó
@@ -309,7 +309,7 @@ fix-bandwidth = restaurar el ancho de banda en { NODE($nodes) }
 fix-disk-space = ampliar el espacio de disco en { NODE($nodes) }
 # en: b76abdb1
 fix-works = Para arreglarlo, hay que { $fix }.
-# en: 2eac0f73
+# en: c3f8d415
 fix-or-wait = Si no, se resolverá solo en aproximadamente { DURATION($wait) }.
 # en: b0b082dc
 fix-wait = Se resolverá solo en aproximadamente { DURATION($wait) }.

@@ -46,13 +46,13 @@ event-tombstone-missed = El broker { $broker } conserva la clave borrada { $key 
 event-marker-missed = El broker { $broker } se perdió el final de una transacción en { $partition }: su líder ya había eliminado el marcador del offset { $offset }.
 # en: 65ecc4c9
 event-topic-auto-created = El broker { $broker } hizo crear el topic { $topic } con los valores por defecto, porque { NODE($client) } preguntó por él.
-# en: af02364b
+# en: d13fc5e8
 narration-directory-text = Un broker solo se entera de que un disco está lleno o roto cuando falla una escritura en él.
-# en: cce1b55d
+# en: 43874dcf
 narration-repair-disk-text = Sus registros están intactos. Un broker que lo dejó fuera de línea solo vuelve a usarlo tras un reinicio.
 # en: 32f8efca
 narration-replace-disk-text = Este broker ya no tiene las réplicas de ese disco, y las de sus otros discos están intactas.
-# en: 8ff0e3a7
+# en: ba48bf2f
 narration-change-directory-failed = { CAPITAL_NODE($node) } dejó { $path } fuera de línea, con sus réplicas: { write-error }.
 # en: a331ae40
 narration-change-directory-unreported = { CAPITAL_NODE($node) } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
@@ -82,7 +82,7 @@ why-cleaned = La compactación eliminó el offset { $offset } de { $partition } 
 }
 # en: fa48a396
 why-undeleted = La clave { $key } se borró en el offset { $tombstone }, pero el broker { $broker } nunca recibió ese tombstone: su líder lo había eliminado tras delete.retention.ms. Por eso queda el valor del offset { $offset }.
-# en: 1caff46d
+# en: 5f0b6213
 why-not-cleaned = El limpiador del broker { $broker } aún no ha pasado por el offset { $offset }{ $why ->
     [ratio] : la parte nueva del log no supera min.cleanable.dirty.ratio.
     [active-segment] : está en el segmento activo, que solo un registro posterior puede cerrar.
@@ -92,11 +92,11 @@ why-not-cleaned = El limpiador del broker { $broker } aún no ha pasado por el o
 }
 # en: e994391e
 history-cleaned = La compactación lo eliminó después: { cleaning-cause }. Eso no cuenta como pérdida.
-# en: 16e1e003
+# en: f93aae28
 why-kept-by-policy = La retención no se le aplica, porque su cleanup.policy no incluye delete.
 # en: 35a7d5e2
 event-auto-creation-refused = El broker { $broker } no pudo hacer que se creara el topic { $topic } para { NODE($client) }: { $error }.
-# en: 95216020
+# en: 7cbf6eed
 narration-same-brokers = Las réplicas de { $name } están en { broker-list }.
 # en: 884dcf5c
 narration-directory-copying = Un broker copia su log a otro de sus discos, y sigue sirviéndolo.

@@ -6,9 +6,9 @@ why-record-not-committed = { CAPITALIZE($record) } no está bajo el high waterma
 why-record-not-there = El log del líder no tiene { $record }: acaba en { $log_end_offset }.
 # en: 88672f81
 why-record-deleted = El log de { $partition } empieza en { $log_start_offset }: el offset { $offset } se borró, por retención o a petición.
-# en: fa100264
+# en: 90d7f621
 why-record-not-stable = { $consumer } usa isolation.level=read_committed, así que para en el último offset estable, { $last_stable_offset }. La transacción que empieza ahí está abierta, o su marcador aún no está confirmado. { CAPITALIZE($record) } espera detrás.
-# en: 2801c2b5
+# en: db63367f
 why-record-undecided = Ningún broker hace de líder de { $partition }, así que no se sabe si { $record } está confirmado, y nadie puede leerlo.
 # en: 67d378a9
 why-record-not-readable = { $consumer } no puede leer { $record }: no está bajo el high watermark, { $high_watermark }.
@@ -29,7 +29,7 @@ why-consumer-has-read = { $consumer } leyó el offset { $offset }. Su posición 
 why-consumer-passed-over = { $consumer } no leyó el offset { $offset } ni lo leerá: su posición es { $position }, más allá.
 # en: 04cc3daa
 why-not-assigned = { $consumer } no lee { $partition }: no la tiene asignada.
-# en: 6021da82
+# en: 9f347cf1
 why-position-came = { $start ->
     [chosen] { " " }Su aplicación había elegido dónde empezar.
     [saved] { " " }No había guardado una posición posterior desde la que seguir.
@@ -42,7 +42,7 @@ why-position-came = { $start ->
 }
 # en: ab42b5db
 why-received-again = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }.{ why-position-came }
-# en: 4baf49c4
+# en: 41238cf9
 why-received-after-another = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }, después de { $earlier }, del mismo grupo.{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
@@ -92,7 +92,7 @@ why-promised = { $acks ->
 }
 # en: 96cce619
 why-stored-by = El broker { $broker } lo escribió como líder de { $partition } en la época { $epoch }, en el offset { $offset }, hace { DURATION($ago) }.
-# en: 30394a5b
+# en: b6203935
 why-stored-again = { $again ->
     [1] Se reenvió y se escribió una vez más.
    *[other] Se reenvió y se escribió { $again } veces más.
@@ -118,7 +118,7 @@ why-records-lost = { $record ->
     }
    *[other] Se perdió { $record }
 }{ problem-because }
-# en: 6944520e
+# en: 587c456b
 why-newest-lost = Estos pasos siguen al último de los registros perdidos.
 # en: 5bbc18e1
 why-kept-with = Usar { JOIN($settings, separator: " con ") } lo habría evitado: { $reason }
@@ -157,20 +157,20 @@ why-held-back-by = El broker { $broker } pidió por última vez el offset { $log
 why-held-back-without-fetch = El broker { $broker } aún no ha hecho fetch a este líder en esta época.
 # en: 806f99aa
 why-counted-as-joining = El broker { $broker } va a entrar al ISR, y cuenta desde ahora.
-# en: b03765c5
+# en: 34a87089
 why-counted-as-leaving = El broker { $broker } va a salir del ISR, y cuenta hasta que el controlador acepte.
-# en: 1c80c08c
+# en: 43c611ec
 why-counted-as-caught-up = El broker { $broker } no está en el ISR, pero se puso al día hace poco. El líder lo cuenta para que pueda entrar.
-# en: 694b5bc5
+# en: a8a64b06
 why-has-more-than-leader-knows = { $leader_knows ->
     [-1] Su propio log ya acaba en { $log_end_offset }. El líder no conoce su posición, y la sabrá por su próximo fetch.
    *[other] Su propio log ya acaba en { $log_end_offset }. El líder sabe de { $leader_knows }, y sabrá el resto por su próximo fetch.
 }
-# en: ed002e2e
+# en: b4afa663
 why-follower-high-watermark = El high watermark del broker { $broker } es { $high_watermark }; su líder, el broker { $leader }, está en { $leaders }. Un seguidor solo se entera con la respuesta a un fetch.
-# en: 80644ebe
+# en: b246f880
 why-follower-has-high-watermark = El broker { $broker } conoce el high watermark de su líder, { $high_watermark }. Sabrá el siguiente con la respuesta a su fetch.
-# en: 222e05ad
+# en: 9a2b543f
 why-told-with-divergence = El broker { $leader } ya envió { $high_watermark }, en la respuesta que hizo truncar su log al broker { $broker }, y un seguidor ignora el resto de esa respuesta. En una sesión de fetch, el líder solo lo reenvía con el próximo registro, o cuando se mueve su high watermark o su offset inicial.
 # en: bb94b059
 why-request-not-arrived = El { $api } desde { NODE($from) } hacia { NODE($to) } se envió hace { DURATION($ago) } y no ha llegado.
@@ -182,7 +182,7 @@ why-on-its-way = El { $api } desde { NODE($from) } hacia { NODE($to) } va en cam
 why-answer-on-its-way = La respuesta a { $api }, desde { NODE($from) } hacia { NODE($to) }, va en camino y llega en { DURATION($arrives_in) }.
 # en: b6c33951
 why-asked = { CAPITAL_NODE($from) } envió un { $api } para { NODE($to) } hace { DURATION($ago) }. Aún no hay respuesta.
-# en: 6dd29b20
+# en: 92932c19
 why-received = { CAPITAL_NODE($to) } leyó hace { DURATION($ago) } la petición { $api } que envió { NODE($from) }, y aún
     no ha respondido.
 # en: 39e05174
@@ -219,13 +219,13 @@ why-tries-again = { $setting ->
 }
 # en: 9f7def90
 why-backs-off = { CAPITAL_NODE($node) } reintentará en { DURATION($ends_in) } ({ $setting }, que se duplica tras cada fallo hasta { $max }).
-# en: ccf95caa
+# en: 94c1c4a8
 why-fetch-parked = El fetch del broker { $broker } para { $partition } en { $fetch_offset } está en espera en el broker { $leader }, que no tenía registros nuevos. Lo despierta un registro nuevo, o se responde en { DURATION($ends_in) }.
 # en: cb494da6
 why-fetch-without-it = El fetch actual del broker { $broker } al broker { $leader } no incluye { $partition }. El siguiente la incluirá.
 # en: f006b8b6
 why-fetching-stopped = El broker { $broker } dejó de copiar { $partition } tras un error. Volverá a empezar con otra época de líder.
-# en: f16c1629
+# en: 99a2e160
 why-replica-held-back = El broker { $broker } está frenado en { $partition } por hold-replica. Volverá a hacer fetch cuando sueltes la réplica.
 # en: a1ac12a2
 why-fetch-waits = Aún no hay registro en el { $fetch_offset } de { $partition }. El primero se enviará enseguida; si no llega, la respuesta sale vacía en { DURATION($ends_in) }.
@@ -234,7 +234,7 @@ why-fetch-waits-for-bytes = Hay registros, pero no llegan a lo que pide { NODE($
     [1] { $min_bytes } byte
    *[other] { $min_bytes } bytes
 } ({ $setting }). La respuesta sale en cuanto haya suficiente o, si no, en { DURATION($ends_in) }.
-# en: dc20b54f
+# en: 80b4116b
 why-in-isr = { $caught_up_ago ->
     [none] El broker { $broker } está en el ISR de { $partition }. Su posición es { $log_end_offset }.
    *[other] El broker { $broker } está en el ISR de { $partition }: el líder lo vio ponerse al día por última vez hace { DURATION($caught_up_ago) }. Su posición es { $log_end_offset }; no importa cuántos registros le falten.
@@ -243,15 +243,15 @@ why-in-isr = { $caught_up_ago ->
 why-not-in-isr = El broker { $broker } no está en el ISR de { $partition }.
 # en: 7a02a2e5
 why-cannot-join = El broker { $broker } no puede entrar en el ISR mientras { $partition } no tenga un líder activo.
-# en: c1af8f83
+# en: 8d19894f
 why-leader-unaware = El líder no añadirá el broker { $broker } al ISR hasta que sus propios metadatos lo muestren como réplica activa.
 # en: 0f2a9416
 why-leader-is-in-isr = El broker { $broker } lidera { $partition }. El líder siempre está en el ISR.
 # en: 94201860
 why-not-a-replica = El broker { $broker } no tiene réplica de { $partition }: está asignada a { $assigned }.
-# en: cbb1b819
+# en: 61e2f647
 why-joining = El broker { $broker } va a entrar al ISR de { $partition }. Ya cuenta para el high watermark, pero no es miembro hasta que el controlador lo acepte.
-# en: 1190b582
+# en: 0521a9e1
 why-leaving = { $caught_up_ago ->
     [none] El broker { $broker } va a salir del ISR de { $partition }: no se ha puesto al día en esta época.
    *[other] El broker { $broker } va a salir del ISR de { $partition }: se puso al día por última vez hace { DURATION($caught_up_ago) }.
@@ -259,26 +259,26 @@ why-leaving = { $caught_up_ago ->
     [-1] El líder no conoce su posición.
    *[other] Su posición es { $log_end_offset }.
 } Es miembro hasta que el controlador acepte el cambio.
-# en: dc671ed7
+# en: d5a6c558
 why-needs-high-watermark = Primero debe alcanzar el high watermark, { $high_watermark }. Está en { $log_end_offset }.
-# en: fb7feeae
+# en: c114aed7
 why-needs-epoch-start = Primero debe alcanzar el { $epoch_start_offset }, donde empezó la época del líder. Está en { $log_end_offset }.
-# en: 68e008f6
+# en: 0ecc5322
 why-never-fetched-in-epoch = El broker { $broker } aún no ha hecho fetch en la época { $epoch }, así que el líder no conoce su offset final.
 # en: 8b6dc46c
 why-fetched-as-former = El último fetch que el líder recibió del broker { $broker } no cuenta: no viene del proceso que el líder conoce como registrado. Eso ocurre en torno a un reinicio.
-# en: f63bf6a8
+# en: 1bfa150f
 why-joins-with-next-fetch = Cumple las condiciones para entrar. El líder lo propondrá al controlador en su próximo fetch.
 # en: b6a8f39e
 why-isr-needs-controller = Nadie sale del ISR de { $partition } ni entra en él antes de que el líder, el broker { $leader }, se lo diga al controlador.
-# en: e840a754
+# en: a32cc4af
 why-proposal-pending = { $refused ->
     [none] El broker { $leader }, el líder, pidió al controlador otro ISR para { $partition } y espera la respuesta.
    *[other] El controlador respondió con { $refused } al ISR que el broker { $leader } propuso para { $partition }. El broker { $leader } espera ahora metadatos nuevos.
 } Hasta entonces cuenta con el conjunto mayor.
 # en: d72beb38
 why-leader-has-other-isr = El broker { $leader } usa el ISR { $isr }; el controlador tiene { $on_record }.
-# en: 7ef3f599
+# en: c9fc1445
 why-acts-in-epoch = El broker { $broker } está en la época { $epoch } de { $partition }, y el líder en la { $on_record }. No puede replicar hasta que ambos estén en la misma.
 # en: 9654d95c
 why-acts-without-role = El broker { $broker } aún no conoce su rol en { $partition }. El líder está en la época { $on_record }.
@@ -287,7 +287,7 @@ why-may-lag = { $ends_in ->
     [0] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms), y ese tiempo ya pasó.
    *[other] Puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms): le quedan { DURATION($ends_in) }.
 }
-# en: b6e13583
+# en: b87ccf1a
 why-at-leaders-end = Tiene todo lo que tiene el líder, y sigue sincronizado mientras no se escriba nada. Tras una escritura puede pasar { DURATION($limit) } sin ponerse al día (replica.lag.time.max.ms).
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
@@ -314,15 +314,15 @@ why-elected = El broker { $broker } fue elegido hace { DURATION($ago) }, en la �
 why-ground-led-already = Ya era el líder, y siguió siéndolo.
 # en: c6baa07d
 why-ground-preferred = El controlador lo eligió porque estaba activo y entonces era el primero de la asignación, es decir, el líder preferido.
-# en: 0690607b
+# en: 40833be0
 why-ground-first-in-isr = El controlador lo eligió porque era la primera réplica sincronizada y activa de la asignación. La longitud del log no influye.
 # en: 85445205
 why-ground-first-in-elr = El ISR estaba vacío, así que el controlador eligió al primer miembro activo del ELR en la asignación.
-# en: c7bd88ad
+# en: 73107682
 why-ground-last-known-leader = ISR y ELR estaban vacíos, y era el último líder conocido. Pueden faltarle registros confirmados.
 # en: d0e6bfb7
 why-ground-unclean = Fue una elección no limpia: no estaba en el ISR ni en el ELR, y pueden faltarle registros confirmados.
-# en: 39fe0e0f
+# en: 1dfec037
 why-ground-without-consent = No estaba en el ISR ni en el ELR, y nadie lo permitió: Kafka no lo habría elegido.
 # en: 70d00400
 why-does-not-act-yet = El controlador eligió al broker { $broker } líder de { $partition } en la época { $epoch }, pero el broker no actúa como tal.
@@ -349,11 +349,11 @@ why-not-elected-shutting-down = El broker { $broker } no puede liderar: se está
 why-not-elected-leaving = El broker { $broker } no puede liderar: está siendo excluido o se está deteniendo.
 # en: 90961526
 why-not-elected-unclean-shutdown = El broker { $broker } no puede liderar: no se apagó limpiamente, así que en su disco pueden faltar registros que dio por recibidos.
-# en: 22751fa2
+# en: 259f5755
 why-not-elected-directory-lost = El broker { $broker } no puede liderar: para el controlador, su réplica está en un disco que falló o fue sustituido, hasta que el broker informe de uno que funcione.
 # en: ea57a8eb
 why-not-elected-not-in-isr = El broker { $broker } no puede liderar: no está en el ISR, así que pueden faltarle registros confirmados. Solo lo escogería una elección no limpia.
-# en: 0898e319
+# en: 2a29bced
 why-no-candidate = Además, el broker { $broker } no está ni en el ISR ni en el ELR de { $partition }. Aunque vuelva, solo lo escogería una elección no limpia.
 # en: 21fff99f
 why-not-elected-in-elr = El broker { $broker } está en el ELR: tiene todos los registros confirmados, pero solo se le elige si nadie del ISR puede liderar.
@@ -368,7 +368,7 @@ why-awaits-election = El broker { $broker } ya puede liderar, pero el controlado
     [none] Hará una cuando alguien la pida o se readmita a un broker.
    *[other] Hará una al revisar los líderes preferidos en { DURATION($ends_in) }, cuando alguien la pida o cuando se readmita a un broker.
 }
-# en: bd696c3c
+# en: e5994539
 why-unclean-election-allowed = { $ends_in ->
     [none] unclean.leader.election.enable=true: se puede elegir una réplica a la que quizá le falten registros.
    *[other] unclean.leader.election.enable=true: en { DURATION($ends_in) } el controlador elegirá una réplica a la que quizá le falten registros, si hay alguna activa.
@@ -402,7 +402,7 @@ why-process-halted-with = { CAPITAL_NODE($node) } corre en un mismo proceso con 
 why-cannot-start = El broker { $broker } está caído, y vuelve a terminar en cada arranque: replica.fetch.wait.max.ms no puede superar { $setting }.
 # en: dc7f6b25
 why-broker-not-registered = El broker { $broker } no está registrado en el controlador.
-# en: d31793f7
+# en: b58e4811
 why-registers-once = Un proceso se registra una sola vez, y el del broker { $broker } ya lo hizo. El controlador rechaza sus latidos hasta que se reinicie.
 # en: 3b3d60e7
 why-fenced = El controlador excluyó al broker { $broker }.
@@ -434,7 +434,7 @@ why-next-registration = Este proceso del broker { $broker } no está registrado,
 # en: e0d67b47
 why-old-session = El proceso anterior del broker { $broker } sigue registrado, y su sesión dura { DURATION($ends_in) }
     más (broker.session.timeout.ms). Hasta entonces el controlador responde al nuevo con DUPLICATE_BROKER_REGISTRATION.
-# en: 6268aac8
+# en: faaa0e89
 why-needs-own-registration = Será readmitido cuando lea su propia alta, en el { $registration_offset } del log de metadatos. Está en { $metadata_offset }.
 # en: 124d7092
 why-metadata-behind = { $records ->
@@ -488,7 +488,7 @@ why-batch-behind-another = { $numbered ->
     [true] Su número de secuencia sigue al de un lote anterior de { $partition }, que debe completarse primero.
    *[false] Con una sola petición en vuelo, el lote anterior de { $partition } debe completarse primero.
 }
-# en: e492e8e9
+# en: f4b09425
 why-lingers = Espera a que se sumen más registros al lote: { DURATION($ends_in) } más (linger.ms), o hasta que el lote se llene.
 # en: 023a1786
 why-records-in-flight-limit = Cinco o más registros de { $partition } siguen sin respuesta. Un productor idempotente de librdkafka no le envía más entretanto.
@@ -503,7 +503,7 @@ why-in-flight-limit = { $node } tiene { $limit ->
     [1] { $limit } petición
    *[other] { $limit } peticiones
 } al broker { $broker } sin respuesta, que es su límite (max.in.flight.requests.per.connection).
-# en: b22903a4
+# en: 1af17259
 why-knows-no-leader = Los metadatos de { $node } no indican ningún líder de { $partition }.
 # en: ffba31b8
 why-metadata-first = { $node } pide metadatos antes de enviar nada más.
@@ -514,7 +514,7 @@ why-position-unsettled = { $resets ->
 }
 # en: 02138bc2
 why-nothing-waits = { $node } no espera nada.
-# en: 6a06cbf5
+# en: b73581ef
 why-read-failed = poll() de { $consumer } falló para { $partition }: su aplicación debe elegir otra posición.
 # en: e55a5e3d
 why-asks-for-metadata = { $node } pide metadatos y reintenta. { $leader ->
@@ -589,9 +589,9 @@ why-group-shorter-leader = El broker { $broker } fue elegido líder de { $partit
 why-group-lag-without-leader = El grupo { $group } confirmó el offset { $committed } de { $partition }. Sin líder no se conoce su lag.
 # en: 115bc962
 why-group-lag-without-offset = El grupo { $group } no confirmó ningún offset de { $partition }, así que las herramientas no muestran lag.
-# en: 1b8f09e4
+# en: d408d3d6
 why-group-only-markers = Entre ambos solo hay marcadores de transacción. Ninguna aplicación los ve: un commit del offset del último registro + 1 queda antes de ellos; uno de la posición, no.
-# en: 94c5e4c6
+# en: 3fe6f92e
 why-group-pending-in-transaction = Una transacción hizo commit del offset { $offset }. Contará cuando su marcador esté en __consumer_offsets; hasta entonces, a un nuevo dueño se le pide esperar.
 # en: 542a2ef6
 why-group-nobody-reads = { $members ->
@@ -618,7 +618,7 @@ why-group-committing = { $consumer } necesita la respuesta de su coordinador par
 why-group-committed = El último commit de { $consumer } funcionó.
 # en: 6b06f27b
 why-group-commit-failed = El último commit de { $consumer } falló con { $exception }. { error-explained }
-# en: 3518499d
+# en: f222448d
 why-group-is = { $state ->
     [none] Ningún coordinador conoce ahora el grupo { $group }.
    *[other] El grupo { $group } está en { $state } en la época { $epoch }, con { n-members }.
@@ -632,7 +632,7 @@ why-group-waits-for = { COUNT($to_give_up) ->
     [0] El coordinador espera un { $api } de { $consumer }.
    *[other] El coordinador espera a que { $consumer } ceda { AND($to_give_up) }.
 }
-# en: ab877c16
+# en: 8fe5eb21
 why-group-abandoned = El coordinador aún cuenta una membresía anterior de { $consumer }, por la que nadie envía latidos.
 # en: c2c66b33
 why-group-session-ends = La sesión de { $consumer } acaba en { DURATION($ends_in) }. Entonces sus particiones pasarán a los demás miembros.
@@ -649,9 +649,9 @@ why-group-throws = poll() de { $consumer } lanza { $exception }.
 why-group-fetches-offsets = { $consumer } pide a su coordinador los offsets confirmados.
 # en: 3f8d7fac
 why-group-joining = { $consumer } se está uniendo a su grupo, y mientras no lee nada.
-# en: b89a8b60
+# en: 3f3179e4
 why-group-spare = { $consumer } no tiene partición: cada una va a un solo miembro, y no hay para todos.
-# en: 09928b13
+# en: 5df0b27d
 why-group-lives-in = El grupo { $group } se guarda en { $partition }. Su líder es el coordinador, y responde cuando todo lo que escribió está replicado.
 # en: 916f9783
 why-group-partition-missing = A __consumer_offsets le falta la partición del grupo. Los brokers esperan { n-partitions } (offsets.topic.num.partitions).
@@ -669,7 +669,7 @@ why-txn-at-coordinator = El broker { $coordinator } coordina { $transactional_id
 why-txn-holds = La transacción que empieza en el offset { $first_offset } es del id de productor { $producer_id }.
 # en: 495e80a0
 why-txn-holds-with-id = La transacción que empieza en el offset { $first_offset } es del id de productor { $producer_id } (transactional.id { $transactional_id }).
-# en: ce59c412
+# en: b000ddb5
 why-txn-ongoing = Su productor no la confirmó ni la abortó. transaction.timeout.ms vence en { DURATION($times_out_in) }; el coordinador la abortará en su primera revisión posterior.
 # en: 537ff776
 why-txn-timed-out = transaction.timeout.ms venció. El coordinador la abortará en su próxima revisión, si puede escribir en __transaction_state.
@@ -696,7 +696,7 @@ why-txn-in-error = { $is_fatal ->
     [true] { $producer } solo puede cerrarse.
    *[false] { $producer } solo puede abortar su transacción.
 } { error-explained }
-# en: 3e53a917
+# en: 968723cf
 why-txn-coordinated-in = El coordinador de { $key } es el líder de { $partition }, y debe replicar allí cada cambio.
 # en: c87775f8
 why-txn-no-internal-topic = { $topic } no se puede crear. Necesita { $replication_factor ->
@@ -706,11 +706,11 @@ why-txn-no-internal-topic = { $topic } no se puede crear. Necesita { $replicatio
     [one] { $brokers } broker
    *[other] { $brokers } brokers
 }.
-# en: 959fe74c
+# en: ba2ee99c
 why-txn-awaits-verification = Es la primera escritura de la transacción en la partición, así que el broker { $broker } pregunta antes al coordinador de { $transactional_id }.
 # en: 8cb2b0d9
 why-txn-not-verified = El líder no pudo verificar que la partición está en la transacción; la causa no es su ISR. { error-explained }
-# en: 9d57453b
+# en: 4ee62f2a
 why-txn-state-not-replicated = El broker { $coordinator } escribió { $state } en { $partition }, y responderá cuando el high watermark lo pase.
 # en: 5dec74ee
 n-voters = { $voters ->
@@ -719,7 +719,7 @@ n-voters = { $voters ->
 }
 # en: a7fbaae1
 why-quorum-active = { CAPITAL_NODE($node) } es el controlador activo, en la época { $epoch }. Llega a { $reached } de { n-voters }, contándose a sí mismo, y confirmar requiere { $needed }.
-# en: 4b151ffd
+# en: 1ddba2c2
 why-quorum-no-majority = Los controladores han perdido la mayoría. { why-quorum-needs } Hasta que se recupere, no se elige ningún líder, no cambia ningún ISR y no se crea nada.
 # en: d64c2bd8
 why-quorum-needs = El quórum necesita { $needed } de sus { n-voters }, pero { $reached ->
@@ -739,7 +739,7 @@ why-quorum-leads = { $is_active ->
     [true] { CAPITAL_NODE($node) } ganó la elección de la época { $epoch } y es el controlador activo.
    *[false] { CAPITAL_NODE($node) } ganó la elección de la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
 }
-# en: 95599fb6
+# en: e21e7659
 why-quorum-asks-for-votes = { $pre_vote ->
     [true] { CAPITAL_NODE($node) } pide prevotos en la época { $epoch }.
    *[false] { CAPITAL_NODE($node) } pide votos en la época { $epoch }.
@@ -751,14 +751,14 @@ why-quorum-asks-for-votes = { $pre_vote ->
 why-quorum-resigned = { CAPITAL_NODE($node) } lideró la época { $epoch } y renunció.
 # en: 0977b27b
 why-quorum-knows-no-leader = { CAPITAL_NODE($node) } no conoce al líder del quórum, y se lo pregunta a los controladores.
-# en: aa6a69e1
+# en: 38c4f1b1
 why-quorum-on-another-disk = El conjunto de votantes indica un disco que ya no tiene. No vota hasta que se le quite y se le vuelva a añadir.
 # en: d7d53615
 why-quorum-uncommitted = { CAPITAL_NODE($node) } tiene { $records ->
     [1] { $records } registro
    *[other] { $records } registros
 } sin confirmar en su log de metadatos.
-# en: a26a0623
+# en: b91ff723
 why-quorum-times-out = { $role ->
     [leader] En { DURATION($ends_in) }, { NODE($node) } renunciará, salvo que antes le haga fetch una mayoría.
     [follower] En { DURATION($ends_in) }, { NODE($node) } pedirá prevotos, salvo que antes logre un fetch.
@@ -766,7 +766,7 @@ why-quorum-times-out = { $role ->
     [resigned] En { DURATION($ends_in) }, { NODE($node) } pasará a la siguiente época, salvo que antes sepa de un sucesor.
    *[other] En { DURATION($ends_in) }, { NODE($node) } abandonará esta ronda, salvo que antes se decida.
 }
-# en: cf90eff6
+# en: 9d8606b7
 why-quorum-answer-waits = { CAPITAL_NODE($node) } retiene su respuesta a { $api } hasta que el log de metadatos esté confirmado hasta { $offset }. El high watermark es { $high_watermark }.
 # en: e4f3da14
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } aún cree que { NODE($leader) } es el controlador activo. Sus fetches del log de metadatos aún no han encontrado al nuevo.
@@ -808,12 +808,12 @@ why-sequence-not-checked = { $producer } es idempotente, pero el número de secu
 why-took = { $producer } tuvo el resultado para { $record } en { $partition } { DURATION($total) } después de send().
 # en: aafd5ef2
 why-spent-in-producer = Pasó { DURATION($micros) } en el productor, sin enviar.
-# en: 8e837152
+# en: ef51831c
 why-spent-until-append = { $attempts ->
     [1] Pasó { DURATION($micros) } enviado, pero aún sin escribir por un líder.
    *[other] Pasó { DURATION($micros) } en { $attempts } intentos de escritura.
 }
-# en: ccbe5485
+# en: c2c8515f
 why-spent-replicating = Se escribió, y esperó { DURATION($micros) } a ser confirmado (acks=all).
 # en: 445ebb6c
 why-spent-until-answer = A partir de ahí, el resultado tardó { DURATION($micros) }.
@@ -822,7 +822,7 @@ why-meanwhile = Es la parte más larga. Este era el estado { DURATION($after) } 
 # en: 0f1e2726
 why-writes-accepted = El broker { $broker } acepta escrituras en { $partition }: su ISR ({ $isr }) tiene { n-members },
     y acks=all necesita { $min_insync_replicas }.
-# en: ef93be43
+# en: 1730de09
 why-writes-refused = El broker { $broker } rechaza acks=all con NOT_ENOUGH_REPLICAS: el ISR de { $partition } ({ $isr })
     tiene { n-members }, y necesita { $min_insync_replicas } (min.insync.replicas). { $commits ->
     [true] Acepta acks=1 y acks=0, y confirma esos registros.
@@ -834,7 +834,7 @@ why-assigned = La asignación de { $partition } incluye { broker-list }.
 why-reassigned = Una reasignación nombró los brokers hace { DURATION($ago) }.
 # en: 655a8b40
 why-assigned-by-hand = La petición que creó la partición nombró sus brokers, así que no los eligió el controlador.
-# en: 92f83a5c
+# en: c3971156
 why-placed-by-controller = { $has_racks ->
     [true] Los eligió el controlador al crear la partición: toma por turno los racks, y los brokers de cada uno, desde
         un inicio aleatorio.
@@ -852,7 +852,7 @@ why-on-fenced-broker = El broker { $broker } está excluido pero sigue registrad
 # en: 9cca6988
 why-only-replica = La única réplica de { $partition } está en el broker { $broker } (factor de replicación 1), así que
     ningún otro puede relevarlo.
-# en: a55a076a
+# en: ce9bef3f
 why-shared-rack = { COUNT($brokers) } de las { $replicas } réplicas de { $partition } están en el rack { $rack }, en
     { broker-list }, y caen con él.
 # en: f3fe6e9c

@@ -254,11 +254,11 @@ narration-move = 你请求把 { $name } 迁到 { broker-list }。
 narration-move-several = 你请求迁移 { $count } 个分区。
 # en: 054595e7
 narration-move-text = 新增的副本先复制日志；它们进入 ISR 后，旧副本才被移除。
-# en: 3a5eca0f
+# en: bc1a20b9
 narration-moved = { $name } 的副本现在位于 { broker-list }。
 # en: 2420f9ff
 narration-moved-text = 迁移已完成。其中第一个是首选 Leader。
-# en: fc0a8ca1
+# en: a97618d0
 narration-not-moved = { $name } 的副本原本就在 { broker-list } 上。
 # en: de9c3c19
 narration-not-moved-text = 没有迁移任何内容。
@@ -334,7 +334,7 @@ narration-silent-member = { $silence ->
     [not-polling] { $node } 不再调用 poll，但仍算作成员。
    *[other] { $node } 仍算作成员。
 }
-# en: c8d98e0c
+# en: 4ce4a725
 narration-silent-member-text = { $silence ->
     [not-polling] max.poll.interval.ms 过去之前，谁也得不到它的分区。
     [down] 它的会话结束之前，谁也得不到它的分区。
@@ -380,7 +380,7 @@ narration-txn-stopped-text = { $held ->
 }
 # en: ec649598
 narration-txn-exception = { $node } 得到了 { $exception }。
-# en: 3c2636f0
+# en: e2300689
 narration-txn-exception-text = { $state ->
     [fatal-error] 只有新的生产者才能继续。
     [abortable-error] 它必须中止事务。
@@ -419,7 +419,7 @@ narration-txn-ending = { $node } 正在结束事务。
 narration-txn-ending-text = 协调器先存下决定，再让每个分区写入事务标记。
 # en: a9b66f75
 narration-txn-committed = 事务已提交。
-# en: 55ed77d6
+# en: e10d724c
 narration-txn-committed-text = 它不再挡住读者。在它写过的每个分区中，事务标记各占了一个偏移量。
 # en: d931a6af
 narration-txn-aborted = 事务已中止。

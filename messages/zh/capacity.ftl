@@ -155,7 +155,7 @@ why-throttle = { $is_leader ->
 why-throttle-counts-in-sync = { $in_sync } 个同步 Follower 若有流量，不会被暂缓，但会占用同一份配额。
 # en: 49f67664
 why-throttle-is-shared = 它与另外 { $out_of_sync } 个正在追赶的副本共用这个速率。
-# en: 0a65e820
+# en: d16ee83d
 why-copies-from = Broker { $broker } 从 Broker { $leader } 复制 { $partition }。两者各有自己的限流，它需要 Broker 上设有限额，且其副本在主题的列表中。
 # en: de011590
 why-throttle-not-set = Broker { $broker } 没有设置 { $side }.replication.throttled.rate，它的副本也不在 { $side }.replication.throttled.replicas 中。
@@ -178,7 +178,7 @@ why-transfer = { $api ->
     [Fetch] 从 { NODE($from) } 到 { NODE($to) } 的 Fetch 响应正在传输：
    *[other] 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 请求正在传输：
 }共 { $total }，还剩 { $left }，按当前的 { $rate } 需要 { DURATION($ends_in) }。
-# en: ada2cc12
+# en: bdb52c03
 why-transfer-of-backlog = 它携带着 { AND($catching_up) } 的积压。{ CAPITAL_NODE($to) } 对这个 Leader 同一时间只有一个拉取，所以它的所有分区都要等它。
 # en: 85b8d241
 why-shared-with = { COUNT($others) ->
@@ -208,9 +208,9 @@ why-disk-use = { $has_deleted ->
     [true] Broker { $broker } 的日志占用了 { $capacity } 中的 { $used }。其中有 { $deleted } 是已删除的文件，它们会保留 log.segment.delete.delay.ms。
    *[false] Broker { $broker } 的日志占用了 { $capacity } 中的 { $used }。
 }
-# en: 003bea00
+# en: df96f4b4
 why-halted = Broker { $broker } 因磁盘放不下一次追加而终止。它的记录完好无损。在磁盘有更多空间之前，它无法启动。
-# en: 102cfc25
+# en: a8eab07c
 why-needs-space = Broker { $broker } 的记录完好，但在获得更多磁盘空间之前无法再次启动。
 # en: 780a3c74
 why-log-size = { $partition } 的日志有 { $bytes }。
@@ -293,7 +293,7 @@ narration-rack = { $capital ->
     [true] 机架 { $rack }
    *[false] 机架 { $rack }
 }
-# en: 7e9a01a5
+# en: 0afd1b3f
 narration-rack-replicas = { $partitions ->
     [0] 每个分区在 { broker-list } 之外都有副本。
    *[other] 有 { $partitions } 个分区在 { broker-list } 之外没有副本。
@@ -330,7 +330,7 @@ narration-retention-deleted = { $by_size ->
     [true] 保留策略删除了 { $partition } 最旧的记录（retention.bytes）。
    *[false] 保留策略删除了 { $partition } 最旧的记录（retention.ms）。
 }
-# en: 9c4675e3
+# en: fc32f98f
 narration-follower-restarted = 保留策略的删除越过了 Broker { $broker } 的进度：它清空了 { $partition } 的日志，从 Leader 日志的起点重新开始。
 # en: df2d83ba
 narration-change-halted = { CAPITAL_NODE($node) } 终止了：{ halt-cause }。

@@ -1,4 +1,4 @@
-# en: d85fcf59
+# en: cc68500d
 narration-wait-shortened = 这段等待在此已缩短。
 # en: 81ed498e
 narration-of-partition = { $partition ->
@@ -14,7 +14,7 @@ narration-for-partition = { $partition ->
 narration-process = { NODE($node) }
 # en: 831b5fae
 narration-error = { error-explained }
-# en: 3c5031fd
+# en: fe219170
 narration-error-detail = { $error }：{ $detail }
 # en: 9a258019
 narration-leaderless = { narration-for-partition }没有 Leader。既不能写，也不能读。
@@ -88,7 +88,7 @@ narration-joined-isr = { narration-for-partition }{ narration-brokers-are } 现�
 narration-keeps-leading = Broker { $leader } 仍是 Leader。
 # en: 6556a339
 narration-back = Broker { $broker } 回来了。
-# en: 1a899790
+# en: 030e94b2
 narration-registers = { $has_old_session ->
     [true] 旧会话结束后，它会向控制器注册。
    *[false] 它向控制器注册，并得知自己的角色。
@@ -266,7 +266,7 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
 # en: 6d19bed7
 narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
-# en: e0c67098
+# en: 18f4ae25
 narration-newest-lost = 最新的一条是记录 { $name }。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。

@@ -73,7 +73,7 @@ problem-writes = { $count ->
 }
 # en: 21ff5194
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
-# en: 52a8695d
+# en: 92d97bc6
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
     [metadata] 在等待元数据
@@ -150,7 +150,7 @@ problem-not-copied = 下一任 Leader（Broker { $leader }）还没有复制{ pr
     [cut-off] 断开连接并失去了 Leader 身份
    *[other] 失去了 Leader 身份
 }
-# en: b815400f
+# en: d84c8b99
 problem-deposed-leader = Broker { $broker } { $state ->
     [cut-off] 连接已断开，在
    *[other] 在
@@ -282,7 +282,7 @@ fix-bandwidth = 恢复 { NODE($nodes) } 的带宽
 fix-disk-space = 给 { NODE($nodes) } 增加磁盘空间
 # en: b76abdb1
 fix-works = 解决办法：{ $fix }。
-# en: 2eac0f73
+# en: c3f8d415
 fix-or-wait = 否则，它会在大约 { DURATION($wait) } 后自行恢复。
 # en: b0b082dc
 fix-wait = 它会在大约 { DURATION($wait) } 后自行恢复。

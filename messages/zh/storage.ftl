@@ -43,13 +43,13 @@ event-tombstone-missed = Broker { $broker } 在 { $partition } 中仍保留已�
 event-marker-missed = Broker { $broker } 错过了 { $partition } 中一个事务的结束：它的 Leader 已移除了偏移量 { $offset } 的标记。
 # en: 65ecc4c9
 event-topic-auto-created = 因为 { NODE($client) } 请求了主题 { $topic }，Broker { $broker } 让它按默认值创建了出来。
-# en: af02364b
+# en: d13fc5e8
 narration-directory-text = 只有写入失败时，Broker 才知道磁盘已满或损坏。
-# en: cce1b55d
+# en: 43874dcf
 narration-repair-disk-text = 它的记录完好无损。已将它下线的 Broker 要重启后才会再用它。
 # en: 32f8efca
 narration-replace-disk-text = 这个 Broker 失去了该磁盘上的副本，其他磁盘上的完好无损。
-# en: 8ff0e3a7
+# en: ba48bf2f
 narration-change-directory-failed = { CAPITAL_NODE($node) } 将 { $path } 连同其中的副本下线：{ write-error }。
 # en: a331ae40
 narration-change-directory-unreported = { CAPITAL_NODE($node) } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
@@ -76,7 +76,7 @@ why-cleaned = 压实已从 Broker { $broker } 的日志中移除 { $partition } 
 }
 # en: fa48a396
 why-undeleted = 键 { $key } 在偏移量 { $tombstone } 被删除，但 Broker { $broker } 从未收到那个墓碑：它的 Leader 在 delete.retention.ms 之后已将其移除。所以偏移量 { $offset } 的值还在。
-# en: 1caff46d
+# en: 5f0b6213
 why-not-cleaned = Broker { $broker } 的清理器还没处理偏移量 { $offset }{ $why ->
     [ratio] ：日志中新内容的比例未超过 min.cleanable.dirty.ratio。
     [active-segment] ：它在活跃日志段中，只有之后的记录才能关闭该段。
@@ -86,11 +86,11 @@ why-not-cleaned = Broker { $broker } 的清理器还没处理偏移量 { $offset
 }
 # en: e994391e
 history-cleaned = 后来压实移除了它：{ cleaning-cause }。这不算丢失。
-# en: 16e1e003
+# en: f93aae28
 why-kept-by-policy = 保留策略对它不适用，因为它的 cleanup.policy 不含 delete。
 # en: 35a7d5e2
 event-auto-creation-refused = Broker { $broker } 未能为 { NODE($client) } 创建主题 { $topic }：{ $error }。
-# en: 95216020
+# en: 7cbf6eed
 narration-same-brokers = { $name } 的副本位于 { broker-list }。
 # en: 884dcf5c
 narration-directory-copying = 一个 broker 正把日志复制到自己的另一块磁盘，同时继续提供服务。

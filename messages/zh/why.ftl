@@ -6,9 +6,9 @@ why-record-not-committed = { $record } 不低于高水位 { $high_watermark }：
 why-record-not-there = Leader 的日志里没有{ $record }：日志止于 { $log_end_offset }。
 # en: 88672f81
 why-record-deleted = { $partition } 的日志始于 { $log_start_offset }：偏移量 { $offset } 已因保留策略或应请求而删除。
-# en: fa100264
+# en: 90d7f621
 why-record-not-stable = { $consumer } 使用 isolation.level=read_committed，所以停在最后稳定偏移量 { $last_stable_offset }。从那里开始的事务还没有结束，或其事务标记还没有提交。{ $record } 在它后面等着。
-# en: 2801c2b5
+# en: db63367f
 why-record-undecided = 没有 Broker 担任 { $partition } 的 Leader，所以不知道{ $record } 是否已提交，也没有谁能读到它。
 # en: 67d378a9
 why-record-not-readable = { $consumer } 不能读取{ $record }：它不低于高水位 { $high_watermark }。
@@ -27,7 +27,7 @@ why-consumer-has-read = { $consumer } 已读取偏移量 { $offset }。它的消
 why-consumer-passed-over = { $consumer } 没有读取偏移量 { $offset }，以后也不会：它的消费位置是 { $position }，已在其后。
 # en: 04cc3daa
 why-not-assigned = { $consumer } 不读取 { $partition }：该分区没有分配给它。
-# en: 6021da82
+# en: 9f347cf1
 why-position-came = { $start ->
     [chosen] 起始位置是它的应用选择的。
     [saved] 它没有保存更靠后的位置可供恢复。
@@ -40,7 +40,7 @@ why-position-came = { $start ->
 }
 # en: ab42b5db
 why-received-again = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }。{ why-position-came }
-# en: 4baf49c4
+# en: 41238cf9
 why-received-after-another = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }，同组的 { $earlier } 已经收到过。{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
@@ -90,7 +90,7 @@ why-promised = { $acks ->
 }
 # en: 96cce619
 why-stored-by = { DURATION($ago) } 前，Broker { $broker } 作为 { $partition } 在 epoch { $epoch } 的 Leader，把它写在偏移量 { $offset }。
-# en: 30394a5b
+# en: b6203935
 why-stored-again = 它被重发，又写入了 { $again } 次。
 # en: 72f4c838
 why-lost-by-truncation = { DURATION($ago) } 前，Broker { $broker } 为跟随 Leader 把它从日志中截断了。
@@ -113,7 +113,7 @@ why-records-lost = { $record ->
     }
    *[other] { $record } 已丢失
 }{ problem-because }
-# en: 6944520e
+# en: 587c456b
 why-newest-lost = 以下步骤追踪最近丢失的那条记录。
 # en: 5bbc18e1
 why-kept-with = 使用 { JOIN($settings, separator: " 加上 ") } 本可以避免：{ $reason }
@@ -149,20 +149,20 @@ why-held-back-by = Broker { $broker } 上一次请求的是偏移量 { $log_end_
 why-held-back-without-fetch = Broker { $broker } 在本 epoch 还没有向这个 Leader 拉取过。
 # en: 806f99aa
 why-counted-as-joining = Broker { $broker } 即将加入 ISR，从现在起就被计入。
-# en: b03765c5
+# en: 34a87089
 why-counted-as-leaving = Broker { $broker } 即将退出 ISR，在控制器同意之前仍被计入。
-# en: 1c80c08c
+# en: 43c611ec
 why-counted-as-caught-up = Broker { $broker } 不在 ISR 中，但最近追上过。Leader 计入它，以便它能加入。
-# en: 694b5bc5
+# en: a8a64b06
 why-has-more-than-leader-knows = { $leader_knows ->
     [-1] 它自己的日志已经到了 { $log_end_offset }。Leader 不知道它的位置，要从它的下一次拉取中得知。
    *[other] 它自己的日志已经到了 { $log_end_offset }。Leader 所知的是 { $leader_knows }，其余要从它的下一次拉取中得知。
 }
-# en: ed002e2e
+# en: b4afa663
 why-follower-high-watermark = Broker { $broker } 的高水位是 { $high_watermark }；它的 Leader（Broker { $leader }）的是 { $leaders }。Follower 只能从拉取的响应中得知高水位。
-# en: 80644ebe
+# en: b246f880
 why-follower-has-high-watermark = Broker { $broker } 知道 Leader 的高水位 { $high_watermark }。下一个值会随拉取的响应传来。
-# en: 222e05ad
+# en: 9a2b543f
 why-told-with-divergence = Broker { $leader } 已经发送过 { $high_watermark }，就在让 Broker { $broker } 截断日志的那个响应里，而 Follower 会忽略这种响应的其余部分。在同一个拉取会话中，只有出现新记录，或高水位、日志起始偏移量变化时，Leader 才会再次发送它。
 # en: bb94b059
 why-request-not-arrived = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 在 { DURATION($ago) } 前发出，还没有到达。
@@ -174,7 +174,7 @@ why-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 正在途中
 why-answer-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 响应正在途中，{ DURATION($arrives_in) } 后到达。
 # en: b6c33951
 why-asked = { CAPITAL_NODE($from) } 在 { DURATION($ago) } 前向 { NODE($to) } 发送了 { $api }。还没有响应。
-# en: 6dd29b20
+# en: 92932c19
 why-received = { NODE($to) } 在 { DURATION($ago) } 前读取了来自 { NODE($from) } 的 { $api }，尚未响应。
 # en: 39e05174
 why-waits-in-socket = { $api } 已经到达，在 { NODE($node) } 的套接字中等待读取。
@@ -207,19 +207,19 @@ why-tries-again = { $setting ->
 }
 # en: 9f7def90
 why-backs-off = { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }，每次失败后加倍，最多到 { $max }）。
-# en: ccf95caa
+# en: 94c1c4a8
 why-fetch-parked = Broker { $broker } 从 { $fetch_offset } 对 { $partition } 的拉取挂起在 Broker { $leader } 上，那里当时没有新记录。新记录会唤醒它，否则 { DURATION($ends_in) } 后响应。
 # en: cb494da6
 why-fetch-without-it = Broker { $broker } 当前发往 Broker { $leader } 的拉取不包含 { $partition }。下一次拉取会包含它。
 # en: f006b8b6
 why-fetching-stopped = Broker { $broker } 出错后停止了拉取 { $partition }。有了新的 Leader epoch，它会重新开始。
-# en: f16c1629
+# en: 99a2e160
 why-replica-held-back = Broker { $broker } 在 { $partition } 中被 hold-replica 拖住。你让这个副本追上时，它才恢复拉取。
 # en: a1ac12a2
 why-fetch-waits = { $partition } 的 { $fetch_offset } 处还没有记录。第一条记录一到就会发出；否则 { DURATION($ends_in) } 后发出空响应。
 # en: e0ad1399
 why-fetch-waits-for-bytes = 已有可用的记录，但不足 { NODE($node) } 要求的 { $min_bytes } 字节（{ $setting }）。数据一够就会响应，否则在 { DURATION($ends_in) } 后响应。
-# en: dc20b54f
+# en: 80b4116b
 why-in-isr = { $caught_up_ago ->
     [none] Broker { $broker } 在 { $partition } 的 ISR 中。它的位置是 { $log_end_offset }。
    *[other] Broker { $broker } 在 { $partition } 的 ISR 中：Leader 上次发现它已追上是在 { DURATION($caught_up_ago) } 前。它的位置是 { $log_end_offset }；落后多少条记录无关紧要。
@@ -228,15 +228,15 @@ why-in-isr = { $caught_up_ago ->
 why-not-in-isr = Broker { $broker } 不在 { $partition } 的 ISR 中。
 # en: 7a02a2e5
 why-cannot-join = { $partition } 没有活跃的 Leader 时，Broker { $broker } 无法加入 ISR。
-# en: c1af8f83
+# en: 8d19894f
 why-leader-unaware = 在 Leader 自己的元数据显示 Broker { $broker } 是活跃副本之前，Leader 不会把它加入 ISR。
 # en: 0f2a9416
 why-leader-is-in-isr = Broker { $broker } 是 { $partition } 的 Leader。Leader 总是在 ISR 中。
 # en: 94201860
 why-not-a-replica = Broker { $broker } 没有 { $partition } 的副本：该分区分配给了 { $assigned }。
-# en: cbb1b819
+# en: 61e2f647
 why-joining = Broker { $broker } 即将加入 { $partition } 的 ISR。计算高水位时已计入它，但控制器确认之前它还不是成员。
-# en: 1190b582
+# en: 0521a9e1
 why-leaving = { $caught_up_ago ->
     [none] Broker { $broker } 即将退出 { $partition } 的 ISR：它在本 epoch 没有追上过。
    *[other] Broker { $broker } 即将退出 { $partition } 的 ISR：它上次追上是在 { DURATION($caught_up_ago) } 前。
@@ -244,26 +244,26 @@ why-leaving = { $caught_up_ago ->
     [-1] Leader 不知道它的位置。
    *[other] 它的位置是 { $log_end_offset }。
 }控制器确认变更之前，它仍是成员。
-# en: dc671ed7
+# en: d5a6c558
 why-needs-high-watermark = 它必须先到达高水位 { $high_watermark }。它现在位于 { $log_end_offset }。
-# en: fb7feeae
+# en: c114aed7
 why-needs-epoch-start = 它必须先到达 Leader 的 epoch 起点 { $epoch_start_offset }。它现在位于 { $log_end_offset }。
-# en: 68e008f6
+# en: 0ecc5322
 why-never-fetched-in-epoch = Broker { $broker } 在 epoch { $epoch } 还没有拉取过，所以 Leader 不知道它的日志末端偏移量。
 # en: 8b6dc46c
 why-fetched-as-former = Leader 上一次收到的 Broker { $broker } 的拉取不算数：它不是来自 Leader 所知的已注册进程。这种情况出现在重启前后。
-# en: f63bf6a8
+# en: 1bfa150f
 why-joins-with-next-fetch = 它满足加入的条件。它下一次拉取时，Leader 会向控制器提议。
 # en: b6a8f39e
 why-isr-needs-controller = 控制器收到 Leader（Broker { $leader }）的提议之前，没有谁会退出或加入 { $partition } 的 ISR。
-# en: e840a754
+# en: a32cc4af
 why-proposal-pending = { $refused ->
     [none] Leader（Broker { $leader }）已向控制器请求 { $partition } 的新 ISR，正在等待响应。
    *[other] 控制器对 Broker { $leader } 为 { $partition } 提议的 ISR 返回了 { $refused }。Broker { $leader } 正在等待元数据更新。
 }在此之前，它按较大的集合计算。
 # en: d72beb38
 why-leader-has-other-isr = Broker { $leader } 使用的 ISR 是 { $isr }；控制器上的是 { $on_record }。
-# en: 7ef3f599
+# en: c9fc1445
 why-acts-in-epoch = Broker { $broker } 处于 { $partition } 的 epoch { $epoch }，Leader 处于 epoch { $on_record }。两者的 epoch 相同之前，它无法复制。
 # en: 9654d95c
 why-acts-without-role = Broker { $broker } 还没有得知它在 { $partition } 中的角色。Leader 处于 epoch { $on_record }。
@@ -272,7 +272,7 @@ why-may-lag = { $ends_in ->
     [0] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms），这段时间已经过去。
    *[other] 它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）：还剩 { DURATION($ends_in) }。
 }
-# en: b6e13583
+# en: b87ccf1a
 why-at-leaders-end = Leader 有的它都有，只要没有写入，它就一直同步。有写入之后，它最多可以 { DURATION($limit) } 不追上（replica.lag.time.max.ms）。
 # en: 69e91daa
 why-will-leave-isr = { $lag_ends_in ->
@@ -299,15 +299,15 @@ why-elected = Broker { $broker } 于 { DURATION($ago) } 前在 epoch { $epoch } 
 why-ground-led-already = 它本来就是 Leader，继续留任。
 # en: c6baa07d
 why-ground-preferred = 控制器选择它，是因为它当时处于活跃状态且排在分配列表首位，即首选 Leader。
-# en: 0690607b
+# en: 40833be0
 why-ground-first-in-isr = 控制器选择它，是因为它是分配列表中第一个活跃的同步副本。日志长度不起作用。
 # en: 85445205
 why-ground-first-in-elr = ISR 为空，所以控制器选择了分配列表中第一个活跃的 ELR 成员。
-# en: c7bd88ad
+# en: 73107682
 why-ground-last-known-leader = ISR 和 ELR 当时都为空，而它是最后已知 Leader。它可能缺少已提交记录。
 # en: d0e6bfb7
 why-ground-unclean = 这是 Unclean 选举：它既不在 ISR 中，也不在 ELR 中，可能缺少已提交记录。
-# en: 39fe0e0f
+# en: 1dfec037
 why-ground-without-consent = 它既不在 ISR 中，也不在 ELR 中，也没有人允许这样做：Kafka 不会选举它。
 # en: 70d00400
 why-does-not-act-yet = 控制器已选 Broker { $broker } 为 { $partition } 在 epoch { $epoch } 的 Leader，但这个 Broker 并没有履行这个角色。
@@ -334,11 +334,11 @@ why-not-elected-shutting-down = Broker { $broker } 不能当选：它正在关�
 why-not-elected-leaving = Broker { $broker } 不能当选：它正被隔离，或正在停止。
 # en: 90961526
 why-not-elected-unclean-shutdown = Broker { $broker } 不能当选：它没有正常关闭，所以磁盘上可能缺少它确认过的记录。
-# en: 22751fa2
+# en: 259f5755
 why-not-elected-directory-lost = Broker { $broker } 不能当选：在它报告可用的磁盘之前，控制器仍记着它的副本在已故障或已被更换的磁盘上。
 # en: ea57a8eb
 why-not-elected-not-in-isr = Broker { $broker } 不能当选：它不在 ISR 中，所以可能缺少已提交记录。只有 Unclean 选举才会选它。
-# en: 0898e319
+# en: 2a29bced
 why-no-candidate = Broker { $broker } 也不在 { $partition } 的 ISR 或 ELR 中。即使它恢复，也只有 Unclean 选举才会选它。
 # en: 21fff99f
 why-not-elected-in-elr = Broker { $broker } 在 ELR 中：它拥有全部已提交记录，但只有 ISR 成员都不能担任时才会当选。
@@ -353,7 +353,7 @@ why-awaits-election = Broker { $broker } 现在已可以当选，但控制器此
     [none] 有人请求选举，或有 Broker 解除隔离时，它才会举行。
    *[other] 它会在 { DURATION($ends_in) } 后检查首选 Leader 时举行，或在有人请求选举、有 Broker 解除隔离时举行。
 }
-# en: bd696c3c
+# en: e5994539
 why-unclean-election-allowed = { $ends_in ->
     [none] unclean.leader.election.enable=true：可能缺少记录的副本也可以当选。
    *[other] unclean.leader.election.enable=true：{ DURATION($ends_in) } 后，只要有活跃的副本，即使可能缺少记录，控制器也会选举它。
@@ -387,7 +387,7 @@ why-process-halted-with = { CAPITAL_NODE($node) } 与{ NODE($halted) } 运行在
 why-cannot-start = Broker { $broker } 已宕机，而且每次启动都会再次退出：replica.fetch.wait.max.ms 不能大于 { $setting }。
 # en: dc7f6b25
 why-broker-not-registered = Broker { $broker } 没有向控制器注册。
-# en: d31793f7
+# en: b58e4811
 why-registers-once = 一个进程只注册一次，而 Broker { $broker } 的进程已经注册过。在它重启之前，控制器会拒绝它的心跳。
 # en: 3b3d60e7
 why-fenced = 控制器已隔离 Broker { $broker }。
@@ -416,7 +416,7 @@ why-next-heartbeat = Broker { $broker } 将在 { DURATION($ends_in) } 后发送�
 why-next-registration = Broker { $broker } 的这个进程尚未注册，因此不发送心跳。它将在 { DURATION($ends_in) } 后发送 BrokerRegistration。
 # en: e0d67b47
 why-old-session = Broker { $broker } 的上一个进程仍处于注册状态，其会话还会持续 { DURATION($ends_in) }（broker.session.timeout.ms）。在此之前，控制器会以 DUPLICATE_BROKER_REGISTRATION 响应新进程。
-# en: 6268aac8
+# en: faaa0e89
 why-needs-own-registration = 它读到自己的注册记录（元数据日志的 { $registration_offset } 处）后才会解除隔离。它现在位于 { $metadata_offset }。
 # en: 124d7092
 why-metadata-behind = { $records ->
@@ -461,7 +461,7 @@ why-batch-behind-another = { $numbered ->
     [true] 它的序列号排在 { $partition } 的一个较早批次之后，那个批次必须先完成。
    *[false] 同一时间只允许一个在途请求，所以 { $partition } 的上一个批次必须先完成。
 }
-# en: e492e8e9
+# en: f4b09425
 why-lingers = 它在等待更多记录加入批次：再等 { DURATION($ends_in) }（linger.ms），或等到批次装满。
 # en: 023a1786
 why-records-in-flight-limit = { $partition } 有五条或更多记录还没有响应。幂等的 librdkafka 生产者此时不再向它发送。
@@ -473,7 +473,7 @@ why-producer-has-failed = { $producer } 已永久停止：Leader 拒绝了紧接
 why-no-producer-id = { $node } 是幂等的，但还没有生产者 ID：没有它就不会发送记录。
 # en: 06cd10ca
 why-in-flight-limit = { $node } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
-# en: b22903a4
+# en: 1af17259
 why-knows-no-leader = { $node } 的元数据中没有 { $partition } 的 Leader。
 # en: ffba31b8
 why-metadata-first = { $node } 先请求元数据，再发送其他内容。
@@ -484,7 +484,7 @@ why-position-unsettled = { $resets ->
 }
 # en: 02138bc2
 why-nothing-waits = { $node } 没有在等待任何事。
-# en: 6a06cbf5
+# en: b73581ef
 why-read-failed = { $consumer } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
 # en: e55a5e3d
 why-asks-for-metadata = { $node } 请求元数据后重试。{ $leader ->
@@ -554,9 +554,9 @@ why-group-shorter-leader = Broker { $broker } 在 { DURATION($ago) } 前从 ISR 
 why-group-lag-without-leader = 消费组 { $group } 在 { $partition } 的已提交偏移量是 { $committed }。没有 Leader，无法知道它的滞后。
 # en: 115bc962
 why-group-lag-without-offset = 消费组 { $group } 没有提交过 { $partition } 的偏移量，所以工具不显示滞后。
-# en: 1b8f09e4
+# en: d408d3d6
 why-group-only-markers = 两者之间只有事务标记。应用看不到它们：提交最后一条记录的偏移量 + 1 会停在它们之前，提交消费位置则不会。
-# en: 94c5e4c6
+# en: 3fe6f92e
 why-group-pending-in-transaction = 一个事务提交了偏移量 { $offset }。它的事务标记写入 __consumer_offsets 后才生效；在此之前，新的持有者会被要求等待。
 # en: 542a2ef6
 why-group-nobody-reads = { $members ->
@@ -583,7 +583,7 @@ why-group-committing = { $consumer } 需要协调器的响应才能完成提交�
 why-group-committed = { $consumer } 的上一次提交成功了。
 # en: 6b06f27b
 why-group-commit-failed = { $consumer } 的上一次提交因 { $exception } 失败。{ error-explained }
-# en: 3518499d
+# en: f222448d
 why-group-is = { $state ->
     [none] 目前没有协调器知道消费组 { $group }。
    *[other] 消费组 { $group } 处于 { $state }，epoch 为 { $epoch }，有 { n-members }。
@@ -597,7 +597,7 @@ why-group-waits-for = { COUNT($to_give_up) ->
     [0] 协调器在等待 { $consumer } 的 { $api }。
    *[other] 协调器在等待 { $consumer } 放弃 { AND($to_give_up) }。
 }
-# en: ab877c16
+# en: 8fe5eb21
 why-group-abandoned = 协调器仍计入 { $consumer } 之前的一个成员身份，而已经没有谁为它发送心跳。
 # en: c2c66b33
 why-group-session-ends = { $consumer } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
@@ -614,9 +614,9 @@ why-group-throws = { $consumer } 的 poll() 抛出 { $exception }。
 why-group-fetches-offsets = { $consumer } 正在向协调器询问已提交偏移量。
 # en: 3f8d7fac
 why-group-joining = { $consumer } 正在加入消费组，其间不读取任何记录。
-# en: b89a8b60
+# en: 3f3179e4
 why-group-spare = { $consumer } 没有分区：每个分区只归一个成员，而分区不够分。
-# en: 09928b13
+# en: 5df0b27d
 why-group-lives-in = 消费组 { $group } 存储在 { $partition } 中。该分区的 Leader 是协调器，它写入的内容都复制完成后才响应。
 # en: 916f9783
 why-group-partition-missing = __consumer_offsets 缺少这个消费组的分区。Broker 预期有 { n-partitions }（offsets.topic.num.partitions）。
@@ -634,7 +634,7 @@ why-txn-at-coordinator = Broker { $coordinator } 是 { $transactional_id } 的�
 why-txn-holds = 从偏移量 { $first_offset } 开始的事务属于生产者 ID { $producer_id }。
 # en: 495e80a0
 why-txn-holds-with-id = 从偏移量 { $first_offset } 开始的事务属于生产者 ID { $producer_id }（transactional.id { $transactional_id }）。
-# en: ce59c412
+# en: b000ddb5
 why-txn-ongoing = 它的生产者既没有提交，也没有中止。transaction.timeout.ms 将在 { DURATION($times_out_in) } 后到期；协调器会在此后的第一次检查时中止它。
 # en: 537ff776
 why-txn-timed-out = transaction.timeout.ms 已到期。只要能写入 __transaction_state，协调器就会在下一次检查时中止它。
@@ -661,21 +661,21 @@ why-txn-in-error = { $is_fatal ->
     [true] { $producer } 只能被关闭。
    *[false] { $producer } 只能中止它的事务。
 }{ error-explained }
-# en: 3e53a917
+# en: 968723cf
 why-txn-coordinated-in = { $key } 的协调器是 { $partition } 的 Leader，每项变更都必须在那里完成复制。
 # en: c87775f8
 why-txn-no-internal-topic = 无法创建 { $topic }。它需要 { $replication_factor } 个副本（{ $setting }），但集群只有 { $brokers } 个 Broker。
-# en: 959fe74c
+# en: ba2ee99c
 why-txn-awaits-verification = 这是该事务首次写入这个分区，所以 Broker { $broker } 先询问 { $transactional_id } 的协调器。
 # en: 8cb2b0d9
 why-txn-not-verified = Leader 无法确认该分区在事务中；原因不在它的 ISR。{ error-explained }
-# en: 9d57453b
+# en: 4ee62f2a
 why-txn-state-not-replicated = Broker { $coordinator } 已把 { $state } 写入 { $partition }，高水位越过后才响应。
 # en: 5dec74ee
 n-voters = { $voters } 个投票者
 # en: a7fbaae1
 why-quorum-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。{ n-voters }中它能连上 { $reached } 个（包括自己），提交需要 { $needed } 个。
-# en: 4b151ffd
+# en: 1ddba2c2
 why-quorum-no-majority = 控制器已失去多数派。{ why-quorum-needs }在恢复之前，无法选举 Leader、更改 ISR 或创建任何内容。
 # en: d64c2bd8
 why-quorum-needs = 仲裁组需要 { n-voters }中的 { $needed } 个，但{ $reached ->
@@ -695,7 +695,7 @@ why-quorum-leads = { $is_active ->
     [true] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举，担任活跃控制器。
    *[false] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举。多数派有了它的第一条记录后，它才成为活跃控制器。
 }
-# en: 95599fb6
+# en: e21e7659
 why-quorum-asks-for-votes = { $pre_vote ->
     [true] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求预投票。
    *[false] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求投票。
@@ -704,11 +704,11 @@ why-quorum-asks-for-votes = { $pre_vote ->
 why-quorum-resigned = { CAPITAL_NODE($node) } 曾是 epoch { $epoch } 的 Leader，现已卸任。
 # en: 0977b27b
 why-quorum-knows-no-leader = { CAPITAL_NODE($node) } 不知道仲裁组的 Leader，正在向各控制器询问。
-# en: aa6a69e1
+# en: 38c4f1b1
 why-quorum-on-another-disk = 投票者集合中登记的是它已不再拥有的磁盘。在被移除并重新加入之前，它没有投票权。
 # en: d7d53615
 why-quorum-uncommitted = { CAPITAL_NODE($node) } 的元数据日志中有 { $records } 条未提交的记录。
-# en: a26a0623
+# en: b91ff723
 why-quorum-times-out = { $role ->
     [leader] { DURATION($ends_in) } 后 { NODE($node) } 将卸任，除非多数派先来拉取。
     [follower] { DURATION($ends_in) } 后 { NODE($node) } 将发起预投票，除非先有一次拉取成功。
@@ -716,7 +716,7 @@ why-quorum-times-out = { $role ->
     [resigned] { DURATION($ends_in) } 后 { NODE($node) } 将进入下一个 epoch，除非先得知继任者。
    *[other] { DURATION($ends_in) } 后 { NODE($node) } 将放弃这一轮，除非先有了结果。
 }
-# en: cf90eff6
+# en: 9d8606b7
 why-quorum-answer-waits = { CAPITAL_NODE($node) } 要等元数据日志提交到 { $offset } 才响应 { $api }。高水位是 { $high_watermark }。
 # en: e4f3da14
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。
@@ -746,12 +746,12 @@ why-sequence-not-checked = { $producer } 是幂等的，但序列号没有拦住
 why-took = { $producer } 在 send() 之后 { DURATION($total) } 得到了 { $partition } 中{ $record }的结果。
 # en: aafd5ef2
 why-spent-in-producer = 它在生产者中等待了 { DURATION($micros) }，尚未发出。
-# en: 8e837152
+# en: ef51831c
 why-spent-until-append = { $attempts ->
     [1] 它发出后，有 { DURATION($micros) } 尚未被 Leader 写入。
    *[other] 它在 { $attempts } 次写入尝试中用了 { DURATION($micros) }。
 }
-# en: ccbe5485
+# en: c2c8515f
 why-spent-replicating = 它写入后等待提交用了 { DURATION($micros) }（acks=all）。
 # en: 445ebb6c
 why-spent-until-answer = 此后又过了 { DURATION($micros) } 才得到结果。
@@ -759,7 +759,7 @@ why-spent-until-answer = 此后又过了 { DURATION($micros) } 才得到结果�
 why-meanwhile = 这是最长的一段。send() 之后 { DURATION($after) } 时的状态如下：
 # en: 0f1e2726
 why-writes-accepted = Broker { $broker } 接受对 { $partition } 的写入：其 ISR（{ $isr }）有 { n-members }，acks=all 需要 { $min_insync_replicas } 个。
-# en: ef93be43
+# en: 1730de09
 why-writes-refused = Broker { $broker } 以 NOT_ENOUGH_REPLICAS 拒绝 acks=all：{ $partition } 的 ISR（{ $isr }）有 { n-members }，而需要 { $min_insync_replicas } 个（min.insync.replicas）。{ $commits ->
     [true] 它接受 acks=1 和 acks=0，并会提交这些记录。
    *[false] 它接受 acks=1 和 acks=0，但不会提交任何记录。
@@ -770,7 +770,7 @@ why-assigned = { $partition } 分配在 { broker-list } 上。
 why-reassigned = { DURATION($ago) } 前的一次重分配指定了这些 Broker。
 # en: 655a8b40
 why-assigned-by-hand = 创建该分区的请求指定了它的 Broker，因此并非由控制器选择。
-# en: 92f83a5c
+# en: c3971156
 why-placed-by-controller = { $has_racks ->
     [true] 它们是控制器在创建分区时选择的：从随机起点开始，轮流选取各机架及其中的 Broker。
    *[false] 它们是控制器在创建分区时选择的：从随机起点开始，轮流选取已注册的 Broker。
@@ -783,7 +783,7 @@ why-replicas-stay = Kafka 从不自行迁移副本，即使有 Broker 故障或�
 why-on-fenced-broker = Broker { $broker } 已被隔离但仍处于注册状态。这样的 Broker 会保留其副本，其他 Broker 不足时还会分到新副本。
 # en: 9cca6988
 why-only-replica = { $partition } 唯一的副本在 Broker { $broker } 上（副本因子为 1），因此没有其他 Broker 能接替。
-# en: a55a076a
+# en: ce9bef3f
 why-shared-rack = { $partition } 的 { $replicas } 个副本中有 { COUNT($brokers) } 个在机架 { $rack }（{ broker-list }），会随该机架一起失效。
 # en: f3fe6e9c
 why-min-isr-capped = min.insync.replicas={ $configured } 在这里按 { $replicas } 计算：它以 { $partition } 的副本数为上限。

@@ -74,7 +74,7 @@ counted =
         [1] un disco perdido
        *[other] { $count } discos perdidos
     }
-# en: d86335e0
+# en: 7d998337
 lost = Sí. Se pierde un registro con { $failures }.
 # en: 96bc3f3c
 recommended = Estos son los ajustes recomendados.
@@ -153,9 +153,9 @@ acts =
 asGiven = Con estos ajustes
 # en: ee22f511
 withChange = Con { AND($changes) }
-# en: e815953c
+# en: 264362de
 endsLost = Se pierde
-# en: 0f77417f
+# en: da5dfbe8
 endsKept = Se conserva
 # en: 8a1f3770
 record =

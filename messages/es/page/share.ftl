@@ -98,9 +98,9 @@ onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan u
 minimalControls = Solo con la barra de tiempo
 # en: 32e88d3b
 withScript = Con la etiqueta script
-# en: 996a23f6
+# en: a66e9ba0
 install = Para añadir los archivos de Highwater a tu sitio, ejecuta esto en su carpeta:
-# en: f6858e2d
+# en: 8b87ca0a
 installLocal = Para añadir los archivos de Highwater a tu sitio, crea el paquete con npm run package en la carpeta de su
     código fuente. Pon ese archivo en la carpeta de tu sitio y ejecuta:
 

@@ -60,7 +60,7 @@ counted =
     .crash = { $count } 次崩溃
     .power-loss = { $count } 次断电
     .lose-disk = { $count } 次磁盘丢失
-# en: d86335e0
+# en: 7d998337
 lost = 会丢失记录。只需 { $failures }。
 # en: 96bc3f3c
 recommended = 这些就是推荐的设置。
@@ -133,9 +133,9 @@ acts =
 asGiven = 使用这些设置
 # en: ee22f511
 withChange = 使用 { AND($changes) }
-# en: e815953c
+# en: 264362de
 endsLost = 最终丢失
-# en: 0f77417f
+# en: da5dfbe8
 endsKept = 最终保住
 # en: 8a1f3770
 record =

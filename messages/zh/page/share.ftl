@@ -90,9 +90,9 @@ onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上�
 minimalControls = 只带时间栏
 # en: 32e88d3b
 withScript = 包含 script 标签
-# en: 996a23f6
+# en: a66e9ba0
 install = 要把 Highwater 的文件添加到你的网站，请在网站的文件夹中运行：
-# en: f6858e2d
+# en: 8b87ca0a
 installLocal = 要把 Highwater 的文件添加到你的网站，请在 Highwater 的源码文件夹中用 npm run package 打包。把生成的文件放进网站的文件夹，然后运行：
 
 # en: 8d03e0ec
