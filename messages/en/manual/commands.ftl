@@ -24,14 +24,14 @@ details-create-partitions = As with kafka-topics --alter --partitions, existing 
 
 details-delete-topic = As with kafka-topics --delete, the name can be reused immediately.
 
-details-producer = The producer is idempotent unless you set acks=0, acks=1, retries=0 or enable.idempotence=false. If
-    it has a transactional.id, it calls initTransactions() on startup. With client=librdkafka, it uses that library's
-    defaults and setting names, so idempotence is off unless you enable it.
+details-producer = The producer is idempotent unless you set acks=0, acks=1, retries=0 or enable.idempotence=false. A
+    producer with a transactional.id calls initTransactions() on startup. With client=librdkafka, the producer uses that
+    library's defaults and setting names, so idempotence is off unless you enable it.
 
 details-console-producer = Its defaults are retries=3, request.timeout.ms=1500 and linger.ms=1000.
 
-details-consumer = Use `consume` to assign partitions to the consumer. If it has a group.id, you can use `subscribe`
-    instead to have it join the group.
+details-consumer = Use `consume` to assign partitions to the consumer. If the consumer has a group.id, you can use
+    `subscribe` instead to join the group.
 
 details-produce = The Java client then takes care of metadata, partitioning, batching and retries.
 
@@ -203,8 +203,8 @@ command-draw = Selects the layers to draw from this point on, so that a lesson c
 
 command-show-until = Keeps playback running, with the preceding caption on screen, until the given facts are true, so
     that the diagram matches the caption.
-details-show-until = The command doesn't advance time itself, so the lines after it must do that. It fails if the story
-    reaches the next caption first.
+details-show-until = The command doesn't advance time itself, so the following lines must do that. The command fails if
+    the story reaches the next caption first.
 
 command-show-for = Like `show until`, but keeps playback running for a fixed amount of simulated time.
 details-show-for = This lets you stop playback while a message is in flight.
