@@ -39,7 +39,7 @@ run 20ms
    3.995654  c1 orders-0: isr 1,2 → 2
    3.995654  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 3
    3.996034  b2 is leader of orders-0 in epoch 1: leo 1, hw 1
-   3.996034    -- The /data/2 disk has failed, and broker 2 now leads orders.
+   3.996034    -- Broker 1's /data/2 disk has failed, so broker 2 leads orders.
    4.016034    -- Broker 1 is still up, and still the leader of clicks.
    4.036034  > stop b1
    4.036487  c1 lets b1 shut down

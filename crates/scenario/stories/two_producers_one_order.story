@@ -74,7 +74,7 @@ run 20ms
    0.026095  b1 answers the produce of app to orders.placed-0: NONE
    0.026353  app is told: 1 record acknowledged, from 3 of orders.placed-1
    0.026369  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.026369    -- Both partitions have app's record, but only one has web's.
+   0.026369    -- Two records from app have arrived, but only one from web.
    0.040374  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 (follower) orders.placed-0: hw 2 → 3
