@@ -17,8 +17,10 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
   let tabStop: Interactive | undefined;
   /** What `tabStop` represented when it was chosen. Its node may since have been reused for another item. */
   let tabStopEntity: Entity | undefined;
+  /** Undefined if the node is gone, or has been reused for a shape that is no item. */
+  const liveTabStop = () => (tabStop?.isConnected && isInteractive(tabStop) ? tabStop : undefined);
   const setTabStop = (item: Interactive | undefined) => {
-    tabStop?.setAttribute('tabindex', '-1');
+    liveTabStop()?.setAttribute('tabindex', '-1');
     item?.setAttribute('tabindex', '0');
     [tabStop, tabStopEntity] = [item, item?.interaction.entity];
   };
@@ -43,7 +45,8 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
     const focused = (root.getRootNode() as ShadowRoot).activeElement;
     const wasInside = root.contains(focused);
     draw();
-    if (tabStop?.isConnected && sameEntity(tabStop.interaction.entity ?? null, tabStopEntity ?? null)) return;
+    const live = liveTabStop();
+    if (live && sameEntity(live.interaction.entity ?? null, tabStopEntity ?? null)) return;
     const hadFocus = wasInside && (!focused?.isConnected || focused === tabStop);
     setTabStop(items().find((item) => item.matches('.st-panel')) ?? items()[0]);
     if (hadFocus) tabStop?.focus({ preventScroll: true });

@@ -133,3 +133,33 @@ test('a figure of steady sending has tapes, and describes them', async (t) => {
   assert.ok((await page.locator('.st-told-marks .path-atRiskMark').count()) > 0);
   assert.deepEqual(problems, []);
 });
+
+test('another story is drawn although it reuses the tab stop’s node for a plain shape', async (t) => {
+  const { page, problems } = await openPage(site, desktop);
+  t.after(() => page.close());
+  await page.goto(site.firstStory);
+  await waitForEngine(page);
+  for (const [partitions, rate] of [
+    [1, 'rate=15 count=200'],
+    [6, 'count=30'],
+  ]) {
+    const story = `cluster brokers=3\ntopic orders partitions=${partitions} replication-factor=3
+      begin\nproduce orders key=k{n} ${rate}\nrun 3s`;
+    await page.locator('highwater-playground').evaluate((element, text) => {
+      const opened = new Promise((resolve) => {
+        element.addEventListener('highwater-ready', () => resolve(null), { once: true });
+        addEventListener('error', () => resolve(null), { once: true });
+        addEventListener('unhandledrejection', () => resolve(null), { once: true });
+      });
+      history.replaceState(null, '', '#');
+      element.setAttribute('src', URL.createObjectURL(new Blob([text])));
+      return opened;
+    }, story);
+    await page.getByLabel('Position in the run').press('End');
+    await page
+      .locator(`.st-tape[data-partition="orders-${Number(partitions) - 1}"]`)
+      .first()
+      .waitFor();
+    assert.deepEqual(problems, []);
+  }
+});
