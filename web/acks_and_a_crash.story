@@ -23,14 +23,14 @@ run 1030ms
 produce orders key=a{n} value=order rate=15 endless=true from=producer
 run 3s
 begin
-say free-play "With acks=all, the producer waits for every in-sync replica." "Records glide through the high watermark, and only then are acknowledged."
+say free-play "With acks=all, the producer waits for every in-sync replica." "Records are only acknowledged once they have crossed the high watermark."
 run 4s
 rate producer 0
 produce orders key=b{n} value=order rate=15 endless=true acks=1 from=producer-acks-1
-say early "With acks=1, the leader acknowledges at once." "Amber records are acknowledged, but not committed. This network is slowed down; a real window is much shorter."
+say early "With acks=1, the leader acknowledges immediately." "Amber records are acknowledged, but not committed. This network is slowed down; a real window is much shorter."
 run 4500ms
 crash b1
-say crashed "Broker 1 crashes." "Every partition stalls until its session ends, and the controller removes it from the ISR."
+say crashed "Broker 1 crashes." "Every partition stalls until the broker’s session expires and the controller removes it from the ISR."
 run until orders-0 leader=2
 run 500ms
 say lost "Broker 2 takes over, and acknowledged records are lost." "Only broker 1 had them."
