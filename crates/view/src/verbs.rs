@@ -92,7 +92,9 @@ fn text_of(id: &str, headline: &str, text: &str) -> VerbText {
 
 fn challenge_hash(story: &Verbs) -> String {
     let without_wording = |line: &str| {
-        let words = tokens(1, line).unwrap_or_default();
+        let mut words = tokens(1, line).unwrap_or_default();
+        // A value that an option has replaced is in quotes.
+        words.iter_mut().for_each(|word| word.quoted = true);
         let labels = match words.first().map(|word| word.text.as_str()) {
             Some("verb") => 1..2,
             Some("option" | "design") => 1..3,
