@@ -206,7 +206,7 @@ export const wrongTries = {
     ['Shut down broker 3; run; Start broker 3', 'Broker 1 has', 'not made the move “Shut down broker 1”'],
   ],
   ready_or_not: [
-    ['Shut down broker 2', 'At least two', 'Broker 3 still has'],
+    ['Shut down broker 2', 'At least two', 'Broker 3 still has 3 MB of orders-0 to copy'],
     ['wait 10s; Crash broker 2; Start broker 2', 'All three', "Broker 2 didn't shut down cleanly"],
     ['wait 10s; Shut down broker 2', 'Broker 2 has', 'not made the move “Start broker 2”'],
   ],

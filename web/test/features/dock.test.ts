@@ -55,6 +55,7 @@ it('answers why a produce was refused, down to a root cause', async () => {
   expect(page.buttons('.log')).toContain('Why was this rejected?');
   await page.dispatch(page.all('.log .ask-here').at(-1), ['click']);
   expect(page.text('.why')).toContain('and min.insync.replicas required 2 replicas.');
+  expect(page.text('.why')).toContain('Nothing was written');
   expect(page.texts('.why .chain .root').at(-1)).toMatch(/\S/);
 });
 

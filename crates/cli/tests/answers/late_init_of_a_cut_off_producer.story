@@ -1,7 +1,7 @@
 # p12 is cut off. Its late InitProducerId raises the epoch before p13 has begun a transaction.
 # ask: why p12 --at 15s
 # must: is cut
-# must-not: does not exist yet
+# must-not: does(n't| not) exist
 # ask: explain
 # must: The coordinator has a newer epoch than p13
 cluster brokers=3 transaction.state.log.num.partitions=1

@@ -2,7 +2,7 @@
 # Right: the count of lost records never falls, and the list has all four, however long the run is.
 # ask: explain
 # must: - 4 records in orders-0 were lost
-# must-not: At least 3 records are lost|Record m23 is lost
+# must-not: (Two|Three) records are lost|Record m23 is lost
 cluster brokers=3
 topic orders assignment=1,2,3 min.insync.replicas=2
 producer shop acks=1 linger.ms=0

@@ -19,7 +19,7 @@ use std::fs;
 use std::path::Path;
 
 use explain::narration::{Audience, narrate};
-use explain::why::{ask_uncondensed, questions_about};
+use explain::why::{ask, ask_uncondensed, questions_about};
 use explain::{Arg, Message};
 use view::board::Board;
 use view::board::viewport::Viewport;
@@ -93,7 +93,9 @@ fn sentences(view: &mut SessionView) -> BTreeSet<(String, String)> {
     let caption = narrate(view, Audience::CommandLine);
     let mut messages: Vec<Message> = caption.map_or(Vec::new(), |it| [it.headline, it.text, it.changes].concat());
     for question in questions(&board) {
+        // Condensing drops some steps, and adds others that link a chain to its question.
         flatten(ask_uncondensed(view, &question).chain, &mut messages);
+        flatten(ask(view, &question).chain, &mut messages);
     }
     let mut said = BTreeSet::new();
     while let Some(message) = messages.pop() {

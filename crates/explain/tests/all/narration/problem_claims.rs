@@ -35,7 +35,16 @@ impl Checker<'_> {
             self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
         };
         let holds = match &*message.id {
-            "problem-faults" | "problem-cause" => true,
+            "problem-faults" => true,
+            "problem-cause" => {
+                let named = word(message, "partition").and_then(|name| self.id_of(&name));
+                let mut meant = image.partitions.iter().filter(|(id, _)| named.is_none_or(|named| named == **id));
+                match &*word(message, "kind")? {
+                    "offline" => meant.any(|(_, it)| it.leader.is_none()),
+                    "dead-leader" => meant.any(|(_, it)| it.leader.is_some_and(|leader| self.is_down(leader))),
+                    _ => waits(0),
+                }
+            }
             "problem-offline" => counts(&|it, _| it.leader.is_none())?,
             "problem-dead-leader" => counts(&|it, _| it.leader.is_some_and(|leader| self.is_down(leader)))?,
             "problem-dead-follower" => counts(&|it, _| {
