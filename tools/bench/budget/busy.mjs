@@ -29,7 +29,8 @@ export const figures = (build) =>
       await button(`${RATE}`).click();
       await tab.keyboard.press('Escape');
     }
-    await tab.getByRole('heading', { name: `is sending ${RATE} records per second` }).waitFor();
+    // Earlier releases, which a build may be compared with, say "a second".
+    await tab.getByRole('heading', { name: new RegExp(`${RATE} records (a|per) second`) }).waitFor();
     await button('Inspect').click();
     await tab.locator('.time-bar select').selectOption('steady 100');
     while (Number.parseFloat((await tab.locator('.clock').textContent()) ?? '') < SENDING_SECONDS)
