@@ -70,9 +70,8 @@ describe('an interval of the first story', () => {
     expect(text).toMatch(
       /\n\nOne follower is not enough\.\nWith acks=all, the leader waits for every replica in the ISR\./,
     );
-    expect(text).toMatch(
-      /\n\d+\.\d{3} {2}orders\.placed-0: The high watermark advanced from 42 to 45, .* \(offsets 42–44\) are now committed/,
-    );
+    const advanced = lines.find((line) => line.includes('(offsets 42–44) are now committed'));
+    expect(advanced).toMatch(/^\d+\.\d{3} {2}orders\.placed-0: The high watermark advanced from 42 to 45, /);
     const times = lines.flatMap((line) => line.match(/^(\d+\.\d{3}) {2}/)?.[1] ?? []).map(Number);
     expect(times.length).toBeGreaterThan(20);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
