@@ -1,3 +1,4 @@
+// @ts-check
 // Builds the engine as WebAssembly into web/engine, and the playground and the site's pages into dist, which works from
 // any path.
 //
@@ -8,65 +9,67 @@
 // --no-site      builds the playground as the npm package has it, without the site's pages
 // --previews     adds the pictures that a chat shows for a link to a page
 
-import { writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { engineProfile } from './build/engine_profile.mjs';
-import { crateNotices, ENGINE_NOTICES } from './build/licenses.mjs';
+import { compileModules, finishModules } from './build/modules.mjs';
 import { BUILD_PLAYGROUND, BUILD_WORKERS } from './build/site/playground_files.mjs';
 import { must, script } from './run/command.mjs';
-import { keepsEngine, setup } from './run/setup.mjs';
-import { buildWasmTools } from './run/wasm_tools.mjs';
+import { setup } from './run/setup.mjs';
+
+/** @import { ModuleOptions } from './build/modules.mjs' */
 
 const node = process.execPath;
 
-const ENGINE_CRATE = 'bindings';
-const ALL_CRATES = [ENGINE_CRATE, 'planner_bindings', 'loss_bindings'];
-
-/** Writes what the page's sources import: the labels, the modules with their glue, and the stories. */
-function buildEngine({ quick = false, core = false }) {
+/**
+ * Writes what the page's sources import: the labels, the compiled modules with their glue, and the stories.
+ * @param {ModuleOptions} options
+ */
+export function writeImports(options) {
   must(node, ['tools/labels.mjs']);
-  if (!keepsEngine) compileModules(engineProfile(quick), core ? [ENGINE_CRATE] : ALL_CRATES);
+  finishModules(options);
   must(node, ['tools/build/write_stories.mjs']);
 }
 
-/** @param {string[]} crates */
-const selection = (crates) => [...crates.flatMap((crate) => ['-p', crate]), '--target', 'wasm32-unknown-unknown'];
-
-/** @param {ReturnType<typeof engineProfile>} profile @param {string[]} crates */
-function compileModules({ name, env }, crates) {
-  console.log(`build: compiling ${crates.join(', ')} to WebAssembly (minutes the first time)`);
-  must('cargo', ['build', '--profile', name, '--lib', ...selection(crates)], env);
-  buildWasmTools();
-  must(node, ['tools/build/finish_modules.mjs', name, ...crates]);
-  // The playground's notices also cover the modules that are added to it later.
-  writeFileSync(ENGINE_NOTICES, JSON.stringify(crateNotices(selection(ALL_CRATES))));
-}
-
-/** The options are those of the command line. */
-export function build({ quick = false, core = false, keepCore = false, site = !core, previews = false } = {}) {
-  buildEngine({ quick, core });
-  if (site) {
-    console.log(`build: writing the ${keepCore ? 'site' : 'playground and the site'}`);
-    must(node, [
-      'tools/build/site/build.mjs',
-      ...(previews ? ['--previews'] : []),
-      ...(keepCore ? ['--keep-core'] : []),
-    ]);
-    return;
-  }
+export function writePlayground() {
   console.log('build: writing the playground');
   must(node, BUILD_PLAYGROUND);
-  if (!core) must(node, BUILD_WORKERS);
+}
+
+/** @param {{ previews: boolean, keepCore: boolean }} options */
+function writeSite({ previews, keepCore }) {
+  console.log(`build: writing the ${keepCore ? 'site' : 'playground and the site'}`);
+  const options = [...(previews ? ['--previews'] : []), ...(keepCore ? ['--keep-core'] : [])];
+  must(node, ['tools/build/site/build.mjs', ...options]);
+}
+
+/** @param {ModuleOptions} options */
+function buildImports(options) {
+  compileModules(options);
+  writeImports(options);
+}
+
+/** Builds all three modules and dist. The options are those of the command line. */
+export function build({ quick = false, site = true, previews = false, keepCore = false } = {}) {
+  buildImports({ quick });
+  if (site) return writeSite({ previews, keepCore });
+  writePlayground();
+  must(node, BUILD_WORKERS);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
     const { values } = parseArgs({ strict: false });
-    const [quick, core, keepCore, previews] = ['quick', 'core', 'keep-core', 'previews'].map((name) => name in values);
+    const has = (/** @type {string} */ option) => option in values;
+    const modules = { quick: has('quick'), core: has('core') };
+    const keepCore = has('keep-core');
     setup();
-    if (values['engine-only']) return buildEngine({ quick, core });
-    build({ quick, core, keepCore, site: !core && !values['no-site'], previews });
+    if (has('engine-only')) return buildImports(modules);
+    if (modules.core) {
+      buildImports(modules);
+      writePlayground();
+    } else {
+      build({ quick: modules.quick, site: !has('no-site'), previews: has('previews'), keepCore });
+    }
     if (!keepCore) console.log('Built dist: copy it to any path of any web server.');
   });
 }

@@ -3,7 +3,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { build } from './build.mjs';
+import { compileModules } from './build/modules.mjs';
+import { writeImports, writePlayground } from './build.mjs';
 import { root, runNode, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
 
@@ -34,7 +35,9 @@ function sayNotBuiltYet({ url }, response, next) {
 
 await script(async () => {
   setup();
-  build({ core: true });
+  compileModules({ core: true });
+  writeImports({ core: true });
+  writePlayground();
   const { preview } = await import('vite');
   const configurePreviewServer = ({ middlewares }) => void middlewares.use(redirectToFolder).use(sayNotBuiltYet);
   const server = await preview({

@@ -8,12 +8,10 @@ import { licenseNotices } from '../tools/build/licenses.mjs';
 import { packedEngine } from '../tools/build/packed_engine.mjs';
 import { reels } from '../tools/build/reels/reels.mjs';
 import { siteFiles } from '../tools/build/site_files.mjs';
+import { WORKERS } from '../tools/build/workers.mjs';
 import { compactFluent, translations } from '../tools/translations/build.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
-
-/** The modules that run in a worker. web/workers.config.mjs builds them. */
-export const WORKERS = ['planner', 'loss'];
 
 export default defineConfig({
   root: top,
@@ -81,6 +79,7 @@ function filesBesideTheScript() {
   };
 }
 
+/** web/workers.config.mjs builds them. */
 function workersBuiltApart() {
   return {
     name: 'workers-built-apart',

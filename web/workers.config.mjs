@@ -4,7 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { noAddressInGlue, WORKERS } from './vite.config.mjs';
+import { WORKERS } from '../tools/build/workers.mjs';
+import { noAddressInGlue } from './vite.config.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 

@@ -1,0 +1,36 @@
+// @ts-check
+// Builds the WebAssembly modules in web/engine: the engine and, unless `core` is set, those of the workers. Compiling
+// needs only Rust, and finishing also needs the npm packages.
+
+import { writeFileSync } from 'node:fs';
+import { must } from '../run/command.mjs';
+import { keepsEngine } from '../run/setup.mjs';
+import { buildWasmTools } from '../run/wasm_tools.mjs';
+import { engineProfile } from './engine_profile.mjs';
+import { crateNotices, ENGINE_NOTICES } from './licenses.mjs';
+import { WORKERS } from './workers.mjs';
+
+/** @typedef {{ quick?: boolean, core?: boolean }} ModuleOptions */
+
+/** @param {boolean} core */
+const cratesOf = (core) => ['bindings', ...(core ? [] : WORKERS.map((name) => `${name}_bindings`))];
+
+/** @param {string[]} crates */
+const selection = (crates) => [...crates.flatMap((crate) => ['-p', crate]), '--target', 'wasm32-unknown-unknown'];
+
+/** @param {ModuleOptions} options */
+export function compileModules({ quick = false, core = false }) {
+  if (keepsEngine) return;
+  const { name, env } = engineProfile(quick);
+  console.log(`build: compiling ${cratesOf(core).join(', ')} to WebAssembly (minutes the first time)`);
+  must('cargo', ['build', '--profile', name, '--lib', ...selection(cratesOf(core))], env);
+}
+
+/** @param {ModuleOptions} options The same as for `compileModules`. */
+export function finishModules({ quick = false, core = false }) {
+  if (keepsEngine) return;
+  buildWasmTools();
+  must(process.execPath, ['tools/build/finish_modules.mjs', engineProfile(quick).name, ...cratesOf(core)]);
+  // The playground's notices also cover the modules that are added to it later.
+  writeFileSync(ENGINE_NOTICES, JSON.stringify(crateNotices(selection(cratesOf(false)))));
+}
