@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { compileModules } from './build/modules.mjs';
 import { writeImports, writePlayground } from './build.mjs';
 import { root, runNode, script } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setupWhile } from './run/setup.mjs';
 
 /** @type {'building' | 'built' | 'failed'} */
 let rest = 'building';
@@ -34,8 +34,7 @@ function sayNotBuiltYet({ url }, response, next) {
 }
 
 await script(async () => {
-  setup();
-  compileModules({ core: true });
+  await setupWhile(() => compileModules({ core: true }));
   writeImports({ core: true });
   writePlayground();
   const { preview } = await import('vite');

@@ -4,7 +4,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -25,11 +25,17 @@ export function must(program, args, env) {
   if (!run(program, args, env)) throw new Stop(`This failed: ${program} ${args.join(' ')}`);
 }
 
-/** Like `must` for a script of Node, but this process goes on working meanwhile. @param {string[]} args */
-export async function runNode(args) {
-  const [status] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');
-  if (status !== 0) throw new Stop(`This failed: node ${args.join(' ')}`);
+/** Like `must`, but this process goes on working meanwhile. @param {string} program @param {string[]} args */
+export async function runInBackground(program, args) {
+  const child = spawn(program, args, { cwd: root, stdio: 'inherit' });
+  const [status] = await once(child, 'exit').catch((error) => {
+    throw new Stop(`${program} could not be started: ${error.message}`);
+  });
+  if (status !== 0) throw new Stop(`This failed: ${basename(program)} ${args.join(' ')}`);
 }
+
+/** @param {string[]} args */
+export const runNode = (args) => runInBackground(process.execPath, args);
 
 /** What a program prints, or nothing when it is missing or fails. */
 export function output(program, args) {

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromedriver, chromium } from './browser.mjs';
-import { must, output, root, run, Stop } from './command.mjs';
+import { must, output, root, run, runInBackground, Stop } from './command.mjs';
 import { once } from './stamp.mjs';
 import { lockedVersion, startWasmBindgenBuild } from './wasm_tools.mjs';
 
@@ -17,6 +17,24 @@ export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
 
 /** Makes the machine ready to build, and with `tests` also to test. */
 export function setup({ tests = false } = {}) {
+  setUpCompilers(tests);
+  installNpmPackages(must);
+  if (tests) installBrowser();
+}
+
+/** Like `setup`, but does `work` while npm is installing. The work may use only Rust. @param {() => void} work */
+export async function setupWhile(work) {
+  setUpCompilers(false);
+  const installing = installNpmPackages(runInBackground);
+  try {
+    work();
+  } finally {
+    await installing;
+  }
+}
+
+/** @param {boolean} tests */
+function setUpCompilers(tests) {
   checkNode();
   if (!keepsEngine) {
     checkRust();
@@ -24,13 +42,11 @@ export function setup({ tests = false } = {}) {
     if (tests) installRustComponents();
     checkWasmBindgenVersions();
     useHugePages();
-    // This uses the core that npm leaves idle. Tests decide later which of the programs they need.
+    // Tests decide later which of the programs they need.
     if (!tests) startWasmBindgenBuild();
   } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
-  installNpmPackages();
-  if (tests) installBrowser();
 }
 
 function checkNode() {
@@ -90,10 +106,11 @@ function useHugePages() {
   if (process.platform === 'linux') process.env.MALLOC_CONF ??= 'thp:always,metadata_thp:always';
 }
 
-function installNpmPackages() {
-  once('node_modules/.setup', ['package.json', 'package-lock.json', '.npmrc'], () => {
+/** @param {(program: string, args: string[]) => void | Promise<void>} execute */
+function installNpmPackages(execute) {
+  return once('node_modules/.setup', ['package.json', 'package-lock.json', '.npmrc'], () => {
     say('installing npm packages');
-    must('npm', ['ci']);
+    return execute('npm', ['ci']);
   });
 }
 

@@ -4,6 +4,7 @@
 
 import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
+import { constants, setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onPath } from './browser.mjs';
 import { must, output, root } from './command.mjs';
@@ -78,10 +79,13 @@ export function buildWasmTools({ tests = testsFollow } = {}) {
 }
 
 /**
- * Builds wasm-bindgen in the background: it is needed only after the engine is compiled. `buildWasmTools` reports
- * errors.
+ * Builds wasm-bindgen in the background. It is needed only after the engine is compiled, so it gets a low priority and
+ * uses the cores that the engine's build leaves idle. `buildWasmTools` reports errors.
  */
 export function startWasmBindgenBuild() {
   const missing = missingPrograms(testsFollow);
-  if (missing.length > 0) spawn('cargo', cargoBuild(missing), { cwd: root, stdio: 'ignore' }).unref();
+  if (missing.length === 0) return;
+  const cargo = spawn('cargo', cargoBuild(missing), { cwd: root, stdio: 'ignore' });
+  cargo.unref();
+  if (cargo.pid !== undefined) setPriority(cargo.pid, constants.priority.PRIORITY_LOW);
 }
