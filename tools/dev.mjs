@@ -3,6 +3,7 @@
 // engine is rebuilt first if the change was to Rust, a story or one of its sentences.
 
 import { join, relative } from 'node:path';
+import { reels } from './build/reels/reels.mjs';
 import { root, runNode, Stop, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
 
@@ -11,13 +12,13 @@ const ENGINE_SOURCE =
   /^(crates\/.*|messages\/en\/(help\/|manual\/)?\w+)\.(rs|toml|story|json|ftl)$|^web\/src\/.*\.story$/;
 
 /**
- * Tells whether the modules and the reels could be built. Each step runs in a process of its own, because Node cannot
- * import the engine's glue a second time.
+ * Tells whether the modules and the reels could be built. The build runs in a process of its own, so that the
+ * server goes on answering.
  * @param {string[]} options
  */
 function buildEngine(...options) {
   return runNode(['tools/build.mjs', '--quick', '--engine-only', ...options])
-    .then(() => runNode(['tools/build/reels/update.mjs']))
+    .then(reels)
     .then(
       () => true,
       () => false,

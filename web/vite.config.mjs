@@ -71,6 +71,10 @@ function filesBesideTheScript() {
   return {
     name: 'files-beside-the-script',
     apply: 'build',
+    buildStart() {
+      // The reels are recorded while Vite bundles. `generateBundle` reports a failure.
+      reels().catch(() => {});
+    },
     async generateBundle() {
       for (const [fileName, source] of siteFiles(new Map(await reels()))) {
         this.emitFile({ type: 'asset', fileName, source });

@@ -19,8 +19,12 @@ export function packedEngine() {
   return {
     name: 'packed-engine',
     apply: 'build',
-    async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await packed() });
+    generateBundle: {
+      // Other plugins wait here for the reels, so packing first uses that time.
+      order: 'pre',
+      async handler() {
+        this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await packed() });
+      },
     },
   };
 }

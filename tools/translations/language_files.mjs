@@ -7,7 +7,7 @@ import { gzip } from 'pako';
 import { dictionaryFile, dictionaryKey } from '../../web/src/text/dictionary.ts';
 import { createFormatter } from '../../web/src/text/formatter.ts';
 import { course } from '../build/course.mjs';
-import { messagesOfReels } from '../build/reels/reels.mjs';
+import { messagesOfReel } from '../build/reels/reels.mjs';
 import { shippedStories } from '../build/shipped_stories.mjs';
 import { root } from '../run/command.mjs';
 import * as english from './english.mjs';
@@ -116,12 +116,13 @@ function stringsIn(json) {
  * `reels` and the result are pairs of file name and content.
  */
 export function dictionariesOfReels({ language, stories, sentences }, reels) {
-  const messagesByFile = messagesOfReels();
   const format = createFormatter([sentences], language.tag);
   return reels.map(([file, packed]) => {
     const strings = stringsIn(gunzipSync(packed));
     const isInFile = ({ english }) => strings.has(english);
-    const said = messagesByFile[file].map(([english, message]) => ({ english, message })).filter(isInFile);
+    const said = messagesOfReel(file)
+      .map(([english, message]) => ({ english, message }))
+      .filter(isInFile);
     const dictionary = dictionaryOf([
       ...stories.filter(isInFile),
       ...said.map(({ english, message }) => ({ english, translation: format(message) })),

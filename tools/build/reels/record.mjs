@@ -1,12 +1,11 @@
-// Records reels. web/src/engine/reel.ts
-// defines the format.
+// Records reels. web/src/engine/reel.ts defines the format.
 
 import { readFileSync } from 'node:fs';
 import { explainedFrame, packed, recording } from '../../../web/record/recording.mjs';
 import { wholeBoard } from '../../../web/record/whole_board.mjs';
 import { positionsToRecord } from '../../../web/src/engine/reel_positions.ts';
 import { storyCards } from './cards.mjs';
-import { formatterOf, narrationWithText } from './sentences.mjs';
+import { formatted, formatterOf, narrationWithText } from './sentences.mjs';
 
 /** What the stage's *Send* button asks for at first, but for acks. web/test/core/first_acts.test.ts checks it. */
 const FIRST_RECORD = { topic: 'orders', partition: '0', key: '', value: 'OrderPlaced' };
@@ -17,18 +16,28 @@ const FIRST_ACT_HORIZON = 12_000_000;
 /** µs around each of their moments that free play shows in slow motion, also beside a shortened wait. */
 const FREE_PLAY_MARGINS = { before: 100_000, after: 200_000 };
 
-/** Yields each file's name and content (gzipped JSON). */
-export function* record(engine) {
-  const cards = storyCards(engine);
-  yield ['all.stories', packed(cards)];
-  const stories = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
-  const freePlay = readFileSync(new URL('../../../crates/scenario/free_play/start.story', import.meta.url), 'utf8');
-  yield ['free_play.reel', packed(reelOf(engine, stories[0], null, freePlay, everyPosition))];
-  yield ['free_play.acts', packed(firstActs(engine, freePlay).map((act) => recordedAct(engine, freePlay, act)))];
-  for (const [i, listing] of stories.entries()) {
-    const reel = reelOf(engine, listing, stories[i + 1] ?? null);
-    yield [`${listing.name}.reel`, packed(reel)];
+/**
+ * Yields every `shares`-th file, starting with the one at index `share`: its name, its content (gzipped JSON), and the
+ * messages behind its sentences.
+ */
+export function* record(engine, share, shares) {
+  for (const [file, contentOf] of recorders(engine).filter((_, index) => index % shares === share)) {
+    formatted.clear();
+    const content = packed(contentOf());
+    yield { file, content, messages: [...formatted] };
   }
+}
+
+/** Each file's name, and the function that makes its content. @returns {[string, () => unknown][]} */
+function recorders(engine) {
+  const stories = engine.stories();
+  const freePlay = readFileSync(new URL('../../../crates/scenario/free_play/start.story', import.meta.url), 'utf8');
+  return [
+    ['all.stories', () => storyCards(engine)],
+    ['free_play.reel', () => reelOf(engine, stories[0], null, freePlay, everyPosition)],
+    ['free_play.acts', () => firstActs(engine, freePlay).map((act) => recordedAct(engine, freePlay, act))],
+    ...stories.map((listing, i) => [`${listing.name}.reel`, () => reelOf(engine, listing, stories[i + 1] ?? null)]),
+  ];
 }
 
 /** Free play shows its idle fetches, too. */

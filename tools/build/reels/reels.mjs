@@ -1,14 +1,14 @@
 // Caches the reels of the built engine beside it.
 
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { root } from '../../run/command.mjs';
+import { root, runNode } from '../../run/command.mjs';
 import { once } from '../../run/stamp.mjs';
-import { record } from './record.mjs';
-import { catalogFiles, formatted } from './sentences.mjs';
+import { catalogFiles, messagesFile, REELS_FOLDER } from './files.mjs';
 
-const FOLDER = 'web/engine/reels';
-const MESSAGES = join(root, FOLDER, '.messages');
+/** Each recorder has to start Vite and warm up the engine, so more of them would gain little. */
+const MAX_RECORDERS = 4;
 const INPUTS = [
   'web/engine/engine_bg.wasm',
   'web/engine/stories.json',
@@ -23,29 +23,31 @@ const INPUTS = [
   ...catalogFiles,
 ];
 
-/** For each file of `reels`, its sentences as pairs of English text and message. */
-export const messagesOfReels = () => JSON.parse(readFileSync(MESSAGES, 'utf8'));
+/** The sentences in a file of `reels`, as pairs of English text and message. @param {string} file */
+export const messagesOfReel = (file) => JSON.parse(readFileSync(messagesFile(file), 'utf8'));
 
-/** Names of files and what is in them. */
+async function recordSideBySide() {
+  rmSync(join(root, REELS_FOLDER), { recursive: true, force: true });
+  mkdirSync(join(root, REELS_FOLDER));
+  const shares = Math.min(availableParallelism(), MAX_RECORDERS);
+  const recordShare = (share) => runNode(['tools/build/reels/record_share.mjs', `${share}`, `${shares}`]);
+  await Promise.all(Array.from({ length: shares }, (_, share) => recordShare(share)));
+}
+
+/** The recording that is under way. All callers wait for the same one. */
+let recording;
+
+/** Names of files and what is in them. They are recorded first if they are out of date. */
 export async function reels() {
-  await once(`${FOLDER}/.recorded-from`, INPUTS, async () => {
-    rmSync(join(root, FOLDER), { recursive: true, force: true });
-    mkdirSync(join(root, FOLDER));
-    // Imported only now: Vite's configuration loads this file, and the engine's glue may not be built yet.
-    const { startEngine } = await import(new URL('../engine_in_node.mjs', import.meta.url).href);
-    const messages = {};
-    for (const [file, packed] of record(startEngine())) {
-      writeFileSync(join(root, FOLDER, file), packed);
-      messages[file] = [...formatted];
-      formatted.clear();
-    }
-    writeFileSync(MESSAGES, JSON.stringify(messages));
+  recording ??= once(`${REELS_FOLDER}/.recorded-from`, INPUTS, recordSideBySide)?.finally(() => {
+    recording = undefined;
   });
+  await recording;
   return recordedReels();
 }
 
 /** The same, without checking that they are up to date. @returns {[string, Buffer][]} */
 export function recordedReels() {
-  const files = readdirSync(join(root, FOLDER)).filter((file) => !file.startsWith('.'));
-  return files.map((file) => [file, readFileSync(join(root, FOLDER, file))]);
+  const files = readdirSync(join(root, REELS_FOLDER)).filter((file) => !file.startsWith('.'));
+  return files.map((file) => [file, readFileSync(join(root, REELS_FOLDER, file))]);
 }

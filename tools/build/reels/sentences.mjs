@@ -1,14 +1,12 @@
 // A reel holds its sentences as text, so that it plays before the message catalog has loaded.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createFormatter } from '../../../web/src/text/formatter.ts';
 import { clientNames, withShownNames } from '../../../web/src/text/names.ts';
 import { root } from '../../run/command.mjs';
+import { catalogFiles } from './files.mjs';
 
-export const catalogFiles = readdirSync(join(root, 'messages/en'))
-  .filter((file) => file.endsWith('.ftl'))
-  .map((file) => `messages/en/${file}`);
 const inEnglish = createFormatter(catalogFiles.map((file) => readFileSync(join(root, file), 'utf8')));
 
 /** The message behind each sentence that was formatted. Translations are made from these. */
