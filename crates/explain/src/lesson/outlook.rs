@@ -1,6 +1,5 @@
 //! Finds out, on a copy of the run, what comes of a try at a challenge if the learner only waits.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::TopicPartition;
 use serde::Serialize;
 use simulation::observe::Cue;
@@ -143,9 +142,7 @@ fn extend_until_decided(view: &mut SessionView, start: i64) -> bool {
 fn last_notable_time(view: &SessionView, limit: i64) -> i64 {
     let (session, mut last) = (view.session(), 0);
     let image = session.history().world().cluster.metadata();
-    let is_internal = |partition: TopicPartition| {
-        image.and_then(|image| image.topic_name(partition.topic)).is_some_and(|name| is_internal_topic(name))
-    };
+    let is_internal = |partition: TopicPartition| image.is_some_and(|image| image.is_internal_topic(partition.topic));
     // For each partition with a retry loop: the time of the latest attempt.
     let mut loops: Vec<(Option<TopicPartition>, i64)> = Vec::new();
     for moment in session.history().track().moments_from(session.begin().position + 1) {

@@ -1,7 +1,6 @@
 //! What the narration says when the number or the placement of replicas decides what an act leads to. The act is the
 //! last thing that a user or a story did to the cluster.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::command::Command;
@@ -30,8 +29,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
 /// The partitions outside internal topics, with their metadata.
 pub fn user_partitions<'a>(situation: &Situation<'a>) -> Vec<(TopicPartition, &'a PartitionRegistration)> {
     let Some(image) = situation.cluster().metadata() else { return Vec::new() };
-    let all =
-        image.partitions.keys().filter(|id| image.topic_name(id.topic).is_some_and(|topic| !is_internal_topic(topic)));
+    let all = image.partitions.keys().filter(|id| image.is_user_topic(id.topic));
     all.filter_map(|id| Some((*id, situation.cluster().registration(*id)?))).collect()
 }
 

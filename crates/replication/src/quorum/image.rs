@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use super::directories::BrokerDirectories;
 use crate::base::config::{BrokerConfig, ConfigResource, DynamicBrokerConfig, TopicConfig, has_cluster_default};
+use crate::base::coordinator::is_internal_topic;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::version::KafkaVersion;
@@ -135,6 +136,16 @@ impl MetadataImage {
 
     pub fn topic_name(&self, topic: TopicId) -> Option<&Arc<str>> {
         self.topics.get(&topic)
+    }
+
+    /// Whether the topic exists, and is one of Kafka's own.
+    pub fn is_internal_topic(&self, topic: TopicId) -> bool {
+        self.topic_name(topic).is_some_and(|name| is_internal_topic(name))
+    }
+
+    /// Whether the topic exists, and is not one of Kafka's own.
+    pub fn is_user_topic(&self, topic: TopicId) -> bool {
+        self.topic_name(topic).is_some_and(|name| !is_internal_topic(name))
     }
 
     /// For display: the name of a topic, even a deleted one.

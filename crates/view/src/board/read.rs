@@ -16,7 +16,6 @@ mod storage;
 mod txn;
 
 use replication::base::config::{Isolation, ProcessConfig};
-use replication::base::coordinator::is_internal_topic;
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -227,7 +226,7 @@ impl BoardReader<'_> {
                 is_open: *open,
                 topic: image.topic_name(id.topic).map(ToString::to_string).unwrap_or_default(),
                 partition: id.partition,
-                is_internal: image.topic_name(id.topic).is_some_and(|it| is_internal_topic(it)).then_some(true),
+                is_internal: image.is_internal_topic(id.topic).then_some(true),
                 leader: record.leader.map(|leader| leader.0),
                 leader_epoch: record.leader_epoch.0,
                 partition_epoch: record.partition_epoch.0,

@@ -3,7 +3,6 @@
 //! A story is a scenario as text, an act is something done to the cluster, and a position is a number of steps.
 //! A moment is a step worth showing, and a finding is a violated invariant.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use replication::quorum::image::MetadataImage;
@@ -60,8 +59,7 @@ pub(crate) fn timeline(
     let has_captions = session.captions().last().is_some_and(|last| last.at.position >= from);
     let keys = if has_captions { subjects::keys_in(session) } else { Set::new() };
     let on_page = track.partitions().iter().zip(0..).filter(|(_, index)| indexes.on_page(*index).is_some());
-    let is_internal =
-        |id: &TopicPartition| image.and_then(|it| it.topic_name(id.topic)).is_some_and(|it| is_internal_topic(it));
+    let is_internal = |id: &TopicPartition| image.is_some_and(|it| it.is_internal_topic(id.topic));
     TimelinePart {
         begin: mark(begin, clock),
         end: mark(end, clock),

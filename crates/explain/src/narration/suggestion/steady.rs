@@ -2,7 +2,6 @@
 //! leader under acks=all and then under acks=1, and take a rack down.
 
 use replication::base::config::Acks;
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, TopicPartition};
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
@@ -29,7 +28,7 @@ const SEARCHED_BATCHES: usize = 8;
 pub fn first(view: &SessionView) -> Option<Suggestion> {
     let session = view.session();
     let (image, position) = (session.history().world().cluster.metadata()?, session.history().position());
-    let is_users = |id: &&TopicPartition| image.topic_name(id.topic).is_some_and(|topic| !is_internal_topic(topic));
+    let is_users = |id: &&TopicPartition| image.is_user_topic(id.topic);
     let has_tried = session.acts().any(|act| act.from.position < position && starts_stream(act));
     let applies = is_free_play(session) && !has_tried && image.partitions.keys().filter(is_users).count() > 1;
     applies.then(|| suggest_sending(view, message!("narration-try-keep-sending"), "all"))?

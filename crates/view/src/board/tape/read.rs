@@ -1,6 +1,5 @@
 //! Decides whether a board has tapes, and reads them.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
@@ -92,8 +91,7 @@ fn fits_tapes(board: &Board) -> bool {
 fn may_outgrow_columns(session: &Session) -> bool {
     let history = session.history();
     let image = history.world().cluster.metadata();
-    let name_of = |id: &TopicPartition| image?.topic_name(id.topic);
-    let is_ordinary = |id: &&TopicPartition| !name_of(id).is_some_and(|name| is_internal_topic(name));
+    let is_ordinary = |id: &&TopicPartition| !image.is_some_and(|image| image.is_internal_topic(id.topic));
     let count = history.track().partitions().iter().filter(is_ordinary).count();
     count + usize::from(is_free_play(session)) > LETTERED_COLUMNS
 }

@@ -4,7 +4,6 @@
 //! as waiting is stalled, and none is while the list has nothing open. With acks=1 no write waits for a follower, so
 //! the leader's log is read too: its oldest uncommitted record may have been there for as long.
 
-use replication::base::coordinator::is_internal_topic;
 use replication::base::id::TopicPartition;
 use replication::base::map::Map;
 use replication::base::time::SimTime;
@@ -26,7 +25,7 @@ pub(crate) fn add_stalls(board: &mut Board, history: &History, mut stalls: Map<T
             stalls.entry(*id).or_insert_with(|| since);
         }
     }
-    let is_ordinary = |id: &&TopicPartition| image.topic_name(id.topic).is_some_and(|name| !is_internal_topic(name));
+    let is_ordinary = |id: &&TopicPartition| image.is_user_topic(id.topic);
     board.stalled_count = Some(stalls.keys().filter(is_ordinary).count() as u32).filter(|count| *count > 0);
     for view in &mut board.partitions {
         let since = world.cluster.partition_named(&view.topic, view.partition).and_then(|id| stalls.get(&id));
