@@ -29,13 +29,23 @@ macro_rules! message {
 #[derive(Clone, PartialEq, Eq)]
 pub struct Message(Box<MessageFields>);
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, Eq, Debug)]
 pub struct MessageFields {
     /// The id of a message in `messages/`.
     pub id: Cow<'static, str>,
     pub args: Vec<(&'static str, Arg)>,
     /// What the sentence is about, the most important first.
     pub subjects: Vec<Subject>,
+}
+
+/// Arguments have names, so their order makes no difference.
+impl PartialEq for MessageFields {
+    fn eq(&self, other: &MessageFields) -> bool {
+        self.id == other.id
+            && self.subjects == other.subjects
+            && self.args.len() == other.args.len()
+            && self.args.iter().all(|arg| other.args.contains(arg))
+    }
 }
 
 /// The value of a Fluent variable.

@@ -63,11 +63,6 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     }
 }
 
-/// All captions share this sentence, because a figure merges consecutive captions that start with equal messages.
-pub(super) fn new_leader(partition: Option<&str>, broker: i32) -> Message {
-    message!("narration-elected", partition, broker)
-}
-
 /// The caption of a partition without a leader, which names the brokers that the controller waits for.
 fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
     let PartitionView { isr, elr, last_known_elr, .. } = partition;
@@ -142,7 +137,7 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     };
     let name = situation.name_if_needed(&partition.name);
     let is_preferred = reason == Some(&Reason::Preferred);
-    let headline = new_leader(name, leader.broker);
+    let headline = message!("narration-elected", partition = name, broker = leader.broker);
     Caption::new(Rank::Elected, headline, text, if is_preferred { &[Preferred] } else { &[] })
         .preceded_by(is_preferred.then(|| message!("narration-elected-preferred")))
 }

@@ -247,7 +247,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
     let mut caption = match new_leader.filter(|leader| !situation.is_down(*leader)) {
         Some(broker) => {
-            let elected = super::partition::new_leader(shown_name, broker);
+            let elected = message!("narration-elected", partition = shown_name, broker);
             let mut caption = Caption::new(Rank::Lost, elected, text, &[]);
             caption.headline.push(headline(None));
             caption
@@ -284,7 +284,7 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     if let Some(partition) = partition {
         let is_elected = !situation.since(Kind::Elected, partition).is_empty();
         let (leader, name) = (partition.leader.filter(|_| is_elected), situation.name_if_needed(&partition.name));
-        let elected = leader.map(|broker| super::partition::new_leader(name, broker));
+        let elected = leader.map(|broker| message!("narration-elected", partition = name, broker));
         caption = caption.preceded_by(lagged(situation, partition)).preceded_by(elected);
         caption.partition = Some(partition.name.clone());
     }

@@ -191,6 +191,38 @@ fn every_message_exists_is_used_and_gets_its_arguments() {
     assert!(absent.is_empty(), "add their file to SENTENCES in catalog.rs: {absent:?}");
 }
 
+/// Some rules, such as those that shorten an answer, recognise a message by its id. A renamed message would silently
+/// switch its rule off.
+#[test]
+fn every_id_that_the_source_looks_for_exists() {
+    let catalog = parse_catalog(&engine_messages());
+    let sources = read_all(&repository("crates/explain/src"));
+    let texts = sources.iter().flat_map(|source| string_literals(source.parse().unwrap()));
+    let prefixes = ["why-", "narration-", "problem-", "fault-", "ask-", "asked-"];
+    let ids = BTreeSet::from_iter(texts.filter(|text| prefixes.iter().any(|prefix| text.starts_with(prefix))));
+    assert!(ids.len() > 100);
+    assert_eq!(Vec::from_iter(ids.iter().filter(|id| !catalog.contains_key(*id))), [""; 0]);
+}
+
+fn string_literals(source: TokenStream) -> Vec<String> {
+    let of_token = |token| match token {
+        TokenTree::Group(group) => string_literals(group.stream()),
+        TokenTree::Literal(literal) => vec![literal.to_string().trim_matches('"').to_string()],
+        _ => Vec::new(),
+    };
+    source.into_iter().flat_map(of_token).collect()
+}
+
+#[test]
+fn messages_are_equal_whatever_the_order_of_their_arguments() {
+    let message = |args: &[(&'static str, i64)]| {
+        Message::new("a".into(), args.iter().map(|&(name, value)| (name, Arg::Number(value))).collect())
+    };
+    assert_eq!(message(&[("x", 1), ("y", 2)]), message(&[("y", 2), ("x", 1)]));
+    assert_ne!(message(&[("x", 1), ("y", 2)]), message(&[("y", 1), ("x", 2)]));
+    assert_ne!(message(&[("x", 1)]), message(&[("x", 1), ("y", 2)]));
+}
+
 /// The page's own check finds the labels that are unused.
 #[test]
 fn every_label_that_the_engine_names_exists_and_gets_its_arguments() {
