@@ -2,44 +2,28 @@
 // A long log is folded. After the longest log comes a slot for the next record, and then the trunk: the corridor in
 // which messages pass rows.
 
-import type { RecordRun, ReplicaNotes } from '../../engine/explain';
-import type { CompactionView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import type { CompactionView, PartitionView, ReplicaView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
 import { stageLabels } from '../../text/labels/stage';
-import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
+import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect } from '../geometry';
 import { byImportance, IMPORTANCE, importanceOfRecord } from '../importance';
-import { printable, type Type } from '../typesetting';
-import { describedReplica, worded } from './described';
+import { printable } from '../typesetting';
+import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
+import { describedReplica } from './described';
 import { foldedSpans, foldLabel, isRemoved } from './folds';
 import { COLUMN_WIDTH } from './layout';
 import type { Grid, StageLayout, StagePlan } from './plan';
 import { extentOf } from './selection';
-import { isAnyCaptionAbout, isCaptionAbout, isLayerDrawn, isLayerRequested } from './subjects';
+import { isAnyCaptionAbout, isLayerRequested } from './subjects';
+import { type Columns, tightColumns } from './tight_cells';
 
-/** In em. A cell is at most `max` high, and shrinks to `shrunk` of that before old records leave the picture. */
-const CELL = {
-  max: 4.5,
-  maxStacked: 3.7,
-  maxNarrow: 3,
-  min: 2,
-  minInline: 2.6,
-  minAboveNote: 2.2,
-  minStep: 2.25,
-  slotStep: 2.6,
-  tightStep: 2.1,
-  nameWidth: 5,
-  maxNameWidth: 12,
-  shrunk: 0.68,
-};
 const NOTES_WIDTH = { usual: 9.5, forOutcome: 15, maxShare: 0.5 };
 /** The share of its row's height that a cell takes beside the notes. */
 const INLINE_CELL_SHARE = 0.62;
 /** In multiples of the small font size: a cell with room for two lines. */
 const TWO_LINE_CELL = 2.7;
-/** Between two cells: a share of their height, within limits. */
-const CELL_GAP = { share: 0.13, minPx: 4, max: 0.6 };
 /** In em: above stacked cells and below them, and the most that they move down. */
 const STACKED = { above: 0.2, below: 0.2, maxDrop: 0.9 };
 /** In em: the space after a log that has no trunk. */
@@ -50,11 +34,7 @@ export const COLUMN_PADDING = 0.45;
 const FOLD = { minWidth: 1.6, padding: 0.3, wordPadding: 0.8 };
 /** A record that the caption names is looked for among this many of the newest. */
 const MAX_RECORDS_BACK = 64;
-/** The borders and padding of a cell, on both sides together. */
-export const CELL_PADDING_PX = 7;
 const MAX_GAP_SHARE = 0.14;
-/** Fewer cells than this hardly look like a log. */
-const FEW_CELLS = 2;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
 const MIN_CELLS_WITH_LONG_LABELS = 5;
 
@@ -68,24 +48,6 @@ export function truncatedRecords({ recentEvents, board }: Frame, partition: Part
   return replica.cut ?? [];
 }
 
-/** The state of a record in a replica's log. */
-const runAt = ({ records }: ReplicaNotes, offset: number): RecordRun | undefined =>
-  records.findLast(({ from }) => from <= offset);
-
-export function recordLook(frame: Frame, described: ReplicaNotes, offset: number): BoxLook {
-  const { look = 'uncommitted', doom } = runAt(described, offset) ?? {};
-  if (doom !== undefined && !frame.hidesForecasts) return doom;
-  return look === 'uncommitted' && !isLayerDrawn(frame, 'high-watermark') ? 'committed' : look;
-}
-
-/** The line below a record's name: its sequence number if the caption is about those, or what kind of record it is. */
-export function recordLabel({ frame, labelFiles }: StagePlan, described: ReplicaNotes, record: RecordView): string[] {
-  if (record.sequence !== undefined && isCaptionAbout(frame, 'sequences'))
-    return [stageLabels(frame.words).sequence({ number: record.sequence })];
-  const label = runAt(described, record.offset)?.label;
-  return label === undefined ? [] : worded(frame, label, labelFiles);
-}
-
 /** The fold that an offset is in, if any. */
 export const foldAt = ({ spans }: Grid, offset: number): Grid['spans'][number] | undefined =>
   spans.find(({ from, to, isFold }) => isFold && offset >= from && offset < to);
@@ -93,13 +55,6 @@ export const foldAt = ({ spans }: Grid, offset: number): Grid['spans'][number] |
 /** Whether an offset has a column of its own. */
 export const isInSight = (grid: Grid, offset: number): boolean =>
   offset >= (grid.spans[0]?.from ?? grid.endOffset) && foldAt(grid, offset) === undefined;
-
-/** A long name in two lines, broken at the punctuation nearest to its middle. */
-export function halvesOf(name: string): string[] {
-  const breaks = [...name.matchAll(/[-_ .…](?=.)/g)].map(({ index }) => index + 1);
-  const [at] = breaks.sort((a, b) => Math.abs(a - name.length / 2) - Math.abs(b - name.length / 2));
-  return at === undefined ? [name] : [name.slice(0, at), name.slice(at)];
-}
 
 function bandOf(frame: Frame): Grid['band'] {
   if (frame.diskLayer || isLayerRequested(frame, 'disks')) return 'disks';
@@ -161,37 +116,6 @@ function textWidths(
     }
   }
   return widths;
-}
-
-/** The part of a name that tells it from its neighbours: its number, or else its last letters. */
-const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
-
-/**
- * The least steps for a crowded log: with whole names, and with only their ends. A record that is not `needed` may
- * lose its label, and all but the last word or letter of its name.
- */
-function tightSteps(needed: readonly number[], partition: PartitionView, plan: StagePlan, type: Type, side: number) {
-  const { em, small, measure } = type;
-  const widthOf = (text = '') => measure(text, small, true);
-  const widths = { whole: 0, ends: 0 };
-  for (const { broker, records } of partition.replicas) {
-    const described = describedReplica(plan.frame, partition.name, broker);
-    for (const record of records) {
-      const isNeeded = needed.includes(record.offset);
-      if (record.cleaned !== undefined && !isNeeded) continue;
-      const key = printable(record.name ?? '');
-      const label = recordLabel(plan, described, record).at(-1);
-      const lines = label === undefined && side >= 2 * LINE_HEIGHT * small ? halvesOf(key) : [key];
-      const whole = Math.min(CELL.nameWidth * small, Math.max(...lines.map((line) => widthOf(line))));
-      const end = isNeeded
-        ? Math.max(Math.min(whole, widthOf(`…${key.match(ENDING) ?? ''}`)), widthOf(label))
-        : Math.min(widthOf(lines.at(-1)), widthOf(`…${key.at(-1) ?? ''}`));
-      widths.whole = Math.max(widths.whole, whole, widthOf(label));
-      widths.ends = Math.max(widths.ends, end);
-    }
-  }
-  const stepOf = (width: number) => Math.max(CELL.tightStep * em, width + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
-  return { whole: stepOf(widths.whole), ends: stepOf(widths.ends) };
 }
 
 /**
@@ -300,44 +224,21 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const roomyStep = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
 
   const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted, compaction };
-  const columnsAt = (step: number, slotStep: number, gap: number) => {
+  const columnsAt = (step: number, slotStep: number, gap: number): Columns => {
     const folded = foldedSpans(log, { available: logWidth - slots * slotStep, cell: step, fold });
     return { step, slotStep, cellGap: Math.min(gap, MAX_GAP_SHARE * step), folded };
   };
   // The empty slot need not be as wide as a long name, if that would fold records away.
   const isCrowded = count * roomyStep > logWidth + 0.5;
   const hasLongNames = roomyStep > side + gap;
-  let columns = columnsAt(
+  const roomy = columnsAt(
     roomyStep,
     isCrowded && hasLongNames ? Math.min(roomyStep, CELL.slotStep * em) : roomyStep,
     gap,
   );
-  if (isCrowded && !frame.isFreePlay) {
-    const needed = [...wanted, ...(compaction?.survivors ?? [])];
-    const least = tightSteps(needed, partition, plan, layout, side);
-    const slotStep = Math.min(roomyStep, CELL.tightStep * em);
-    const available = logWidth - slots * slotStep;
-    // A folded lag looks shorter than it is, so cells shrink for it too. A fold and a cell stand before it.
-    const lagStart = Math.min(endOffset, ...log.landmarks);
-    const hidesLag = columns.folded.some(({ from, isFold }) => isFold && from >= lagStart);
-    const filling = Math.min(roomyStep, available / Math.min(length, hidesLag ? endOffset - lagStart + 2 : length));
-    const tight = [least.whole, least.ends].map((step) =>
-      columnsAt(
-        Math.min(Math.max(step, filling), Math.max(roomyStep, available - foldsWidth)),
-        slotStep,
-        CELL_GAP.minPx,
-      ),
-    );
-    // Names are shortened before records are folded: for the whole log, or else for the records that matter.
-    const merit = ({ step, folded }: typeof columns) => {
-      const cells = folded.filter(({ isFold }) => !isFold);
-      const shown = cells.filter(({ from }) => needed.includes(from)).length;
-      const isWhole = length * step <= available + 0.5 && cells.length === folded.length;
-      return 1000 * Number(isWhole) + 10 * shown + 2 * Math.min(cells.length, FEW_CELLS) + Number(step >= least.whole);
-    };
-    columns = byImportance(hidesLag ? [...tight, columns] : [columns, ...tight], merit)[0] ?? columns;
-  }
-  const { step, slotStep, cellGap, folded } = columns;
+  const crowded = { partition, log, length, logWidth, foldsWidth, slots, side, columnsAt };
+  const { step, slotStep, cellGap, folded } =
+    isCrowded && !frame.isFreePlay ? tightColumns(roomy, crowded, plan, layout) : roomy;
   let logEnd = x + COLUMN_PADDING * em;
   const spans = folded.map((span) => {
     logEnd += span.width;

@@ -9,9 +9,10 @@ import { isSelected } from '../frame';
 import { bottom, inflate, type Rect } from '../geometry';
 import { FOCUSABLE, type Shape } from '../shape';
 import { type Fits, fitsIn, printable, shorten, type Type } from '../typesetting';
+import { CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
 import { isNoteShown } from './described';
 import { foldShape, isRemoved } from './folds';
-import { CELL_PADDING_PX, cellRect, halvesOf, isInSight, recordLabel, recordLook, truncatedRecords } from './grid';
+import { cellRect, isInSight, truncatedRecords } from './grid';
 import type { Panel } from './plan';
 import { isLayerDrawn } from './subjects';
 

@@ -1,0 +1,91 @@
+// Narrows the cells of a story's log that does not fit its column. Names are shortened before records are folded.
+
+import type { PartitionView } from '../../engine/view';
+import { LINE_HEIGHT } from '../../tokens/looks';
+import { byImportance } from '../importance';
+import { printable, type Type } from '../typesetting';
+import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel } from './cell';
+import { describedReplica } from './described';
+import type { foldedSpans } from './folds';
+import type { StagePlan } from './plan';
+
+/** One way to lay out a log. A step is a cell's width with its gap. */
+export interface Columns {
+  step: number;
+  slotStep: number;
+  cellGap: number;
+  folded: ReturnType<typeof foldedSpans>;
+}
+
+interface CrowdedLog {
+  partition: PartitionView;
+  log: Parameters<typeof foldedSpans>[0];
+  /** The most records that the log has in the whole run. */
+  length: number;
+  logWidth: number;
+  foldsWidth: number;
+  /** The number of empty slots after the log. */
+  slots: number;
+  /** The height of a cell. */
+  side: number;
+  columnsAt(step: number, slotStep: number, gap: number): Columns;
+}
+
+/** Fewer cells than this hardly look like a log. */
+const FEW_CELLS = 2;
+
+/** The part of a name that tells it from its neighbours: its number, or else its last letters. */
+const ENDING = /\d{1,4}$|\d\D{1,4}$|.{1,3}$/u;
+
+/**
+ * The least steps for a crowded log: with whole names, and with only their ends. A record that is not `needed` may
+ * lose its label, and all but the last word or letter of its name.
+ */
+function tightSteps(needed: readonly number[], partition: PartitionView, plan: StagePlan, type: Type, side: number) {
+  const { em, small, measure } = type;
+  const widthOf = (text = '') => measure(text, small, true);
+  const widths = { whole: 0, ends: 0 };
+  for (const { broker, records } of partition.replicas) {
+    const described = describedReplica(plan.frame, partition.name, broker);
+    for (const record of records) {
+      const isNeeded = needed.includes(record.offset);
+      if (record.cleaned !== undefined && !isNeeded) continue;
+      const key = printable(record.name ?? '');
+      const label = recordLabel(plan, described, record).at(-1);
+      const lines = label === undefined && side >= 2 * LINE_HEIGHT * small ? halvesOf(key) : [key];
+      const whole = Math.min(CELL.nameWidth * small, Math.max(...lines.map((line) => widthOf(line))));
+      const end = isNeeded
+        ? Math.max(Math.min(whole, widthOf(`…${key.match(ENDING) ?? ''}`)), widthOf(label))
+        : Math.min(widthOf(lines.at(-1)), widthOf(`…${key.at(-1) ?? ''}`));
+      widths.whole = Math.max(widths.whole, whole, widthOf(label));
+      widths.ends = Math.max(widths.ends, end);
+    }
+  }
+  const stepOf = (width: number) => Math.max(CELL.tightStep * em, width + CELL_PADDING_PX + CELL_GAP.minPx + 0.1);
+  return { whole: stepOf(widths.whole), ends: stepOf(widths.ends) };
+}
+
+/** The columns that show the most of the log: `roomy`, or narrower ones. */
+export function tightColumns(roomy: Columns, crowded: CrowdedLog, plan: StagePlan, type: Type): Columns {
+  const { partition, log, length, logWidth, foldsWidth, slots, side, columnsAt } = crowded;
+  const needed = [...log.wanted, ...(log.compaction?.survivors ?? [])];
+  const least = tightSteps(needed, partition, plan, type, side);
+  const slotStep = Math.min(roomy.step, CELL.tightStep * type.em);
+  const available = logWidth - slots * slotStep;
+  // A folded lag looks shorter than it is, so cells shrink for it too. A fold and a cell stand before it.
+  const lagStart = Math.min(log.end, ...log.landmarks);
+  const hidesLag = roomy.folded.some(({ from, isFold }) => isFold && from >= lagStart);
+  const filling = Math.min(roomy.step, available / Math.min(length, hidesLag ? log.end - lagStart + 2 : length));
+  const maxStep = Math.max(roomy.step, available - foldsWidth);
+  const tight = [least.whole, least.ends].map((step) =>
+    columnsAt(Math.min(Math.max(step, filling), maxStep), slotStep, CELL_GAP.minPx),
+  );
+  // The whole log counts most, then the records that matter, then having a few cells, and then whole names.
+  const merit = ({ step, folded }: Columns) => {
+    const cells = folded.filter(({ isFold }) => !isFold);
+    const shown = cells.filter(({ from }) => needed.includes(from)).length;
+    const isWhole = length * step <= available + 0.5 && cells.length === folded.length;
+    return 1000 * Number(isWhole) + 10 * shown + 2 * Math.min(cells.length, FEW_CELLS) + Number(step >= least.whole);
+  };
+  return byImportance(hidesLag ? [...tight, roomy] : [roomy, ...tight], merit)[0] ?? roomy;
+}
