@@ -1,0 +1,85 @@
+// The site's search, on the index as built. The searches of site_searches.json are model-written, and are older than
+// the ranking. Those of symptom_searches.json are model-written too, and the ranking was tuned on them.
+
+import { expect, it } from 'vitest';
+import index from '../../../dist/assets/search.en.json?raw';
+import { siteSearch } from '../../../site/search/ranking';
+import searches from '../fixtures/site_searches.json';
+import symptoms from '../fixtures/symptom_searches.json';
+
+const search = siteSearch(JSON.parse(index));
+
+/** The paths of the results, from the site's top. */
+const linksFor = (query: string) => search(query)?.pages.map(({ path }) => path.slice(1)) ?? [];
+
+/** The same for the first three, without anchors. */
+function firstThree(query: string): string[] {
+  const links = linksFor(query).slice(0, 3);
+  return links.map((link) => link.replace(/#.*/, ''));
+}
+
+it('at least 27 of thirty searches have the right page among the first three', () => {
+  const missed = Object.entries(searches).flatMap(([query, wanted]) =>
+    firstThree(query).some((path) => wanted.includes(path)) ? [] : `${query}: ${firstThree(query)}`,
+  );
+  expect(Object.keys(searches)).toHaveLength(30);
+  expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(3);
+});
+
+it('a plain description leads to its runbook, and to the cause that it names', () => {
+  const missed = Object.entries(symptoms).flatMap(([query, wanted]) => {
+    const links = linksFor(query).slice(0, 3);
+    return links.some((link) => link.startsWith(`runbooks/${wanted}`)) ? [] : `${query}: ${links}`;
+  });
+  expect(missed).toEqual([]);
+});
+
+it("an error's whole name comes first, however it is written", () => {
+  for (const query of ['not_enough_replicas', '“NOT_ENOUGH_REPLICAS”', '\ufeff NotEnoughReplicasException\u00a0'])
+    expect(firstThree(query)[0], query).toBe('errors/NOT_ENOUGH_REPLICAS/');
+});
+
+it('an unknown word and a question without a subject find nothing', () => {
+  expect(['giraffe', ' why is ? '].map(linksFor)).toEqual([[], []]);
+});
+
+it('a pasted log line leads to its runbook, whatever stands around it', () => {
+  // The wording is that of Sender, Partition and librdkafka's rd_kafka_err2str.
+  const retrying =
+    'WARN [Producer clientId=a] Got error produce response with correlation id 91 on topic-partition t-3, ' +
+    'retrying (4 attempts left). Error:';
+  const pages = {
+    '03:12:44,101 ERROR org.apache.kafka.common.errors.TimeoutException: Expiring 12 record(s) for a-7:120003 ms':
+      'runbooks/records-expire/',
+    [`${retrying} NOT_ENOUGH_REPLICAS (org.apache.kafka.clients.producer.internals.Sender)`]:
+      'runbooks/not-enough-replicas/',
+    [`${retrying} NOT_LEADER_OR_FOLLOWER`]: 'runbooks/not-leader-or-follower/',
+    [`${retrying} MESSAGE_TOO_LARGE`]: 'errors/MESSAGE_TOO_LARGE/',
+    'KafkaError{code=_MSG_TIMED_OUT,val=-192,str="Local: Message timed out"}': 'runbooks/records-expire/',
+    '03:12:44 INFO Fencing broker 12 at epoch 8812 because its session has timed out.':
+      'runbooks/isr-shrinks-and-expands/',
+    // The same words come from clients, followers and controllers. The logger's prefix tells them apart.
+    '[RaftManager id=7] Connection to node 8 (a/10.1.1.1:9093) could not be established. Node may not be available.':
+      'runbooks/no-active-controller/',
+    '[Producer clientId=a] Connection to node 8 (a/10.1.1.1:9092) could not be established. Node may not be available.':
+      'runbooks/topic-not-in-metadata/',
+    // Source: errors.go of Sarama.
+    'kafka server: Request exceeded the user-specified time limit in the request': 'errors/REQUEST_TIMED_OUT/',
+    'Server error InvalidReplicationFactor': 'errors/INVALID_REPLICATION_FACTOR/',
+  };
+  expect(Object.keys(pages).map((line) => firstThree(line)[0])).toEqual(Object.values(pages));
+});
+
+it('"not" and "error" change nothing', () => {
+  expect(firstThree('error: consumer not rebalancing')).toEqual(firstThree('consumer rebalancing'));
+});
+
+it('pages for contributors come last', () => {
+  const forContributors = `architecture front-end contributing extending inside-the-engine inside-the-page
+    console-and-planner lab site tests messages releases`.split(/\s+/);
+  const isForContributors = linksFor('sweep').map((link) =>
+    forContributors.some((name) => link.includes(`manual/${name}/`)),
+  );
+  expect(isForContributors).toContain(true);
+  expect(isForContributors).toEqual(isForContributors.toSorted());
+});
