@@ -13,7 +13,6 @@ use std::sync::Arc;
 use super::{Broker, Context, partition_context};
 use crate::base::cause::Halt;
 use crate::base::config::{ConfigResource, TopicConfig, is_dynamic_broker_setting};
-use crate::base::coordinator::is_internal_topic;
 use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
@@ -383,8 +382,7 @@ impl Broker {
     fn load_topic_config(&mut self, context: &mut Context<'_>, topic: TopicId) -> Arc<TopicConfig> {
         let mut config = self.metadata.image.topic_config_on(self.id, topic);
         // The model does not compact the logs of coordinators.
-        config.cleanup_policy.compact &=
-            self.metadata.image.topic_name(topic).is_some_and(|name| !is_internal_topic(name));
+        config.cleanup_policy.compact &= self.metadata.image.is_user_topic(topic);
         if config.cleanup_policy.compact && !self.runs_cleaner {
             self.schedule_cleaner(context);
         }
