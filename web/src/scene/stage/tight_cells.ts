@@ -6,7 +6,7 @@ import { byImportance } from '../importance';
 import { printable, type Type } from '../typesetting';
 import { CELL, CELL_GAP, CELL_PADDING_PX, halvesOf, recordLabel } from './cell';
 import { describedReplica } from './described';
-import type { foldedSpans } from './folds';
+import type { foldedSpans, LogToFold } from './folds';
 import type { StagePlan } from './plan';
 
 /** One way to lay out a log. A step is a cell's width with its gap. */
@@ -19,7 +19,7 @@ export interface Columns {
 
 interface CrowdedLog {
   partition: PartitionView;
-  log: Parameters<typeof foldedSpans>[0];
+  log: LogToFold;
   /** The most records that the log has in the whole run. */
   length: number;
   logWidth: number;
