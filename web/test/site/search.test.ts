@@ -80,6 +80,8 @@ it('pages for contributors come last', () => {
   const isForContributors = linksFor('sweep').map((link) =>
     forContributors.some((name) => link.includes(`manual/${name}/`)),
   );
+  // Otherwise the page would show only the first three.
+  expect(search('sweep')?.fits).toBe(true);
   expect(isForContributors).toContain(true);
   expect(isForContributors).toEqual(isForContributors.toSorted());
 });
