@@ -86,9 +86,10 @@ const WAYS = {
     paste(stop, values);
     await kafka.ended(values.broker);
   },
-  'format-disk'([clusterId, format], values) {
-    paste(format, { ...values, 'cluster-id': paste(clusterId, values).trim().split(' ').at(-1) });
+  'read-cluster-id'([read], values) {
+    values['cluster-id'] = paste(read, values).trim().split(' ').at(-1);
   },
+  'replace-voter'() {},
   async 'start-again'([start], values) {
     paste(start, values);
     await isRunning(values.broker);
@@ -204,7 +205,7 @@ async function lostBrokerAndUncleanElection() {
     },
   );
   const values = { topic: 'ledger', partition: 0, broker: 1, replicas: '1,2,3', 'bytes-per-second': 10_000_000 };
-  await follow(addReplicas, values, { 'start-only-replica'() {} });
+  await follow(addReplicas, values, { 'start-broker'() {} });
   const counts = [1, 2, 3].map((id) => stored('ledger', id));
   console.log(`ledger has ${counts} records; only the one that no survivor had is lost.`);
   assert.deepEqual(counts, [21, 21, 21]);
@@ -214,7 +215,7 @@ async function lostBrokerAndUncleanElection() {
 async function otherCommands() {
   kafka.tool('console-consumer', '--topic ledger --group billing --from-beginning --max-messages 1');
   const plan = { broker: 1, brokers: '1,2,3', partitions: 1, 'bytes-per-second': 10_000_000 };
-  await follow(growOffsets, plan, { 'start-only-replica'() {} });
+  await follow(growOffsets, plan, { 'start-broker'() {} });
   const checks = runbooksIn('en').flatMap(({ causes }) => causes.flatMap(({ check }) => commandsIn(check.fences)));
   const dir = kafka.sh('dirname data*/ledger-0', 1).trim();
   const values = { topic: 'ledger', partition: 0, offset: 0, group: 'billing', broker: 1, 'log-dir': dir };

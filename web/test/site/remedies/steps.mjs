@@ -129,7 +129,12 @@ export const STEPS = {
     assert.ok(reader.cluster.until(() => rowsOf(reader.run(step)).length === 0));
   },
   'check-no-move': (reader, step) => assert.match(reader.run(step), /No partition reassignments/),
-  'format-disk': (reader, step) => reader.run(step, 1, { 'cluster-id': reader.run(step).split(' ').at(-1)?.trim() }),
+  'read-cluster-id'(reader, step) {
+    reader.values['cluster-id'] = reader.run(step).split(' ').at(-1)?.trim();
+  },
+  // No broker of these clusters is a controller.
+  'check-quorum'() {},
+  'replace-voter'() {},
   'elect-empty'(reader, step) {
     for (const { topic, partition } of listedWithBroker(reader, step).filter(
       (row) => survivorsOf(reader, row).length === 0,
