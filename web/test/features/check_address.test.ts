@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { changed, hasDefaultAnswer, settingsOf } from '../../src/features/find_loss/question';
 import { checkSettingsIn, withCheckSettings } from '../../src/model/subjects/check';
+import released from '../fixtures/released_checks/95b65844.json';
 
 const PAGE = 'https://example.org/highwater/';
 const settingsIn = (query: string) => checkSettingsIn(new URL(PAGE + query));
@@ -13,6 +14,10 @@ test('settings are written readably, beside the other parameters, and read back'
   expect(address.search).toBe('?lang=es&check&replication.factor=2&acks=1&failures=crash,lose-disk');
   expect(checkSettingsIn(address)).toEqual(settings);
   expect(withCheckSettings(address.href, null).search).toBe('?lang=es');
+});
+
+test.each(released)('$query has the settings that it had in 0.4.0', ({ query, settings }) => {
+  expect(settingsIn(query)).toEqual(settings);
 });
 
 test('an address is read as people type and forward it', () => {
