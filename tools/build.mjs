@@ -5,7 +5,7 @@
 // --quick        builds the engine incrementally and with little optimisation
 // --engine-only  leaves dist as it is
 // --core         builds the playground alone: no site, no planner and no search for a lost record
-// --keep-core    adds the rest to a dist that --core has built
+// --keep-core    completes a dist that is being served, without emptying it first
 // --no-site      builds the playground as the npm package has it, without the site's pages
 // --previews     adds the pictures that a chat shows for a link to a page
 
@@ -30,9 +30,9 @@ export function writeImports(options) {
   must(node, ['tools/build/write_stories.mjs']);
 }
 
-export function writePlayground() {
+export function writePlayground({ bare = false } = {}) {
   console.log('build: writing the playground');
-  must(node, BUILD_PLAYGROUND);
+  must(node, [...BUILD_PLAYGROUND, ...(bare ? ['--mode=bare'] : [])]);
 }
 
 /** @param {{ previews: boolean, keepCore: boolean }} options */

@@ -1,5 +1,5 @@
-// `npm start`: installs what is missing, builds the playground, serves it and prints its address. It then builds the
-// rest of the site into the folder that it is serving.
+// `npm start`: installs what is missing, builds the playground, serves it and prints its address. It then records the
+// reels, packs the engine and builds the rest of the site into the folder that it is serving.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,8 +35,8 @@ function sayNotBuiltYet({ url }, response, next) {
 
 await script(async () => {
   await setupWhile(() => compileModules({ core: true }));
-  writeImports({ core: true });
-  writePlayground();
+  writeImports({ core: true, bare: true });
+  writePlayground({ bare: true });
   const { preview } = await import('vite');
   const configurePreviewServer = ({ middlewares }) => void middlewares.use(redirectToFolder).use(sayNotBuiltYet);
   const server = await preview({

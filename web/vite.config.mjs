@@ -5,10 +5,10 @@ import { defineConfig, Visitor } from 'vite';
 import { buildId } from '../tools/build/build_id.mjs';
 import { devServer } from '../tools/build/dev_server.mjs';
 import { licenseNotices } from '../tools/build/licenses.mjs';
-import { packedEngine } from '../tools/build/packed_engine.mjs';
+import { WORKERS } from '../tools/build/module_files.mjs';
+import { packedModule } from '../tools/build/packed_module.mjs';
 import { reels } from '../tools/build/reels/reels.mjs';
-import { siteFiles } from '../tools/build/site_files.mjs';
-import { WORKERS } from '../tools/build/workers.mjs';
+import { copiedFiles, recordedFiles } from '../tools/build/site_files.mjs';
 import { compactFluent, translations } from '../tools/translations/build.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
@@ -47,7 +47,7 @@ export default defineConfig({
   plugins: [
     filesBesideTheScript(),
     workersBuiltApart(),
-    packedEngine(),
+    reelsAndPackedEngine(),
     licenseNotices(),
     devServer(),
     noAddressInGlue(),
@@ -71,14 +71,29 @@ function filesBesideTheScript() {
   return {
     name: 'files-beside-the-script',
     apply: 'build',
+    generateBundle() {
+      for (const [fileName, source] of copiedFiles()) this.emitFile({ type: 'asset', fileName, source });
+    },
+  };
+}
+
+/** The page works without these files, so `npm start` first builds it with `--mode=bare`. */
+function reelsAndPackedEngine() {
+  return {
+    name: 'reels-and-packed-engine',
+    apply: (_, { command, mode }) => command === 'build' && mode !== 'bare',
     buildStart() {
       // The reels are recorded while Vite bundles. `generateBundle` reports a failure.
       reels().catch(() => {});
     },
-    async generateBundle() {
-      for (const [fileName, source] of siteFiles(new Map(await reels()))) {
-        this.emitFile({ type: 'asset', fileName, source });
-      }
+    generateBundle: {
+      // Other plugins wait here for the reels, so packing first uses that time.
+      order: 'pre',
+      async handler() {
+        const packed = await packedModule('engine');
+        const files = recordedFiles(new Map(await reels())).set('highwater-playground.wasm.xz', packed);
+        for (const [fileName, source] of files) this.emitFile({ type: 'asset', fileName, source });
+      },
     },
   };
 }

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { WORKERS } from '../tools/build/workers.mjs';
+import { WORKERS } from '../tools/build/module_files.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));

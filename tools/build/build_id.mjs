@@ -6,6 +6,10 @@
 // script of its own build exports. web/src/engine/upgrade.ts then reads the id that the server has.
 
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../run/command.mjs';
+import { moduleFiles } from './module_files.mjs';
 
 const MAIN_SCRIPT = 'highwater-playground.mounted.js';
 
@@ -15,11 +19,12 @@ export function buildId() {
     name: 'build-id',
     apply: 'build',
     generateBundle(_, bundle) {
-      const files = Object.values(bundle);
-      const hash = createHash('sha256');
-      for (const file of files) hash.update(file.type === 'chunk' ? file.code : file.source);
+      const scripts = Object.values(bundle).filter((file) => file.type === 'chunk');
+      // The reels and the packed engine follow from these. `npm start` adds them later, under the same id.
+      const hash = createHash('sha256').update(readFileSync(join(root, moduleFiles('engine').builtStamp)));
+      for (const { code } of scripts) hash.update(code);
       const id = hash.digest('hex').slice(0, 16);
-      for (const script of files.filter((file) => file.type === 'chunk')) {
+      for (const script of scripts) {
         if (script.fileName === MAIN_SCRIPT)
           script.code = `${script.code.replace('HIGHWATER_BUILD_ID', id)}\nexport const build_${id}=0;`;
         else if (script.imports.includes(MAIN_SCRIPT)) script.code += `\nimport{build_${id}}from"./${MAIN_SCRIPT}";`;

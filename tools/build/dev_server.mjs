@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { root } from '../run/command.mjs';
 import { recordedReels } from './reels/reels.mjs';
-import { siteFiles } from './site_files.mjs';
+import { copiedFiles, recordedFiles } from './site_files.mjs';
 
 /** The scripts of this folder ask for the site's other files relative to their own address. */
 const BESIDE_THE_SCRIPTS = /^\/(web\/src\/engine\/)?/;
@@ -38,7 +38,7 @@ export function devServer() {
 /** The workers' modules are missing at first, because they are built last. @param {string} path */
 function builtFile(path) {
   const [, worker] = path.match(/^highwater-playground\.(\w+)\.wasm$/) ?? [];
-  if (worker === undefined) return siteFiles(new Map(recordedReels())).get(path);
+  if (worker === undefined) return copiedFiles().get(path) ?? recordedFiles(new Map(recordedReels())).get(path);
   const module = join(root, `web/engine/${worker}_bg.wasm`);
   return existsSync(module) ? readFileSync(module) : undefined;
 }

@@ -1,16 +1,19 @@
 // @ts-check
 // Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The modules are
 // processed side by side, and each only if its input has changed. The arguments are the Cargo profile and the crates.
+// wasm-opt runs only with `--optimise`.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { parseArgs, promisify } from 'node:util';
 import { root } from '../run/command.mjs';
 import { once } from '../run/stamp.mjs';
 import { wasmTool } from '../run/wasm_tools.mjs';
+import { moduleFiles } from './module_files.mjs';
 
-const [profile, ...crates] = process.argv.slice(2);
+const { values, positionals } = parseArgs({ options: { optimise: { type: 'boolean' } }, allowPositionals: true });
+const [profile, ...crates] = positionals;
 const folder = join(root, 'web/engine');
 
 const WASM_OPT = 'node_modules/binaryen/bin/wasm-opt';
@@ -56,7 +59,8 @@ function hideRawTypes(name) {
 }
 
 /** @param {string} name @param {string} compiled */
-async function finish(name, compiled) {
+async function bind(name, compiled) {
+  rmSync(join(root, moduleFiles(name).optimisedStamp), { force: true });
   // The page starts a fresh instance of the engine when one has panicked.
   const glue = name === 'engine' ? ['--experimental-reset-state-function'] : [];
   await run(wasmTool('wasm-bindgen'), ['--target', 'web', ...glue, '--out-dir', folder, '--out-name', name, compiled]);
@@ -65,18 +69,19 @@ async function finish(name, compiled) {
     // released_engine.mjs writes engine.js from these.
     for (const suffix of ['js', 'd.ts']) renameSync(join(folder, `engine.${suffix}`), join(folder, `glue.${suffix}`));
   }
-  if (profile !== 'quick') {
-    const file = join(folder, `${name}_bg.wasm`);
-    await run(process.execPath, [WASM_OPT, ...passes, ...features, file, '-o', file]);
-  }
 }
 
 mkdirSync(folder, { recursive: true });
 await Promise.all(
-  crates.map((crate) => {
+  crates.map(async (crate) => {
     const name = crate === 'bindings' ? 'engine' : crate.replace('_bindings', '');
     const compiled = `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
     const inputs = [compiled, 'package-lock.json', 'tools/build/finish_modules.mjs'];
-    return once(`web/engine/.${name}-built-from`, inputs, () => finish(name, compiled));
+    const { module, builtStamp, optimisedStamp } = moduleFiles(name);
+    await once(builtStamp, inputs, () => bind(name, compiled));
+    if (!values.optimise) return;
+    await once(optimisedStamp, [builtStamp], async () => {
+      await run(process.execPath, [WASM_OPT, ...passes, ...features, module, '-o', module]);
+    });
   }),
 );

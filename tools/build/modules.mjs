@@ -8,9 +8,12 @@ import { keepsEngine } from '../run/setup.mjs';
 import { buildWasmTools } from '../run/wasm_tools.mjs';
 import { engineProfile } from './engine_profile.mjs';
 import { crateNotices, ENGINE_NOTICES } from './licenses.mjs';
-import { WORKERS } from './workers.mjs';
+import { WORKERS } from './module_files.mjs';
 
-/** @typedef {{ quick?: boolean, core?: boolean }} ModuleOptions */
+/**
+ * A `bare` build skips what only shortens downloads: wasm-opt, xz and the reels.
+ * @typedef {{ quick?: boolean, core?: boolean, bare?: boolean }} ModuleOptions
+ */
 
 /** @param {boolean} core */
 const cratesOf = (core) => ['bindings', ...(core ? [] : WORKERS.map((name) => `${name}_bindings`))];
@@ -27,10 +30,12 @@ export function compileModules({ quick = false, core = false }) {
 }
 
 /** @param {ModuleOptions} options The same as for `compileModules`. */
-export function finishModules({ quick = false, core = false }) {
+export function finishModules({ quick = false, core = false, bare = false }) {
   if (keepsEngine) return;
   buildWasmTools();
-  must(process.execPath, ['tools/build/finish_modules.mjs', engineProfile(quick).name, ...cratesOf(core)]);
+  const profile = engineProfile(quick).name;
+  const options = bare || profile === 'quick' ? [] : ['--optimise'];
+  must(process.execPath, ['tools/build/finish_modules.mjs', ...options, profile, ...cratesOf(core)]);
   // The playground's notices also cover the modules that are added to it later.
   writeFileSync(ENGINE_NOTICES, JSON.stringify(crateNotices(selection(cratesOf(false)))));
 }

@@ -13,16 +13,17 @@ const COPIED = {
   'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
 };
 
-/**
- * The content of each file, by its path in the site.
- * @param {Map<string, Buffer>} reels
- * @returns {Map<string, string | Uint8Array>}
- */
-export function siteFiles(reels) {
+/** The content of each file, by its path in the site. @typedef {Map<string, string | Uint8Array>} Files */
+
+/** @returns {Files} */
+export const copiedFiles = () =>
+  new Map(Object.entries(COPIED).map(([path, from]) => [path, readFileSync(join(root, from))]));
+
+/** The reels, and the gallery that lists them. @param {Map<string, Buffer>} reels */
+export function recordedFiles(reels) {
   const cards = JSON.parse(gunzipSync(reels.get('all.stories') ?? '').toString());
-  /** @type {Map<string, string | Uint8Array>} */
+  /** @type {Files} */
   const files = new Map(Object.entries(galleryFiles(cards)));
-  for (const [path, from] of Object.entries(COPIED)) files.set(path, readFileSync(join(root, from)));
   for (const [file, content] of reels) files.set(`stories/${file}`, content);
   return files;
 }

@@ -28,6 +28,7 @@ export function translations() {
       return languageScripts(translationFor(code), (part) => idOf(code, part))[part];
     },
     async generateBundle() {
+      if (this.environment.config.mode === 'bare') return;
       const files = await reels();
       for (const { code } of languages()) {
         for (const [file, source] of dictionariesOfReels(translationFor(code), files))

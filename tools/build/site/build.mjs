@@ -7,7 +7,7 @@
 // 2. With `--previews`, it also draws the pictures for chats.
 // 3. Eleventy writes the pages from that, from site/ and from the manual's Markdown.
 //
-// With `--keep-core`, dist already has the playground, which is being served.
+// With `--keep-core`, dist is not emptied, because `npm start` is serving the playground from it.
 // `HIGHWATER_SITE_URL` is the address at which dist will be published, if that is known.
 
 import { cpSync, linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -109,7 +109,7 @@ await script(async () => {
   const options = { address: siteAddress(process.env.HIGHWATER_SITE_URL), previews };
   // Both bundles import these, and must not write them at the same time.
   writeLabelModules();
-  const core = values['keep-core'] ? Promise.resolve() : runNode(BUILD_PLAYGROUND);
+  const core = runNode([...BUILD_PLAYGROUND, ...(values['keep-core'] ? ['--no-emptyOutDir'] : [])]);
   await Promise.all([core.then(() => runNode(BUILD_WORKERS)), prepareContent(previews)]);
   for (const page of PLAYGROUND_PAGES) cpSync(join(root, 'dist', page), join(ORIGINAL_PAGES, page));
   // Eleventy reads its options from the environment. The file is there so that a change of them counts as an input.

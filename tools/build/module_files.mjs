@@ -1,0 +1,16 @@
+// @ts-check
+// The WebAssembly modules in web/engine.
+
+/**
+ * The WebAssembly modules that run in a worker: the planner, and the search for a lost record. Each is compiled from
+ * the crate `NAME_bindings`, and started by `web/src/engine/NAME_worker.ts`.
+ */
+export const WORKERS = ['planner', 'loss'];
+
+/** A module's file, and the stamps of the steps that build it. @param {string} name `engine`, or one of `WORKERS`. */
+export const moduleFiles = (name) => ({
+  module: `web/engine/${name}_bg.wasm`,
+  builtStamp: `web/engine/.${name}-built-from`,
+  optimisedStamp: `web/engine/.${name}-optimised-from`,
+  packedStamp: `web/engine/.${name}-packed-from`,
+});
