@@ -179,7 +179,9 @@ impl Session {
 
     /// The position itself or, if it lies among the steps of a line that changes the cluster, the end of that line.
     fn between_lines(&self, position: Position) -> Position {
-        let within = self.acts().find(|executed| executed.from.position < position && position < executed.to.position);
+        let executed = self.executed();
+        let unfinished = executed.get(executed.partition_point(|executed| executed.to.position <= position));
+        let within = unfinished.filter(|executed| executed.line.group.acts() && executed.from.position < position);
         within.map_or(position, |executed| executed.to.position)
     }
 
@@ -256,13 +258,16 @@ impl Session {
     fn go_back(&mut self, position: Position) {
         let runner = &mut self.runner;
         runner.history.cut_at(position);
-        runner.executed.retain(|executed| executed.to.position <= position);
+        let kept = runner.executed.partition_point(|executed| executed.to.position <= position);
+        if kept < runner.executed.len() {
+            runner.executed.truncate(kept);
+            self.declared = declarations_of(&runner.executed, self.declared.tools);
+        }
         runner.cut_captions_at(position);
         runner.cut_lesson_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);
         runner.layers.retain(|(at, _)| at.position <= position);
         runner.splits.retain(|index| *index < runner.executed.len());
-        self.declared = declarations_of(&self.runner.executed, self.declared.tools);
         let declared = &self.declared;
         self.runner.context.labels.retain(|name, _| declared.labels.contains(name));
         self.runner.context.requests.retain(|request| request.at < position);

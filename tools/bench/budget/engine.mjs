@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
+import { quantile } from './report.mjs';
 import { singleRecords, steady, waitingRecords } from './stories.mjs';
 import '../../../web/cli/node20.mjs';
 
@@ -50,7 +51,38 @@ export function timed(work) {
 /** @param {Build} build @returns {Promise<Figure[]>} */
 export async function figures(build) {
   const { engine } = await start(build);
-  return [...firstPlay(engine, build), ...(await history(build))];
+  return [...firstPlay(engine, build), ...sends(engine, build), ...(await history(build))];
+}
+
+/**
+ * An action should cost the same late in a run as early.
+ * @param {Engine} engine
+ * @param {Build} build
+ * @returns {Figure[]}
+ */
+function sends(engine, { folder }) {
+  const session = engine.open(readFileSync(join(folder, 'crates/scenario/free_play/start.story'), 'utf8'));
+  const line = 'produce orders value=OrderPlaced partition=0 acks=all from=producer';
+  const times = [];
+  for (let count = 1; count <= 500; count++) {
+    const { position } = session.extendBy(1_000_000).end;
+    if (count === 10 || count === 500) {
+      const sendInCopy = () => {
+        const copy = session.fork();
+        const { ms } = timed(() => copy.act(position, line));
+        copy.free();
+        return ms;
+      };
+      times.push(quantile(Array.from({ length: 101 }, sendInCopy), 0.5));
+    }
+    session.act(position, line);
+  }
+  session.free();
+  const [tenth = 0, last = 0] = times;
+  return [
+    { what: 'the tenth send in free play', value: 1000 * tenth, unit: 'µs' },
+    { what: 'the 500th send', value: 1000 * last, unit: 'µs', target: '≤ 1.2 × the tenth' },
+  ];
 }
 
 /** @param {Engine} engine @param {Build} build @returns {Figure[]} */

@@ -102,10 +102,10 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
     let mut words = Vec::new();
     while let Some(mut word) = rest.next().cloned() {
         // `acks = all` and `acks =all`.
-        let may_be_key = known_key(&word.text).is_some() || matches!(spec.extra, Extra::Plan);
-        let is_bare_key = word.key.is_none() && !word.quoted && may_be_key;
-        let equals =
-            rest.next_if(|next| is_bare_key && next.key.is_none() && !next.quoted && next.text.starts_with('='));
+        let is_bare = |token: &Token| token.key.is_none() && !token.quoted;
+        // Searching the settings is slow, so it comes last.
+        let may_be_key = || matches!(spec.extra, Extra::Plan) || known_key(&word.text).is_some();
+        let equals = rest.next_if(|next| next.text.starts_with('=') && is_bare(next) && is_bare(&word) && may_be_key());
         if let Some(equals) = equals {
             word.key = Some(std::mem::replace(&mut word.text, equals.text[1..].into()));
             (word.text_column, word.end) = (equals.column + 1, equals.end);

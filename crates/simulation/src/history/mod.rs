@@ -10,6 +10,8 @@
 mod checkpoints;
 mod sends;
 
+use std::sync::Arc;
+
 use replication::base::id::RecordId;
 use replication::base::map::Map;
 use replication::base::set::Set;
@@ -60,8 +62,8 @@ pub struct History {
     world: World,
     /// How much work the last step was, and which partitions and connections it touched.
     notes: StepNotes,
-    /// Keyed by the position before the step.
-    choices: Map<Position, Choice>,
+    /// Keyed by the position before the step. Every action runs on a clone of the history, so they are shared.
+    choices: Map<Position, Arc<Choice>>,
     sends: Sends,
     checkpoints: Checkpoints,
     /// Cached state at the end of the run, while the current position is elsewhere.
@@ -164,7 +166,7 @@ impl History {
     }
 
     /// The steps that differ from the default, by position.
-    pub fn choices(&self) -> &Map<Position, Choice> {
+    pub fn choices(&self) -> &Map<Position, Arc<Choice>> {
         &self.choices
     }
 
@@ -195,7 +197,7 @@ impl History {
     /// Like `advance`, with given values for the step's random draws.
     pub fn advance_with(&mut self, choice: Choice) -> Step {
         let recorded = self.choices.get(&self.position());
-        if self.position() < self.end && recorded.map_or(choice.is_default(), |recorded| *recorded == choice) {
+        if self.position() < self.end && recorded.map_or(choice.is_default(), |recorded| **recorded == choice) {
             return replay(&mut self.world, &self.choices, &mut self.notes);
         }
         self.append_choice(choice)
@@ -214,7 +216,7 @@ impl History {
         }
         if !choice.is_default() {
             self.sends.record(position, &choice.act);
-            self.choices.insert(position, choice);
+            self.choices.insert(position, Arc::new(choice));
         }
         self.at_end = None;
         let step = self.play_one();
@@ -452,7 +454,7 @@ impl Replay<'_> {
     }
 }
 
-fn replay_observed(world: &mut World, choices: &Map<Position, Choice>, notes: &mut StepNotes) -> ObservedStep {
+fn replay_observed(world: &mut World, choices: &Map<Position, Arc<Choice>>, notes: &mut StepNotes) -> ObservedStep {
     let act = choices.get(&world.cluster.steps).map_or(Act::Due, |choice| choice.act.clone());
     let before = StateBefore::of(world, &act);
     let step = replay(world, choices, notes);
@@ -460,7 +462,7 @@ fn replay_observed(world: &mut World, choices: &Map<Position, Choice>, notes: &m
 }
 
 /// Applies the recorded or default act at the world's position.
-fn replay(world: &mut World, choices: &Map<Position, Choice>, notes: &mut StepNotes) -> Step {
+fn replay(world: &mut World, choices: &Map<Position, Arc<Choice>>, notes: &mut StepNotes) -> Step {
     let seed = world.cluster.seed;
     match choices.get(&world.cluster.steps) {
         Some(choice) => {
