@@ -1,0 +1,91 @@
+// @ts-check
+// The data in the modules' results, for a fixed set of samples. A field can keep its type and still lose its data,
+// which interface.mjs would not notice.
+//
+// `node web/test/engine/results.mjs > web/test/fixtures/released_results/RELEASE.tsv` records a release.
+
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import * as planner from '../../engine/planner.js';
+import { emptyViewport, startEngine } from './shipped.mjs';
+
+/** Together, their captions fill most fields of a board. */
+const STORIES = [
+  'exactly_once_covers_output_and_offsets',
+  'brokers_go_on_without_a_majority_of_controllers',
+  'a_reassignment_competes_with_producers',
+  'without_waiting_for_unknown_followers_a_new_leader_commits_alone',
+  'one_disk_fills_while_the_other_is_empty',
+  'two_data_centres_lose_their_link',
+  'five_in_flight_stay_in_order_after_the_first_failed',
+  'two_producers_one_order',
+  'writes_do_not_pass_through_the_controller',
+  'more_copies_survive_more_and_cost_more',
+  'isolated_leader_is_a_zombie_until_it_learns',
+  'librdkafka_writes_twice_what_java_writes_once',
+];
+
+const PASTE = `Topic: invoices  PartitionCount: 2  ReplicationFactor: 3  Configs: min.insync.replicas=2
+  Topic: invoices  Partition: 0  Leader: 11  Replicas: 11,12,13  Isr: 11,12,13
+  Topic: invoices  Partition: 1  Leader: 12  Replicas: 12,13,14  Isr: 12,13
+Topic: audit  PartitionCount: 1  ReplicationFactor: 2  Configs: min.insync.replicas=1
+  Topic: audit  Partition: 0  Leader: 14  Replicas: 14,12  Isr: 14,12`;
+
+/** @type {import('../../src/engine/plan').Question[]} */
+const QUESTIONS = [
+  { kind: 'health' },
+  { kind: 'weak-spots' },
+  { kind: 'rolling-restart' },
+  { kind: 'what-if', target: 11, fault: 'stop' },
+  { kind: 'what-if', target: 12, fault: 'crash' },
+  { kind: 'what-if', target: 13, fault: 'gone' },
+];
+
+/** The name and the result of each sample. @returns {Generator<[string, unknown]>} */
+export function* sampleResults() {
+  const engine = startEngine();
+  const viewport = { ...emptyViewport, records: 4, paginationThreshold: 40 };
+  for (const story of STORIES) {
+    const session = engine.open(engine.storyText(story));
+    const { captions, end } = session.timeline(0);
+    const boards = captions.map(({ stop, position }) => session.board(stop?.position ?? position, viewport));
+    yield [story, { boards, ledger: session.ledgerAt(end.position, 4) }];
+    session.free();
+  }
+  planner.initSync({ module: readFileSync('web/engine/planner_bg.wasm') });
+  const cluster = new planner.Planner(PASTE, '{}');
+  yield ['overview', JSON.parse(cluster.overview())];
+  for (const question of QUESTIONS)
+    yield [Object.values(question).join(' '), JSON.parse(cluster.answer(JSON.stringify(question)))];
+  cluster.free();
+}
+
+/** Wording may change, so the data of a sentence are its numbers, and names such as orders-0 or min.insync.replicas. */
+const DATA_IN_TEXT = /[\w-]*\d\w*|\w+(?:\.\w+)+/g;
+
+/**
+ * The distinct values in each field, by a path that leaves out the indexes of lists.
+ * @param {unknown} value
+ * @param {Map<string, Set<string>>} fields
+ */
+export function dataOf(value, path = '', fields = new Map()) {
+  if (Array.isArray(value)) for (const item of value) dataOf(item, path, fields);
+  else if (value instanceof Object)
+    for (const [key, item] of Object.entries(value)) dataOf(item, `${path}.${key}`, fields);
+  else if (value !== null && value !== '') {
+    const text = String(value);
+    const data = /\s/.test(text) ? ['(text)', ...(text.match(DATA_IN_TEXT) ?? [])] : [text];
+    fields.set(path, new Set([...(fields.get(path) ?? []), ...data]));
+  }
+  return fields;
+}
+
+/** The lines of a release's file: a sample's name, and then a line for each of its fields. */
+function* recordedLines() {
+  for (const [sample, result] of sampleResults()) {
+    yield sample;
+    for (const [path, values] of dataOf(result)) yield `${path}\t${[...values].join(' ')}`;
+  }
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) console.log([...recordedLines()].join('\n'));
