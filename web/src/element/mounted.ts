@@ -96,7 +96,7 @@ export class MountedPlayground implements MountedElement {
     this.#root = host.shadowRoot as ShadowRoot;
     // Remove the placeholder that showed the fallback content.
     this.#root.querySelector('slot')?.remove();
-    fitRemTo(this.#root);
+    fitRemTo(this.#root, signal);
     this.#root.adoptedStyleSheets = [sharedStyleSheet(tokens + style)];
     this.#addListeners(signal);
 

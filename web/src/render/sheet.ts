@@ -2,8 +2,8 @@
 // policy allows.
 
 const sheets = new Map<string, CSSStyleSheet>();
-/** The factor applied to all `rem` lengths. The first playground element on the page sets it. */
-let remScale: number | undefined;
+/** The factor applied to all `rem` lengths, and the root font size in px that it was chosen for. */
+let rem = { scale: 1, rootSize: 0 };
 
 export function sharedStyleSheet(css: string): CSSStyleSheet {
   let shared = sheets.get(css);
@@ -16,31 +16,40 @@ export function sharedStyleSheet(css: string): CSSStyleSheet {
 }
 
 /** A length for an attribute or an inline style, converted from px at the usual root font size of 16 px. */
-export const remOf = (px: number): string => `${((remScale ?? 1) * px) / 16}rem`;
+export const remOf = (px: number): string => `${(rem.scale * px) / 16}rem`;
 
 /**
- * Our lengths are in `rem`, so that they follow the user's text size. Some themes enlarge the root font and set their
- * text smaller again; Material for MkDocs has a 20 px root and 16 px text. There a `rem` is scaled down to the text
- * around the element, but not below the size that the user has chosen in the browser. Call it before the first sheet is
- * made.
+ * Our lengths are in `rem`, so that they follow the reader's text size. But many themes use the root font only as a
+ * unit: for 16 px text, mdBook has a 10 px root, and Material for MkDocs one of 20 px. So our `rem` is scaled to be no
+ * larger than the text around the element, and never smaller than the size that the reader has set in the browser.
+ * The first element on a page decides for all of them.
  */
-export function fitRemTo(root: ShadowRoot): void {
-  if (remScale !== undefined) return;
-  const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
-  const rootSize = sizeOf(document.documentElement);
-  const surroundingSize = sizeOf(root.host.parentElement ?? root.host);
-  remScale = 1;
-  if (!(surroundingSize < rootSize)) return;
-  // The size `medium` is the one that the user has chosen in the browser.
-  const probe = root.appendChild(document.createElement('span'));
-  probe.style.font = 'medium serif';
-  remScale = Math.min(1, Math.max(surroundingSize, sizeOf(probe)) / rootSize);
-  probe.remove();
+export function fitRemTo(root: ShadowRoot, signal: AbortSignal): void {
+  const rescale = () => {
+    const rootSize = fontSizeOf(document.documentElement);
+    if (!rootSize || rootSize === rem.rootSize) return;
+    const pageSize = Math.min(rootSize, fontSizeOf(root.host.parentElement ?? document.documentElement));
+    const before = rem.scale;
+    rem = { scale: Math.max(pageSize, readersFontSize(root)) / rootSize, rootSize };
+    if (rem.scale !== before) for (const [css, sheet] of sheets) sheet.replaceSync(withScaledRem(css));
+  };
+  rescale();
+  // A theme's root font may depend on the width of the window.
+  addEventListener('resize', rescale, { signal });
 }
 
-/** Applies `remScale` to a style sheet. Media queries are skipped, because their `rem` does not depend on the page. */
+const fontSizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
+
+function readersFontSize(root: ShadowRoot): number {
+  const probe = root.appendChild(document.createElement('span'));
+  probe.style.font = 'medium serif';
+  const size = fontSizeOf(probe);
+  probe.remove();
+  return size;
+}
+
+/** Media queries are skipped, because their `rem` does not depend on the page. */
 function withScaledRem(css: string): string {
-  const scale = remScale ?? 1;
-  if (scale === 1) return css;
-  return css.replace(/@media[^{]*|(\d*\.?\d+)rem\b/g, (match, rems) => (rems ? `${rems * scale}rem` : match));
+  if (rem.scale === 1) return css;
+  return css.replace(/@media[^{]*|(\d*\.?\d+)rem\b/g, (match, rems) => (rems ? `${rems * rem.scale}rem` : match));
 }

@@ -10,10 +10,17 @@ const dejaVu = (name) => `dejavu-fonts-ttf/ttf/${name}.ttf`;
 /** @param {string} weight */
 const noto = (weight) => `@expo-google-fonts/noto-sans/${weight}/NotoSans_${weight}.ttf`;
 
-/** The regular and the bold file of each. DejaVu is the widest of the common system fonts, and Noto the highest. */
+/** A variable font, with all weights in one file. */
+export const INTER = '@fontsource-variable/inter/files/inter-latin-opsz-normal.woff2';
+
+/**
+ * The regular and the bold file of each. DejaVu is the widest of the common system fonts, and Noto the highest. Inter
+ * has optical sizes, like Apple's system font.
+ */
 const FONTS = {
   DejaVu: [dejaVu('DejaVuSans'), dejaVu('DejaVuSans-Bold')],
   Noto: [noto('400Regular'), noto('700Bold')],
+  Inter: [INTER, INTER],
 };
 const MONO = [dejaVu('DejaVuSansMono'), dejaVu('DejaVuSansMono-Bold')];
 

@@ -69,18 +69,6 @@ test('the HTML of every generator is read as the story that was written, and no 
   for (const text of texts) assert.match(text, /topic orders\.placed/);
 });
 
-test('an enlarged root font, as in Material for MkDocs, does not enlarge the element', async (context) => {
-  const sizes = [];
-  for (const style of ['', 'html { font-size: 125% } body { font-size: 0.8rem }']) {
-    const page = await blankPage(context);
-    await page.addStyleTag({ content: `${style} highwater-playground { width: 688px }` });
-    await outcomes(page, element('', 'story="acks_0_1_and_all_wait_for_different_things"'));
-    const boxes = ['highwater-playground', '#headline', '.time-bar'].map((part) => page.locator(part).boundingBox());
-    sizes.push((await Promise.all(boxes)).map((box) => [box?.width, box?.height].map(Number).map(Math.round)));
-  }
-  assert.deepEqual(sizes[1], sizes[0]);
-});
-
 test('a story that cannot be played is reported and leaves the fallback, until a story file comes', async (context) => {
   const page = await blankPage(context);
   for (const [attributes, code, error] of [

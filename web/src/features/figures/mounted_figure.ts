@@ -53,7 +53,7 @@ export class MountedFigure {
     this.#words = page.words;
     // Remove the placeholder that showed the fallback content.
     this.#root.querySelector('slot')?.remove();
-    fitRemTo(this.#root);
+    fitRemTo(this.#root, this.#listeners.signal);
     this.#root.adoptedStyleSheets = [sharedStyleSheet(tokens + panelStyle), sharedStyleSheet(style)];
     page.follow(this.open, this.#listeners.signal);
     this.open();

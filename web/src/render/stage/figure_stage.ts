@@ -8,7 +8,7 @@ import { figureFontSize, type StageSize } from '../../scene/stage/layout';
 import type { Extension, StagePlan } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion, stagePlan } from '../../scene/stage/scene';
 import { adoptStyle, createElement } from '../nodes';
-import { measureIn } from './measure';
+import { measureIn, watchFonts } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { STAGE_SCRIPTS } from './scripts';
 
@@ -28,6 +28,10 @@ export class FigureStage {
   readonly #paintMoving = painterOf(this.#movingParts);
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(this.#resize));
+  readonly #stopWatchingFonts = watchFonts(() => {
+    this.#size = null;
+    this.#resize();
+  });
   readonly #container: HTMLElement;
   readonly #scripts: FigureScripts;
   #reserved: readonly Frame[] = [];
@@ -73,6 +77,7 @@ export class FigureStage {
   destroy(): void {
     removeEventListener('beforeprint', this.#resize);
     this.#resizeObserver.disconnect();
+    this.#stopWatchingFonts();
     this.#root.remove();
     this.#frame = null;
   }

@@ -2,13 +2,26 @@
 
 import type { Measure } from '../../scene/typesetting';
 
-/** Widths are measured once at this size in px, and scaled. */
-const REFERENCE_SIZE = 100;
-/** Small text is a little wider than that, because its letters are fitted to whole pixels in some browsers. */
+/**
+ * Widths are measured once at this size in px, and scaled. It is the stage's smallest, because a font with optical
+ * sizes, such as Apple's, has wider letters the smaller it is drawn.
+ */
+const REFERENCE_SIZE = 14;
+/** Text may be a little wider than that, because some browsers fit its letters to whole pixels. */
 const HINTING_FACTOR = 1.02;
 const MAX_CACHED = 5000;
 
 const measures = new Map<string, Measure>();
+
+/** Calls `onLoaded` when a web font has arrived. Until then, text was measured in its fallback. */
+export function watchFonts(onLoaded: () => void): () => void {
+  const measureAgain = () => {
+    measures.clear();
+    onLoaded();
+  };
+  document.fonts.addEventListener('loadingdone', measureAgain);
+  return () => document.fonts.removeEventListener('loadingdone', measureAgain);
+}
 
 export function measureIn(fontFamily: string): Measure {
   const measure = measures.get(fontFamily) ?? createMeasure(fontFamily);

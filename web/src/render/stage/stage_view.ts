@@ -13,7 +13,7 @@ import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
 import { brokerFollower } from './follow';
-import { measureIn } from './measure';
+import { measureIn, watchFonts } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
 import { STAGE_SCRIPTS } from './scripts';
@@ -66,6 +66,10 @@ export class StageView {
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
   /** Printing does not wait for the observer. */
   readonly #beforePrint = () => this.#resize();
+  readonly #stopWatchingFonts = watchFonts(() => {
+    this.#availableSize = null;
+    this.#resize();
+  });
   #availableSize: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
@@ -144,6 +148,7 @@ export class StageView {
   destroy(): void {
     removeEventListener('beforeprint', this.#beforePrint);
     this.#resizeObserver.disconnect();
+    this.#stopWatchingFonts();
     this.#root.remove();
     this.#frame = null;
   }
