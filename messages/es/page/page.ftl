@@ -269,8 +269,13 @@ engineStopped =
 engineStoppedForGood =
     .title = El motor se detuvo por un error interno y no se pudo reconstruir tu ejecución.
     .text = La historia sí puede reproducirse desde el inicio.
-# en: 62573343
+# en: ad6559ae
+playbackFailed =
+    .title = La reproducción se detuvo por un error inesperado.
+    .text = Tu ejecución no ha cambiado. Puedes saltar este paso o elegir otro momento en la línea de tiempo.
+# en: 2091a9a5
 recoveries =
+    .skip = Saltar este paso
     .try-again = Reintentar
     .reload = Recargar
     .first-story = Ver la primera historia

@@ -259,8 +259,13 @@ engineStopped =
 engineStoppedForGood =
     .title = 引擎因内部错误而停止，你的运行未能重建。
     .text = 故事本身可以从头播放。
-# en: 62573343
+# en: ad6559ae
+playbackFailed =
+    .title = 播放因意外错误而停止。
+    .text = 你的运行没有改变。可以跳过这一步，或在时间线上选择其他时刻。
+# en: 2091a9a5
 recoveries =
+    .skip = 跳过这一步
     .try-again = 重试
     .reload = 重新加载
     .first-story = 播放第一个故事

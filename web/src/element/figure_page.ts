@@ -2,6 +2,7 @@
 
 import { takeOverDownloads } from '../engine/download';
 import { catalogOf, hostForReel } from '../engine/host';
+import { followEngineProgress } from '../panel/notices';
 import type { Language } from '../text/language';
 import type { Problem } from '../text/problem';
 import { wordsOf } from '../text/words';
@@ -26,6 +27,7 @@ export function figurePage(host: HTMLElement, entry: EntryScript, language: Lang
 
   function follow(onStoryChange: () => void, signal: AbortSignal): void {
     followPageTheme(root, signal);
+    followEngineProgress(root, signal);
     containKeys(root, signal);
     fitPaperWhenPrinting(root, signal);
     watchInlineStory(host, onStoryChange, signal);

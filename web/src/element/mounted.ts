@@ -17,7 +17,7 @@ import { initialState } from '../model/store/state';
 import { Store } from '../model/store/store';
 import type { StoryRequest } from '../model/store/story_opener';
 import { handleClickerKey } from '../panel/keys';
-import { embedFallback, loadingNote, problemBanner } from '../panel/notices';
+import { embedFallback, followEngineProgress, loadingNote, problemBanner } from '../panel/notices';
 import style from '../panel/panel.css?inline';
 import { playground } from '../panel/playground';
 import { fitRemTo, sharedStyleSheet } from '../render/sheet';
@@ -152,6 +152,7 @@ export class MountedPlayground implements MountedElement {
 
   #addListeners(signal: AbortSignal): void {
     followPageTheme(this.#root, signal);
+    followEngineProgress(this.#root, signal);
     containKeys(this.#root, signal);
     fitPaperWhenPrinting(this.#root, signal);
     listenForPastes(this.#host, (intent) => this.send(intent), signal);

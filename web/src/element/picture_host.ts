@@ -7,6 +7,7 @@ import { hasBar, pictureOf } from '../model/subjects/picture';
 import { slowConnectionsByDragging } from '../render/drag';
 import type { PictureIntents } from '../render/input';
 import type { OverviewBar, Page } from '../render/overview_bar';
+import { preloadBusyStage } from '../render/stage/scripts';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
 
@@ -54,6 +55,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   function draw(): void {
     const { state } = store;
     if (state.shownRun === null) return;
+    if (state.queuedSending || state.queuedCluster) preloadBusyStage();
     const picture = pictureOf(state);
     if (hasBar(picture) !== wantsOverview) {
       wantsOverview = !wantsOverview;

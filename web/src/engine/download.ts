@@ -21,8 +21,25 @@ export function takeOverDownloads(byAddress: StartedDownloads): void {
   earlyDownloads = byAddress;
 }
 
+/** How much of a file has arrived. It dispatches `change`. */
+class Progress extends EventTarget {
+  /** Null while the file's size is not known. */
+  percent: number | null = null;
+
+  report(received: number, size: number): void {
+    const percent = size > 0 && received <= size ? Math.floor((100 * received) / size) : null;
+    if (percent === this.percent) return;
+    this.percent = percent;
+    this.dispatchEvent(new Event('change'));
+  }
+}
+
+/** All elements of a page share one download of the engine. */
+export const engineProgress = /* @__PURE__ */ new Progress();
+
 /** The body of a large file. It may take any time as long as bytes keep arriving. */
-export async function download(address: string | URL): Promise<ReadableStream<Uint8Array>> {
+export async function download(address: string | URL, progress?: Progress): Promise<ReadableStream<Uint8Array>> {
+  progress?.report(0, 0);
   const early = earlyDownloads.get(String(address));
   // Null tells the entry script not to request this address any more.
   earlyDownloads.set(String(address), null);
@@ -38,9 +55,14 @@ export async function download(address: string | URL): Promise<ReadableStream<Ui
   // Some servers answer a request for a missing file with their start page.
   if (headers.get('content-type')?.startsWith('text/html')) throw new Error(`a web page in place of ${address}`);
   const reader = body.getReader();
+  // If the server compresses the file, the header counts other bytes than those that are read here.
+  const size = headers.has('content-encoding') ? 0 : Number(headers.get('content-length'));
+  let received = 0;
   return new ReadableStream({
     async pull(stream) {
       const { done, value } = await abortIfStalled(reader.read());
+      received += value?.length ?? 0;
+      progress?.report(received, size);
       if (done) stream.close();
       else stream.enqueue(value);
     },

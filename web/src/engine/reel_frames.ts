@@ -15,6 +15,11 @@ export class ReelFrames implements Frames {
     return this.#frameAt(position)?.position === position;
   }
 
+  /** This position if the reel has it, or else the last one before it. */
+  recordedPositionUpTo(position: number): number {
+    return this.#frameAt(position)?.position ?? position;
+  }
+
   /** Until when this position's board is right: the next position's time if the reel lacks it, else infinity. */
   validUntil(position: number): number {
     return this.#frameAt(position)?.validUntil ?? Number.POSITIVE_INFINITY;

@@ -3,7 +3,7 @@
 // (web/one_file.config.mjs). Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes
 // the file.
 
-import { download, withTimeout } from './download';
+import { download, engineProgress, withTimeout } from './download';
 import { isServedFromPackage, packageUrl } from './package_url';
 
 /**
@@ -23,11 +23,12 @@ export async function compileLossSearch(): Promise<WebAssembly.Module> {
 }
 
 async function compilePlainEngine(): Promise<WebAssembly.Module> {
-  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url)));
+  const address = new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url);
+  return compile(await download(address, engineProgress));
 }
 
 async function compilePackedEngine(): Promise<WebAssembly.Module> {
-  const packed = download(packageUrl('highwater-playground.wasm.xz'));
+  const packed = download(packageUrl('highwater-playground.wasm.xz'), engineProgress);
   const decoder = withTimeout('the xz decoder', import('xz-decompress'));
   // If the decoder fails to load, cancel the xz download, which would compete with that of the plain file.
   decoder.catch(async () => (await packed).cancel()).catch(() => {});

@@ -2,6 +2,7 @@
 // switched off.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { engineProgress } from '../engine/download';
 import { isLocalAddress } from '../engine/package_url';
 import type { Send } from '../model/store/intent';
 import { pageLabels } from '../text/labels/page';
@@ -73,8 +74,26 @@ export function embedFallback(words: Words, problem: Problem, retry: (() => void
     ${retry === null ? nothing : button(pageLabels(words).recoveries['try-again'], retry)}`;
 }
 
-export function loadingNote(words: Words, text = pageLabels(words).loadingEngine({ acts: 0 })): TemplateResult {
-  return html`<p class="loading" role="status">${text}</p>`;
+/** Without a text, the note is about the engine. */
+export function loadingNote(words: Words, text?: string): TemplateResult {
+  return text === undefined ? engineNote(words, 0) : html`<p class="loading" role="status">${text}</p>`;
+}
+
+/** `acts` is the number of the user's acts that wait for the engine. */
+export function engineNote(words: Words, acts: number): TemplateResult {
+  const text = pageLabels(words).loadingEngine({ acts });
+  return html`<p class="loading" role="status">${text}<progress class="engine-progress" max="100"
+    value=${engineProgress.percent ?? nothing} aria-label=${text}></progress></p>`;
+}
+
+/** Moves the bar of `engineNote`, which is also shown while there is no state to draw. */
+export function followEngineProgress(root: ShadowRoot, signal: AbortSignal): void {
+  const update = () => {
+    const bar = root.querySelector('.engine-progress');
+    if (engineProgress.percent === null) bar?.removeAttribute('value');
+    else bar?.setAttribute('value', `${engineProgress.percent}`);
+  };
+  engineProgress.addEventListener('change', update, { signal });
 }
 
 /** The progress of computing a long run, with a button to stop. `percent` is null while nothing is being computed. */

@@ -13,7 +13,7 @@ import { clusterSwitch } from './cluster_switch';
 import type { StateWithRun } from './controls';
 import { header } from './header';
 import { handleShortcut } from './keys';
-import { loadingNote, notKafkaBanner, problemBanner, progressBar, versionNote } from './notices';
+import { engineNote, loadingNote, notKafkaBanner, problemBanner, progressBar, versionNote } from './notices';
 import type { DrawPanel, OnDemand } from './on_demand';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
@@ -52,7 +52,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
             : nothing
         }
         <div class="overview" ?hidden=${!hasBar(pictureOf(state))}></div>
-        ${hasSwitch ? clusterSwitch(words, shownRun.freePlayCluster, send) : nothing}
+        ${hasSwitch ? clusterSwitch(words, state.queuedCluster ?? shownRun.freePlayCluster, send) : nothing}
         <div class="board" ?data-internals=${state.internals} ?hidden=${!hasRun(state)}></div>
       </div>
       ${state.sideOpen && hasRun(state) ? fullPageOnly(true, ({ dock }) => dock(state, send)) : nothing}
@@ -70,14 +70,11 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
   // Without a run there is nothing behind the banner, so it cannot be dismissed.
   const dismiss = shownRun && (() => send({ kind: 'dismiss' }));
   const panicLink = problem?.kind === 'engine-stopped' ? state.linkToReproducePanic : null;
-  const loadingText =
-    loadingPart === null
-      ? pageLabels(words).loadingEngine({ acts: state.queuedActCount })
-      : partLoading(words, loadingPart);
+  const waitingNote = state.isWaitingForDownload ? engineNote(words, state.queuedActCount) : nothing;
   const problemNotice =
     problem === null ? nothing : problemBanner(words, problem, () => send({ kind: 'recover' }), dismiss, panicLink);
   return html`${problemNotice}
-    ${loadingPart !== null || state.isWaitingForDownload ? loadingNote(words, loadingText) : nothing}
+    ${loadingPart === null ? waitingNote : loadingNote(words, partLoading(words, loadingPart))}
     ${state.editing === null ? progressBar(words, state.progressPercent, send) : nothing}
     ${versionNote(words, shownRun?.board.olderKafka)}
     ${notKafkaBanner(words, shownRun?.board.rulesOff ?? [], isMinimal, send)}`;

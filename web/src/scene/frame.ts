@@ -39,6 +39,7 @@ export interface Frame extends FromRun, LessonStage, Pick<State, 'words' | (type
   /** Whether the user may act on the cluster. False in an embed with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
+  queuedSending?: State['queuedSending'];
   /** Whether CSS transitions are on: only while playing, never while scrubbing. */
   animates: boolean;
   /** Relates places in the run to time on screen. `speed` is how much faster than its schedule playback runs. */
@@ -101,6 +102,7 @@ const PICTURE_INPUTS = [
   'caption',
   'canAct',
   'acks',
+  'queuedSending',
   'skipsWait',
   'moves',
   'picture',

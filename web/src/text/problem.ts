@@ -24,7 +24,7 @@ export interface ProblemText {
   title: string;
   text: string;
   /** The recovery action that is offered as a button. */
-  recovery: 'try-again' | 'reload' | 'first-story' | 'start-again' | 'play-anyway' | null;
+  recovery: 'try-again' | 'reload' | 'first-story' | 'start-again' | 'play-anyway' | 'skip' | null;
   /** Set for a notice that is not an error. */
   isNotice?: boolean;
   /** The corrections of the model that may be the cause. */
@@ -47,6 +47,12 @@ export const failedLineNotice = (words: Words, line: FailedLine): ProblemText =>
 export const sendingUnchanged = (words: Words, { reason }: StoryError): Problem => ({
   kind: 'link',
   text: { ...pageLabels(words).sendingUnchanged({ reason }), recovery: null, isNotice: true },
+});
+
+/** A frame of playback has thrown an error that is not a panic of the engine. */
+export const playbackFailed = (words: Words): Problem => ({
+  kind: 'link',
+  text: { ...pageLabels(words).playbackFailed, recovery: 'skip' },
 });
 
 /** A part of the page that is downloaded when it is needed. */

@@ -12,6 +12,8 @@ import type { Intent } from '../../src/model/store/intent';
 import type { ShownRun } from '../../src/model/store/state';
 import { Store } from '../../src/model/store/store';
 import { englishWords } from '../../src/text/words';
+// @ts-expect-error: a script without types.
+import { seeded } from '../engine/random.mjs';
 import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
@@ -41,7 +43,7 @@ function freePlayOnReel() {
     reel.precomputedActs = parsePrecomputedActs(actsText, reel);
     store.precomputedActsLoaded();
   };
-  return { store, finishRecordingsDownload };
+  return { store, reel, finishRecordingsDownload };
 }
 
 /** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
@@ -150,4 +152,85 @@ test('a recording that ends before the engine is there waits for it, and then pl
   store.engineLoaded(host);
   playFor(2_000);
   expect(runOnScreen(store).time).toBeGreaterThan(time);
+});
+
+test('the switches show a choice that waits for the engine', () => {
+  const { store } = freePlayOnReel();
+  store.send({ kind: 'keep-sending', isOn: true });
+  expect(store.state).toMatchObject({ queuedSending: true, queuedCluster: null });
+  store.send({ kind: 'free-play', cluster: 1 });
+  expect(store.state).toMatchObject({ queuedSending: null, queuedCluster: 1 });
+  store.engineFailed({ kind: 'engine-did-not-load', detail: 'status 503' });
+  store.send({ kind: 'dismiss' });
+  expect(store.state.queuedCluster).toBeNull();
+});
+
+const FIRST_PRESSES: Intent[][] = [...(['all', '1', '0'] as const).map(sendWith), crash(1), crash(2)];
+const PRESSES: Intent[][] = [
+  ...FIRST_PRESSES,
+  crash(1),
+  [{ kind: 'keep-sending', isOn: true }],
+  [{ kind: 'draft', change: { acks: '1' } }],
+  [{ kind: 'free-play', cluster: 1 }],
+  [{ kind: 'free-play', cluster: 2 }],
+  [{ kind: 'pause' }],
+  [{ kind: 'start' }],
+  [{ kind: 'undo' }],
+];
+
+async function untilComputed(store: Store): Promise<void> {
+  while (store.state.progressPercent !== null) await new Promise((resolve) => setTimeout(resolve));
+}
+
+/** The story, and the cluster's state once an election would be over. Closes the store. */
+function outcomeOf(store: Store) {
+  const { draft } = store.state;
+  const place = placeOf(store);
+  store.send({ kind: 'go-past-end', time: Math.floor(place.time) + 13_000_000 });
+  const story = store.read((run) => run.story + run.session.userActsText());
+  const outcome = { draft, place, story, digest: store.digest };
+  store.close();
+  return outcome;
+}
+
+const seeds = Array.from({ length: Number(import.meta.env.HIGHWATER_SEEDS ?? 20) }, (_, index) => index + 1);
+
+test.each(seeds)('seed %i: first presses have the same outcome with the engine delayed', async (seed) => {
+  const random: (below: number) => number = seeded(seed);
+  const { store: delayed, reel, finishRecordingsDownload } = freePlayOnReel();
+  if (random(4) > 0) finishRecordingsDownload();
+  /** `place` is where the press took effect. It is null if the picture was waiting at an earlier press. */
+  const presses: { intents: Intent[]; place: Place | null }[] = [];
+  for (let count = 2 + random(4); count > 0; count--) {
+    const choices = presses.length === 0 && random(2) ? FIRST_PRESSES : PRESSES;
+    const intents = choices[random(choices.length)] as Intent[];
+    const before = placeOf(delayed);
+    const isWaiting = delayed.state.queuedActCount > 0;
+    playFor(random(4_000));
+    const place = placeOf(delayed);
+    if (isWaiting) expect(place).toEqual(before);
+    const actCount = userActsOf(delayed).length;
+    for (const intent of intents) delayed.send(intent);
+    // A recorded act is the exception: it starts at `RECORDED_ACT_MICROS`, and the picture goes there.
+    const start = userActsOf(delayed).length > actCount ? (reel.precomputedActs?.[0]?.at as Place) : place;
+    presses.push({ intents, place: isWaiting ? null : start });
+  }
+  if (delayed.state.queuedActCount > 0) playFor(5_000);
+  delayed.engineLoaded(host);
+  await untilComputed(delayed);
+  const found = outcomeOf(delayed);
+
+  const loaded = new Store(englishWords, host, () => {});
+  loaded.open({ text: FREE_PLAY });
+  for (const { intents, place } of presses) {
+    if (place !== null) {
+      loaded.send({ kind: 'go-past-end', time: Math.ceil(place.time) });
+      loaded.send({ kind: 'go', ...place });
+    }
+    for (const intent of intents) {
+      loaded.send(intent);
+      await untilComputed(loaded);
+    }
+  }
+  expect(found, JSON.stringify(presses)).toEqual(outcomeOf(loaded));
 });

@@ -2,7 +2,7 @@
 // wait for the engine. The engine is a fake whose story begins at `firstPosition`. The store gets either of the two
 // wrapped in a host.
 
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
 import { hostForReel } from '../../src/engine/host';
 import type { Reel } from '../../src/engine/reel';
@@ -79,7 +79,7 @@ function openStore(omittedPosition: number | null = null) {
     () => {},
   );
   store.open({ name: reel.listing.name });
-  return { store, engineRequests: () => engineRequestCount, requestedStories, host: fakeHost({}) };
+  return { store, reel, engineRequests: () => engineRequestCount, requestedStories, host: fakeHost({}) };
 }
 
 /** The number of steps from the beginning of the story to the position on screen. */
@@ -201,17 +201,66 @@ describe('the engine takes over', () => {
     store.send({ kind: 'produce' });
     store.engineFailed({ kind: 'engine-did-not-load', detail: 'x' });
     expect(store.state).toMatchObject({ isWaitingForDownload: false, problem: { kind: 'engine-did-not-load' } });
-    store.send({ kind: 'moment', by: 1 });
-    expect(stepsShown(store)).toBeGreaterThan(0);
     store.send({ kind: 'recover' });
     expect([store.state.problem, engineRequests()]).toEqual([null, 2]);
     store.engineLoaded(host);
     expect(store.digest).not.toBeNull();
   });
 
+  it('never if the user closes that message: the act is dropped, and the reel plays on', () => {
+    const { store } = openStore();
+    store.send({ kind: 'play', direction: 'forwards' });
+    store.send({ kind: 'produce' });
+    store.engineFailed({ kind: 'engine-did-not-load', detail: 'x' });
+    runFrames();
+    expect(stepsShown(store)).toBe(0);
+    store.send({ kind: 'dismiss' });
+    runFrames();
+    expect(stepsShown(store)).toBeGreaterThan(0);
+    expect(store.state.queuedActCount).toBe(0);
+  });
+
   it('never if it fails to load, which is reported only if an intent waits for it', () => {
     const { store } = openStore();
     store.engineFailed({ kind: 'no-webassembly' });
     expect(store.state.problem).toBeNull();
+  });
+});
+
+describe('an unexpected error during playback', () => {
+  const fail = () => {
+    throw new Error('damaged');
+  };
+
+  it.each(['next', 'end'] as const)('on a reel: the engine completes "%s"', (kind) => {
+    const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+    onTestFinished(() => logged.mockRestore());
+    const intact = openStore().store;
+    intact.send({ kind });
+    runFrames();
+
+    const { store, reel, engineRequests, host } = openStore();
+    for (const frame of reel.frames.slice(1)) frame.content = fail;
+    store.send({ kind });
+    runFrames();
+    expect([stepsShown(store), engineRequests(), logged.mock.calls.length]).toEqual([0, 1, 1]);
+    expect(store.state).toMatchObject({ playing: null, isWaitingForDownload: true });
+    store.engineLoaded(host);
+    runFrames();
+    expect(store.state).toMatchObject({ playing: null, isWaitingForDownload: false, problem: null });
+    expect(stepsShown(store)).toBe(stepsShown(intact));
+  });
+
+  it('with the engine: playback pauses, and a message offers to skip the step', () => {
+    const store = new Store(englishWords, fakeHost({}), ({ shownRun }) => {
+      if (shownRun?.position === firstPosition + 1) fail();
+    });
+    store.open(null);
+    store.send({ kind: 'play', direction: 'forwards' });
+    expect(() => runFrames()).toThrow('damaged');
+    expect(store.state).toMatchObject({ playing: null, problem: { text: { recovery: 'skip' } } });
+    store.send({ kind: 'recover' });
+    expect(store.state.problem).toBeNull();
+    expect(stepsShown(store)).toBeGreaterThan(1);
   });
 });

@@ -148,6 +148,9 @@ test('free play moves before the engine is there; the first act plays at once, a
   await headline(page, 'You crashed the leader.').waitFor();
   await page.getByRole('button', { name: 'Crash: broker 3' }).click();
   assert.ok(await isInViewport(page.getByText('Loading the engine')));
+  const pressedAt = await of(page, 'position');
+  await playFor(page, 5000);
+  assert.equal(await of(page, 'position'), pressedAt);
   await (await held).continue();
   await page.getByRole('button', { name: 'Start it again: broker 3' }).waitFor();
   assert.deepEqual(problems, []);

@@ -13,6 +13,7 @@ import { createServer } from 'vite';
  *   typeof import('../../src/features/course/progress') & typeof import('../../src/model/saved/saved_work') &
  *   typeof import('../../src/features/your_cluster/inputs') & typeof import('../../src/features/course/challenge') &
  *   typeof import('../../src/features/figures/track') & typeof import('../../src/model/run/run') &
+ *   typeof import('../../src/engine/reel') & typeof import('./walk_recording') &
  *   typeof import('../../src/model/run/written_acts') &
  *   typeof import('../../src/features/share/figure/draft') & typeof import('../../src/features/share/figure/edits') &
  *   typeof import('../../src/features/share/figure/code') &
@@ -42,6 +43,8 @@ export async function loadShare() {
       'features/course/challenge.ts',
       'features/figures/track.ts',
       'model/run/run.ts',
+      'engine/reel.ts',
+      '../test/engine/walk_recording.ts',
       'model/run/written_acts.ts',
       'features/share/figure/draft.ts',
       'features/share/figure/edits.ts',

@@ -243,6 +243,7 @@ test('the figure of any run of free play passes check, and ends with its logs an
     const draft = draftOf(page);
     const { story, captions } = checkFigure(page, draft, page.shownRun.position);
     assert.equal(story.match(/^say .*\n(focus .*\n)?expect /gm)?.length, captions.length, story);
+    assert.doesNotThrow(() => share.recordAndWalk(engine, story), story);
     counts.withOneProducerLine += Number(story.match(/^producer producer/gm)?.length === 1);
     counts.lines += story.split('\n').length;
     // All that comes before a later start moves into the set-up.

@@ -42,7 +42,9 @@ export const PAUSED: Partial<State> = { playing: null, skipNotice: null, idleNot
 
 export class Player {
   readonly #playback = new Playback();
-  readonly #frames = new FrameScheduler((now, delayMs) => this.withPanicRecovery(() => this.#onFrame(now, delayMs)));
+  readonly #frames = new FrameScheduler((now, delayMs) => this.withRecovery(() => this.#onFrame(now, delayMs)));
+  /** Where the last call of `play` was to stop. */
+  target: Place | undefined;
   /** Playback has no target, so it continues past the end of the run. */
   #playsPastEnd = false;
   /** The run is being extended in search of the next moment. */
@@ -73,12 +75,11 @@ export class Player {
   pausesAtSuggestion = true;
 
   /**
-   * `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call
-   * `playPastEnd`.
+   * `withRecovery` wraps each frame and handles its errors. `onEndReached` has the store call `playPastEnd`.
    */
   constructor(
     private readonly presenter: Presenter,
-    private readonly withPanicRecovery: (work: () => void) => void,
+    private readonly withRecovery: (work: () => void) => void,
     private readonly onEndReached: () => void,
   ) {}
 
@@ -90,6 +91,7 @@ export class Player {
     this.#isSearchingPastEnd = false;
     this.#destination = null;
     this.#waitsUntilMs = 0;
+    this.target = until;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
     this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
@@ -139,6 +141,15 @@ export class Player {
   cancel(): void {
     this.halt();
     this.#frames.cancel();
+  }
+
+  /** Stops the clock until `resume` or the next movement. Playback keeps its direction and its target. */
+  suspend(): void {
+    this.#frames.cancel();
+  }
+
+  resume(): void {
+    if (this.#playback.direction !== null) this.#frames.request();
   }
 
   goTo(place: Place): void {

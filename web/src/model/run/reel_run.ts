@@ -31,6 +31,11 @@ export class ReelRun extends ReadableRun {
     return lastUserAct(this.timeline);
   }
 
+  /** The range comes from the time line, so its ends may lie in a wait that the reel has left out. */
+  override positionAtTimeWithin(time: number, minPosition: number, maxPosition: number): number {
+    return this.frames.recordedPositionUpTo(super.positionAtTimeWithin(time, minPosition, maxPosition));
+  }
+
   /** The reel may lack the next board. */
   override clampTime(position: number, time: number): number {
     return Math.min(time, this.frames.validUntil(position) - 1);

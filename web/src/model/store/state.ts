@@ -169,6 +169,9 @@ export class State {
   isWaitingForDownload = false;
   /** How many of the intents that wait for the engine are acts. */
   queuedActCount = 0;
+  /** The cluster of free play and the state of *Keep sending* that those acts choose, if they do. */
+  queuedCluster: number | null = null;
+  queuedSending: boolean | null = null;
   /** The part of the page that is being downloaded while the user waits. */
   loadingPart: LazyPart | null = null;
   /** The progress of a long computation; null if there is none. */

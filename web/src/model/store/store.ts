@@ -6,7 +6,7 @@
 // - The slice runner splits a long computation into slices, between which the page can draw.
 // - A driver is a feature that takes over some intents, such as those that move in time.
 // - The handover queues the intents that need a session, until the engine has loaded and takes over from a reel.
-// After a panic the run is rebuilt.
+// After a panic the run is rebuilt. If a reel fails, the engine takes over.
 
 import type { EngineHost } from '../../engine/engine';
 import type { Suggestion } from '../../engine/explain';
@@ -14,11 +14,11 @@ import type { Host, ReelHost } from '../../engine/host';
 import type { PrecomputedAct } from '../../engine/reel';
 import type { ActionRequest, StoryError } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
-import type { Problem, ProblemText } from '../../text/problem';
+import { type Problem, type ProblemText, playbackFailed } from '../../text/problem';
 import type { Words } from '../../text/words';
 import { FREE_PLAY, FREE_PLAY_CLUSTERS, isSendingSteadily } from '../playback/free_play';
 import { adjacentMoment, previousStop } from '../playback/playback_plan';
-import { Player } from '../playback/player';
+import { PAUSED, Player } from '../playback/player';
 import type { StoryMetadata } from '../run/branch';
 import { Branches } from '../run/branches';
 import { type AnyRun, ReelRun } from '../run/reel_run';
@@ -34,7 +34,7 @@ import { Actions } from './actions';
 import { closingDock, isTabOpen, needsSession, openingTab } from './dock';
 import { type Download, downloadWithNotices, showFailedDownload } from './downloads';
 import type { Driver, Steer } from './driver';
-import { Handover } from './handover';
+import { Handover, movesInTime } from './handover';
 import type { Intent, Tab } from './intent';
 import { LinkOpener } from './link_opener';
 import { Presenter } from './presenter';
@@ -76,15 +76,15 @@ export class Store {
     const withPanicRecovery = this.#withPanicRecovery.bind(this);
     this.#presenter = new Presenter(words, host, redraw, reducedMotion);
     this.download = downloadWithNotices(this.#presenter, storage !== noStorage);
-    this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-past-end' }));
+    this.#player = new Player(this.#presenter, this.#playFrame, () => this.send({ kind: 'play-past-end' }));
     this.#branches = new Branches(this.#presenter);
-    this.#handover = new Handover(this.#presenter, this.#branches);
     this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
     const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
     this.#stories = new StoryOpener(...parts);
     this.#stories.isFullPage = this.isFullPage = storage !== noStorage;
     this.#links = new LinkOpener(...parts);
     this.#actions = new Actions(...parts);
+    this.#handover = new Handover(...parts);
     this.#useHost(host);
   }
 
@@ -208,7 +208,7 @@ export class Store {
   restore(host: EngineHost, work: SavedWork, onFailed: () => void): void {
     const onDone = (isRestored: boolean) => {
       if (!isRestored) return onFailed();
-      for (const { want: kind, ...fields } of work.waiting) this.#handle({ kind, ...fields } as Intent);
+      this.#handover.restoreQueue(work.waiting.map(({ want: kind, ...fields }) => ({ kind, ...fields }) as Intent));
     };
     this.#withPanicRecovery(() => this.#actions.restore(host, work, onDone));
   }
@@ -256,8 +256,10 @@ export class Store {
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
     const precomputed = this.#handover.precomputedActFor(intent);
     if (retry) {
-      this.#presenter.set({ problem: null });
-      this.#withPanicRecovery(retry);
+      this.#withPanicRecovery(() => {
+        this.#presenter.set({ problem: null });
+        retry();
+      });
     } else if (precomputed !== null) this.#withPanicRecovery(() => this.#actOnReel(precomputed.act, precomputed.sent));
     else this.#withPanicRecovery(() => this.#handle(intent));
   }
@@ -281,12 +283,13 @@ export class Store {
   }
 
   /**
-   * The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are
-   * kept.
+   * The engine failed to load. Reports that if the user waits or has acted. Queued intents are kept, and the reel plays
+   * on unless an act is among them.
    */
   engineFailed(problem: Problem): void {
     const { isWaitingForDownload, actToUndo } = this.state;
     const hasUserActed = actToUndo !== null;
+    if (!this.#handover.hasQueuedAct) this.#player.resume();
     if (isWaitingForDownload || hasUserActed) this.#presenter.set({ problem, isWaitingForDownload: false });
   }
 
@@ -301,7 +304,17 @@ export class Store {
   // ── intents ──
 
   #handle<Kind extends Intent['kind']>(intent: Intent & { kind: Kind }): void {
-    this.#handlers[intent.kind as Kind](intent, this.state);
+    const isMovement = movesInTime(intent, this.state);
+    try {
+      // A queued act changes the run that the user wants to move through.
+      if (isMovement && this.#handover.hasQueuedAct) this.#handover.defer(intent);
+      else this.#handlers[intent.kind as Kind](intent, this.state);
+    } catch (error) {
+      if (this.hasEngine || !isMovement) throw error;
+      // The reel is damaged.
+      console.error(error);
+      this.#handover.defer(intent);
+    }
   }
 
   /** While a reel plays, the intent waits for the engine, unless the reel `isEnough` for it. */
@@ -309,8 +322,10 @@ export class Store {
     handle: Handler<Kind>,
     isEnough?: (...request: Parameters<Handler<Kind>>) => boolean,
   ): Handler<Kind> {
-    return (intent, state) =>
-      this.hasEngine || isEnough?.(intent, state) ? handle(intent, state) : this.#handover.defer(intent);
+    return (intent, state) => {
+      const canBeServed = this.hasEngine ? !this.#handover.hasQueuedAct : isEnough?.(intent, state);
+      return canBeServed ? handle(intent, state) : this.#handover.defer(intent);
+    };
   }
 
   /** A reel serves the intent only in part, so it also starts the engine's download. */
@@ -329,7 +344,10 @@ export class Store {
   readonly #handlers: { [Kind in Intent['kind']]: Handler<Kind> } = {
     play: ({ direction }) => this.#player.play(direction),
     'play-past-end': this.#withSession((_, { shownRun }) => shownRun && this.#player.playPastEnd()),
-    pause: () => this.#player.pause(),
+    pause: (intent) => {
+      this.#handover.repeatAmongActs(intent);
+      this.#player.pause();
+    },
     step: this.#withSession(
       ({ by }) => this.#player.step(by),
       ({ by }, { shownRun }) => this.#isOnReel((shownRun?.position ?? 0) + by),
@@ -404,7 +422,11 @@ export class Store {
       const text = shownRun && this.#presenter.liveRun?.session.freePlayWithoutLastPartition(shownRun.position);
       if (text) this.#startFreePlay(text);
     }),
-    'stop-computing': () => this.#stories.stop(),
+    'stop-computing': () => {
+      // The queued acts were meant for the result.
+      this.#handover.takeQueue();
+      this.#stories.stop();
+    },
     recover: () => {
       if (this.hasEngine) return this.#stories.startOver();
       this.#presenter.set({ problem: null });
@@ -529,18 +551,46 @@ export class Store {
     const host = this.#handover.loadedEngine;
     if (host === null || !this.#handover.isTakeOverDue) return;
     this.#useHost(host);
-    this.#withPanicRecovery(() => {
-      for (const intent of this.#handover.takeOver()) this.#handle(intent);
-    });
+    this.#withPanicRecovery(() => this.#handover.takeOver());
   }
 
-  // ── panics ──
+  // ── errors ──
+
+  /** Runs a frame of playback, which no error may leave hanging. */
+  readonly #playFrame = (frame: () => void): void => {
+    const { playing } = this.state;
+    try {
+      this.#withPanicRecovery(frame);
+    } catch (error) {
+      const wasOnReel = !this.hasEngine;
+      this.#withPanicRecovery(() => this.#recoverPlayback(playing));
+      if (!wasOnReel) throw error;
+      console.error(error);
+    }
+  };
+
+  /** The engine continues what a reel could not play. If it was playing already, the user can skip what fails. */
+  #recoverPlayback(direction: State['playing']): void {
+    const { target } = this.#player;
+    this.#player.cancel();
+    this.#presenter.set(PAUSED);
+    if (this.hasEngine) {
+      const skip = () => this.send({ kind: 'moment', by: direction === 'backwards' ? -1 : 1 });
+      this.#presenter.showProblem(playbackFailed(this.words), skip);
+    } else {
+      // Only a single step is animated without a direction.
+      const work = () => (direction === null ? this.#player.step(1) : this.#player.play(direction, target));
+      this.#presenter.afterHandover = { position: this.state.shownRun?.position ?? 0, work };
+      this.#handover.awaitEngine();
+    }
+  }
 
   /** Runs `work` with one redraw at its end. If the engine panics, restarts it, reports that and returns undefined. */
   #withPanicRecovery<T>(work: () => T, host = this.#presenter.host): T | undefined {
     try {
       const result = this.#presenter.batch(() => {
         const result = work();
+        this.#handover.replayQueue((intent) => this.#handle(intent));
         if (!this.#presenter.isClosed) for (const driver of this.#drivers) driver.follow?.(this.#presenter);
         return result;
       });

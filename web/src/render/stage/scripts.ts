@@ -23,3 +23,9 @@ export const STAGE_SCRIPTS = [
   },
   { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
 ] as const;
+
+/** Requests what steady sending and free play's larger clusters need. A failure is reported when a frame needs it. */
+export function preloadBusyStage(): void {
+  for (const { name, load } of STAGE_SCRIPTS)
+    if (name === 'tape' || name === 'resources' || name === 'extension') load().catch(() => {});
+}

@@ -26,7 +26,7 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
     <b>${labels.acks[acksNames[acks]]}</b> <span>${boardLabels(words).acks({ acks })}</span>
   </label>`;
   const byKey = sendsByKey(frame) && { byKey: true };
-  const isOn = isSendingSteadily(frame.board);
+  const isOn = frame.queuedSending ?? isSendingSteadily(frame.board);
   const keepSending = html`<button type="button" class="st-keep-sending" role="switch" aria-checked=${isOn}
     title=${labels.keepSendingHint} @click=${() => send({ kind: 'keep-sending', isOn: !isOn })}
     >${labels.keepSending}</button>`;
