@@ -16,7 +16,7 @@ import type { Intent } from '../model/store/intent';
 import { initialState } from '../model/store/state';
 import { Store } from '../model/store/store';
 import type { StoryRequest } from '../model/store/story_opener';
-import { handleClickerKey } from '../panel/keys';
+import { handleShortcut } from '../panel/keys';
 import { embedFallback, followEngineProgress, loadingNote, problemBanner } from '../panel/notices';
 import style from '../panel/panel.css?inline';
 import { playground } from '../panel/playground';
@@ -31,6 +31,7 @@ import { createAddressSync, type LinkedElement } from './address_sync';
 import { containKeys } from './contain_keys';
 import { createDialogs } from './dialogs';
 import { dispatchProblem, dispatchStateChanges } from './events';
+import { focusClickedControls, keepingFocusInCaption } from './focus';
 import { createPanels, fetchPanels, lazyPanels, panelDownload } from './lazy_panels';
 import { Loader } from './loader';
 import type { EntryScript, MountedElement } from './mounted_element';
@@ -154,6 +155,9 @@ export class MountedPlayground implements MountedElement {
     followPageTheme(this.#root, signal);
     followEngineProgress(this.#root, signal);
     containKeys(this.#root, signal);
+    focusClickedControls(this.#root, signal);
+    // Before iOS 18.3, a tap closes a popover only where something listens for pointer events (WebKit bug 267688).
+    document.documentElement.addEventListener('pointerdown', () => {}, { signal });
     fitPaperWhenPrinting(this.#root, signal);
     listenForPastes(this.#host, (intent) => this.send(intent), signal);
     panelDownload.addEventListener('change', this.draw, { signal });
@@ -168,10 +172,10 @@ export class MountedPlayground implements MountedElement {
 
   readonly #saveWork = () => saveWork(this.#storage, this.#history, this.store);
 
-  /** On the full page a presenter's clicker works before anything has the focus. */
+  /** On the full page the shortcuts and a presenter's clicker also work while nothing has the focus. */
   readonly #onPageKeyDown = (event: KeyboardEvent) => {
-    if (this.#isFullPage && event.target === document.body && this.store !== null)
-      handleClickerKey(event, this.store.state, (intent) => this.send(intent));
+    if (this.#isFullPage && event.target === document.body && this.store && !this.#root.querySelector(':modal'))
+      handleShortcut(event, this.store.state, this.#sendFromPanel, this.#root);
   };
 
   // ── loading ──
@@ -393,7 +397,7 @@ export class MountedPlayground implements MountedElement {
       openInFull: onOpenInFull,
       onDemand,
     };
-    render(playground(state, this.#sendFromPanel, page), this.#root);
+    keepingFocusInCaption(this.#root, () => render(playground(state, this.#sendFromPanel, page), this.#root));
     this.#syncAddress(store, before);
     this.#dialogs ??= createDialogs(this.#host, this.#root, store, (link) => this.#history.replaceLink(link));
     for (const dialog of this.#dialogs) dialog.update(state);

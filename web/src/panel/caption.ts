@@ -31,7 +31,7 @@ export function caption(state: StateWithRun, isMinimal: boolean, send: Send): Te
   const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
-      <h2 id="headline">${headline}</h2>
+      <h2 id="headline" tabindex="-1">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(words, text))}</p>
       ${shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : nothing}
     </div>

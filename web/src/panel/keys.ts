@@ -20,35 +20,44 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
  * popovers.
  */
 const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
+/** In these an arrow key moves a slider or the focus. It must not press *Next*, which may crash a broker. */
+const ARROW_USING_ELEMENTS = `${KEY_USING_ELEMENTS}, input, .st-stage, .cluster-switch`;
+
+/** Whether a page under *Check*, or the list of changes of "What if", is shown in place of the stage. */
+const isStageReplaced = ({ clusterPage, lossSearch, whatIf }: State) =>
+  clusterPage !== null || lossSearch !== null || whatIf?.change === null;
 
 /**
  * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not
  * use.
  */
-export function handleClickerKey(event: KeyboardEvent, { clusterPage, lossSearch, whatIf }: State, send: Send): void {
+function handleClickerKey(event: KeyboardEvent, state: State, send: Send): void {
   const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-  // A page under *Check*, or the list of changes of "What if", is shown in place of the stage.
-  const isStageReplaced = clusterPage !== null || lossSearch !== null || whatIf?.change === null;
-  if (kind === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
-  // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
-  const keyUsers = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
+  if (kind === undefined || isStageReplaced(state) || hasModifier) return;
+  const keyUsers = event.key.startsWith('Arrow') ? ARROW_USING_ELEMENTS : KEY_USING_ELEMENTS;
   if ((event.target as Element).closest(keyUsers) !== null) return;
   event.preventDefault();
   send({ kind });
 }
 
-export function handleShortcut(event: KeyboardEvent, state: State, send: Send): void {
+/** `root` has to be given for a key that was pressed outside the playground. */
+export function handleShortcut(
+  event: KeyboardEvent,
+  state: State,
+  send: Send,
+  root = (event.target as Node).getRootNode() as ShadowRoot,
+): void {
   if (event.defaultPrevented || event.altKey) return;
   const target = event.target as Element;
   // Escape closes the dock even while the user types in it.
   const escapesDock = event.key === 'Escape' && !event.isComposing && target.closest('.side') !== null;
   if (isTyping(target) && !escapesDock) return;
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
-  const isFullPage = (target.getRootNode() as ShadowRoot).host.hasAttribute('fragment');
+  const isFullPage = root.host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
   if (isFullPage) handleClickerKey(event, state, send);
-  const intent = intentOf(event, state);
+  const intent = intentOf(event, state, root);
   if (intent === null) return;
   // This also tells the page around an embed that the key has been handled.
   event.preventDefault();
@@ -56,14 +65,16 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
   else send(intent);
 }
 
-function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, state: State): Intent | null {
+function intentOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent, state: State, root: ShadowRoot): Intent | null {
+  if (key === '?' && !ctrlKey && !metaKey) return { kind: 'help', open: true };
+  if (key === 'Escape') return closeTopmost(state, root);
+  // The other keys would change a run that is out of sight.
+  if (isStageReplaced(state)) return null;
   if (ctrlKey || metaKey) {
     if (key.toLowerCase() === 'z') return { kind: shiftKey ? 'redo' : 'undo' };
     return key === 'y' ? { kind: 'redo' } : null;
   }
-  if (key === ',' || key === '.') return { kind: 'step', by: key === ',' ? -1 : 1 };
-  if (key === '?') return { kind: 'help', open: true };
-  return key === 'Escape' ? closeTopmost(state, (target as Node).getRootNode() as ShadowRoot) : null;
+  return key === ',' || key === '.' ? { kind: 'step', by: key === ',' ? -1 : 1 } : null;
 }
 
 /** What Escape closes. The browser handles dialogs and popovers itself. */

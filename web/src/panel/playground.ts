@@ -40,7 +40,7 @@ export function playground(state: State, send: Send, { isMinimal, hasSite, openI
   return html`<section class="playground ${isMinimal ? 'bare' : ''} ${showsCluster ? 'shows-cluster' : ''}"
       ?data-checks=${state.lossSearch !== null}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
-    @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
+      tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send, hasSite)}
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
       <div class="main" ?data-tapes=${pictureOf(state) === 'tape'} ?data-has-switch=${hasSwitch}>
