@@ -1,11 +1,10 @@
 // `npm run format` writes Rust and web sources as `npm test` wants them.
 
-import { join } from 'node:path';
-import { must, root, script } from './run/command.mjs';
+import { must, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
 
 await script(() => {
   setup({ tests: true });
   must('cargo', ['fmt', '--all']);
-  must(join(root, 'node_modules/.bin/biome'), ['check', '--write']);
+  must(process.execPath, ['node_modules/@biomejs/biome/bin/biome', 'check', '--write']);
 });

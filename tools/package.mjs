@@ -8,7 +8,7 @@ import { packageDocs } from './build/package_docs.mjs';
 import { addressFields } from './build/published.mjs';
 import { copyPlayground } from './build/site/playground_files.mjs';
 import { build } from './build.mjs';
-import { must, output, root, Stop, script } from './run/command.mjs';
+import { must, npm, root, script } from './run/command.mjs';
 import { setup } from './run/setup.mjs';
 
 const folder = join(root, 'dist-package');
@@ -42,12 +42,7 @@ export function assemblePackage() {
 /** Returns the path of the packed file. */
 export function packElement() {
   assemblePackage();
-  const packed = output('npm', ['pack', './dist-package', '--pack-destination', folder, '--json']);
-  if (packed === undefined) throw new Stop('npm pack failed.');
-  const [{ size, unpackedSize, entryCount }] = JSON.parse(packed);
-  /** @param {number} bytes */
-  const mb = (bytes) => `${(bytes / 1e6).toFixed(2)} MB`;
-  console.log(`${packedName}: ${entryCount} files, ${mb(size)} packed, ${mb(unpackedSize)} unpacked`);
+  must(...npm(['pack', './dist-package', '--pack-destination', folder, '--loglevel=warn']));
   return join(folder, packedName);
 }
 

@@ -58,26 +58,24 @@ jobs:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
 
-  # Optional: it runs only if the repository has the variable PUBLISH_TO_NPM=true, and needs the secret NPM_TOKEN.
+  # Optional: it runs only if the repository has the variable PUBLISH_TO_NPM=true. The package's settings on npm must
+  # name this workflow as its trusted publisher.
   npm:
     needs: publish
     if: vars.PUBLISH_TO_NPM == 'true'
     runs-on: ubuntu-24.04
     permissions:
-      # For the provenance statement, which names the commit and the workflow that built the package.
+      # npm authenticates with this token, and adds a provenance statement that names the commit and the workflow.
       id-token: write
     steps:
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
+      # Trusted publishing needs npm 11.5.1 or later.
+      - run: npm install --global npm@11
       - uses: actions/download-artifact@v6
         with:
           pattern: web-*
           path: dist-release
           merge-multiple: true
-      - run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          npm publish ./dist-release/*.tgz --provenance --access public
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      - run: npm publish ./dist-release/*.tgz --access public

@@ -37,6 +37,17 @@ export async function runInBackground(program, args) {
 /** @param {string[]} args */
 export const runNode = (args) => runInBackground(process.execPath, args);
 
+/**
+ * The program and the arguments that run npm. On Windows `npm` is a `.cmd` file, which Node starts only through a
+ * shell, so this prefers the script of the npm that has started us.
+ * @param {string[]} args
+ * @returns {[string, string[]]}
+ */
+export function npm(args) {
+  const script = process.env.npm_execpath;
+  return script?.endsWith('npm-cli.js') ? [process.execPath, [script, ...args]] : ['npm', args];
+}
+
 /** What a program prints, or nothing when it is missing or fails. */
 export function output(program, args) {
   const { status, stdout } = spawnSync(program, args, { cwd: root, encoding: 'utf8' });

@@ -19,5 +19,5 @@ export interface Addresses {
 /** Null while the repository is not set. Throws if the setting is not a repository's address. */
 export function addressesOf(manifest: Manifest): Addresses | null;
 
-/** Installs the package from this version's release. If its address is not known, from a local file. */
+/** Installs the package from its file, after downloading that if the address of this version's release is known. */
 export function installCommand(manifest: Manifest): string;

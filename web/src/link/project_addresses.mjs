@@ -31,5 +31,8 @@ export function addressesOf({ name, version, repository: setting }) {
 }
 
 export function installCommand(manifest) {
-  return `npm install ${addressesOf(manifest)?.packedFile ?? `./${manifest.name}-${manifest.version}.tgz`}`;
+  const install = `npm install ./${manifest.name}-${manifest.version}.tgz`;
+  const address = addressesOf(manifest)?.packedFile;
+  // npm 12 rejects a package's URL by default, both here and in every later `npm ci`.
+  return address ? `curl -fLO ${address} && ${install}` : install;
 }

@@ -40,7 +40,7 @@ test('what is no repository is refused', () => {
 test('the manual links to the site and the releases, and installs from the release', () => {
   const text = withAddresses(manual, manifest(REPOSITORY));
   const parts = [
-    `npm install ${REPOSITORY}/releases/download/v${projectManifest.version}/${FILE}\n`,
+    `curl -fLO ${REPOSITORY}/releases/download/v${projectManifest.version}/${FILE} && npm install ./${FILE}\n`,
     `npm install git+${REPOSITORY}.git`,
     `(https://owner.github.io/name.js/) · [Releases](${REPOSITORY}/releases)`,
   ];

@@ -398,7 +398,7 @@ test('the examples of the README run', () => {
     return node.type === 'code' ? [node] : [];
   };
   // The packed file is installed from the disk, even if it has an address.
-  const blocks = codeIn(fromMarkdown(readme.replace(/npm install https:\S+\//, 'npm install ./')));
+  const blocks = codeIn(fromMarkdown(readme.replace(/curl -fLO \S+ && /g, '')));
   /** @param {string} language */
   const examples = (language) => blocks.flatMap(({ lang, value }) => (lang === language ? value : [])).join('\n\n');
   const files = { 'docs/payments.md': examples('markdown'), 'docs/more.html': examples('html') };

@@ -145,6 +145,7 @@ fn too_many_minutes_are_reduced_with_a_warning() {
     assert_eq!(highwater("fuzz --seeds 0 --minutes 50").stderr, "");
 }
 
+#[cfg(unix)]
 #[test]
 fn bash_completes_commands_and_options() {
     let complete = |words: &str| {

@@ -1,6 +1,7 @@
 //! The command line as a user runs it, and the examples of its page in the manual.
 
 use std::io::Write;
+#[cfg(unix)]
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
@@ -46,6 +47,7 @@ fn five_stories_run_the_same_in_every_encoding() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn windows_1252_is_read_with_a_notice_and_binary_is_refused() {
     let (status, output) = highwater(&["run", "/dev/stdin"], b"cluster brokers=1\nsay a \x93Caf\xe9 open.\x94");
@@ -145,6 +147,7 @@ fn a_question_is_answered_in_the_exit_status() {
     }
 }
 
+#[cfg(unix)]
 #[test]
 fn the_commands_on_the_other_pages_of_the_manual_run() {
     let program = format!("'{}' ", env!("CARGO_BIN_EXE_highwater"));
