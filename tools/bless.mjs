@@ -3,10 +3,11 @@
 
 import { build } from './build.mjs';
 import { must, script } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setUpChromium, setup } from './run/setup.mjs';
 
 await script(async () => {
   setup({ tests: true });
+  setUpChromium();
   // Imported late: it needs the npm packages that setup installs.
   const { blessPictures } = await import('../web/test/golden/bless.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { table } from './bench/budget/report.mjs';
 import { build } from './build.mjs';
 import { must, root, Stop, script } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setUpChromium, setup } from './run/setup.mjs';
 
 /**
  * @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run.
@@ -58,6 +58,7 @@ await script(async () => {
   const wanted = positionals.length > 0 ? positionals : sections.filter((name) => name !== 'build');
   if (!values['no-build']) {
     setup({ tests: true });
+    setUpChromium();
     build();
     if (wanted.includes('cli') || wanted.includes('planner')) must('cargo', ['build', '--release', '-p', 'cli']);
   }

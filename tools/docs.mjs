@@ -4,10 +4,11 @@
 
 import { build } from './build.mjs';
 import { run, Stop, script } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setUpChromium, setup } from './run/setup.mjs';
 
 await script(() => {
   setup({ tests: true });
+  setUpChromium();
   build();
   const names = process.argv.slice(2).map((name) => `--test-name-pattern=${name}`);
   const files = ['generators', 'frameworks'].map((name) => `web/test/docs/${name}.test.mjs`);

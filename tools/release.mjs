@@ -10,7 +10,7 @@ import { oneFilePage } from './build/one_file.mjs';
 import { build } from './build.mjs';
 import { packElement, packedName } from './package.mjs';
 import { must, output, root, Stop, script } from './run/command.mjs';
-import { setup } from './run/setup.mjs';
+import { setUpChromium, setup } from './run/setup.mjs';
 
 const folder = join(root, 'dist-release');
 const staging = join(root, 'target/release-staging');
@@ -21,6 +21,7 @@ const { version } = JSON.parse(read('package.json'));
 /** The site as a zip, the npm package and highwater.html. */
 function web() {
   setup({ tests: true });
+  setUpChromium();
   build({ previews: true });
   const site = stage(`highwater-site-${version}`, { dist: '.' });
   must('sh', ['-c', 'cd "$0" && zip -qr "$1" "$2"', staging, join(folder, `${site}.zip`), site]);

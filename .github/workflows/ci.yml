@@ -15,11 +15,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Together these are all parts of `npm test`, which `.ci/run` runs on one machine.
-        part: [core, features, extras, site]
+        # The first four are all parts of `npm test`, which `.ci/run` runs on one machine.
+        part: [core, features, extras, site, firefox, webkit]
     runs-on: ubuntu-24.04
     # The image pins the compiler, as in the other workflows.
-    # As root on Debian, the tests install the Chromium that their pictures were recorded with.
+    # As root on Debian, the tests install their browsers, including the Chromium that recorded their pictures.
     container:
       image: rust:1.95.0-bookworm
       options: --init --shm-size=2g
@@ -37,4 +37,4 @@ jobs:
             target
             tools/wasm/target
           key: test-${{ matrix.part }}-${{ hashFiles('Cargo.lock', 'tools/wasm/Cargo.lock', '.github/workflows/ci.yml') }}
-      - run: npm test -- ${{ matrix.part }}
+      - run: npm run test:${{ matrix.part }}

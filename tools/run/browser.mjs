@@ -1,26 +1,36 @@
-// Where the machine's Chromium and its driver are. Tests use the system's own: nothing downloads a browser.
+// Where the machine's browsers and their drivers are. Tests use the system's own: nothing downloads a browser.
 
 import { accessSync, constants } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { root } from './command.mjs';
 
-export function onPath(names) {
-  for (const folder of (process.env.PATH ?? '').split(delimiter)) {
-    for (const name of names) {
-      const file = join(folder, name);
-      try {
-        accessSync(file, constants.X_OK);
-        return file;
-      } catch {
-        // Not here; look in the next place.
-      }
-    }
+function isExecutable(file) {
+  try {
+    accessSync(file, constants.X_OK);
+    return true;
+  } catch {
+    return false;
   }
-  return undefined;
 }
 
+const findIn = (folders, files) => folders.flatMap((at) => files.map((file) => join(at, file))).find(isExecutable);
+
+export function onPath(names) {
+  const files = process.platform === 'win32' ? names.map((name) => `${name}.exe`) : names;
+  return findIn((process.env.PATH ?? '').split(delimiter), files);
+}
+
+/** On a Mac, browsers are not on PATH. */
+const inApplications = (files) => findIn(['/Applications', join(homedir(), 'Applications')], files);
+
 export const chromium = () =>
-  process.env.CHROMIUM ?? onPath(['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']);
+  process.env.CHROMIUM ??
+  onPath(['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) ??
+  inApplications(['Google Chrome.app/Contents/MacOS/Google Chrome', 'Chromium.app/Contents/MacOS/Chromium']);
+
+export const firefox = () =>
+  process.env.FIREFOX ?? onPath(['firefox', 'firefox-esr']) ?? inApplications(['Firefox.app/Contents/MacOS/firefox']);
 
 const UNUSED_FEATURES = [
   // For each new page Chromium would render the popups of an address bar and start a spare process. That takes as much
@@ -76,3 +86,5 @@ export const testLaunchOptions = () => ({
 export const headlessShell = () => onPath(['chromium-headless-shell', 'chrome-headless-shell']);
 
 export const chromedriver = () => process.env.CHROMEDRIVER ?? onPath(['chromedriver']);
+export const geckodriver = () => process.env.GECKODRIVER ?? onPath(['geckodriver']);
+export const webKitDriver = () => onPath(['WebKitWebDriver']);

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromedriver, chromium } from './browser.mjs';
-import { must, output, root, run, runInBackground, Stop } from './command.mjs';
+import { must, npm, output, root, run, runInBackground, Stop } from './command.mjs';
 import { once } from './stamp.mjs';
 import { lockedVersion, startWasmBindgenBuild } from './wasm_tools.mjs';
 
@@ -15,11 +15,10 @@ const say = (text) => console.log(`setup: ${text}`);
 /** `HIGHWATER_ENGINE=built`: use the engine that is in web/engine, whatever has changed in the Rust sources. */
 export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
 
-/** Makes the machine ready to build, and with `tests` also to test. */
+/** Makes the machine ready to build, and with `tests` also to run the checks that need no browser. */
 export function setup({ tests = false } = {}) {
   setUpCompilers(tests);
   installNpmPackages(must);
-  if (tests) installBrowser();
 }
 
 /** Like `setup`, but does `work` while npm is installing. The work may use only Rust. @param {() => void} work */
@@ -110,23 +109,36 @@ function useHugePages() {
 function installNpmPackages(execute) {
   return once('node_modules/.setup', ['package.json', 'package-lock.json', '.npmrc'], () => {
     say('installing npm packages');
-    return execute('npm', ['ci']);
+    return execute(...npm(['ci']));
   });
 }
 
-function installBrowser() {
-  if (chromium() && chromedriver()) return;
-  const packages = ['chromium', 'chromium-driver', 'chromium-headless-shell'];
+/** Makes sure that there is a Chromium which the tests can use. Only wasm-pack needs its `driver`. */
+export function setUpChromium({ driver = false } = {}) {
+  installDebianPackages(
+    ['chromium', 'chromium-driver', 'chromium-headless-shell', 'fonts-dejavu-core'],
+    () => chromium() && (!driver || chromedriver()),
+    `These tests need Chromium or Chrome${driver ? ', and the chromedriver of the same version' : ''}.`,
+    driver ? 'put both on PATH, or set CHROMIUM and CHROMEDRIVER to their paths' : 'set CHROMIUM to its path',
+  );
+  must(process.execPath, ['web/test/browser/assumptions.mjs']);
+}
+
+/**
+ * Unless `isInstalled`, installs the packages if this is root on Debian, and otherwise stops with instructions.
+ * @param {string[]} packages
+ * @param {() => unknown} isInstalled
+ * @param {string} need The first sentence of the instructions.
+ * @param {string} elsewhere What to do on other systems.
+ */
+export function installDebianPackages(packages, isInstalled, need, elsewhere) {
+  if (isInstalled()) return;
   if (process.getuid?.() === 0 && output('apt-get', ['--version'])) {
-    say('installing Chromium and its driver with apt-get');
+    say(`installing ${packages.join(', ')} with apt-get`);
     const quiet = { DEBIAN_FRONTEND: 'noninteractive' };
     run('apt-get', ['update', '-qq'], quiet);
-    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages, 'fonts-dejavu-core'], quiet);
-    if (chromium() && chromedriver()) return;
+    run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages], quiet);
+    if (isInstalled()) return;
   }
-  throw new Stop(
-    'The tests need Chromium and the chromedriver of the same version. ' +
-      `On Debian: sudo apt-get install ${packages.join(' ')}. ` +
-      'Elsewhere: put both on PATH, or set CHROMIUM and CHROMEDRIVER to their paths.',
-  );
+  throw new Stop(`${need} On Debian: sudo apt-get install ${packages.join(' ')}. Elsewhere: ${elsewhere}.`);
 }

@@ -17,7 +17,7 @@ import { storedXz } from './stored_xz.mjs';
 const BASE = '/some/where/';
 const SITE_BASE = '/the/site/';
 /** @type {Record<string, string>} */
-const TYPES = {
+export const TYPES = {
   '.css': 'text/css',
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',

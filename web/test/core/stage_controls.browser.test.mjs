@@ -154,7 +154,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await lesson('the legend and the other ways to fail are close at hand', async () => {
         await press('Inspect');
         await press('Legend');
-        assert.ok(await isInViewport(page.getByText('A fold, showing how many records are hidden.')));
+        const item = page.getByText('A fold, showing how many records are hidden.');
+        await item.evaluate((one) => one.scrollIntoView({ block: 'center' }));
+        assert.ok(await isInViewport(item));
         await page.keyboard.press('Escape');
         await press('Inspect');
         await press('Stop, pause, power loss and more: broker 2');

@@ -1,0 +1,99 @@
+// @ts-check
+// A minimal WebDriver client. Playwright drives only its own builds of Firefox and WebKit, and not the system's.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { chromedriver, chromium, firefox, geckodriver, webKitDriver } from '../../../tools/run/browser.mjs';
+
+/** The key of an element's id in WebDriver's JSON. */
+const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
+const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 120_000);
+
+/** @type {Record<string, { driver: string | undefined, capabilities: object }>} */
+const BROWSERS = {
+  firefox: {
+    driver: geckodriver(),
+    capabilities: { 'moz:firefoxOptions': { binary: firefox(), args: ['-headless'] } },
+  },
+  webkit: { driver: webKitDriver(), capabilities: {} },
+  chromium: {
+    driver: chromedriver(),
+    capabilities: {
+      'goog:chromeOptions': { binary: chromium(), args: ['--headless', '--no-sandbox', '--disable-gpu'] },
+    },
+  },
+};
+
+/** @typedef {string | ((...args: any[]) => unknown)} Script A function that runs in the page, or its source. */
+
+/** Starts a browser and its driver; `close` ends both. @param {string} name */
+export async function openBrowser(name) {
+  const { driver: program, capabilities } = BROWSERS[name] ?? {};
+  if (program === undefined) throw new Error(`There is no driver for ${name}. See web/test/README.md.`);
+  const port = await freePort();
+  const driver = spawn(program, [`--port=${port}`], { stdio: 'ignore' });
+  process.once('exit', () => driver.kill());
+  driver.unref();
+  /** @param {string} method @param {string} path @param {object} [body] */
+  const call = async (method, path, body) => {
+    const request = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, request);
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`${method} ${path}: ${value.error}: ${value.message}`);
+    return value;
+  };
+  await until(() => call('GET', '/status'), 'the driver is ready');
+  const session = await call('POST', '/session', { capabilities: { alwaysMatch: capabilities } });
+  const post = (/** @type {string} */ path, body = {}) => call('POST', `/session/${session.sessionId}/${path}`, body);
+  /** @param {Script} script @param {unknown[]} args */
+  const run = (script, ...args) => post('execute/sync', { script: `return (${script})(...arguments)`, args });
+  /** Waits until the script returns an element. @param {Script} script */
+  const find = (script) => until(() => run(script), `${script} finds an element`);
+  return {
+    version: `${name} ${session.capabilities.browserVersion}`,
+    run,
+    goto: (/** @type {string} */ url) => post('url', { url }),
+    /** @param {Script} script @param {string} text */
+    press: async (script, text) => post(`element/${(await find(script))[ELEMENT]}/value`, { text }),
+    /** @param {Script} script */
+    click: async (script) => post(`element/${(await find(script))[ELEMENT]}/click`),
+    /** Presses keys together, wherever the focus is. @param {string[]} keys */
+    chord(...keys) {
+      const actions = ['keyDown', 'keyUp'].flatMap((type) => keys.map((value) => ({ type, value })));
+      return post('actions', { actions: [{ type: 'key', id: 'keyboard', actions }] });
+    },
+    /** Drags the mouse through points of the viewport. @param {{ x: number, y: number }[]} points */
+    drag(points) {
+      const [start, ...moves] = points.map(({ x, y }) => ({ type: 'pointerMove', x: Math.round(x), y: Math.round(y) }));
+      const actions = [start, { type: 'pointerDown', button: 0 }, ...moves, { type: 'pointerUp', button: 0 }];
+      return post('actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+    },
+    /** Sets the size of the page, without the browser's bars. @param {number} width @param {number} height */
+    async resize(width, height) {
+      const [extraWidth, extraHeight] = await run(() => [outerWidth - innerWidth, outerHeight - innerHeight]);
+      await post('window/rect', { width: width + extraWidth, height: height + extraHeight });
+    },
+    async close() {
+      await call('DELETE', `/session/${session.sessionId}`).finally(() => driver.kill());
+    },
+  };
+}
+
+async function freePort() {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  await once(server.close(), 'close');
+  return port;
+}
+
+/** Polls until `ask` gives a truthy value, and returns it. @param {() => Promise<any>} ask @param {string} what */
+export async function until(ask, what) {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await sleep(200)) {
+    const value = await ask().catch(() => false);
+    if (value) return value;
+  }
+  throw new Error(`not within ${PATIENCE_MS / 1000} s: ${what}`);
+}
