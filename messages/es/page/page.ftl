@@ -17,20 +17,8 @@ destinations =
     .check = Comprobar
     .troubleshoot = Diagnosticar
     .docs = Docs
-# en: d2a57f34
-audiences =
-    .play = para todos
-    .learn = para novatos
-    .check = para operadores
-    .troubleshoot = para guardias
-    .docs = para autores
-# en: 5ce1ce71
-shortAudiences =
-    .play = todos
-    .learn = novatos
-    .check = operadores
-    .troubleshoot = de guardia
-    .docs = autores
+# en: 7416ca8a
+siteMenu = Menú
 # en: a10e47b8
 skipToContent = Saltar al contenido
 # en: 306267da

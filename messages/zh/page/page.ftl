@@ -17,20 +17,8 @@ destinations =
     .check = 检查
     .troubleshoot = 排障
     .docs = 文档
-# en: d2a57f34
-audiences =
-    .play = 面向所有人
-    .learn = 面向新手
-    .check = 面向运维人员
-    .troubleshoot = 面向值班人员
-    .docs = 面向作者
-# en: 5ce1ce71
-shortAudiences =
-    .play = 所有人
-    .learn = 新手
-    .check = 运维人员
-    .troubleshoot = 值班人员
-    .docs = 作者
+# en: 7416ca8a
+siteMenu = 菜单
 # en: a10e47b8
 skipToContent = 跳到正文
 # en: 306267da

@@ -1,4 +1,4 @@
-// The header: the main navigation, Help and Share. The CSS class `way` gives a button or link the header's flat look.
+// The header: the main navigation, Help and Share. The CSS class `way` gives a button the header's flat look.
 // On the site (`hasSite`) it links to the other pages, like site/_includes/header.njk. Elsewhere it opens dialogs.
 
 import { guard } from 'lit/directives/guard.js';
@@ -70,15 +70,15 @@ function siteLinks(state: State, send: Send): TemplateResult {
     const onClick = (event: MouseEvent) => {
       if (intent === undefined || event.ctrlKey || event.metaKey || event.shiftKey) return;
       event.preventDefault();
+      (event.target as Element).closest<HTMLElement>(':popover-open')?.hidePopover();
       send(intent);
     };
-    return html`<a class="way" href=${href} aria-description=${labels.audiences[destination]}
-      data-audience=${labels.shortAudiences[destination]}
+    return html`<a href=${href}
       aria-current=${destination === DESTINATION_OF[currentSection(state)] ? 'page' : nothing}
       @click=${onClick}>${labels.destinations[destination]}</a>`;
   };
   const home = words.language ? `./?lang=${words.language.code}` : './';
-  return html`<nav class="ways-in" aria-label=${labels.navigation}>
+  return html`<nav aria-label=${labels.navigation}>
     ${link('play', home, toFreePlay(state))}
     ${link('learn', sitePage(words, 'learn/'))}
     ${link('check', `${home}${words.language ? '&' : '?'}check`, TO_CHECK)}
@@ -99,26 +99,34 @@ function skipHeader(event: Event): void {
   content?.focus();
 }
 
-const searchForm = (words: Words) => html`<form class="site-search" role="search" action=${sitePage(words, 'search/')}>
+const searchForm = (words: Words) => html`<form role="search" action=${sitePage(words, 'search/')}>
   <input type="search" name="q" aria-label=${pageLabels(words).search}
     placeholder=${pageLabels(words).searchPlaceholder}
-    autocapitalize="off" spellcheck="false" />${icon('search')}</form>`;
+    autocapitalize="off" spellcheck="false" /></form>`;
+
+const siteMenuButton = (words: Words) => html`<button type="button" class="site-menu-button" popovertarget="site-menu"
+  aria-label=${pageLabels(words).siteMenu}>
+  <svg viewBox="0 0 24 24" width="24" aria-hidden="true"><path d="M4 6.5h16M4 12h16M4 17.5h16" /></svg></button>`;
 
 function headerContent(state: State, send: Send, hasSite: boolean): TemplateResult {
   const { words } = state;
   const labels = pageLabels(words);
   const hasTitle = ['stories', 'ownStory', 'learn'].includes(currentSection(state));
-  const tagline = html`<a href="conformance.html" title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
+  const tagline = html`<a class="tagline" href="conformance.html"
+    title=${labels.comparedWithKafka}>${labels.tagline}</a>`;
+  const title = html`<span class="story-title">${hasTitle ? state.story?.title : nothing}</span>`;
+  const siteMenu = () =>
+    html`<div class="site-menu" id="site-menu" popover>${siteLinks(state, send)}${title}${searchForm(words)}</div>`;
   return html`<div class="header" part="header" ?data-site=${hasSite}>
     ${hasSite ? html`<a class="skip" href="#content" @click=${skipHeader}>${labels.skipToContent}</a>` : nothing}
-    <h1><svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
+    <h1 class="brand">
+      <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M3 16q2.5-3 5 0t5 0M14 20V4l6 3-6 3" /></svg>
       <span>${labels.name}${hasSite ? tagline : nothing}</span></h1>
-    ${hasSite ? siteLinks(state, send) : dialogButtons(state, send)}
-    <span class="story-title">${hasTitle ? state.story?.title : nothing}</span>
-    ${hasSite ? [searchForm(words), languageMenu(words)] : nothing}
+    ${hasSite ? [siteMenu(), languageMenu(words)] : [dialogButtons(state, send), title]}
     ${iconButton('question', labels.help, () => send({ kind: 'help', open: true }), 'way help-button')}
     <button type="button" class="boxed share-button" aria-haspopup="dialog" aria-label=${labels.share}
       ?disabled=${state.shownRun === null} @click=${() => send({ kind: 'share', open: true })}
       >${icon('share')}<span>${labels.share}</span></button>
+    ${hasSite ? siteMenuButton(words) : nothing}
   </div>`;
 }

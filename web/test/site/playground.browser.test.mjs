@@ -17,6 +17,8 @@ const top = site.siteAddress;
 const still = (page) => page.locator('.first-picture svg.wide');
 /** @param {Page} page @param {string} name */
 const link = (page, name) => page.locator('.header').getByRole('link', { name, exact: true });
+/** @param {Page} page */
+const openMenu = (page) => page.locator('.site-menu-button:visible').click();
 
 test("the still is there before the element's script, but only if the address names its run", async () => {
   const { page } = await openPage(site, desktop);
@@ -72,22 +74,24 @@ test('the live stage takes over, the header links to the site, and Back returns 
   await page.close();
 });
 
-test('both headers have the same five destinations in each language, and a phone shows them all', async () => {
+test('both headers have the same five destinations in each language, and a phone’s menu has them all', async () => {
   const { page } = await openPage(site, phone);
   /** @param {string} header */
   const linksOf = (header) =>
     page.locator(`${header} :is(nav a, [href$="conformance.html"])`).evaluateAll((links) =>
       links.map((a) => {
         const isWhole = a.getBoundingClientRect().right <= innerWidth && a.checkVisibility();
-        return [a.textContent, Object(a).href, a.getAttribute('aria-description'), a.dataset.audience, isWhole];
+        return [a.textContent, Object(a).href, isWhole];
       }),
     );
   for (const code of ['', 'es', 'zh']) {
     await page.goto(`${top}${code && `${code}/`}errors/`);
+    await openMenu(page);
     const onSite = await linksOf('.site-header');
     assert.deepEqual([onSite.length, onSite.every((parts) => parts.at(-1))], [1 + 5, true], code);
     await page.goto(top + (code && `?lang=${code}`));
     await shown(page);
+    await openMenu(page);
     assert.deepEqual(await linksOf('.header'), onSite);
   }
   await page.close();
@@ -130,13 +134,16 @@ test("a story's page opens it in the playground, whose title follows it and whos
 test('on a phone the header has name, search and docs, and Your cluster opens from any page', async () => {
   const { page } = await openPage(site, phone);
   await page.goto(`${top}manual/`);
+  await openMenu(page);
   await page.locator('.site-header').getByRole('link', { name: 'Check' }).click();
-  await page.locator('.header [aria-current]').getByText('Check').waitFor();
+  await page.locator('.header [aria-current]').getByText('Check').waitFor({ state: 'attached' });
   await control(page, 'Your cluster').click();
   await page.locator('.cluster-page textarea').waitFor();
+  await openMenu(page);
   await link(page, 'Play').click();
   await shown(page);
-  assert.equal((await page.locator('.header').boundingBox())?.height, 88);
+  assert.equal((await page.locator('.header').boundingBox())?.height, 44);
+  await openMenu(page);
   for (const part of [page.locator('.header h1'), page.getByRole('searchbox'), link(page, 'Docs')]) {
     const { x = 0, width = 0 } = (await part.boundingBox()) ?? {};
     assert.ok(width >= 44 && x + width <= phone.viewport.width);
