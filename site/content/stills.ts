@@ -8,8 +8,8 @@ import type { Still } from './content';
 
 /** The column of text on a laptop and on a phone. */
 const COLUMN_WIDTH = { wide: 740, narrow: 358 };
-/** The playground's stage in a window of 1366 × 768 and of 390 × 844. */
-const PLAYGROUND_STAGE = { wide: { width: 1306, height: 536 }, narrow: { width: 370, height: 546 } };
+/** The playground's stage in a window of 1366 × 650 and of 390 × 664. */
+const PLAYGROUND_STAGE = { wide: { width: 1306, height: 446 }, narrow: { width: 370, height: 560 } };
 
 type Format = keyof typeof COLUMN_WIDTH;
 type Size = { width: number; height: number };

@@ -16,7 +16,7 @@ import { Stop, script } from '../run/command.mjs';
 
 const FORMATS = {
   desktop: { viewport: { width: 1280, height: 800 }, deviceScaleFactor: 0.625, columns: 2, rows: 3 },
-  phone: { viewport: { width: 390, height: 844 }, deviceScaleFactor: 0.75, columns: 6, rows: 2 },
+  phone: { viewport: { width: 390, height: 664 }, deviceScaleFactor: 0.75, columns: 6, rows: 2 },
 };
 
 /** @typedef {{ name: string, picture: Buffer, faults: string[] }} Step */

@@ -311,12 +311,6 @@ allProducers = all producers
 # These count what is not drawn.
 more = +{ $count } more
     .short = +{ $count }
-moreBrokers = { $count ->
-    [1] +1 broker
-   *[other] +{ $count } brokers
-}
-# Follows `moreBrokers`.
-inTrouble = { $brokers }, { $count } in trouble
 memberCount = { $count ->
     [1] 1 member
    *[other] { $count } members

@@ -41,6 +41,7 @@ import { followPageTheme } from './page_theme';
 import { listenForPastes } from './pastes';
 import { mountPicture } from './picture_host';
 import { fitPaperWhenPrinting } from './printing';
+import { drawAndScroll } from './scrolling';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
@@ -393,11 +394,13 @@ export class MountedPlayground implements MountedElement {
     const onOpenInFull = canOpenInFull(this.#host) ? () => void openInFull(this.#host, store) : null;
     const page = {
       isMinimal: this.#isMinimal,
+      fillsWindow: this.#isFullPage,
       hasSite: isOnSite(this.#host),
       openInFull: onOpenInFull,
       onDemand,
     };
-    keepingFocusInCaption(this.#root, () => render(playground(state, this.#sendFromPanel, page), this.#root));
+    const renderPage = () => render(playground(state, this.#sendFromPanel, page), this.#root);
+    drawAndScroll(this.#root, before, state, () => keepingFocusInCaption(this.#root, renderPage));
     this.#syncAddress(store, before);
     this.#dialogs ??= createDialogs(this.#host, this.#root, store, (link) => this.#history.replaceLink(link));
     for (const dialog of this.#dialogs) dialog.update(state);

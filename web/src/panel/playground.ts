@@ -23,6 +23,8 @@ const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 interface Page {
   /** An embed with only the caption, the stage and the time bar. */
   isMinimal: boolean;
+  /** It fills the window, and grows beyond it if the cluster needs more height. */
+  fillsWindow?: boolean;
   /** The site's other pages are there to link to. */
   hasSite: boolean;
   /** Opens an embed's run on the full page. */
@@ -30,14 +32,16 @@ interface Page {
   onDemand: OnDemand;
 }
 
-export function playground(state: State, send: Send, { isMinimal, hasSite, openInFull, onDemand }: Page) {
+export function playground(state: State, send: Send, page: Page) {
+  const { isMinimal, fillsWindow, hasSite, openInFull, onDemand } = page;
   const { words, shownRun } = state;
   const fullPageOnly = (isOpen: boolean, draw: DrawPanel) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
   const showsCluster = !isMinimal && state.clusterPage !== null && !isClusterLoading && state.progressPercent === null;
   const hasSwitch = shownRun?.isFreePlay === true && !isMinimal;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
-  return html`<section class="playground ${isMinimal ? 'bare' : ''} ${showsCluster ? 'shows-cluster' : ''}"
+  const kind = fillsWindow ? 'full-page' : '';
+  return html`<section class="playground ${isMinimal ? 'bare' : kind} ${showsCluster ? 'shows-cluster' : ''}"
       ?data-checks=${state.lossSearch !== null}
       lang=${words.tag} aria-label=${pageLabels(words).playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
       tabindex="-1" @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>

@@ -17,7 +17,7 @@ import { eventBurstNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
 import type { Words } from '../text/words';
 import { nextButton } from './caption';
-import { button, iconButton, inputValue, type StateWithRun } from './controls';
+import { iconButton, inputValue, type StateWithRun } from './controls';
 import { type Icon, icon } from './icon';
 import type { OnDemand } from './on_demand';
 import { timeLine } from './time_line';
@@ -70,10 +70,10 @@ export function timeBar(
           : nothing
       }
       ${isExpanded ? extraViews() : nothing}
-      ${canStartOver ? viewButton('restart', labels.startOver, startOver, 'way') : nothing}
+      ${canStartOver ? viewButton('restart', labels.startOver, startOver, 'way start-over') : nothing}
       ${
         hasUserActed && !isMinimal && !isExpanded
-          ? button(labels.undo, () => send({ kind: 'undo' }), 'boxed roomy undo-button')
+          ? viewButton('undo', labels.undo, () => send({ kind: 'undo' }), 'boxed undo-button')
           : nothing
       }
       <button type="button" class="boxed details-button" aria-expanded=${isExpanded} aria-label=${labels.inspect}
@@ -133,7 +133,7 @@ function paceSelector(words: Words, pace: Pace, send: Send, { isShort = false } 
         >${hasOnlySpeeds ? `${factor}×` : labels.paceOption({ kind, number: factor })}</option>`;
   const speeds = EVENT_SPEEDS.map((speed) => option('event', speed));
   if (hasOnlySpeeds)
-    return html`<span class="pace"><select aria-label=${labels.speed} title=${labels.speed}
+    return html`<span class="pace"><select class="speed" aria-label=${labels.speed} title=${labels.speed}
       @change=${choose}>${speeds}</select></span>`;
   return html`<label class="pace"><span class="unseen">${labels.pace}</span>
     <select @change=${choose}>

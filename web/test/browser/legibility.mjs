@@ -134,15 +134,14 @@ export function illegibleTexts(stage) {
       return { path, box: path.getBoundingClientRect(), outline, width, isSolid: fill !== 'none' };
     });
 
-  const scroller = /** @type {Element} */ (stage.closest('.main'));
-  const view = scroller.getBoundingClientRect();
+  const scroller = document.documentElement;
   /** @type {(point: { x: number, y: number }, layers: Element[]) => Element | undefined} By hit testing. */
   const topmost = ({ x, y }, layers) => {
     const at = (/** @type {number} */ y) => root.elementsFromPoint(x, y).find((one) => layers.includes(one));
-    if (y > view.top && y < view.bottom) return at(y);
+    if (y > 0 && y < innerHeight) return at(y);
     // A stage that is higher than the window is scrolled there and back.
     const before = scroller.scrollTop;
-    scroller.scrollTop += y - (view.top + view.bottom) / 2;
+    scroller.scrollTop += y - innerHeight / 2;
     const found = at(y - (scroller.scrollTop - before));
     scroller.scrollTop = before;
     return found;
@@ -199,8 +198,7 @@ export function illegibleTexts(stage) {
 }
 
 /**
- * The records, brokers, controllers, clients, topics and partitions that a caption names and that are not in sight
- * without scrolling. In a window under 360 px the cards of clients may be below the edge.
+ * The records, brokers, controllers, clients, topics and partitions that a caption names and that are not on the stage.
  * @param {HTMLElement} picture
  * @param {string} caption
  * @param {string} story its text, which has the names of its topics and the keys of its records
@@ -211,8 +209,7 @@ export function missingSubjects(picture, caption, story) {
   const inSight = (/** @type {string} */ selector) =>
     [...picture.querySelectorAll(selector)].filter((element) => {
       const { top, bottom } = element.getBoundingClientRect();
-      const mayBeBelow = innerWidth < 360 && element.matches('[data-client]');
-      return element.checkVisibility({ visibilityProperty: true }) && (mayBeBelow || (top + bottom) / 2 < view.bottom);
+      return element.checkVisibility({ visibilityProperty: true }) && (top + bottom) / 2 < view.bottom;
     });
   /** @param {import('../fixtures/caption_subjects.mjs').Subject} subject */
   const isDrawn = ({ attribute, pattern, record, topic }) =>

@@ -23,11 +23,16 @@ export function isInViewport(locator) {
       all.every((element) => {
         const box = element.getBoundingClientRect();
         const view = (element.closest('.main') ?? element).getBoundingClientRect();
+        const bar = element.closest('.main')?.parentElement?.querySelector('.time-bar')?.getBoundingClientRect();
+        const end = Math.min(innerHeight, view.bottom, bar?.height ? bar.top : innerHeight);
         const isAcross = box.width > 0 && box.left >= 0 && box.right <= innerWidth;
-        return isAcross && box.top >= Math.max(0, view.top) - 1 && box.bottom <= Math.min(innerHeight, view.bottom) + 1;
+        return isAcross && box.top >= Math.max(0, view.top) - 1 && box.bottom <= end + 1;
       }),
   );
 }
+
+/** Scrolls the page so that the first of these is at the top of the window, or as near to it as it gets. */
+export const scrollToTop = (locator) => locator.first().evaluate((element) => element.scrollIntoView());
 
 export const collisions = (page) => page.locator('.st-stage').evaluate(collisionsOn);
 

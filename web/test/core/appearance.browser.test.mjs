@@ -163,7 +163,7 @@ test('on paper the stage is black on white and keeps its filled cells, whatever 
 
 const OTHER_SCREENS = [
   { width: 1280, height: 800, text: '200%' },
-  { width: 390, height: 844, text: '200%' },
+  { width: 390, height: 664, text: '200%' },
   { width: 768, height: 1024, text: '100%' },
   { width: 320, height: 640, text: '100%' },
 ];
@@ -191,8 +191,6 @@ test('the overview keeps its signs in forced colours, and its texts are whole on
     const faults = await page.evaluate(async () => {
       // The overview learns of its new size in one frame, and is drawn again in the next.
       for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-      // Send sticks to the edge, above whatever scrolls past, until the page is scrolled to its own place.
-      find('.main').scrollTop = find('.main').scrollHeight;
       return [...illegibleTexts(find('.ov')), ...illegibleTexts(find('.st-stage'))];
     });
     assert.deepEqual(faults, [], JSON.stringify(screen));

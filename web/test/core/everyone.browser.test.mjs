@@ -190,7 +190,7 @@ test('in forced colours every control has a frame or is seen by its text, and no
 
 for (const [width, height] of [
   [1280, 800],
-  [390, 844],
+  [390, 664],
 ]) {
   test(`with text of twice the size every control is whole and the story goes on, ${width} px`, async () => {
     await withPage(site, { viewport: { width, height }, reducedMotion: 'reduce' }, async (page) => {

@@ -13,7 +13,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const phone = { viewport: { width: 390, height: 664 }, hasTouch: true };
 
 /** What there is to see, in this order: the headline, and the line of what happened. */
 const toSee = [

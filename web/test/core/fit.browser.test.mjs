@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { control, desktop, phone } from '../browser/controls.mjs';
 import { openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
-import { isInViewport } from '../browser/visibility.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -42,23 +41,6 @@ test('an embed with a fixed height keeps the client that its caption names', asy
   const [producer] = await boxesOf(page.locator('.st-client[data-kind=producer]'));
   const [room] = await boxesOf(page.locator('.main'));
   assert.ok(producer.bottom <= room.bottom, `${producer.bottom} px of ${room.bottom}`);
-});
-
-test('at 200 % zoom, Send and acks are in sight with the broker that the caption names', async (t) => {
-  const story =
-    'cluster brokers=3\ntopic orders assignment=1,2,3\nbegin\nsay start "Broker 3 follows." "It fetches."\nrun 1s';
-  const script = `<script type="text/x-highwater">${story}</script>`;
-  const body = `<body style="margin:0"><highwater-playground style="height:100vh">${script}</highwater-playground>`;
-  const { page } = await openEmbed(site, body, { ...desktop, viewport: { width: 683, height: 384 } });
-  t.after(() => page.close());
-  await control(page, 'Take over').dispatchEvent('click');
-  await control(page, 'Send a record').waitFor();
-  await page.waitForFunction(() => {
-    const root = document.querySelector('highwater-playground').shadowRoot;
-    const { x, y, height } = root.querySelector('[data-broker="3"] .st-who').getBoundingClientRect();
-    return root.elementFromPoint(x + 2, y + height / 2)?.matches('.st-who');
-  });
-  assert.ok(await isInViewport(page.locator('.st-send, .st-acks')));
 });
 
 test('in a column the figures of a comparison are one press away', async (t) => {

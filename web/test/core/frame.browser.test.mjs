@@ -5,9 +5,9 @@ import { after, test } from 'node:test';
 import { playFor, playUntil } from '../browser/clock.mjs';
 import {
   control,
-  desktop,
   editor,
   headline,
+  laptop,
   openDock,
   openTab,
   openTool,
@@ -19,7 +19,6 @@ import { openSite, withBorrowedPage } from '../browser/site.mjs';
 const site = await openSite();
 after(() => site.close());
 
-const laptop = { ...desktop, viewport: { width: 1366, height: 768 } };
 const inFreePlay = (work) => withBorrowedPage(site, laptop, site.address, work);
 const boxesOf = (locator) => locator.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 const names = (page) => page.locator('.rail b').filter({ visible: true });

@@ -134,7 +134,7 @@ async function stepsIn(code) {
   const steps = new Map();
   const nextLevel =
     readFileSync(`messages/${code}/page/page.ftl`, 'utf8').match(/^nextLevel = (.*)/m)?.[1] ?? 'Next level';
-  for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
+  for (const viewport of [desktop.viewport, { width: 390, height: 664 }]) {
     await setViewport(page, viewport);
     for (const name of storyNames) {
       const text = storyText(name);

@@ -68,9 +68,9 @@ async function openFreePlay(viewport) {
 }
 
 for (const viewport of [
-  { width: 1366, height: 768 },
+  { width: 1366, height: 650 },
   { width: 720, height: 900 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
 ]) {
   test(`no moving thing covers text during a send, a crash and an acks=1 loss, ${viewport.width} px`, async (t) => {
     const { page, problems } = await openFreePlay(viewport);
@@ -95,7 +95,7 @@ for (const viewport of [
 }
 
 test('the check notices a message that covers text', async () => {
-  const { page } = await openFreePlay({ width: 1366, height: 768 });
+  const { page } = await openFreePlay({ width: 1366, height: 650 });
   await page.locator('.st-stage').evaluate((stage) => {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync('.st-mover { margin-left: -70px }');

@@ -1,12 +1,20 @@
 // The first minute of somebody who has never seen the page. Only what is in sight is used, and times are those on the
-// screen.
+// screen. On a phone the header is scrolled away, and with large text the reader scrolls to each part.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playToNextChange } from '../browser/clock.mjs';
 import { click, tap, type } from '../browser/input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from '../browser/site.mjs';
-import { cardWith, headline, isInViewport, recordOn, rowOf, visibleTexts } from '../browser/visibility.mjs';
+import {
+  cardWith,
+  headline,
+  isInViewport,
+  recordOn,
+  rowOf,
+  scrollToTop,
+  visibleTexts,
+} from '../browser/visibility.mjs';
 
 let site;
 
@@ -16,7 +24,7 @@ before(async () => {
 after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 } };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+const phone = { viewport: { width: 390, height: 664 }, hasTouch: true };
 
 const newcomers = {
   'with a mouse': { options: desktop, use: click },
@@ -35,13 +43,18 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     if (hasLargeText) await page.addStyleTag({ content: 'html { font-size: 200% }' });
     await waitForEngine(page);
 
+    const canSee = async (locator) => {
+      if (hasLargeText) await locator.evaluateAll(([first]) => first?.scrollIntoView());
+      else if (options === phone) await scrollToTop(page.locator('#headline'));
+      return isInViewport(locator);
+    };
     const press = async (name, role = 'button') => {
       const target = page.getByRole(role, { name, exact: true });
-      assert.ok(await isInViewport(target), `${name} is in sight`);
+      assert.ok(await canSee(target), `${name} is in sight`);
       await use(target);
     };
     const within = async (seconds, locator) => {
-      for (let ms = 0; !(await isInViewport(locator)); ) {
+      for (let ms = 0; !(await canSee(locator)); ) {
         assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
         ms += await playToNextChange(page, { strideMs: 200, mostMs: seconds * 1000 - ms });
       }
@@ -110,7 +123,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new leader has been elected yet.'));
         await within(8, headline(page, 'Broker 2 is now the leader. Record K is lost.'));
-        assert.ok(await isInViewport(page.locator('.st-panel')), 'every log is in sight');
+        assert.ok(await canSee(page.locator('.st-panel')), 'every log is in sight');
       },
     );
 

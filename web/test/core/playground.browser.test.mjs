@@ -115,9 +115,9 @@ test('with reduced motion nothing is drawn between two moments', async () => {
 });
 
 test('nothing scrolls sideways at any width, nor with text of twice the size', async () => {
-  await withDetails(site, { viewport: { width: 1280, height: 844 } }, async (page) => {
+  await withDetails(site, { viewport: { width: 1280, height: 664 } }, async (page) => {
     for (const width of [1280, 768, 390, 320]) {
-      await setViewport(page, { width, height: 844 });
+      await setViewport(page, { width, height: 664 });
       for (const size of ['100%', '200%']) {
         const overflow = await page.evaluate(async (size) => {
           document.documentElement.style.setProperty('font-size', size);

@@ -51,7 +51,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
 
 test('on a phone it follows the answer, and can be scrolled to above the controls', async () => {
   const { page } = await openPage(site, {
-    viewport: { width: 390, height: 844 },
+    viewport: { width: 390, height: 664 },
     hasTouch: true,
     reducedMotion: 'reduce',
   });
@@ -64,7 +64,7 @@ test('on a phone it follows the answer, and can be scrolled to above the control
   const answer = await page.locator('.why').boundingBox();
   const table = await page.locator('.positions').boundingBox();
   assert.ok(answer.y + answer.height <= table.y, 'one over the other');
-  await page.locator('.playground').evaluate((playground) => playground.scrollTo(0, playground.scrollHeight));
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   const { bottom } = await places(page);
   const controls = await page.locator('.time-bar').boundingBox();
   assert.ok(bottom <= controls.y, `${bottom}, and the controls begin at ${controls.y}`);

@@ -161,7 +161,7 @@ test('five brokers are in sight below the caption of a laptop', async (t) => {
   const page = await embed(t, {
     story: `${story}\nsay five "Five copies." "Each broker has one."`,
     width: 1366,
-    height: 768,
+    height: 650,
   });
   await button(page, 'Take over').click();
   await button(page, 'Crash: broker 5').waitFor();

@@ -18,7 +18,7 @@ after(() => site.close());
 const desktop = { viewport: { width: 1280, height: 800 } };
 const devices = {
   mouse: { options: desktop, use: click },
-  touch: { options: { viewport: { width: 390, height: 844 }, hasTouch: true }, use: tap },
+  touch: { options: { viewport: { width: 390, height: 664 }, hasTouch: true }, use: tap },
   keyboard: { options: desktop, use: type },
 };
 

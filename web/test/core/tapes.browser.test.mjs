@@ -55,14 +55,15 @@ test('on the site, a phone has the switch in one place, and three racks with the
   await page.goto(site.siteAddress);
   await waitForEngine(page);
   const clusters = page.getByRole('group', { name: 'Starting cluster' });
-  const place = await clusters.boundingBox();
+  const placeOnPage = () => clusters.evaluate(({ offsetLeft, offsetTop }) => [offsetLeft, offsetTop]);
+  const place = await placeOnPage();
   await control(page, 'Send a record').tap();
   await playFor(page, 2000);
-  assert.deepEqual(await clusters.boundingBox(), place);
+  assert.deepEqual(await placeOnPage(), place);
   await control(page, '3 racks').tap();
   await page.getByRole('switch', { name: 'Keep sending' }).tap();
   await playFor(page, 1000);
-  assert.deepEqual(await clusters.boundingBox(), place);
+  assert.deepEqual(await placeOnPage(), place);
   assert.ok(await isInViewport(page.getByRole('button', { name: /^Crash: broker/ })));
   const tally = await page.locator('.st-tally').boundingBox();
   const form = await page.locator('.st-sender').boundingBox();

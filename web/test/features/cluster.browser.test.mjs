@@ -184,7 +184,7 @@ test('pasted names reach a link only after the page has asked', () =>
   }));
 
 test('5,000 partitions are answered in a worker, accessibly and within a phone’s width', () =>
-  withPage(site, { ...laptop, viewport: { width: 390, height: 844 } }, async (/** @type {Page} */ page) => {
+  withPage(site, { ...laptop, viewport: { width: 390, height: 664 } }, async (/** @type {Page} */ page) => {
     const rows = Array.from({ length: 5000 }, (_, n) => {
       const ids = [n % 12, (n + 1) % 12, (n + 2 + (n % 7)) % 12];
       return `\tTopic: t    Partition: ${n}    Leader: ${ids[0]} Replicas: ${ids} Isr: ${n === 499 ? ids[0] : ids}`;

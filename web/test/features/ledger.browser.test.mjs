@@ -28,7 +28,7 @@ async function faults(page) {
 
 test('on a phone the ledger is whole, with time in reach', async () => {
   const options = {
-    viewport: { width: 390, height: 844 },
+    viewport: { width: 390, height: 664 },
     hasTouch: true,
     reducedMotion: 'reduce',
     colorScheme: 'dark',

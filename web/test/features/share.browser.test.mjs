@@ -232,7 +232,7 @@ test('by keyboard: tabs by arrows, Escape closes and gives the focus back', asyn
 
 for (const [name, options] of [
   ['light', { ...desktop, colorScheme: 'light' }],
-  ['dark, on a phone', { ...desktop, viewport: { width: 390, height: 844 }, colorScheme: 'dark' }],
+  ['dark, on a phone', { ...desktop, viewport: { width: 390, height: 664 }, colorScheme: 'dark' }],
 ]) {
   test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
     await withBorrowedPage(site, options, site.firstStory, async (page) => {

@@ -84,7 +84,7 @@ test('keys and the mouse move the act and choose the setting', async () => {
 test('a figure fits a phone in each language, and a finger drags along its bars', async () => {
   const story = LEADER_DIES.replace('compare acks=all', 'compare "a very long name of a setting=all" acks=all');
   const figures = ['en', 'es', 'zh'].map((lang) => element(`controls="figure" lang="${lang}"`, story));
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+  const phone = { viewport: { width: 390, height: 664 }, hasTouch: true };
   const { page, problems } = await openEmbed(site, `<meta charset="utf-8">${figures.join('')}`, phone);
   for (const [index, lost] of ['Lost.', 'Perdido.', '丢失。'].entries()) {
     const figure = page.locator('highwater-playground').nth(index);

@@ -51,7 +51,7 @@ test('the brokers and their logs stay in sight beside the console, on every scre
     for (const [width, height] of [
       [1280, 800],
       [1024, 768],
-      [390, 844],
+      [390, 664],
     ]) {
       await setViewport(page, { width, height });
       await page.evaluate(async () => {
@@ -116,7 +116,7 @@ test('by keyboard: completion, history, undo, and a record from producer to cons
 });
 
 test('by touch: suggestions build a command, and its missing plan is written in the editor', async () => {
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, colorScheme: 'dark' };
+  const phone = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true, colorScheme: 'dark' };
   await withConsole(phone, async ({ page, button, prompt, log }) => {
     await prompt.fill('kafka-r');
     for (const name of ['kafka-reassign-partitions', '--execute', '--reassignment-json-file', 'plan.json', 'Run'])

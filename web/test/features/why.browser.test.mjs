@@ -71,7 +71,7 @@ test('on a phone a tap opens the rule and a tap beside it closes it', async () =
     const rule = page.getByRole('dialog', { name: 'The rule' });
     await rule.waitFor();
     const box = await rule.boundingBox();
-    assert.ok(box.x >= 0 && box.x + box.width <= 390 && box.y >= 0 && box.y + box.height <= 844, JSON.stringify(box));
+    assert.ok(box.x >= 0 && box.x + box.width <= 390 && box.y >= 0 && box.y + box.height <= 664, JSON.stringify(box));
     await page.locator('#headline').tap();
     await rule.waitFor({ state: 'hidden' });
   });
@@ -94,7 +94,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
   assert.equal(scrollers, 0);
   for (const root of await chain.locator('.root').all()) {
     await root.scrollIntoViewIfNeeded();
-    assert.ok((await root.boundingBox()).y < 844);
+    assert.ok((await root.boundingBox()).y < 664);
   }
   await page.close();
 });

@@ -4,7 +4,7 @@
 import { useBundledFonts } from '../browser/fonts.mjs';
 import { openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 
-const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 844] };
+const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 664] };
 const moments = ['start', 'appended', 'committed', 'crash', 'elected'];
 
 async function settled(page) {

@@ -45,13 +45,13 @@ it.each<[string, Shape[], string[]]>([
   expect(illegibleParts({ ...picture, shapes })).toEqual(faults);
 });
 
-it('notices subjects that are not drawn, or out of sight', () => {
+it('notices subjects that are not drawn, or beyond the edge of the stage', () => {
   const caption = 'Brokers 3 and 4 have ord-1041 and ord-1042, in orders.placed-1 and partition 2.';
   const subjects = subjectsOf(caption, store.storyText ?? '');
   const missing = ['broker 4', 'partition 2', 'record ord-1042'].map((name) => `${name} is not drawn`);
   expect(missingSubjects(picture, subjects)).toEqual(missing);
-  const low = { ...picture.screen, stage: { ...picture.screen.stage, height: 200 } };
-  expect(missingSubjects({ ...picture, screen: low }, subjects)).toContain('broker 3 is not drawn');
+  const short = { ...picture.scene, layout: { ...picture.scene.layout, height: 200 } };
+  expect(missingSubjects({ ...picture, scene: short }, subjects)).toContain('broker 3 is not drawn');
 });
 
 it('notices a client without its card', () => {

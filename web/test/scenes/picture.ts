@@ -12,7 +12,7 @@ import { STAGE_SCRIPTS } from '../../src/render/stage/scripts';
 import { atWidth, type Frame, frameOf, viewportOf } from '../../src/scene/frame';
 import { STRIP_HEIGHT } from '../../src/scene/overview/strip';
 import type { Shape } from '../../src/scene/shape';
-import { type Composer, fittingScene, logsComposer } from '../../src/scene/stage/composer';
+import { type Composer, logsComposer } from '../../src/scene/stage/composer';
 import type { Extension } from '../../src/scene/stage/plan';
 import { type StageScene, shapesInMotion } from '../../src/scene/stage/scene';
 import { partitionsOnStage } from '../../src/scene/stage/selection';
@@ -21,7 +21,12 @@ import { englishWords, type Words, wordsOf } from '../../src/text/words';
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import screens from './screens.json';
 
-export type Screen = (typeof screens)[number];
+export interface Screen {
+  name: string;
+  /** The full page grows beyond this height if it must. An embed keeps it, or with 0 chooses its own. */
+  stage: { width: number; height: number };
+  isEmbed?: boolean;
+}
 
 export interface Picture {
   frame: Frame;
@@ -94,11 +99,11 @@ export function picturesOn(rooms: readonly Screen[], given: Frame): Picture[] {
     const needed = scripts.filter(({ isNeeded }) => isNeeded(frame));
     const composer = needed.find((script) => script.composer)?.composer ?? logsComposer;
     const extensions = needed.flatMap((script) => script.extensions);
-    const scene = fittingScene(composer, composer.plans(frame, extensions), {
-      ...screen.stage,
-      fontSize: FONT_SIZE,
-      measure,
-    });
+    const plan = composer.plan(frame, extensions);
+    const room = { ...screen.stage, fontSize: FONT_SIZE, measure };
+    const { minimum, natural = minimum, preferred } = composer.heights(room, plan);
+    const height = screen.isEmbed ? room.height || preferred : Math.max(room.height, natural);
+    const scene = composer.scene({ ...room, height }, plan);
     return { frame, screen, scene, shapes: [...scene.shapes, ...shapesInMotion(scene)] };
   });
 }

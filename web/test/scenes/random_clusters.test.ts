@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { pictureOf } from '../../src/model/subjects/picture';
 import { misplacedRoom } from './importance';
 import { illegibleParts } from './legibility';
-import { languages, nameOf, newStore, picturesOf, shownRunOf, untilComputed } from './picture';
+import { languages, nameOf, newStore, picturesOf, picturesOn, shownRunOf, untilComputed } from './picture';
 import { randomCluster } from './random_cluster';
 import { brokenRules } from './rules';
 
@@ -24,6 +24,13 @@ const RARE = {
   tallyAfterAbort: 1848,
   tilesRightBelowName: 1917,
 };
+/** Besides the full page, each cluster is drawn in one of these. */
+const EMBEDS = [
+  { name: 'article', stage: { width: 658, height: 0 }, isEmbed: true },
+  { name: 'article on a phone', stage: { width: 370, height: 0 }, isEmbed: true },
+  { name: 'iframe', stage: { width: 658, height: 470 }, isEmbed: true },
+  { name: 'export', stage: { width: 1232, height: 0 }, isEmbed: true },
+];
 const inRange = Array.from({ length: last - first + 1 }, (_, index) => first + index);
 const seeds = new Set([...inRange, ...Object.values(RARE)]);
 
@@ -34,6 +41,7 @@ it.each([...seeds])('cluster %i', async (seed) => {
   const store = newStore();
   store.open({ text: story });
   const inLanguages = languages.filter((_, index) => seed <= DEFAULT_SEEDS || index === seed % languages.length);
+  const embeds = EMBEDS.filter((_, index) => index === seed % EMBEDS.length);
   const faults = new Map<string, string>();
   for (const [index, act] of [null, ...acts].entries()) {
     if (act !== null && store.act(act) !== null) continue;
@@ -43,7 +51,9 @@ it.each([...seeds])('cluster %i', async (seed) => {
     if (ledger === null) throw new Error('The run has no ledger.');
     // A large cluster alternates between the whole picture and the logs of one partition.
     if (pictureOf(store.state) !== undefined) store.send({ kind: 'overview', isOn: index % 2 === seed % 2 });
-    for (const picture of picturesOf(store, { inLanguages }))
+    const onPage = picturesOf(store, { inLanguages });
+    const embedded = onPage.slice(0, 1).flatMap(({ frame }) => picturesOn(embeds, { ...frame, canAct: false }));
+    for (const picture of [...onPage, ...embedded])
       for (const fault of [...illegibleParts(picture), ...brokenRules(picture, ledger), ...misplacedRoom(picture)])
         if (!faults.has(fault)) faults.set(fault, `after ${index} acts, ${nameOf(picture)}: ${fault}`);
   }

@@ -5,7 +5,6 @@ import { isInternal } from '../../src/model/subjects/partition_name';
 import { bottom } from '../../src/scene/geometry';
 import { allShapes, type Shape } from '../../src/scene/shape';
 import { describedBroker } from '../../src/scene/stage/described';
-import { firstNamedBroker } from '../../src/scene/stage/subjects';
 import type { Picture } from './picture';
 
 const partsOf = (shapes: readonly Shape[], part: string) => allShapes(shapes).filter((shape) => shape.part === part);
@@ -24,16 +23,16 @@ export function brokenRules(picture: Picture, ledger: LedgerCounts): string[] {
   ];
 }
 
-/** Below the brokers the page keeps the form at its edge. Beside them it has to be high enough by itself. */
+/** Below the brokers the form may need scrolling. Beside them it has to be in sight. */
 function missingSend({ scene: { plan, layout, form }, screen }: Picture): string[] {
   if (!plan.cards.some(({ sendsTo }) => sendsTo !== undefined)) return [];
   const isInSight = form !== null && (layout.format !== 'wide' || bottom(form.rect) <= screen.stage.height);
   return isInSight ? [] : ['Send and acks are not in sight'];
 }
 
-/** If it is below the edge, the page scrolls to it. */
 function missingBroker({ frame, shapes }: Picture): string[] {
-  const id = firstNamedBroker(frame);
+  const named = [...frame.focus, ...(frame.caption?.subjects.processes ?? [])];
+  const [id] = named.flatMap((node) => frame.board.brokers.find((broker) => broker.node === node)?.id ?? []);
   const isDrawn = allShapes(shapes).some(({ attributes }) => attributes?.['data-broker'] === id);
   return id === undefined || isDrawn ? [] : ['the first broker that the caption names is not drawn'];
 }
@@ -91,8 +90,8 @@ function uncounted({ frame, scene, shapes }: Picture): string[] {
   const placed = frame.picture === 'tape' ? [scene.plan] : scene.layout.cardAreas;
   const cards = placed.flatMap(({ cards }) => cards).length;
   const counted = omittedIn(partsOf(shapes, 'omitted').filter(({ isButton }) => isButton));
-  const areCardsCounted = scene.cards.length + counted === cards + scene.plan.omittedBrokers.length;
-  return [...logs, ...members, ...(areCardsCounted ? [] : ['cards or brokers are dropped'])];
+  const areCardsCounted = scene.cards.length + counted === cards;
+  return [...logs, ...members, ...(areCardsCounted ? [] : ['cards are dropped'])];
 }
 
 function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): string[] {

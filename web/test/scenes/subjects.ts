@@ -10,9 +10,9 @@ function shows({ part, text = '', attributes }: Shape, { attribute, pattern, rec
   return pattern.test(`${attributes?.[attribute]}`) && (record === undefined || showsName(text, record));
 }
 
-/** The subjects that are not in sight without scrolling. */
-export function missingSubjects({ shapes, screen }: Picture, subjects: readonly Subject[]): string[] {
-  const inSight = allShapes(shapes).filter(({ rect }) => middle(rect).y < screen.stage.height);
+/** The subjects that are not on the stage. */
+export function missingSubjects({ shapes, scene }: Picture, subjects: readonly Subject[]): string[] {
+  const inSight = allShapes(shapes).filter(({ rect }) => middle(rect).y < scene.layout.height);
   const missing = subjects.filter((subject) => !inSight.some((shape) => shows(shape, subject)));
   return [...new Set(missing.map(({ name }) => `${name} is not drawn`))];
 }

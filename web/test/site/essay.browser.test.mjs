@@ -14,8 +14,8 @@ const SWEEPS = 3;
 const WITH_VERBS = 10;
 /** The last figure has five choices and five verbs, and still fits a phone. @type {Record<string, number>} */
 const MAX_HEIGHTS = { slider: 400, sweep: 480, verbs: 520, 'figure-survives': 780 };
-const laptop = { width: 1366, height: 768 };
-const phone = { width: 390, height: 844 };
+const laptop = { width: 1366, height: 650 };
+const phone = { width: 390, height: 664 };
 
 /** Runs in the page: loads every figure, and describes it. */
 async function loadFigures() {

@@ -12,8 +12,8 @@ after(() => site.close());
 const top = site.siteAddress;
 
 const STORY = 'stories/min_isr_refuses_before_the_append/';
-const laptop = { width: 1366, height: 768 };
-const phone = { width: 390, height: 844 };
+const laptop = { width: 1366, height: 650 };
+const phone = { width: 390, height: 664 };
 
 test("a story's page is read and printed without JavaScript", async () => {
   const { page } = await openPage(site, { javaScriptEnabled: false, viewport: laptop });

@@ -9,5 +9,5 @@ export function uncoverBrokers(root: ShadowRoot): void {
   if (controls === null || rows.length === 0 || getComputedStyle(controls).position !== 'sticky') return;
   const covered = Math.max(...rows.map(({ bottom }) => bottom)) + GAP_PX - controls.getBoundingClientRect().top;
   const spare = Math.min(...rows.map(({ top }) => top));
-  if (covered > 0) root.querySelector('.playground')?.scrollBy(0, Math.max(0, Math.min(covered, spare)));
+  if (covered > 0) scrollBy(0, Math.max(0, Math.min(covered, spare)));
 }

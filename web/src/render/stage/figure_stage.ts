@@ -5,7 +5,7 @@ import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
 import { type Composer, logsComposer } from '../../scene/stage/composer';
 import { describeStage } from '../../scene/stage/description';
 import { figureFontSize, type StageSize } from '../../scene/stage/layout';
-import type { Extension, StagePlan } from '../../scene/stage/plan';
+import type { Extension } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion, stagePlan } from '../../scene/stage/scene';
 import { adoptStyle, createElement } from '../nodes';
 import { measureIn, watchFonts } from './measure';
@@ -96,7 +96,7 @@ export class FigureStage {
   #planOf(frame: Frame, width: number) {
     const { extensions, tapes } = this.#scripts;
     if (tapes && atWidth(frame, width).picture === 'tape')
-      return { composer: tapes, plan: tapes.plans(frame, extensions)[0] as StagePlan };
+      return { composer: tapes, plan: tapes.plan(frame, extensions) };
     return { composer: logsComposer, plan: stagePlan({ ...frame, picture: undefined }, extensions) };
   }
 

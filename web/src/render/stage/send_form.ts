@@ -30,10 +30,8 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
   const keepSending = html`<button type="button" class="st-keep-sending" role="switch" aria-checked=${isOn}
     title=${labels.keepSendingHint} @click=${() => send({ kind: 'keep-sending', isOn: !isOn })}
     >${labels.keepSending}</button>`;
-  return html`<div class="st-sender-track"
-    ${styled(`left:${rect.x}px;width:${rect.width}px;height:${rect.y + rect.height}px`)}>
-  <div class="st-sender" ?data-inline=${layout.format !== 'wide' && rect.height < 2 * height}
-    ${styled(`height:${rect.height}px`)}>
+  return html`<div class="st-sender" ?data-inline=${layout.format !== 'wide' && rect.height < 2 * height}
+    ${styled(`left:${rect.x}px;top:${rect.y}px;width:${rect.width}px;height:${rect.height}px`)}>
     <div class="st-sending">
       <button type="button" class="st-send" ${styled(`height:${height}px`)}
         @click=${() => send({ kind: 'send-record', partition, ...byKey })}>${labels.send}</button>
@@ -42,5 +40,5 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
     <div class="st-acks" role="radiogroup" aria-label=${labels.waitFor}>
       <span aria-hidden="true">${labels.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
-  </div></div>`;
+  </div>`;
 }

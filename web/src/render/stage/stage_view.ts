@@ -3,16 +3,14 @@
 
 import { render } from 'lit/html.js';
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
-import { type Composer, fittingScene, logsComposer } from '../../scene/stage/composer';
+import { type Composer, logsComposer } from '../../scene/stage/composer';
 import type { StageSize } from '../../scene/stage/layout';
 import type { Extension, StagePlan } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion } from '../../scene/stage/scene';
-import { firstNamedBroker } from '../../scene/stage/subjects';
 import type { Words } from '../../text/words';
 import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
-import { brokerFollower } from './follow';
 import { measureIn, watchFonts } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
@@ -22,9 +20,6 @@ import { recordsPerLog, stageViewport } from './viewport';
 
 /** In px. A narrower stage offers a challenge's moves only in its menus, so that their own buttons stay in sight. */
 const MIN_WIDTH_FOR_MOVES = 560;
-
-/** In px: what the page's switch between clusters needs. */
-const CORNER_HEIGHT = 44;
 
 /** `list` is a template below the stage, and `style` its style sheet. */
 type Script = {
@@ -55,9 +50,6 @@ export class StageView {
   );
   readonly #paintStill = painterOf(this.#stillParts);
   readonly #paintMoving = painterOf(this.#movingParts);
-  readonly #followBroker = brokerFollower(this.#root);
-  /** The broker that was last scrolled into sight, with what decides its place, and the caption above it. */
-  #followed = '';
   readonly #popover: StagePopover;
   /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
@@ -113,11 +105,11 @@ export class StageView {
       const composer = scripts.find((script) => script.composer)?.composer ?? logsComposer;
       // Until the script of the tapes has loaded, the lettered logs stay.
       const shown = fitted.picture === 'tape' && composer === logsComposer ? { ...fitted, picture: undefined } : fitted;
-      const plans = composer.plans(
+      const plan = composer.plan(
         shown,
         scripts.flatMap(({ extensions }) => extensions),
       );
-      const scene = this.#compose(plans, composer);
+      const scene = this.#compose(plan, composer);
       this.#scene = null;
       this.#requestViewport(shown, scene.grids);
       // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
@@ -184,19 +176,17 @@ export class StageView {
     };
   }
 
-  /**
-   * Tells the parent element the heights for all brokers, and the least for some of them. Then it lays out the plan
-   * that fits the size which the stage has.
-   */
-  #compose(plans: readonly StagePlan[], composer: Composer): StageScene {
-    const size = this.#availableSize ?? this.#measure();
-    const heights = plans.map((plan) => composer.heights(size, plan));
+  /** Tells the parent element which heights the plan asks for, and lays it out in the size that the stage has. */
+  #compose(plan: StagePlan, composer: Composer): StageScene {
+    const { minimum, natural = minimum, preferred } = composer.heights(this.#availableSize ?? this.#measure(), plan);
     const style = this.#root.parentElement?.style;
-    style?.setProperty('--stage-min-height', `${heights[0]?.minimum}`);
-    style?.setProperty('--stage-preferred-height', `${heights[0]?.preferred}`);
-    style?.setProperty('--stage-least-height', `${heights.at(-1)?.minimum}`);
+    style?.setProperty('--stage-min-height', `${minimum}`);
+    // Measuring forces a layout. But if the page is about to grow or shrink, the rows would flicker without it.
+    if (style?.getPropertyValue('--stage-natural-height') !== `${natural}`) this.#availableSize = null;
+    style?.setProperty('--stage-natural-height', `${natural}`);
+    style?.setProperty('--stage-preferred-height', `${preferred}`);
     this.#availableSize ??= this.#measure();
-    return fittingScene(composer, plans, this.#availableSize);
+    return composer.scene(this.#availableSize, plan);
   }
 
   #resize(): void {
@@ -225,22 +215,15 @@ export class StageView {
     this.#intents.setViewport(viewport);
   }
 
-  /** Tells the element around the host whether the corner above the send button's card is free, and how wide. */
-  #offerCorner({ layout, cards }: StageScene): void {
-    const around = this.#root.parentElement?.parentElement;
-    const card = layout.format === 'wide' ? cards.find(({ sendsTo }) => sendsTo !== undefined)?.rect : undefined;
-    around?.toggleAttribute('data-has-corner', card !== undefined && card.y >= CORNER_HEIGHT);
-    if (card !== undefined) around?.style.setProperty('--stage-corner-width', `${card.x + card.width}`);
-  }
-
   #draw(scene: StageScene, scripts: readonly Script[]): void {
-    const { layout, plan, shapes } = scene;
+    const { layout, shapes } = scene;
     const { send } = this.#intents;
     this.#scene = scene;
     this.#root.style.setProperty('--em', `${layout.em}`);
     this.#root.style.setProperty('--small-em', `${layout.small}`);
     if (this.#root.dataset.format !== layout.format) this.#root.dataset.format = layout.format;
-    this.#offerCorner(scene);
+    // The page puts its switch between clusters into the free corner above the producer's card.
+    this.#root.parentElement?.toggleAttribute('data-has-corner', layout.format === 'wide' && scene.form !== null);
     const lists = scripts.map(({ list }) => list?.(scene));
     const areListsOutside = this.#listsOutside.isConnected;
     this.#redraw(() => {
@@ -251,10 +234,5 @@ export class StageView {
     });
     if (areListsOutside) this.#redrawOutside(() => render(lists, this.#listsOutside));
     this.#popover.update(shapes);
-    const broker = firstNamedBroker(plan.frame) ?? plan.partitions[0]?.leader ?? null;
-    const step = plan.frame.caption?.headline;
-    const followed = `${broker} ${layout.height} ${layout.body.y} ${layout.body.height} ${step}`;
-    if (broker !== null && followed !== this.#followed) this.#followBroker(broker, plan.hasButtons);
-    this.#followed = followed;
   }
 }

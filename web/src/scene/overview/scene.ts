@@ -6,7 +6,7 @@ import type { BrokerView, PartitionView } from '../../engine/view';
 import { partitionId } from '../../model/subjects/partition_name';
 import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
-import { bottom, type Rect, right } from '../geometry';
+import { bottom, clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
 import { button, MIN_TARGET, type Shape } from '../shape';
 import { formOf, placeCards } from '../stage/card_places';
@@ -29,7 +29,9 @@ import { isPaginated, summaryNotes } from './summary';
 import { SYMBOLS, type Tile, tileFormats } from './tiles';
 
 /** The overview asks for the height of a stage with this many rows of logs. */
-const ROWS = { minimum: 2, preferred: 3 };
+const ROWS = { minimum: 2, preferred: 3, most: 12 };
+/** In em. On the full page it grows by a row for each line of brokers, at this much of its width for each. */
+const WIDTH_PER_BROKER = 13;
 /** In px: the unit of spacing, unless the page says otherwise. */
 const USUAL_SPACE = 8;
 /** In those units. */
@@ -202,11 +204,16 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
 }
 
 export const composer: Composer = {
-  plans: (frame, extensions) => [stagePlan(frame, extensions)],
-  heights: (size, plan) => ({
-    minimum: heightsFor(size, withRows(plan, ROWS.minimum)).minimum,
-    preferred: heightsFor(size, withRows(plan, ROWS.preferred)).preferred,
-  }),
+  plan: stagePlan,
+  heights(size, plan) {
+    const withCount = (rows: number) => heightsFor(size, withRows(plan, rows));
+    const lines = Math.ceil((plan.frame.board.brokers.length * WIDTH_PER_BROKER * size.fontSize) / (size.width || 1));
+    return {
+      ...withCount(clamp(lines, ROWS.preferred, ROWS.most)),
+      minimum: withCount(ROWS.minimum).minimum,
+      preferred: withCount(ROWS.preferred).preferred,
+    };
+  },
   scene: (size, plan) => overviewScene(size, withFocusNamed(plan)),
 };
 

@@ -36,7 +36,7 @@ const USUAL_STAGE = { width: 79, height: 30 };
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
 const MIN_WIDTH = { medium: 36, narrow: 20 };
 const CORRIDOR = { usual: 2.1, narrow: 1.8 };
-/** The corridor above the cards of a figure, or of a low stage. */
+/** The corridor above the cards of a figure, of a low stage, or of one with buttons. */
 const LOW_CORRIDOR = 1.7;
 /** Of a record in flight. */
 export const CHIP_HEIGHT = 1.55;
@@ -74,6 +74,8 @@ const CARD_HEIGHT = {
   voterAbove: 3.3,
   voterBeside: 5,
 };
+/** A card beside the brokers, what each part adds to it, and the most that the page grows for a `column` of cards. */
+const NATURAL_CARD = { plain: 6.6, form: 16, error: 4.5, buttons: 6, column: 42, below: 3 };
 const MAX_MARK_LINES = { wide: { usual: 4, low: 1 }, medium: { usual: 4, low: 3 }, narrow: { usual: 3, low: 1 } };
 export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
@@ -90,6 +92,8 @@ export const COLUMN_WIDTH = {
   inline: 23,
 };
 const ROW_HEIGHT = { minInline: 3.5, besideNotes: 2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
+/** The natural height that a row has for notes below its cells. In a narrow row they wrap sooner. */
+const NOTES_BELOW = { wide: 1.5, medium: 1.5, narrow: 2.2 };
 /** What the boxes of disks add to their lines of text. */
 const DISK_MARGINS = 1;
 const ROW_GAP = { usual: 0.75, tight: 0.35 };
@@ -97,7 +101,7 @@ const ROW_PADDING = { wide: 0.45, other: 0.3 };
 /** Above and below the rows where no message travels there, and below the foot. */
 const EDGE_GAP = 0.2;
 /** The height for a broker's name and notes above its buttons. */
-const ABOVE_BUTTONS = { inline: 3.9, stacked: 2.2 };
+const ABOVE_BUTTONS = { inline: 3.9, stacked: 1.95 };
 /** Buttons stand beside the name if the row has this much `room` besides a log. They overlap the usual header. */
 const BUTTONS_BESIDE = { room: 16, overlap: 3, inlineOverlap: 1.5 };
 /** An empty partition's column, as a share of an equal one. */
@@ -189,7 +193,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const lineHeights = lines.map((cards) =>
     hasRoomyCards ? heightBelow(cards, lineWidth, em, isLow) : CARD_HEIGHT.compact * em,
   );
-  const corridorBelow = !hasRoomyCards || isLow ? LOW_CORRIDOR * em : corridor;
+  const corridorBelow = !hasRoomyCards || isLow || plan.hasButtons ? LOW_CORRIDOR * em : corridor;
   const footGap = isLow && lines.length > 0 ? 0 : EDGE_GAP * em;
   const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isLow ? 'low' : 'usual']);
@@ -219,7 +223,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     besideWidth:
       format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + BUTTONS_BESIDE.room) * em ? buttonsWidth * em : 0,
     headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street,
-    footHeight: street + (waterLines + markLines + Number(plan.omittedBrokers.length > 0)) * line + footGap,
+    footHeight: street + (waterLines + markLines) * line + footGap,
     belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
     rowGap,
@@ -388,8 +392,47 @@ function figureHeight(width: number, em: number, plan: StagePlan): number {
   );
 }
 
-/** The stage's minimum and preferred height in px. They do not depend on its height, so they cause no resize loop. */
-export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan) {
+/** The full page never has shorter rows. In free play, it matters most that they are seen together with the producer. */
+function naturalRowHeight(division: Division, em: number, plan: StagePlan): number {
+  const hasNotesBelow = !division.isInline && !plan.frame.isFreePlay;
+  const forNotes = hasNotesBelow ? NOTES_BELOW[division.format] * em : 0;
+  return Math.max(
+    minRowHeight(division, em, plan),
+    minRowHeight(division, em, { ...plan, hasButtons: false }) + forNotes,
+  );
+}
+
+const comfortableRowHeight = (division: Division, em: number, plan: StagePlan) =>
+  Math.max(naturalRowHeight(division, em, plan), COMFORTABLE_SHARE * preferredRowHeight(division, em, plan));
+
+/** In em. It is an estimate, because the stage's height is settled before any text is measured. */
+function naturalHeightBeside(card: Card): number {
+  const { plain, form, error, buttons } = NATURAL_CARD;
+  const controls = Number(card.sendsTo !== undefined) * form + Number(hasOwnButtons(card)) * buttons;
+  return plain + controls + errorCount(card) * error + (card.members?.length ?? 0) * CARD_HEIGHT.member;
+}
+
+function naturalHeight(width: number, em: number, plan: StagePlan): number {
+  const division = divideWidth(width, em, plan);
+  const columns = division.sides.map(({ cards }) => Math.min(sum(cards.map(naturalHeightBeside)), NATURAL_CARD.column));
+  const minSideHeight = Math.max(division.minSideHeight, ...columns.map((height) => height * em));
+  // In a story, the cards below get two more lines. They only grow once the rows are comfortable.
+  const growth = plan.frame.isFreePlay ? 0 : division.lines.length * NATURAL_CARD.below * CARD_GROWTH.divisor * em;
+  const rowHeight = (growth > 0 ? comfortableRowHeight : naturalRowHeight)(division, em, plan);
+  return heightWith(rowHeight, { ...division, minSideHeight, belowHeight: division.belowHeight + growth }, plan);
+}
+
+/** The heights that a stage asks for, in px. They don't depend on the height it has, so they cause no resize loop. */
+export interface StageHeights {
+  /** In a box of fixed size. A shorter box scrolls. */
+  minimum: number;
+  /** On the full page, which scrolls if its window is shorter. The default is `minimum`. */
+  natural?: number;
+  /** In an exported picture, and in an embed that chooses its own height. */
+  preferred: number;
+}
+
+export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan): StageHeights {
   if (!profileOf(plan.frame).fillsHeight) {
     const height = figureHeight(width, fontSize, plan);
     return { minimum: height, preferred: height };
@@ -397,7 +440,11 @@ export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontS
   const em = clamp(Math.max(fontSize, Math.floor(width / USUAL_STAGE.width)), MIN_FONT_SIZE, width / MIN_WIDTH.narrow);
   const division = divideWidth(width, em, plan);
   const minimum = minHeight(width, MIN_FONT_SIZE, plan, { isLow: true });
-  return { minimum, preferred: Math.max(minimum, heightWith(preferredRowHeight(division, em, plan), division, plan)) };
+  return {
+    minimum,
+    natural: naturalHeight(width, largestFontSize({ width, height: 0, fontSize }, plan), plan),
+    preferred: Math.max(minimum, heightWith(preferredRowHeight(division, em, plan), division, plan)),
+  };
 }
 
 /** Whether a large stage has better use for its room than large type. Free play's log never counts: it has a tape. */
@@ -420,11 +467,12 @@ export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'me
   return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(largest, width / MIN_WIDTH.narrow)));
 }
 
-/** The largest font size in px at which all logs fit. */
+/** The largest font size in px at which all logs fit. Text grows beyond the reader's size only with room to spare. */
 function fontSizeFor(size: StageSize, plan: StagePlan): number {
   if (!profileOf(plan.frame).fillsHeight) return size.fontSize;
   let em = largestFontSize(size, plan);
-  while (em > MIN_FONT_SIZE && minHeight(size.width, em, plan, { spareEmPerRow: 1 }) > size.height) em -= 1;
+  const needed = () => minHeight(size.width, em, plan, { spareEmPerRow: Number(em > size.fontSize) });
+  while (em > MIN_FONT_SIZE && needed() > size.height) em -= 1;
   return em;
 }
 
@@ -440,13 +488,10 @@ export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   // Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again.
   const top = division.aboveHeight + headingHeight;
   const freeHeight = height - top - footHeight - division.belowHeight - division.dividersHeight + rowGap;
-  const comfortable = rowCount * (COMFORTABLE_SHARE * preferredRowHeight(division, em, plan) + rowGap);
-  const minRows = rowCount * (minRowHeight(division, em, plan) + rowGap);
+  const comfortable = rowCount * (comfortableRowHeight(division, em, plan) + rowGap);
   const growing = lines.length;
   const growth =
-    growing === 0
-      ? 0
-      : clamp((freeHeight - Math.max(comfortable, minRows)) / growing / CARD_GROWTH.divisor, 0, CARD_GROWTH.max * em);
+    growing === 0 ? 0 : clamp((freeHeight - comfortable) / growing / CARD_GROWTH.divisor, 0, CARD_GROWTH.max * em);
   const maxRowHeight = ROW_HEIGHT.max * em + division.notesHeight + division.diskHeight;
   const rowHeight = Math.min((freeHeight - growing * growth) / rowCount - rowGap, maxRowHeight);
 

@@ -91,8 +91,6 @@ export interface StagePlan {
   /** The most important first. The layout may have no space for the last. */
   partitions: StagePartition[];
   brokers: BrokerView[];
-  /** Those for which the stage is too low. */
-  omittedBrokers: BrokerView[];
   /** Brokers have buttons, and there is one to send a record. */
   hasButtons: boolean;
   cards: Card[];

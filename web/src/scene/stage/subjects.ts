@@ -90,9 +90,3 @@ export function needsResources(frame: Frame): boolean {
   const hasStorage = partitions.some(({ replicas }) => replicas.some(({ storage }) => storage));
   return hasLimit || hasStorage || frame.board.splits !== undefined || racksOnStage(frame).length > 0;
 }
-
-/** The id of the first broker that the caption mentions. */
-export function firstNamedBroker({ caption, focus, board }: Frame): number | undefined {
-  const nodes = [...focus, ...(caption?.subjects.processes ?? [])];
-  return nodes.flatMap((node) => board.brokers.find((broker) => broker.node === node)?.id ?? [])[0];
-}

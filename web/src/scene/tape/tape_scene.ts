@@ -156,9 +156,9 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
 }
 
 export const composer: Composer = {
-  plans(frame, extensions) {
+  plan(frame, extensions) {
     const plan = stagePlan(frame, extensions);
-    return [{ ...plan, cards: tapeCards(plan) }];
+    return { ...plan, cards: tapeCards(plan) };
   },
   heights: tapeHeights,
   scene: tapeScene,

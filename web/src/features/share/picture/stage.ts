@@ -11,7 +11,6 @@ import { logsComposer } from '../../../scene/stage/composer';
 import { describeStage } from '../../../scene/stage/description';
 import { extensions as coordination } from '../../../scene/stage/extended/extension';
 import { figureFontSize } from '../../../scene/stage/layout';
-import type { StagePlan } from '../../../scene/stage/plan';
 import { extensions as resources } from '../../../scene/stage/resources';
 import { shapesInMotion } from '../../../scene/stage/scene';
 import { partitionsOnStage } from '../../../scene/stage/selection';
@@ -37,7 +36,7 @@ function planOf(frame: Frame, leavesRoomForButtons = false) {
     ...(needsResources(frame) ? resources : []),
   ];
   const still = { ...frame, canAct: leavesRoomForButtons, internals: false, reducedMotion: false };
-  return composerOf(frame).plans(still, extensions)[0] as StagePlan;
+  return composerOf(frame).plan(still, extensions);
 }
 
 const COMPOSERS = { cluster: overviewComposer, tape: tapeComposer, partition: logsComposer };
