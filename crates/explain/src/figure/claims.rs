@@ -15,7 +15,7 @@ use super::voice::{ids, user_partitions};
 use crate::narration::Narration;
 
 /// Each fact, with the parts of an id that call for it.
-const FACTS: [(&str, &[&str]); 9] = [
+pub const FACTS: [(&str, &[&str]); 9] = [
     ("state", &["crash", "down", "figure-stop", "started", "back", "pause", "resume", "power-loss"]),
     ("leader", &["elected", "lead", "offline"]),
     (

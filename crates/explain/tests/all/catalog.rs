@@ -198,10 +198,18 @@ fn every_id_that_the_source_looks_for_exists() {
     let catalog = parse_catalog(&engine_messages());
     let sources = read_all(&repository("crates/explain/src"));
     let texts = sources.iter().flat_map(|source| string_literals(source.parse().unwrap()));
-    let prefixes = ["why-", "narration-", "problem-", "fault-", "ask-", "asked-"];
+    let prefixes = ["why-", "narration-", "problem-", "fault-", "ask-", "asked-", "figure-", "compare-"];
     let ids = BTreeSet::from_iter(texts.filter(|text| prefixes.iter().any(|prefix| text.starts_with(prefix))));
     assert!(ids.len() > 100);
     assert_eq!(Vec::from_iter(ids.iter().filter(|id| !catalog.contains_key(*id))), [""; 0]);
+}
+
+/// A figure's caption gets its conditions from parts of its sentences' ids.
+#[test]
+fn every_part_of_an_id_that_figures_look_for_is_in_some_id() {
+    let catalog = parse_catalog(&engine_messages());
+    let parts = explain::figure::FACTS.iter().flat_map(|(_, parts)| *parts).copied();
+    assert_eq!(Vec::from_iter(parts.filter(|part| !catalog.keys().any(|id| id.contains(part)))), [""; 0]);
 }
 
 fn string_literals(source: TokenStream) -> Vec<String> {
