@@ -47,6 +47,14 @@ impl Session {
         to_js(&request::tagged(question).and_then(|question| explain::why::fix(self.at(position), &question)))
     }
 
+    /// Takes all that was done between two positions for a remedy, and reports what it has led to once the pending
+    /// elections and timers have played out on a copy of the run.
+    #[wasm_bindgen(js_name = judgeRemedy, unchecked_return_type = "view.RemedyVerdict")]
+    pub fn judge_remedy(&mut self, from: f64, to: f64) -> JsValue {
+        let session = self.at(to).session();
+        to_js(&view::problem::verdict::since(session, to_u64(from).min(session.history().position())))
+    }
+
     /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the
     /// `n`-th record of `producer`.
     #[wasm_bindgen(js_name = ledgerAt, unchecked_return_type = "explain.ExplainedLedger")]

@@ -3,8 +3,8 @@
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `facts` evaluates its expectations,
 //! and `recording` writes its output. `session` adds a user's actions, `rebuild` edits start-up settings in a story's
 //! text, `challenge` judges a player's moves, `sweep` moves an act through time, `verbs` tries what a reader can press,
-//! and `catalog` lists the shipped stories. `tools` is the interface to Kafka's tools, which the caller supplies. This
-//! crate changes the cluster only through acts.
+//! `remedy` judges advice, and `catalog` lists the shipped stories. `tools` is the interface to Kafka's tools, which the
+//! caller supplies. This crate changes the cluster only through acts.
 
 pub mod catalog;
 pub mod challenge;
@@ -16,8 +16,10 @@ pub mod language;
 pub mod raw_request;
 pub mod rebuild;
 pub mod recording;
+pub mod remedy;
 pub mod runner;
 pub mod session;
+pub mod slices;
 pub mod story;
 pub mod sweep;
 pub mod tools;

@@ -51,10 +51,15 @@ impl WorkBudget {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct BudgetExceeded;
 
-fn step_cost_of(cluster: &Cluster) -> u64 {
+/// The units of one step, without those for queued records.
+pub(crate) fn cost_of_size(cluster: &Cluster) -> u64 {
     let links = cluster.network.links().count() as u64;
     let replicas: usize =
         cluster.metadata().map_or(0, |image| image.partitions.values().map(|of| of.replicas.len()).sum());
+    1 + links / CONNECTIONS_PER_UNIT + replicas as u64 / REPLICAS_PER_UNIT
+}
+
+fn step_cost_of(cluster: &Cluster) -> u64 {
     let processes = cluster.slots.values().filter_map(|slot| slot.process.as_deref());
     let pending: usize = processes
         .map(|process| match process {
@@ -62,7 +67,7 @@ fn step_cost_of(cluster: &Cluster) -> u64 {
             _ => 0,
         })
         .sum();
-    1 + links / CONNECTIONS_PER_UNIT + replicas as u64 / REPLICAS_PER_UNIT + pending as u64 / QUEUED_RECORDS_PER_UNIT
+    cost_of_size(cluster) + pending as u64 / QUEUED_RECORDS_PER_UNIT
 }
 
 /// Records passed to `send()` that are still queued in the producer.

@@ -10,6 +10,7 @@ pub(crate) mod health;
 pub mod loss;
 pub mod remedy;
 pub mod undo;
+pub mod verdict;
 pub mod wait;
 
 use std::sync::Arc;

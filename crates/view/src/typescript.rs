@@ -23,6 +23,8 @@ fn declarations() -> String {
         Board,
         ProblemView,
         ProblemKind,
+        crate::problem::verdict::RemedyVerdict,
+        crate::problem::verdict::JudgedRecord,
         ControllerView,
         QuorumView,
         BandwidthView,

@@ -61,7 +61,10 @@ export interface Walk extends Without<glue.Walk, 'session'> {
 
 /** One run. */
 export interface Session
-  extends Without<glue.Session, RenamedMethods | CursorMethods | 'traceMessages' | 'fork' | 'startAct' | 'finishAct'> {
+  extends Without<
+    glue.Session,
+    RenamedMethods | CursorMethods | 'traceMessages' | 'judgeRemedy' | 'fork' | 'startAct' | 'finishAct'
+  > {
   fork(): Session;
   startAct(...act: Parameters<glue.Session['startAct']>): PendingRun;
   finishAct(position: number, act: PendingRun): ReturnType<glue.Session['finishAct']>;

@@ -1,5 +1,6 @@
 //! The integration tests of `explain`, built as one program.
 
+mod advice;
 mod catalog;
 mod causes;
 mod compare;

@@ -1,0 +1,3 @@
+//! Tests of the advice that *Why* and *Try* give.
+
+mod verdicts;
