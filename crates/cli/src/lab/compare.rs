@@ -11,7 +11,6 @@ use std::sync::OnceLock;
 
 use indicatif::ProgressBar;
 use lab::compare::{Comparison, Difference, with_engine};
-use lab::exclusion::Exclusion;
 use lab::expectation::{ExpectResult, Tally};
 use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
@@ -111,6 +110,16 @@ fn report_expectations(recording: &Recording) -> usize {
     tally.failed
 }
 
+/// Fails if nothing was compared.
+pub fn require_fields(comparison: &Comparison) -> LabResult<()> {
+    match comparison.is_empty() {
+        true => {
+            Err(LabError(format!("{}: nothing was compared; the story needs a topic or an action", comparison.story)))
+        }
+        false => Ok(()),
+    }
+}
+
 /// Prints what was compared, and fails if anything differs or is not as the story expects. `other_runs` are the
 /// comparisons of further runs on Kafka.
 fn report(
@@ -119,11 +128,7 @@ fn report(
     mut other_runs: Vec<Comparison>,
     lists_all: bool,
 ) -> LabResult<()> {
-    if !comparison.is_exact() {
-        let kind = Exclusion::PausedProcess;
-        outln!("not compared, because the recording depends on timing: {}", kind.why());
-        return Ok(());
-    }
+    require_fields(comparison)?;
     let differences = Vec::from_iter(&comparison.differences);
     if !differences.is_empty() {
         // A difference also counts as a race if it is gone when the engine replays with other random latencies.
@@ -139,8 +144,7 @@ fn report(
             comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
         outln!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
     }
-    // A move is a throttled reassignment.
-    for sentence in comparison.describe_moves() {
+    for sentence in &comparison.measurements {
         outln!("  {sentence}");
     }
     for (kind, count) in &comparison.left_out {
@@ -266,6 +270,14 @@ mod tests {
             ]
         );
         assert_eq!(lines(true).len(), 1 + all.len());
+    }
+
+    #[tokio::test]
+    async fn a_run_that_compared_nothing_fails() {
+        let mut empty = recording_with_raised_epochs(0, 0);
+        empty.lines.retain(|line| matches!(line, Line::End(_)));
+        let (outcome, _) = verdict(empty.clone(), Ok(empty)).await;
+        assert!(outcome.is_err_and(|message| message.starts_with("nothing was compared")));
     }
 
     #[tokio::test]

@@ -10,6 +10,8 @@ use crate::input::read_story;
 
 /// The folder of recordings: what a real Kafka did in each story.
 pub const RECORDINGS: &str = "crates/conformance/lab/recordings";
+/// Stories with a fault under steady traffic, and their recordings.
+pub const STEADY_RUNS: &str = "crates/conformance/lab/steady";
 /// Stories written only for the comparison with Kafka.
 const LAB_STORIES: &str = "crates/conformance/lab/stories";
 /// Stories that the tests run on the engine.
@@ -23,12 +25,12 @@ pub fn name_of(story: &str) -> String {
 
 /// The text of a story. Looks among the lab's stories, then the test cases, then files and shipped stories.
 pub fn story_text(story: &str) -> LabResult<String> {
-    let paths = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
+    let paths = [LAB_STORIES, STEADY_RUNS, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
     match paths.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
         None => {
             let names_to_suggest =
-                [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
+                [LAB_STORIES, STEADY_RUNS, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
             read_story(story, &names_to_suggest).map_err(LabError)
         }
     }

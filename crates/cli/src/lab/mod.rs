@@ -2,6 +2,7 @@
 
 mod compare;
 mod files;
+mod random;
 mod record;
 mod replay;
 
@@ -43,6 +44,8 @@ enum LabCommand {
     Record(record::Args),
     /// Rerun the recorded stories with another version or client, and compare; resumes where the last run stopped
     Replay(replay::Args),
+    /// Run random stories on real clusters, and count how many end as they do on the engine
+    Random(random::Args),
 }
 
 pub fn run(args: &Args) -> Result<(), String> {
@@ -61,5 +64,6 @@ async fn execute(command: &LabCommand) -> LabResult<()> {
         LabCommand::Compare { recordings, all } => compare::compare(recordings, *all),
         LabCommand::Record(args) => record::record(args).await,
         LabCommand::Replay(args) => replay::replay(args).await,
+        LabCommand::Random(args) => random::random(args).await,
     }
 }

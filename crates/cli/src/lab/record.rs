@@ -17,7 +17,8 @@ use real_kafka::kafka::Kafka;
 use real_kafka::load::Load;
 use tokio::task::JoinSet;
 
-use super::files::{RECORDINGS, name_of, read_recording, recorded_names, save, story_text};
+use super::compare::require_fields;
+use super::files::{RECORDINGS, STEADY_RUNS, name_of, read_recording, recorded_names, save, story_text};
 use crate::progress;
 
 /// How many differences are printed per recording; `lab compare --all` prints all.
@@ -112,18 +113,25 @@ fn path_of(story: &str) -> PathBuf {
     Path::new(RECORDINGS).join(format!("{}.jsonl", name_of(story)))
 }
 
+/// Steady runs vary, so each is kept beside the earlier ones.
+fn next_steady_path(story: &str) -> PathBuf {
+    let mut paths = (1..).map(|run| Path::new(STEADY_RUNS).join(format!("{}.{run}.jsonl", name_of(story))));
+    paths.find(|path| !path.exists()).expect("the numbers never end")
+}
+
 /// Records a story, saves the recording, and returns a summary of its comparison with the engine.
 async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
-    save(&path_of(&story), &recording)?;
+    let path = if recording.header.steady_story.is_some() { next_steady_path(&story) } else { path_of(&story) };
+    save(&path, &recording)?;
     Ok(match with_engine(&recording, /* rule switched off */ None) {
         Ok(comparison) => {
+            require_fields(&comparison)?;
             for difference in comparison.differences.iter().take(MAX_DIFFERENCES_SHOWN) {
                 outln!("  {difference}");
             }
-            // A move is a throttled reassignment.
-            for sentence in comparison.describe_moves() {
+            for sentence in &comparison.measurements {
                 outln!("  {sentence}");
             }
             let (fields, differ) = (comparison.fields(), comparison.differences.len());

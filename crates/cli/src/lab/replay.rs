@@ -20,6 +20,7 @@ use real_kafka::error::{LabError, LabResult};
 use real_kafka::record::{kafka, record, runnable_story};
 use simulation::digest::Digest;
 
+use super::compare::require_fields;
 use super::files::{name_of, read_recording, recorded_names, save, story_text};
 
 #[derive(clap::Args)]
@@ -96,6 +97,9 @@ pub async fn replay(args: &Args) -> LabResult<()> {
     outln!("{} stories: {}; results are in {}", stories.len(), summary.join(", "), folder.display());
     match counts.contains_key(&Verdict::Differs) || counts.contains_key(&Verdict::Failed) {
         true => Err(LabError(format!("repeat a story with `lab run {}/NAME.story`", folder.display()))),
+        false if counts.keys().all(|verdict| matches!(verdict, Verdict::NotRunYet | Verdict::CannotRun)) => {
+            Err(LabError("no story was compared".into()))
+        }
         false => Ok(()),
     }
 }
@@ -130,6 +134,7 @@ async fn replay_one(name: &str, text: &str, folder: &Path, runs_left: &mut usize
 /// Compares a recording with the engine, and prints the result.
 fn judge(recording: &Recording) -> LabResult<Verdict> {
     let comparison = with_engine(recording, None).map_err(|unsupported| LabError(unsupported.0))?;
+    require_fields(&comparison)?;
     let Some(first) = comparison.differences.first() else {
         outln!("{}: {} fields agree", comparison.story, comparison.fields());
         return Ok(Verdict::Agrees);

@@ -6,6 +6,7 @@
 //! recording numbers its acts and waits.
 
 mod metadata;
+mod outcome;
 mod quorum;
 mod snapshot;
 mod timing;
@@ -21,8 +22,11 @@ use crate::exclusion::Exclusion;
 use crate::expectation::{ExpectResult, FactResult};
 use crate::recording::{Line, Partition, RecordedAct, Recording};
 use crate::replay::{Unsupported, replay};
+use crate::steady::predict;
 use crate::tool_tables::{masked, prints_tables};
 use crate::tool_text::{aligned, as_broker_timeout, comparable};
+
+const LINE_COUNT: &str = "number of lines";
 
 /// One field that differs.
 #[derive(Clone, PartialEq, Debug)]
@@ -45,7 +49,7 @@ impl fmt::Display for Difference {
 }
 
 /// The result of comparing two recordings.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub struct Comparison {
     pub story: String,
     /// How many fields were compared, by the name under which the conformance page lists them.
@@ -53,22 +57,14 @@ pub struct Comparison {
     /// How many values of each kind were not compared.
     pub left_out: BTreeMap<Exclusion, u32>,
     pub differences: Vec<Difference>,
-    /// How long each throttled move took, in ms: on Kafka, and on the engine.
-    pub move_durations: Vec<[u64; 2]>,
+    /// A sentence with both values for each duration or outcome that was compared within a tolerance.
+    pub measurements: Vec<String>,
 }
 
 impl Comparison {
-    /// One sentence for each throttled move.
-    pub fn describe_moves(&self) -> impl Iterator<Item = String> {
-        let seconds = |ms: u64| format!("{}.{} s", ms / 1000, ms % 1000 / 100);
-        self.move_durations.iter().map(move |[kafka, ours]| {
-            format!("A throttled move took {} on Kafka and {} on the engine.", seconds(*kafka), seconds(*ours))
-        })
-    }
-
-    /// False for a story that pauses a process: it is recorded, but nothing in it is compared.
-    pub fn is_exact(&self) -> bool {
-        !self.left_out.contains_key(&Exclusion::PausedProcess)
+    /// Whether nothing about the cluster was compared. That must never count as agreement.
+    pub fn is_empty(&self) -> bool {
+        self.compared.keys().all(|field| field == LINE_COUNT)
     }
 
     /// The total number of compared fields.
@@ -80,52 +76,22 @@ impl Comparison {
 /// Replays a recording on the engine and compares the two. Tests switch the safety rule `without` off, to prove that
 /// the comparison can fail.
 pub fn with_engine(kafka: &Recording, without: Option<Rule>) -> Result<Comparison, Unsupported> {
-    if pauses_a_process(kafka) {
-        // Nothing is compared in such a story, so the second argument does not matter.
-        return Ok(compare(kafka, kafka));
+    if kafka.header.steady_story.is_none() {
+        return Ok(compare(kafka, &replay(kafka, without)?));
     }
-    Ok(compare(kafka, &replay(kafka, without)?))
-}
-
-fn pauses_a_process(recording: &Recording) -> bool {
-    let pause = |line: &Line| matches!(line, Line::Act(recorded_act) if matches!(recorded_act.act, Act::Pause { .. }));
-    recording.lines.iter().any(pause)
+    let mut comparer = Comparer::of(kafka);
+    comparer.outcome(kafka, &predict(&kafka.header, without)?);
+    Ok(comparer.result)
 }
 
 /// Compares two recordings.
 pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
-    let mut comparer = Comparer {
-        fenced: Default::default(),
-        proposed: Default::default(),
-        point: String::new(),
-        line: 0,
-        partitions: BTreeMap::new(),
-        started: Default::default(),
-        reported_facts: BTreeSet::new(),
-        has_deleted_topic: false,
-        are_logs_growing: false,
-        has_started_controller: false,
-        quorum_epochs: [0; 2],
-        joined_below_min_isr: BTreeSet::new(),
-        result: Comparison {
-            story: kafka.header.story.clone(),
-            compared: BTreeMap::new(),
-            left_out: BTreeMap::new(),
-            differences: Vec::new(),
-            move_durations: Vec::new(),
-        },
-    };
-    if pauses_a_process(kafka) {
-        for _ in &kafka.lines {
-            comparer.exclude(Exclusion::PausedProcess);
-        }
-        return comparer.result;
-    }
+    let mut comparer = Comparer::of(kafka);
     for _ in &kafka.header.left_out {
         comparer.exclude(Exclusion::SkippedLine);
     }
     comparer.point = "the whole recording".into();
-    comparer.field("number of lines", &json!(kafka.lines.len()), &json!(ours.lines.len()));
+    comparer.field(LINE_COUNT, &json!(kafka.lines.len()), &json!(ours.lines.len()));
     for pair in kafka.lines.iter().zip(&ours.lines) {
         comparer.exclude(Exclusion::WallTime);
         comparer.line = match pair.0 {
@@ -156,6 +122,7 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
 }
 
 /// The state of a comparison in progress. Arrays of two hold Kafka's value first, then the engine's.
+#[derive(Default)]
 struct Comparer {
     /// Whether each broker is fenced, according to the metadata records so far.
     fenced: [BTreeMap<i64, bool>; 2],
@@ -184,6 +151,11 @@ struct Comparer {
 }
 
 impl Comparer {
+    fn of(kafka: &Recording) -> Comparer {
+        let result = Comparison { story: kafka.header.story.clone(), ..Comparison::default() };
+        Comparer { result, ..Comparer::default() }
+    }
+
     fn exclude(&mut self, kind: Exclusion) {
         *self.result.left_out.entry(kind).or_default() += 1;
     }

@@ -30,13 +30,8 @@ impl StoryResult {
         StoryResult { recording, compared }
     }
 
-    /// False only for a story that is not compared because it pauses a process.
-    fn is_exact(&self) -> bool {
-        self.compared.as_ref().map_or(true, Comparison::is_exact)
-    }
-
     fn differs(&self) -> bool {
-        self.compared.as_ref().map_or(true, |comparison| !comparison.differences.is_empty())
+        self.compared.as_ref().map_or(true, |comparison| comparison.is_empty() || !comparison.differences.is_empty())
     }
 
     /// How a second recording of the story, made on a busy machine, compared with the first.
@@ -50,7 +45,7 @@ impl StoryResult {
 
 /// How many stories the tests hold the engine to.
 fn regression_tests(results: &[StoryResult]) -> usize {
-    results.iter().filter(|result| result.is_exact() && !result.differs()).count()
+    results.iter().filter(|result| !result.differs()).count()
 }
 
 /// The summary, which the README also shows.
@@ -123,13 +118,8 @@ fn row(result: &StoryResult) -> String {
         escaped(&header.summary)
     );
     let verdict = match &result.compared {
-        Ok(comparison) if !comparison.is_exact() => {
-            let kind = Exclusion::PausedProcess;
-            let _ = write!(row, "<p>Not compared: {}.</p>", escaped(kind.why()));
-            "not compared"
-        }
         Ok(comparison) => {
-            row.extend(comparison.describe_moves().map(|sentence| format!("<p>{sentence}</p>")));
+            row.extend(comparison.measurements.iter().map(|sentence| format!("<p>{sentence}</p>")));
             row.push_str(&details(comparison));
             if result.differs() { "differs" } else { "matches" }
         }
@@ -142,10 +132,7 @@ fn row(result: &StoryResult) -> String {
     let _ = writeln!(
         row,
         "</th><td>{cluster}</td><td{class}>{verdict}</td><td>{}</td><td>{}</td><td class=\"date\">{}</td></tr>",
-        match result.is_exact() {
-            true => second_run_cell(result.second_run()),
-            false => "not compared".into(),
-        },
+        second_run_cell(result.second_run()),
         escaped(&header.kafka),
         escaped(&header.date)
     );

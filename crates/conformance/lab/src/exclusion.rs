@@ -22,7 +22,6 @@ pub enum Exclusion {
     ProposedAgain,
     TopicId,
     RecordTime,
-    PausedProcess,
     ModelTime,
     RunningSession,
     Transient,
@@ -61,7 +60,7 @@ pub enum Exclusion {
 }
 
 impl Exclusion {
-    pub const ALL: [Exclusion; 44] = [
+    pub const ALL: [Exclusion; 43] = [
         Exclusion::WallTime,
         Exclusion::HighWatermarkCheckpoint,
         Exclusion::UnheldFetches,
@@ -72,7 +71,6 @@ impl Exclusion {
         Exclusion::ProposedAgain,
         Exclusion::TopicId,
         Exclusion::RecordTime,
-        Exclusion::PausedProcess,
         Exclusion::ModelTime,
         Exclusion::RunningSession,
         Exclusion::Transient,
@@ -134,7 +132,6 @@ impl Exclusion {
             Exclusion::ProposedAgain => "an AlterPartition request that is resent unchanged",
             Exclusion::TopicId => "topic ids",
             Exclusion::RecordTime => "record timestamps",
-            Exclusion::PausedProcess => "everything in a story that pauses a process",
             Exclusion::ModelTime => "expectations about the story's clock",
             Exclusion::RunningSession => "expectations while a session timeout or a lag timeout is running",
             Exclusion::Transient => "expectations about a transient state",
@@ -237,9 +234,6 @@ impl Exclusion {
             }
             Exclusion::WithoutRule => "a real Kafka cannot switch a rule off",
             Exclusion::Unobservable => "no request or broker file exposes the value",
-            Exclusion::PausedProcess => {
-                "after SIGSTOP, messages wait in socket buffers, so two recordings of the same story differ"
-            }
             Exclusion::Address => "the lab uses whichever ports are free, and the console omits the cluster's address",
             Exclusion::LogFolder => "each lab run has its own folder, while the console shows Kafka's default",
             Exclusion::OrderOfTopics => "they come out of a Java hash map, while the console uses a fixed order",

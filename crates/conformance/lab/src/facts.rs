@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use scenario::language::condition::{FactKind, FactValue};
+use scenario::language::value::duration;
 
 /// By subject (`g.orders-0`: group `g` in that partition), then by fact (`saved`: its committed offset). Values are
 /// written as in a story.
@@ -55,6 +56,7 @@ pub fn is_met(wanted: &str, found: &str) -> bool {
 pub fn found(kind: FactKind, value: &str) -> FactValue {
     match kind {
         FactKind::Number => value.parse().map_or(FactValue::Nothing, FactValue::Number),
+        FactKind::Time => duration(value).map_or(FactValue::Nothing, FactValue::Time),
         FactKind::Broker => FactValue::Broker(value.parse().ok()),
         _ => FactValue::Text(value.into()),
     }

@@ -3,7 +3,8 @@
 //!
 //! A recording is the file of what that cluster did in one story. `recording` is its format; `act` and `tool` are what
 //! can be done to either side; `replay` runs a recording on the engine; `compare` finds the differences; `expectation`
-//! holds the results of `expect` lines; `conformance` renders the web page that reports the comparison.
+//! holds the results of `expect` lines; `conformance` renders the web page that reports the comparison. `steady` judges
+//! faults under steady traffic by their outcome, and `random` generates stories.
 
 pub mod act;
 pub mod answer;
@@ -17,9 +18,11 @@ pub mod facts;
 pub mod internal_log;
 pub mod quorum;
 pub mod races;
+pub mod random;
 pub mod record_order;
 pub mod recording;
 pub mod replay;
+pub mod steady;
 pub mod tool;
 mod tool_tables;
 pub mod tool_text;

@@ -12,6 +12,10 @@ const OTHER_SEEDS: [u64; 4] = [101, 201, 301, 401];
 
 /// Replays the recording of a real Kafka once for each of `OTHER_SEEDS`, and compares each replay with it.
 pub fn with_other_latencies(kafka: &Recording) -> Vec<Comparison> {
+    if kafka.header.steady_story.is_some() {
+        // It was compared with several seeds to begin with.
+        return Vec::new();
+    }
     let replays = OTHER_SEEDS.iter().filter_map(|seed| replay_from_seed(kafka, /* without */ None, *seed).ok());
     replays.map(|ours| compare(kafka, &ours)).collect()
 }

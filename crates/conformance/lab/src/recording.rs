@@ -59,6 +59,9 @@ pub struct Header {
     pub left_out: Vec<String>,
     /// The properties of every node, without addresses and paths.
     pub properties: BTreeMap<String, String>,
+    /// The text of the story, if this is a steady run. The engine then plays that instead of the recorded acts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub steady_story: Option<String>,
 }
 
 /// An act and its result. `n` numbers the acts and waits of a recording.
@@ -233,7 +236,18 @@ impl Partition {
     }
 }
 
+pub fn last_snapshot(lines: &[Line]) -> Option<&Snapshot> {
+    lines.iter().rev().find_map(|line| match line {
+        Line::Snapshot(snapshot) => Some(&**snapshot),
+        _ => None,
+    })
+}
+
 impl Recording {
+    pub fn last_snapshot(&self) -> Option<&Snapshot> {
+        last_snapshot(&self.lines)
+    }
+
     /// Parses a recording, and expands the deltas into complete snapshots.
     pub fn parse(text: &str) -> Result<Recording, serde_json::Error> {
         let mut lines = text.lines();

@@ -45,6 +45,9 @@ public final class Host {
             case "status" -> {
                 return applications.get(name).status();
             }
+            case "deliveries" -> {
+                return ((ProducerApplication) applications.get(name)).deliveries();
+            }
             case "producer" -> start(name, new ProducerApplication(config(request)));
             case "consumer" -> start(name, new ConsumerApplication(config(request), request.get("rank").asInt()));
             default -> applications.get(name).enqueue(request);

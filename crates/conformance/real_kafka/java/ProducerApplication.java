@@ -1,4 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +16,24 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class ProducerApplication extends Application {
     private final KafkaProducer<String, String> producer;
     private final boolean isTransactional;
+    private final List<Delivery> deliveries = new ArrayList<>();
+
+    /** What has become of one record. */
+    private final class Delivery {
+        final long sentAt = System.nanoTime();
+        volatile Long endedAt;
+        volatile boolean isAcknowledged;
+
+        void end(Exception error) {
+            endedAt = System.nanoTime();
+            isAcknowledged = error == null;
+            count(isAcknowledged ? "acknowledged" : "failed");
+        }
+
+        long waitMs() {
+            return ((endedAt == null ? System.nanoTime() : endedAt) - sentAt) / 1_000_000;
+        }
+    }
 
     ProducerApplication(Properties config) {
         producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
@@ -72,13 +93,14 @@ final class ProducerApplication extends Application {
             while (System.nanoTime() - due < 0) {
                 LockSupport.parkNanos(due - System.nanoTime());
             }
-            send(record, call.path("size").asInt());
+            send(record, call);
             due += call.path("every").asLong() * 1000;
         }
     }
 
     /** Takes topic, partition, key and value. The value is padded with zero bytes to the size. */
-    private void send(JsonNode fields, int size) {
+    private void send(JsonNode fields, JsonNode call) {
+        int size = call.path("size").asInt();
         String value = fields.get(3).textValue();
         if (size > 0) {
             String text = value == null ? "" : value;
@@ -86,12 +108,28 @@ final class ProducerApplication extends Application {
         }
         Integer partition = fields.get(1).isNull() ? null : fields.get(1).asInt();
         var record = new ProducerRecord<>(fields.get(0).asText(), partition, fields.get(2).textValue(), value);
+        var delivery = new Delivery();
+        if (call.path("traced").asBoolean()) {
+            String id = call.get("name").asText() + ":" + trace(delivery);
+            record.headers().add("id", id.getBytes(StandardCharsets.UTF_8));
+        }
         count("sent");
         try {
-            producer.send(record, (metadata, error) -> count(error == null ? "acknowledged" : "failed"));
+            producer.send(record, (metadata, error) -> delivery.end(error));
         } catch (RuntimeException error) {
-            count("failed");
+            delivery.end(error);
         }
+    }
+
+    /** Keeps a delivery, and returns its number. */
+    private synchronized int trace(Delivery delivery) {
+        deliveries.add(delivery);
+        return deliveries.size() - 1;
+    }
+
+    /** For each traced record: whether it was acknowledged, and how long it has waited. */
+    synchronized List<List<Object>> deliveries() {
+        return deliveries.stream().map(it -> List.<Object>of(it.isAcknowledged, it.waitMs())).toList();
     }
 
     private void count(String fact) {

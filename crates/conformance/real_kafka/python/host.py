@@ -6,8 +6,22 @@ import os
 import sys
 import threading
 import time
+from dataclasses import dataclass
+from functools import partial
 
 from confluent_kafka import KafkaError, KafkaException, Producer
+
+
+@dataclass
+class Delivery:
+    """What has become of one record."""
+
+    sent_at: float
+    ended_at: float | None = None
+    is_acknowledged: bool = False
+
+    def wait_ms(self) -> int:
+        return int(((self.ended_at or time.monotonic()) - self.sent_at) * 1000)
 
 
 class Application:
@@ -21,6 +35,7 @@ class Application:
         self.has_failed = False
         self.producer = Producer({**config, "log_level": 0})
         self.counts = {"sent": 0, "acknowledged": 0, "failed": 0}
+        self.deliveries: list[Delivery] = []
         self.error = "none"
         self.is_closing = False
         self.lock = threading.Lock()
@@ -42,7 +57,8 @@ class Application:
         # After a fatal error the epoch is raised once more, but never used.
         self.epoch = {"producer-epoch": epoch} if epoch >= 0 and not self.has_failed else {}
 
-    def report(self, error: KafkaError | None, _message: object = None) -> None:
+    def report(self, delivery: Delivery, error: KafkaError | None, _message: object = None) -> None:
+        delivery.ended_at, delivery.is_acknowledged = time.monotonic(), error is None
         with self.lock:
             self.counts["acknowledged" if error is None else "failed"] += 1
             if error is not None:
@@ -57,14 +73,20 @@ class Application:
                 due += call["every"] / 1e6
             if call["size"]:
                 value = (value or "").ljust(call["size"], "\0")
+            delivery = Delivery(time.monotonic())
+            report = partial(self.report, delivery)
             with self.lock:
                 self.counts["sent"] += 1
+                headers = {"id": f"{call['name']}:{len(self.deliveries)}"} if call["traced"] else None
+                self.deliveries.append(delivery)
             try:
-                self.producer.produce(topic, value, key, -1 if partition is None else partition, self.report)
+                self.producer.produce(topic, value, key, -1 if partition is None else partition, report, headers=headers)
             except KafkaException as refusal:
-                self.report(refusal.args[0])
+                report(refusal.args[0])
 
-    def handle(self, request: dict) -> dict:
+    def handle(self, request: dict) -> dict | list:
+        if request["do"] == "deliveries":
+            return [[delivery.is_acknowledged, delivery.wait_ms()] for delivery in self.deliveries]
         if request["do"] == "status":
             calls = int(self.is_closing and len(self.producer) > 0)
             return {"calls": calls, "facts": {**self.counts, **self.epoch, "error": self.error}}

@@ -15,7 +15,7 @@ use kafka_tools::TOOLS;
 use lab::act::{Act, FIRST_CONTROLLER};
 use lab::answer::{answer_fact, answer_of, number};
 use lab::expectation::{ExpectResult, Fact, FactResult, SkipReason};
-use lab::recording::{Entry, Line, Partition, RecordedAct, Replica, Snapshot};
+use lab::recording::{Entry, Line, Partition, RecordedAct, Replica, last_snapshot};
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use scenario::facts::compaction::last_values;
@@ -254,13 +254,6 @@ fn transient_note(found: &str, engine: &str) -> String {
 fn shown(found: &FactValue) -> String {
     let text = found.to_string();
     if text.is_empty() { "empty".into() } else { text }
-}
-
-fn last_snapshot(lines: &[Line]) -> Option<&Snapshot> {
-    lines.iter().rev().find_map(|line| match line {
-        Line::Snapshot(snapshot) => Some(&**snapshot),
-        _ => None,
-    })
 }
 
 fn last_partition_state<'a>(lines: &'a [Line], partition: &str) -> Option<&'a Partition> {

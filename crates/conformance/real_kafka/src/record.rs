@@ -3,7 +3,7 @@
 //! The program that does this is called the lab. A story's comment can set node properties: `# Lab: controllers=3
 //! replica.lag.time.max.ms=3600000`. The settings of the `cluster` line apply too. Only a story that cuts a link
 //! between brokers gets a short `replica.lag.time.max.ms`. In the others it is an hour, so that the ISR does not shrink
-//! merely because real time passes.
+//! merely because real time passes. A steady run (see `lab::steady`) keeps all of Kafka's default timers.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use replication::base::config::{BrokerConfig, ControllerConfig};
 use replication::base::version::KafkaVersion;
 use scenario::language::command::{ClusterLine, Command};
 use scenario::language::value::{LinksName, NodeName};
-use scenario::story::Story;
+use scenario::story::{Story, split_recorded};
 use simulation::act::DirectoryAct;
 use time::OffsetDateTime;
 
@@ -29,7 +29,7 @@ use crate::placement::assign_as_the_engine_does;
 use crate::recorder::Recorder;
 use crate::spec::{ClusterSpec, TRANSACTION_VERSION, changed_settings};
 use crate::support::{
-    commands, has_compaction, has_retention, left_out, mistakes_in_comments, needs_java_host, refusals,
+    commands, has_compaction, has_retention, is_steady_run, left_out, mistakes_in_comments, needs_java_host, refusals,
 };
 
 /// The metadata version of a new cluster.
@@ -73,6 +73,9 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
         properties.insert("broker.heartbeat.interval.ms".into(), "500".into());
         properties.insert(KRAFT_VERSION.into(), u8::from(quorum.dynamic).to_string());
         properties.extend(quorum.combined.then(|| (PROCESS_ROLES.into(), "broker,controller".into())));
+    }
+    if is_steady_run(story) {
+        properties.retain(|name, _| !name.ends_with(".ms"));
     }
     properties.extend(changed_settings(BrokerConfig::SETTINGS, |name| line.broker.get(name)));
     properties.extend(changed_settings(ControllerConfig::SETTINGS, |name| line.controller.get(name)));
@@ -187,8 +190,22 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         racks: spec.racks,
         left_out: left_out(&story),
         properties: spec.properties,
+        steady_story: is_steady_run(&story).then(|| split_recorded(text).0.into()),
     };
-    Ok(Recording { header, lines: recorder.lines().to_vec() })
+    let mut lines = recorder.lines().to_vec();
+    if header.steady_story.is_some() {
+        lines.iter_mut().for_each(drop_records);
+    }
+    Ok(Recording { header, lines })
+}
+
+/// A steady run has thousands of records, and only their outcome is compared.
+fn drop_records(line: &mut Line) {
+    let Line::Snapshot(snapshot) = line else { return };
+    snapshot.fetches.clear();
+    for replica in snapshot.partitions.values_mut().flat_map(|partition| partition.on.values_mut()) {
+        replica.log.clear();
+    }
 }
 
 /// Writes into a recording what differed when its story was recorded again with every core kept busy.

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use lab::act::Act;
 use lab::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use lab::recording::WaitCondition;
+use lab::steady::MAX_WRITE_MICROS;
 use replication::base::version::KafkaVersion;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
@@ -53,7 +54,6 @@ pub(crate) fn needs_java_host(story: &Story) -> bool {
 
 const MAX_BYTES_PER_LINE: u64 = 200_000_000;
 const MAX_STEADY_RECORDS: i64 = 10_000;
-const MAX_STEADY_WRITE_MICROS: u64 = 10 * 60 * 1_000_000;
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
@@ -112,7 +112,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
 
 /// Whether a steady writer sends few enough records, and ends soon enough, to be run in real time.
 fn is_short_write(count: i64, interval_micros: u64) -> bool {
-    count <= MAX_STEADY_RECORDS && interval_micros.saturating_mul(count as u64) <= MAX_STEADY_WRITE_MICROS
+    count <= MAX_STEADY_RECORDS && interval_micros.saturating_mul(count as u64) <= MAX_WRITE_MICROS
 }
 
 /// Whether the voters are c1, c2 and so on, with c1 leading in epoch 1.
@@ -170,10 +170,34 @@ fn internal_topic(command: &Command) -> Option<&'static str> {
 pub(crate) fn has_java_clients(story: &Story) -> bool {
     story.declared.creates_topics
         || commands(story).any(|command| {
-            let is_steady_writer = matches!(command, Command::Produce(produce) if produce.every.is_some());
             let is_librdkafka = matches!(command, Command::Producer { config, .. } if config.is_librdkafka());
-            is_steady_writer || is_librdkafka || internal_topic(command).is_some() || tool_command(command).is_some()
+            is_steady_writer(command)
+                || is_librdkafka
+                || internal_topic(command).is_some()
+                || tool_command(command).is_some()
         })
+}
+
+fn is_steady_writer(command: &Command) -> bool {
+    matches!(command, Command::Produce(produce) if produce.every.is_some())
+}
+
+/// Whether the story is judged by its outcome, because a fault or a leader change follows the start of a steady writer.
+/// Throttled moves have their own tolerances. Retention would look like a loss, and a client that ends takes its
+/// measurements with it.
+pub fn is_steady_run(story: &Story) -> bool {
+    use Command::{
+        Admin, Crash, Cut, Directory, Hold, Isolate, Lose, LoseDisk, Pause, Reset, Roll, Split, Start, Stop,
+    };
+    let disturbs = |command: &Command| {
+        matches!(command, Crash(_) | Stop(_) | Start(_) | Pause(_) | LoseDisk(_) | Roll { .. } | Directory { .. })
+            || matches!(command, Isolate(_) | Split(_) | Cut(_) | Hold(_) | Lose(_) | Reset(_))
+            || matches!(command, Admin(admin)
+                if matches!(admin.request, Request::ElectLeaders(_) | Request::AlterPartitionReassignments(_)))
+    };
+    let ends_client = |command: &Command| matches!(command, Crash(names) | Stop(names) if names.iter().any(|name| matches!(name, NodeName::Client(_))));
+    commands(story).skip_while(|command| !is_steady_writer(command)).any(disturbs)
+        && !(has_throttles(story) || has_retention(story) || commands(story).any(ends_client))
 }
 
 pub(crate) fn has_throttles(story: &Story) -> bool {

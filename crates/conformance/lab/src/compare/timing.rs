@@ -27,7 +27,10 @@ impl Comparer {
         let field = "duration of a throttled move in ms, within 25 %";
         let agree = kafka.zip(ours).is_some_and(|(kafka, ours)| is_close(kafka, ours, REACTION_MS));
         self.count(field, field, &json!(kafka), &json!(ours), agree);
-        self.result.move_durations.extend(kafka.zip(ours).map(<[u64; 2]>::from));
+        let seconds = |ms: u64| format!("{}.{} s", ms / 1000, ms % 1000 / 100);
+        self.result.measurements.extend(kafka.zip(ours).map(|(kafka, ours)| {
+            format!("A throttled move took {} on Kafka and {} on the engine.", seconds(kafka), seconds(ours))
+        }));
     }
 
     /// Compares the end offsets of a log that is still growing. The rest of that log counts as excluded.

@@ -86,19 +86,3 @@ fn a_difference_is_shown_on_the_page_with_both_values() {
     assert!(page.contains("a &lt;story&gt;, snapshot after 3 (line 9), b1 hw: Kafka has 41, ours is 42"));
     assert!(summary.starts_with("0 stories") && summary.contains("differs from 1 other recording."), "{summary}");
 }
-
-/// A story that cannot be compared is listed, but does not count as agreeing.
-#[test]
-fn a_story_that_pauses_a_process_is_shown_as_not_compared() {
-    let paused: Vec<StoryResult> = results(r#""do":"pause""#)
-        .into_iter()
-        .filter(|result| result.compared.as_ref().is_ok_and(|comparison| !comparison.is_exact()))
-        .collect();
-    assert!(!paused.is_empty(), "a recording has a paused process");
-    for result in &paused {
-        assert_eq!(result.compared.as_ref().map_or(1, |comparison| comparison.fields()), 0);
-    }
-    let page = page(&paused, &trials());
-    assert!(page.contains("Not compared: after SIGSTOP, messages wait in socket buffers"));
-    assert!(page.contains("<b>0</b> recorded stories are regression tests"));
-}

@@ -173,9 +173,6 @@ fn is_excluded_by_value(kind: &str, before: &Comparison, after: &Comparison) -> 
 fn places_by_kind(results: &[StoryResult]) -> BTreeMap<(String, Edit), Vec<Place>> {
     let mut places: BTreeMap<(String, Edit), Vec<Place>> = BTreeMap::new();
     for (story, result) in results.iter().enumerate() {
-        if !result.compared.as_ref().is_ok_and(Comparison::is_exact) {
-            continue;
-        }
         let first_snapshot = result.recording.lines.iter().position(|line| matches!(line, Line::Snapshot(_)));
         for (index, line) in result.recording.lines.iter().enumerate() {
             let line = json!(line);

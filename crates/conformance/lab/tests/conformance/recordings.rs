@@ -45,7 +45,7 @@ fn every_compared_field_agrees() {
                 for difference in &comparison.differences {
                     println!("  {difference}");
                 }
-                problems += found;
+                problems += found + usize::from(comparison.is_empty());
             }
             Err(unsupported) => {
                 println!("{name}: {unsupported}");

@@ -25,7 +25,7 @@ impl Cluster {
     }
 
     /// Sends a JSON request to the JVM that runs this client (see `java/Host.java`). The field `do` names the operation.
-    async fn ask_client(&mut self, name: &str, mut request: Value) -> LabResult<Value> {
+    pub(crate) async fn ask_client(&mut self, name: &str, mut request: Value) -> LabResult<Value> {
         let client = self.java_clients.get_mut(name).filter(|client| client.is_running);
         let host = client.and_then(|client| client.own_host.as_mut().or(self.java_host.as_mut()));
         request["name"] = name.into();

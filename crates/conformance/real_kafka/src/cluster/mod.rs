@@ -41,6 +41,7 @@ const CHECKPOINT_WAIT: Duration = Duration::from_millis(450);
 pub const SETTLE_TIME: Duration = Duration::from_millis(500);
 /// A `replica.lag.time.max.ms` of one hour, so that no follower leaves the ISR for lagging.
 pub const ONE_HOUR_LAG_LIMIT_MS: &str = "3600000";
+const DEFAULT_LAG_LIMIT_MS: u32 = 30_000;
 
 /// Properties of every node: time-outs short enough to wait for but safe on a busy machine, and no automatic actions.
 pub fn properties() -> BTreeMap<String, String> {
@@ -429,6 +430,17 @@ impl Cluster {
         }
     }
 
+    /// The longest that a leader takes to remove a lagging follower from the ISR; `None` if that is out of reach. It
+    /// checks twice per lag limit, and the controller gets a second to record the change.
+    pub(crate) fn shrink_time_ms(&self) -> Option<u32> {
+        let lag_limit_ms: u32 = match self.processes.spec.properties.get("replica.lag.time.max.ms") {
+            Some(limit) if limit == ONE_HOUR_LAG_LIMIT_MS => return None,
+            Some(limit) => limit.parse().ok()?,
+            None => DEFAULT_LAG_LIMIT_MS,
+        };
+        lag_limit_ms.checked_add(lag_limit_ms / 2 + 1_000)
+    }
+
     /// Waits for a condition; false on time-out.
     pub async fn wait(&mut self, condition: &WaitCondition) -> LabResult<bool> {
         match condition {
@@ -450,7 +462,8 @@ impl Cluster {
         }
         let limit = match condition {
             WaitCondition::Reassigned { .. } => Duration::from_millis(REASSIGNMENT_TIMEOUT_MS.into()),
-            _ => WAIT_TIMEOUT,
+            // With Kafka's default lag limit, an ISR can take 45 s to shrink.
+            _ => WAIT_TIMEOUT.max(Duration::from_millis(self.shrink_time_ms().unwrap_or(0).into())),
         };
         let begin = Instant::now();
         loop {

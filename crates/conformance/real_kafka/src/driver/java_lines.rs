@@ -39,7 +39,13 @@ impl Driver<'_> {
                 }
                 let records =
                     produce.records.texts().map(|(key, value)| json!([produce.topic, produce.partition, key, value]));
-                let call = json!({"do": "send", "records": Vec::from_iter(records), "size": produce.records.size, "every": produce.every});
+                let call = json!({
+                    "do": "send",
+                    "records": Vec::from_iter(records),
+                    "size": produce.records.size,
+                    "every": produce.every,
+                    "traced": self.steady.is_some(),
+                });
                 self.cluster.call_client(&produce.from.name, call).await?;
                 // `every` is a steady writer's interval between records, in µs.
                 let duration = Duration::from_micros(produce.every.unwrap_or(0) * produce.records.count as u64);

@@ -1,6 +1,8 @@
 //! What the lab (the runner of stories on a real Kafka) does for each line of a story. The match is exhaustive, so a
 //! new command does not compile without its arm.
 
+use std::time::Instant;
+
 use lab::act::Act;
 use lab::recording::{Line, WaitCondition};
 use scenario::language::command::{Command, Line as StoryLine};
@@ -36,6 +38,7 @@ impl Driver<'_> {
             if is_left_out(line) {
                 continue;
             }
+            let was_writing = Instant::now() < self.writing_until;
             let result = match &line.command {
                 Command::Expect(condition) => self.expect((line, text), condition).await,
                 Command::ExpectPrinted { lines, among_others } => {
@@ -49,6 +52,13 @@ impl Driver<'_> {
                 _ => self.run_line(line).await,
             };
             result.map_err(|error| at_line(at, &line.text, error))?;
+            let is_wait = matches!(line.command, Command::Run(_) | Command::RunUntil { .. } | Command::Settle { .. });
+            if let Some(run) = self.steady.as_mut().filter(|_| is_wait || !was_writing) {
+                run.last_wait_ended = Instant::now();
+            }
+        }
+        if self.steady.is_some() {
+            self.await_writers_and_reassignments().await?;
         }
         self.settle().await
     }
@@ -187,6 +197,7 @@ impl Driver<'_> {
             // The cluster was started from this line.
             Command::Cluster(_) => self.await_election().await,
             Command::Quorum(command) => self.quorum_command(command).await,
+            Command::Begin if self.steady.is_some() => self.begin_measuring().await,
             // These do nothing to a cluster.
             Command::Begin
             | Command::Say { .. }

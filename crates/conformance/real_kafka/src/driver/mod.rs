@@ -18,6 +18,7 @@ mod processes;
 mod producing;
 mod quorum;
 mod requests;
+mod steady;
 mod throttles;
 mod waiting;
 
@@ -30,12 +31,13 @@ use scenario::language::command::Command;
 use scenario::story::Story;
 use serde_json::Value;
 
+use self::steady::SteadyRun;
 use crate::clients::Clients;
 use crate::cluster::Cluster;
 use crate::error::LabResult;
 use crate::expectation::Engine;
 use crate::recorder::Recorder;
-use crate::support::{has_java_clients, has_throttles};
+use crate::support::{has_java_clients, has_throttles, is_steady_run};
 
 /// A wait that ends this fast found its condition already true.
 const IMMEDIATE_WAIT: Duration = Duration::from_millis(25);
@@ -50,6 +52,8 @@ pub struct Driver<'a> {
     clients: Clients,
     has_java_clients: bool,
     has_throttles: bool,
+    /// Present if the story is judged by its outcome.
+    steady: Option<SteadyRun>,
     /// When the story's steady writers (`produce` with `rate=`) will have sent their last record.
     writing_until: Instant,
     /// The last snapshot was taken while logs were growing, so it becomes outdated even without an act.
@@ -69,7 +73,7 @@ pub struct Driver<'a> {
     is_snapshot_stale: bool,
     /// The last act was the story command `step`, which lets one message through a held link.
     was_last_act_step: bool,
-    /// Links were healed since the last snapshot.
+    /// Links were healed or a process was resumed since the last snapshot.
     has_healed_links: bool,
     /// A process was started since the cluster last settled.
     has_started_node: bool,
@@ -96,6 +100,8 @@ impl<'a> Driver<'a> {
         Driver {
             has_java_clients: has_java_clients(story),
             has_throttles: has_throttles(story),
+            steady: is_steady_run(story)
+                .then(|| SteadyRun { last_wait_ended: Instant::now(), sent_before_begin: BTreeMap::new() }),
             writing_until: Instant::now(),
             were_logs_growing: false,
             crashed_by_story: crashed_by_story.map(ToString::to_string).collect(),
@@ -138,7 +144,7 @@ impl<'a> Driver<'a> {
         self.is_snapshot_stale |= !is_read_only;
         // Acts on processes and links are the ones that have no result.
         self.may_be_electing |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
-        self.has_healed_links |= matches!(act, Act::Heal { .. });
+        self.has_healed_links |= matches!(act, Act::Heal { .. } | Act::Resume { .. });
         self.has_started_node |= matches!(act, Act::Start { .. });
         self.is_retention_starting |= matches!(act, Act::Start { .. });
         self.record_act(n, act, result.clone());

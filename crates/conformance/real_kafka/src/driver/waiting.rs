@@ -18,8 +18,8 @@ use scenario::language::value::NodeName;
 use serde_json::{Value, json};
 
 use super::{Driver, consuming, producing};
+use crate::cluster::SETTLE_TIME;
 use crate::cluster::observe::{SETTLE_TIME_AFTER_HEAL, SETTLE_TIME_AFTER_STEP};
-use crate::cluster::{ONE_HOUR_LAG_LIMIT_MS, SETTLE_TIME};
 use crate::error::LabResult;
 use crate::metadata_log::MetadataLog;
 use crate::wire::partition_of;
@@ -37,23 +37,44 @@ impl Driver<'_> {
     /// quorum without a majority, and while logs are growing.
     pub(super) async fn run_for(&mut self, for_ms: u32) -> LabResult<()> {
         let has_timed_work = self.retention_check_ms().is_some() || self.cluster.processes.spec.has_log_dirs();
-        if self.has_java_clients || has_timed_work || self.are_logs_growing() {
+        if let Some(run) = &self.steady {
+            let for_ms = for_ms.saturating_sub(run.last_wait_ended.elapsed().as_millis() as u32);
+            self.wait(WaitCondition::Time { for_ms }).await?;
+        } else if self.has_java_clients || has_timed_work || self.are_logs_growing() {
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
             // A story assumes that an administrative request takes no time. But without a majority, the Kafka tool
             // that sent the last one has blocked until its time-out, so that much time has already passed.
             let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_waited_ms));
             self.wait(WaitCondition::Time { for_ms }).await?;
-        } else if for_ms >= DEFAULT_SESSION_TIMEOUT_MS {
+        } else if for_ms >= DEFAULT_SESSION_TIMEOUT_MS.min(self.cluster.shrink_time_ms().unwrap_or(u32::MAX)) {
+            self.await_sessions().await?;
+            self.await_lag_checks(for_ms).await?;
             return self.settle().await;
         }
         self.snapshot_unless_sending().await
     }
 
+    /// Gives leaders the time to remove the followers that cannot fetch, but at most `limit_ms`. The logs don't tell
+    /// whether they will: a follower that has every record stays in the ISR only if it has fetched from this leader.
+    async fn await_lag_checks(&mut self, limit_ms: u32) -> LabResult<()> {
+        let Some(shrink_time_ms) = self.cluster.shrink_time_ms() else { return Ok(()) };
+        let log = self.cluster.metadata();
+        let is_blocked = |from, to| self.cut.iter().chain(&self.held).any(|link| link.covers(from, to, Purpose::Fetch));
+        let has_blocked_follower = log.partitions.values().any(|partition| {
+            partition.isr.iter().any(|id| is_blocked(*id, partition.leader) || is_blocked(partition.leader, *id))
+        });
+        match has_blocked_follower {
+            true => self.wait(WaitCondition::Time { for_ms: shrink_time_ms.min(limit_ms) }).await,
+            false => Ok(()),
+        }
+    }
+
     /// Ends a `run`. While a real producer has records without a result, a snapshot would wait for them, and the story's
-    /// next line would come late.
+    /// next line would come late. A steady run cannot afford any delay.
     async fn snapshot_unless_sending(&mut self) -> LabResult<()> {
-        if !self.are_logs_growing() && has_pending_records(&self.cluster.client_facts().await?) {
+        if self.steady.is_some() || !self.are_logs_growing() && has_pending_records(&self.cluster.client_facts().await?)
+        {
             return Ok(());
         }
         self.snapshot_if_stable().await
@@ -188,6 +209,14 @@ impl Driver<'_> {
     /// Runs `settle`. It waits until the controller has fenced dead brokers and unfenced live ones, lagging followers
     /// have left the ISR, and consumer groups have their members. Then it takes a snapshot.
     pub(super) async fn settle(&mut self) -> LabResult<()> {
+        self.await_sessions().await?;
+        self.await_isr_shrinks().await?;
+        self.await_group_members().await?;
+        self.snapshot(SETTLE_TIME).await
+    }
+
+    /// Waits until the controller has fenced dead brokers and unfenced live ones.
+    async fn await_sessions(&mut self) -> LabResult<()> {
         self.await_election().await?;
         self.send_batches().await?;
         self.await_full_disk_halts().await?;
@@ -197,9 +226,7 @@ impl Driver<'_> {
         for broker in self.brokers_awaiting_unfencing() {
             self.wait(WaitCondition::Unfenced { broker }).await?;
         }
-        self.await_isr_shrinks().await?;
-        self.await_group_members().await?;
-        self.snapshot(SETTLE_TIME).await
+        Ok(())
     }
 
     /// Whether the broker's heartbeats are cut or held on their way to every controller that could accept them.
@@ -214,9 +241,7 @@ impl Driver<'_> {
     /// the leader has sent it.
     async fn await_isr_shrinks(&mut self) -> LabResult<()> {
         let is_any_link_blocked = !self.held.is_empty() || !self.cut.is_empty();
-        let lag_limit = self.cluster.processes.spec.properties.get("replica.lag.time.max.ms");
-        let is_lag_limit_out_of_reach = lag_limit.is_some_and(|limit| limit == ONE_HOUR_LAG_LIMIT_MS);
-        if !is_any_link_blocked || is_lag_limit_out_of_reach {
+        if !is_any_link_blocked || self.cluster.shrink_time_ms().is_none() {
             return Ok(());
         }
         let (partitions, _) = self.cluster.await_settled_state(SETTLE_TIME).await?;
@@ -281,7 +306,10 @@ impl Driver<'_> {
         self.were_logs_growing = self.are_logs_growing();
         // While logs grow, the cluster never comes to rest.
         let settle_time = (!self.were_logs_growing).then_some(settle_time);
-        let snapshot = self.cluster.snapshot(self.recorder, self.line_number, settle_time).await?;
+        let mut snapshot = self.cluster.snapshot(self.recorder, self.line_number, settle_time).await?;
+        if self.steady.is_some() && !snapshot.unsettled {
+            self.add_outcomes(&mut snapshot).await?;
+        }
         self.recorder.write(recording::Line::Snapshot(Box::new(snapshot)));
         self.is_snapshot_stale = false;
         self.has_healed_links = false;

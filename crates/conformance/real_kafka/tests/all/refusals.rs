@@ -136,3 +136,12 @@ fn what_would_take_too_long_or_cannot_be_limited_is_refused() {
         assert!(refused.len() == 1 && refused[0].contains(reason), "{line}: {refused:?}");
     }
 }
+
+#[test]
+fn random_stories_run_in_the_lab_and_on_the_engine() {
+    for seed in 1..=20 {
+        let text = lab::random::story(seed);
+        let story = runnable_story("random", &text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        scenario::runner::run(&story).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    }
+}
