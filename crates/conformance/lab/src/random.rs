@@ -33,7 +33,10 @@ struct Generator {
 
 pub fn story(seed: u64) -> String {
     let mut generator = Generator { seed, draws: 0, brokers: [State::Up; 3] };
-    let assignment = [(); 2].map(|()| generator.pick(&ASSIGNMENTS)).join("/");
+    // The partitions of a new topic all have the same number of replicas.
+    let (three, two) = ASSIGNMENTS.split_at(6);
+    let candidates = generator.pick(&[three, three, two]);
+    let assignment = [(); 2].map(|()| generator.pick(candidates)).join("/");
     let mut lines = vec![
         format!("# Random actions from seed {seed}."),
         CLUSTER.into(),
