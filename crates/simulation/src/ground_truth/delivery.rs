@@ -162,10 +162,11 @@ impl Deliveries {
         passed
     }
 
-    fn note_first_read(&mut self, reader: &Reader<'_>, id: TopicPartition, from: Offset) {
+    /// A consumer has brought `position` to a partition that its application has never read, and begins at `from`.
+    fn note_first_read(&mut self, reader: &Reader<'_>, id: TopicPartition, position: Offset, from: Offset) {
         let application = reader.application();
         for ((owner, earlier), frontier) in self.frontiers.iter() {
-            let goes_on = (owner, earlier.partition, frontier.offset) == (&application, id.partition, from)
+            let goes_on = (owner, earlier.partition, frontier.offset) == (&application, id.partition, position)
                 && frontier.readers.contains(&reader.id)
                 && self.start_since(reader, id, frontier.moved_in_step).is_none();
             if goes_on {
@@ -176,7 +177,7 @@ impl Deliveries {
                     kind: Irregularity::Skipped,
                     first: Offset::ZERO,
                     count: from.0,
-                    start: Some(Start::EarlierTopic),
+                    start: Some(if from == position { Start::EarlierTopic } else { Start::OutOfRange }),
                     when: *reader.when,
                 };
                 self.kept_positions.push((earlier.topic, skipped));
@@ -195,7 +196,7 @@ impl Deliveries {
         let key = (reader.application(), id);
         let before = self.frontiers.get(&key).and_then(|it| Some((it.epoch?, it.offset, it.moved_in_step)));
         if before.is_none() && from > Offset::ZERO && !self.frontiers.contains_key(&key) {
-            self.note_first_read(reader, id, from);
+            self.note_first_read(reader, id, from, from);
         }
         let passed = self.advance(reader, id, (from, next), from);
         let Some(last) = last else { return passed };
@@ -272,6 +273,11 @@ impl GroundTruth {
                 }
             }
             &Effect::Explain(Why::PositionReset { partition, from, to }) => {
+                // The position may be that of a deleted topic. A reset to the end then skips all of the new one.
+                let is_unread = !deliveries.frontiers.contains_key(&(reader.application(), partition));
+                if is_unread && Offset::ZERO < to && to < from {
+                    deliveries.note_first_read(reader, partition, from, to);
+                }
                 deliveries.note_start(reader, partition, Start::OutOfRange);
                 deliveries.advance(reader, partition, (to, to), from.min(to));
             }
