@@ -60,27 +60,27 @@ run 20ms
   10.020855  > start b2
   10.020855  b2 starts
   10.021330  c1 registers b2, broker epoch 17
-  10.033420  b2 is follower of orders-0 in epoch 0: leo 8, hw 8
-  10.033420  b2 (follower) orders-0: hw 0 → 8
+  10.021710  b2 is follower of orders-0 in epoch 0: leo 8, hw 8
+  10.021710  b2 (follower) orders-0: hw 0 → 8
   10.033895  c1 unfences b2
-  10.534590  b1 asks for isr 1,3 → 1,2,3 of orders-0
-  10.535043  c1 orders-0: isr 1,3 → 1,2,3
-  10.535043    -- Broker 2 is back in sync.
-  11.535043  > crash b3
-  11.535043  b3 crashes
-  11.535043    -- Broker 3 crashes without having flushed any of its log.
+  10.522880  b1 asks for isr 1,3 → 1,2,3 of orders-0
+  10.523333  c1 orders-0: isr 1,3 → 1,2,3
+  10.523333    -- Broker 2 is back in sync.
+  11.523333  > crash b3
+  11.523333  b3 crashes
+  11.523333    -- Broker 3 crashes without having flushed any of its log.
   21.510904  c1 orders-0: isr 1,2,3 → 1,2
   21.510904  c1 fences b3
-  22.535043  > start b3
-  22.535043  b3 starts
-  22.535459  c1 registers b3, broker epoch 22
-  22.547290  b3 recovers its logs: 8.000672MB to scan
-  22.547290    -- Broker 3 is starting, but has to recover its log first.
-  34.547290    -- Broker 3 is still recovering and can't serve requests.
-  42.548970  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
-  42.548970  b3 (follower) orders-0: hw 0 → 8
-  42.548970  b3 has recovered its logs
-  42.549386  c1 unfences b3
-  43.049679  b1 asks for isr 1,2 → 1,2,3 of orders-0
-  43.050132  c1 orders-0: isr 1,2 → 1,2,3
-  43.050132    -- Broker 3 has recovered its log and is back in sync.
+  22.523333  > start b3
+  22.523333  b3 starts
+  22.523749  c1 registers b3, broker epoch 22
+  22.524082  b3 recovers its logs: 8.000672MB to scan
+  22.524082    -- Broker 3 is starting, but has to recover its log first.
+  34.524082    -- Broker 3 is still recovering and can't serve requests.
+  42.525762  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
+  42.525762  b3 (follower) orders-0: hw 0 → 8
+  42.525762  b3 has recovered its logs
+  42.526178  c1 unfences b3
+  43.026471  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  43.026924  c1 orders-0: isr 1,2 → 1,2,3
+  43.026924    -- Broker 3 has recovered its log and is back in sync.

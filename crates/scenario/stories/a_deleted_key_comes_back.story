@@ -84,32 +84,31 @@ run 20ms
    8.112565    -- A later compaction pass removes the tombstone too.
    8.132565  > start b2
    8.132565  b2 starts
+   8.133420  b2 is follower of prices-0 in epoch 1: leo 1, hw 1
+   8.133420  b2 (follower) prices-0: hw 0 → 1
+   8.133838  b1 hears that b2 is at 1 of prices-0 (knew -1)
+   8.134172  b2 copies 1..2 of prices-0: leo 3, hw 3, epoch 1
+   8.134172  b2 (follower) prices-0: hw 1 → 3
+   8.134172  b2 keeps the deleted key tea in prices-0: the tombstone at 1 is gone
+   8.134590  b1 hears that b2 is at 3 of prices-0 (knew 1)
+   8.134924  b2 copies 3 of prices-0: leo 4, hw 4, epoch 1
+   8.134924  b2 (follower) prices-0: hw 3 → 4
+   8.135342  b1 hears that b2 is at 4 of prices-0 (knew 3)
   11.756102  c1 fences b2
   12.134750  c1 registers b2, broker epoch 18
-  12.146840  b2 is follower of prices-0 in epoch 1: leo 1, hw 1
-  12.146840  b2 (follower) prices-0: hw 0 → 1
-  12.147258  b1 hears that b2 is at 1 of prices-0 (knew -1)
   12.147315  c1 unfences b2
-  12.147592  b2 copies 1..2 of prices-0: leo 3, hw 3, epoch 1
-  12.147592  b2 (follower) prices-0: hw 1 → 3
-  12.147592  b2 keeps the deleted key tea in prices-0: the tombstone at 1 is gone
-  12.148010  b1 hears that b2 is at 3 of prices-0 (knew 1)
-  12.148344  b2 copies 3 of prices-0: leo 4, hw 4, epoch 1
-  12.148344  b2 (follower) prices-0: hw 3 → 4
-  12.148762  b1 hears that b2 is at 4 of prices-0 (knew 3)
-  12.148762  b1 asks for isr 1 → 1,2 of prices-0
-  12.149215  c1 prices-0: isr 1 → 1,2
-  12.149595    -- Broker 2 is back in sync, but still has the deleted key.
-  12.169595  > elect preferred prices-0
-  12.170056  c1 prices-0: leader b1 → b2 in epoch 2, partition epoch 3
-  12.170418  b1 is follower of prices-0 in epoch 2: leo 4, hw 4
-  12.170425  admin has the answer to ElectLeaders
-  12.170436  b2 is leader of prices-0 in epoch 2: leo 4, hw 4
-  12.170436  > consumer till
-  12.170436  till starts
-  12.170436  > consume prices-0 by=till
-  12.170807  b2 hears that b1 is at 4 of prices-0 (knew -1)
-  12.173560  till reads prices-0 from 0, position 1
-  12.174190  till reads prices-0 from 1, position 3
-  12.174820  till reads prices-0 from 3, position 4
-  12.174820    -- After a clean election, a consumer reads the deleted key “tea”.
+  12.642110  b1 asks for isr 1 → 1,2 of prices-0
+  12.642563  c1 prices-0: isr 1 → 1,2
+  12.642943    -- Broker 2 is back in sync, but still has the deleted key.
+  12.662943  > elect preferred prices-0
+  12.663404  c1 prices-0: leader b1 → b2 in epoch 2, partition epoch 3
+  12.663766  b1 is follower of prices-0 in epoch 2: leo 4, hw 4
+  12.663773  admin has the answer to ElectLeaders
+  12.663784  b2 is leader of prices-0 in epoch 2: leo 4, hw 4
+  12.663784  > consumer till
+  12.663784  till starts
+  12.663784  > consume prices-0 by=till
+  12.664155  b2 hears that b1 is at 4 of prices-0 (knew -1)
+  12.666908  till reads prices-0 from 0, position 3
+  12.667538  till reads prices-0 from 3, position 4
+  12.667538    -- After a clean election, a consumer reads the deleted key “tea”.

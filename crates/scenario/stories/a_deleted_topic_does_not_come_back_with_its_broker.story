@@ -74,15 +74,15 @@ run 1s
    3.619140    -- The new topic has one record, new-0.
    3.619140  > start b3
    3.619140  b3 starts
+   3.619889  b3 sets its log of orders-0 aside as stray
+   3.619889  b3 is follower of orders-0 in epoch 0: leo 0, hw 0
+   3.620142  b1 hears that b3 is at 0 of orders-0 (knew -1)
+   3.620345  b3 copies 0 of orders-0: leo 1, hw 1, epoch 0
+   3.620345  b3 (follower) orders-0: hw 0 → 1
+   3.620598  b1 hears that b3 is at 1 of orders-0 (knew 0)
   10.631693  c1 fences b3
   11.622552  c1 registers b3, broker epoch 18
-  11.634383  b3 sets its log of orders-0 aside as stray
-  11.634383  b3 is follower of orders-0 in epoch 0: leo 0, hw 0
-  11.634636  b1 hears that b3 is at 0 of orders-0 (knew -1)
   11.634799  c1 unfences b3
-  11.634839  b3 copies 0 of orders-0: leo 1, hw 1, epoch 0
-  11.634839  b3 (follower) orders-0: hw 0 → 1
-  11.635092  b1 hears that b3 is at 1 of orders-0 (knew 0)
-  12.135548  b1 asks for isr 1,2 → 1,2,3 of orders-0
-  12.136001  c1 orders-0: isr 1,2 → 1,2,3
-  12.136889    -- Broker 3 is back, and it only has new-0.
+  12.128350  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  12.128803  c1 orders-0: isr 1,2 → 1,2,3
+  12.129183    -- Broker 3 is back, and it only has new-0.

@@ -98,12 +98,12 @@ run 20ms
   30.398801  c1 registers b3, broker epoch 19
   30.398838  c1 registers b1, broker epoch 21
   30.398860  c1 registers b2, broker epoch 22
-  30.410632  b3 is offline of orders-0 in epoch 3: leo 5, hw 5
-  30.410632  b3 (follower) orders-0: hw 0 → 5
-  30.410830  b1 is offline of orders-0 in epoch 3: leo 5, hw 5
-  30.410830  b1 (follower) orders-0: hw 0 → 5
-  30.410950  b2 is offline of orders-0 in epoch 3: leo 5, hw 5
-  30.410950  b2 (follower) orders-0: hw 0 → 5
+  30.399134  b3 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.399134  b3 (follower) orders-0: hw 0 → 5
+  30.399200  b1 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.399200  b1 (follower) orders-0: hw 0 → 5
+  30.399240  b2 is offline of orders-0 in epoch 3: leo 5, hw 5
+  30.399240  b2 (follower) orders-0: hw 0 → 5
   30.411048  c1 unfences b3
   30.411048  c1 orders-0: isr none → 3
   30.411048  c1 orders-0: leader none → b3 in epoch 4, partition epoch 5, unclean
@@ -133,10 +133,10 @@ run 20ms
   31.497795  > config topic orders retention.bytes=3000000
   31.498256  c1 sets retention.bytes=3000000
   31.498625  admin has the answer to IncrementalAlterConfigs
-  60.410632  b3 deletes of orders-0: log start 0 → 3
-  60.410632  b3 deletes segments of orders-0 by size: 3 with 3.000252MB
-  60.410830  b1 deletes of orders-0: log start 0 → 3
-  60.410830  b1 deletes segments of orders-0 by size: 3 with 3.000252MB
-  60.410950  b2 deletes of orders-0: log start 0 → 3
-  60.410950  b2 deletes segments of orders-0 by size: 3 with 3.000252MB
-  65.410950    -- The oldest records are deleted, leaving only 3 MB in use.
+  60.399134  b3 deletes of orders-0: log start 0 → 3
+  60.399134  b3 deletes segments of orders-0 by size: 3 with 3.000252MB
+  60.399200  b1 deletes of orders-0: log start 0 → 3
+  60.399200  b1 deletes segments of orders-0 by size: 3 with 3.000252MB
+  60.399240  b2 deletes of orders-0: log start 0 → 3
+  60.399240  b2 deletes segments of orders-0 by size: 3 with 3.000252MB
+  65.399240    -- The oldest records are deleted, leaving only 3 MB in use.

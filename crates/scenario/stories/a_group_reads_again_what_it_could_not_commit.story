@@ -92,8 +92,8 @@ run 20ms
   15.906123  b3 starts
   15.906539  c1 __consumer_offsets-0: elr 3 → none
   15.906539  c1 registers b3, broker epoch 16
-  15.918370  b3 is offline of __consumer_offsets-0 in epoch 1: leo 4, hw 3
-  15.918370  b3 (follower) __consumer_offsets-0: hw 0 → 3
+  15.906872  b3 is offline of __consumer_offsets-0 in epoch 1: leo 4, hw 3
+  15.906872  b3 (follower) __consumer_offsets-0: hw 0 → 3
   15.918786  c1 unfences b3
   15.918786  c1 __consumer_offsets-0: isr none → 3
   15.918786  c1 __consumer_offsets-0: leader none → b3 in epoch 2, partition epoch 3, unclean

@@ -70,40 +70,40 @@ run 20ms
    2.094388  b1 stops
    2.094388  > start b2
    2.094388  b2 starts
+   2.095243  b2 is follower of __transaction_state-0 in epoch 0: leo 2, hw 2
+   2.095243  b2 (follower) __transaction_state-0: hw 0 → 2
+   2.095243  b2 is offline of orders-0 in epoch 1: leo 1, hw 1
+   2.095243  b2 (follower) orders-0: hw 0 → 1
+   2.095916  b2 copies 2..3 of __transaction_state-0: leo 4, hw 4, epoch 0
+   2.095916  b2 (follower) __transaction_state-0: hw 2 → 4
+   2.096300  b3 hears that b2 is at 4 of __transaction_state-0 (knew 2)
    9.495547  c1 fences b2
   10.098283  c1 registers b2, broker epoch 23
-  10.110373  b2 is follower of __transaction_state-0 in epoch 0: leo 2, hw 2
-  10.110373  b2 (follower) __transaction_state-0: hw 0 → 2
-  10.110373  b2 is offline of orders-0 in epoch 1: leo 1, hw 1
-  10.110373  b2 (follower) orders-0: hw 0 → 1
   10.110848  c1 unfences b2
-  10.111046  b2 copies 2..3 of __transaction_state-0: leo 4, hw 4, epoch 0
-  10.111046  b2 (follower) __transaction_state-0: hw 2 → 4
-  10.111430  b3 hears that b2 is at 4 of __transaction_state-0 (knew 2)
-  10.111430  b3 asks for isr 3 → 2,3 of __transaction_state-0
-  10.111846  c1 __transaction_state-0: isr 3 → 2,3
-  10.547306  > elect unclean orders-0
-  10.547767  c1 orders-0: isr none → 2
-  10.547767  c1 orders-0: elr 1 → none
-  10.547767  c1 orders-0: leader none → b2 in epoch 2, partition epoch 3, unclean
-  10.548136  admin has the answer to ElectLeaders
-  10.548147  b2 is leader of orders-0 in epoch 2: leo 1, hw 1
-  11.517615  > consume orders-0 by=app
-  11.517615  > produce orders o1 from=shop
-  11.523868  shop sends 1 record of orders-0 to b2
-  11.524218  b2 appends 1 of orders-0: leo 2, hw 2, epoch 2
-  11.524218  b2 (leader) orders-0: hw 1 → 2
-  11.524218  b2 answers the produce of shop to orders-0: NONE
-  11.524498  shop is told: 1 record acknowledged, from 1 of orders-0
-  11.524498    -- Broker 2 is now the leader, and its log has no marker.
+  10.607741  b3 asks for isr 3 → 2,3 of __transaction_state-0
+  10.608157  c1 __transaction_state-0: isr 3 → 2,3
+  11.517615  > elect unclean orders-0
+  11.518076  c1 orders-0: isr none → 2
+  11.518076  c1 orders-0: elr 1 → none
+  11.518076  c1 orders-0: leader none → b2 in epoch 2, partition epoch 3, unclean
+  11.518445  admin has the answer to ElectLeaders
+  11.518456  b2 is leader of orders-0 in epoch 2: leo 1, hw 1
   11.755547  c1 fences b1
-  36.524498    -- The transaction hangs, and app is stuck at offset 0.
-  36.524498  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
+  12.381631  > consume orders-0 by=app
+  12.381631  > produce orders o1 from=shop
+  12.387884  shop sends 1 record of orders-0 to b2
+  12.388234  b2 appends 1 of orders-0: leo 2, hw 2, epoch 2
+  12.388234  b2 (leader) orders-0: hw 1 → 2
+  12.388234  b2 answers the produce of shop to orders-0: NONE
+  12.388514  shop is told: 1 record acknowledged, from 1 of orders-0
+  12.388514    -- Broker 2 is now the leader, and its log has no marker.
+  37.388514    -- The transaction hangs, and app is stuck at offset 0.
+  37.388514  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 Topic 	Partition	ProducerId	ProducerEpoch	CoordinatorEpoch	StartOffset	LastTimestamp	Duration(min)	
 orders	0        	1000      	0            	-1              	0          	120          	0            	
-  36.544498  > kafka-transactions abort orders-0 start-offset=0
-  36.544751  b2 appends 2 of orders-0: leo 3, hw 3, epoch 2
-  36.544751  b2 (leader) orders-0: hw 2 → 3
-  36.544954  admin has the answer to WriteTxnMarkers
-  36.545044  app reads orders-0 from 0, position 3
-  36.545044    -- An abort marker ends the transaction, unblocking app.
+  37.408514  > kafka-transactions abort orders-0 start-offset=0
+  37.408767  b2 appends 2 of orders-0: leo 3, hw 3, epoch 2
+  37.408767  b2 (leader) orders-0: hw 2 → 3
+  37.408970  admin has the answer to WriteTxnMarkers
+  37.409060  app reads orders-0 from 0, position 3
+  37.409060    -- An abort marker ends the transaction, unblocking app.

@@ -83,26 +83,26 @@ settle
    8.258429  > start b1
    8.258429  b1 starts
    8.258882  c1 registers b1, broker epoch 19
-   8.270874  b1 is follower of orders-0 in epoch 1: leo 2, hw 2
-   8.270874  b1 (follower) orders-0: hw 0 → 2
-   8.270874  b1 is follower of orders-1 in epoch 0: leo 2, hw 2
-   8.270874  b1 (follower) orders-1: hw 0 → 2
-   8.270874  b1 is follower of __consumer_offsets-0 in epoch 0: leo 4, hw 2
-   8.270874  b1 (follower) __consumer_offsets-0: hw 0 → 2
-   8.271263  b2 hears that b1 is at 2 of orders-0 (knew -1)
+   8.259244  b1 is follower of orders-0 in epoch 1: leo 2, hw 2
+   8.259244  b1 (follower) orders-0: hw 0 → 2
+   8.259244  b1 is follower of orders-1 in epoch 0: leo 2, hw 2
+   8.259244  b1 (follower) orders-1: hw 0 → 2
+   8.259244  b1 is follower of __consumer_offsets-0 in epoch 0: leo 4, hw 2
+   8.259244  b1 (follower) __consumer_offsets-0: hw 0 → 2
+   8.259633  b2 hears that b1 is at 2 of orders-0 (knew -1)
+   8.259748  b1 copies 4..5 of __consumer_offsets-0: leo 6, hw 6, epoch 0
+   8.259748  b1 (follower) __consumer_offsets-0: hw 2 → 6
+   8.259967  b1 copies 2 of orders-0: leo 3, hw 3, epoch 1
+   8.259967  b1 (follower) orders-0: hw 2 → 3
+   8.260049  b3 hears that b1 is at 6 of __consumer_offsets-0 (knew 4)
+   8.260356  b2 hears that b1 is at 3 of orders-0 (knew 2)
    8.271327  c1 unfences b1
-   8.271378  b1 copies 4..5 of __consumer_offsets-0: leo 6, hw 6, epoch 0
-   8.271378  b1 (follower) __consumer_offsets-0: hw 2 → 6
-   8.271597  b1 copies 2 of orders-0: leo 3, hw 3, epoch 1
-   8.271597  b1 (follower) orders-0: hw 2 → 3
-   8.271679  b3 hears that b1 is at 6 of __consumer_offsets-0 (knew 4)
-   8.271679  b3 asks for isr 2,3 → 1,2,3 of __consumer_offsets-0
-   8.271986  b2 hears that b1 is at 3 of orders-0 (knew 2)
-   8.271986  b2 asks for isr 2,3 → 1,2,3 of orders-0
-   8.271986  b2 asks for isr 2,3 → 1,2,3 of orders-1
-   8.272095  c1 __consumer_offsets-0: isr 3,2 → 1,2,3
-   8.272461  c1 orders-0: isr 2,3 → 1,2,3
-   8.273316  c1 orders-1: isr 2,3 → 1,2,3
+   8.760553  b3 asks for isr 2,3 → 1,2,3 of __consumer_offsets-0
+   8.760969  c1 __consumer_offsets-0: isr 3,2 → 1,2,3
+   8.761079  b2 asks for isr 2,3 → 1,2,3 of orders-0
+   8.761079  b2 asks for isr 2,3 → 1,2,3 of orders-1
+   8.761554  c1 orders-0: isr 2,3 → 1,2,3
+   8.762409  c1 orders-1: isr 2,3 → 1,2,3
    9.498365  b3 appends 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
    9.498437  b3 appends 7 of __consumer_offsets-0: leo 8, hw 6, epoch 0
    9.498568  b1 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
@@ -130,7 +130,7 @@ settle
   17.738658  b2 is leader of __consumer_offsets-0 in epoch 1: leo 8, hw 8
   17.743658  b2 coordinates group billing, members: 2
   17.743658    -- Broker 2 is the new coordinator, and nothing is rebalanced.
-  17.785723  b2 hears that b1 is at 8 of __consumer_offsets-0 (knew -1)
+  17.774093  b2 hears that b1 is at 8 of __consumer_offsets-0 (knew -1)
   18.032658  b2 appends 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
   18.032992  b1 copies 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
   18.033381  b2 hears that b1 is at 9 of __consumer_offsets-0 (knew 8)

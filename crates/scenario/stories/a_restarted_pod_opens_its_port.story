@@ -104,8 +104,8 @@ run 20ms
   10.026309  > start b3
   10.026309  b3 starts
   10.026725  c1 registers b3, broker epoch 17
-  10.038556  b3 is follower of orders-0 in epoch 0: leo 1, hw 1
-  10.038556  b3 (follower) orders-0: hw 0 → 1
+  10.027058  b3 is follower of orders-0 in epoch 0: leo 1, hw 1
+  10.027058  b3 (follower) orders-0: hw 0 → 1
   10.038972  c1 unfences b3
   10.038972    -- Broker 3 is running again, but it is far behind.
   12.038972  > stop b2
@@ -121,9 +121,9 @@ run 20ms
   12.225598  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   12.432715  shop sends 1 record of orders-0 to b1
   12.433089  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  12.660452  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
-  12.660452  b3 (follower) orders-0: hw 1 → 2
-  12.660705  b1 hears that b3 is at 2 of orders-0 (knew 1)
+  12.648954  b3 copies 1 of orders-0: leo 2, hw 2, epoch 0
+  12.648954  b3 (follower) orders-0: hw 1 → 2
+  12.649207  b1 hears that b3 is at 2 of orders-0 (knew 1)
   12.839320  shop sends 1 record of orders-0 to b1
   12.839694  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   13.666641  shop sends 1 record of orders-0 to b1
@@ -131,27 +131,27 @@ run 20ms
   14.536956  shop sends 1 record of orders-0 to b1
   14.537330  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   15.139827    -- Record o7 is rejected, and the producer keeps retrying.
-  15.282348  b3 copies 2 of orders-0: leo 3, hw 3, epoch 0
-  15.282348  b3 (follower) orders-0: hw 2 → 3
-  15.282601  b1 hears that b3 is at 3 of orders-0 (knew 2)
+  15.270850  b3 copies 2 of orders-0: leo 3, hw 3, epoch 0
+  15.270850  b3 (follower) orders-0: hw 2 → 3
+  15.271103  b1 hears that b3 is at 3 of orders-0 (knew 2)
   15.490358  shop sends 1 record of orders-0 to b1
   15.490732  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   16.380343  shop sends 1 record of orders-0 to b1
   16.380717  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   17.240000  shop sends 1 record of orders-0 to b1
   17.240374  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  17.904244  b3 copies 3 of orders-0: leo 4, hw 4, epoch 0
-  17.904244  b3 (follower) orders-0: hw 3 → 4
-  17.904497  b1 hears that b3 is at 4 of orders-0 (knew 3)
+  17.892746  b3 copies 3 of orders-0: leo 4, hw 4, epoch 0
+  17.892746  b3 (follower) orders-0: hw 3 → 4
+  17.892999  b1 hears that b3 is at 4 of orders-0 (knew 3)
   18.090810  shop sends 1 record of orders-0 to b1
   18.091184  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   18.923604  shop sends 1 record of orders-0 to b1
   18.923978  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   19.745866  shop sends 1 record of orders-0 to b1
   19.746240  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  20.526140  b3 copies 4 of orders-0: leo 5, hw 5, epoch 0
-  20.526140  b3 (follower) orders-0: hw 4 → 5
-  20.526393  b1 hears that b3 is at 5 of orders-0 (knew 4)
+  20.514642  b3 copies 4 of orders-0: leo 5, hw 5, epoch 0
+  20.514642  b3 (follower) orders-0: hw 4 → 5
+  20.514895  b1 hears that b3 is at 5 of orders-0 (knew 4)
   20.729790  shop sends 1 record of orders-0 to b1
   20.730164  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   21.516693  c1 fences b2
@@ -159,21 +159,21 @@ run 20ms
   21.683781  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   22.615464  shop sends 1 record of orders-0 to b1
   22.615838  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  23.148036  b3 copies 5 of orders-0: leo 6, hw 6, epoch 0
-  23.148036  b3 (follower) orders-0: hw 5 → 6
-  23.148289  b1 hears that b3 is at 6 of orders-0 (knew 5)
+  23.136538  b3 copies 5 of orders-0: leo 6, hw 6, epoch 0
+  23.136538  b3 (follower) orders-0: hw 5 → 6
+  23.136791  b1 hears that b3 is at 6 of orders-0 (knew 5)
   23.587350  shop sends 1 record of orders-0 to b1
   23.587724  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   24.550451  shop sends 1 record of orders-0 to b1
   24.550825  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
   25.454258  shop sends 1 record of orders-0 to b1
   25.454632  b1 answers the produce of shop to orders-0: NOT_ENOUGH_REPLICAS
-  25.648702  b3 copies 6 of orders-0: leo 7, hw 7, epoch 0
-  25.648702  b3 (follower) orders-0: hw 6 → 7
-  25.648955  b1 hears that b3 is at 7 of orders-0 (knew 6)
-  25.648955  b1 asks for isr 1 → 1,3 of orders-0
-  25.649408  c1 orders-0: isr 1 → 1,3
-  25.649408  c1 orders-0: elr 2 → none
+  25.637204  b3 copies 6 of orders-0: leo 7, hw 7, epoch 0
+  25.637204  b3 (follower) orders-0: hw 6 → 7
+  25.637457  b1 hears that b3 is at 7 of orders-0 (knew 6)
+  25.637457  b1 asks for isr 1 → 1,3 of orders-0
+  25.637910  c1 orders-0: isr 1 → 1,3
+  25.637910  c1 orders-0: elr 2 → none
   26.272923  shop sends 1 record of orders-0 to b1
   26.273297  b1 appends 7 of orders-0: leo 8, hw 7, epoch 0
   26.273715  b3 copies 7 of orders-0: leo 8, hw 7, epoch 0

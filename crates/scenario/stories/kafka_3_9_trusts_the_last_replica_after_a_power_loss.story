@@ -71,8 +71,8 @@ run 20ms
   24.897097  > start b1
   24.897097  b1 starts
   24.897550  c1 registers b1, broker epoch 19
-  24.909542  b1 is offline of orders-0 in epoch 1: leo 2, hw 2
-  24.909542  b1 (follower) orders-0: hw 0 → 2
+  24.897912  b1 is offline of orders-0 in epoch 1: leo 2, hw 2
+  24.897912  b1 (follower) orders-0: hw 0 → 2
   24.909995  c1 unfences b1
   24.909995  c1 orders-0: leader none → b1 in epoch 2, partition epoch 4
   24.910357  b1 is leader of orders-0 in epoch 2: leo 2, hw 2

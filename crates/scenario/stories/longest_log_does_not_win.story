@@ -100,14 +100,14 @@ run 20ms
   10.331931  > start b1
   10.331931  b1 starts
   10.332384  c1 registers b1, broker epoch 14
-  10.344376  b1 is follower of orders.placed-0 in epoch 1: leo 10, hw 2
-  10.344376  b1 (follower) orders.placed-0: hw 0 → 2
+  10.332746  b1 is follower of orders.placed-0 in epoch 1: leo 10, hw 2
+  10.332746  b1 (follower) orders.placed-0: hw 0 → 2
+  10.333469  b1 truncates orders.placed-0: leo 10 → 2
+  10.333469    -- Broker 1 truncates its log to two records.
+  10.333858  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
+  10.334192  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
+  10.334192  b1 (follower) orders.placed-0: hw 2 → 3
+  10.334581  b2 hears that b1 is at 3 of orders.placed-0 (knew 2)
   10.344829  c1 unfences b1
-  10.345099  b1 truncates orders.placed-0: leo 10 → 2
-  10.345099    -- Broker 1 truncates its log to two records.
-  10.345488  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
-  10.345822  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
-  10.345822  b1 (follower) orders.placed-0: hw 2 → 3
-  10.346211  b2 hears that b1 is at 3 of orders.placed-0 (knew 2)
-  10.346211  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  10.346686  c1 orders.placed-0: isr 2,3 → 1,2,3
+  10.835304  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  10.835779  c1 orders.placed-0: isr 2,3 → 1,2,3

@@ -82,8 +82,8 @@ run 3s
   31.448253  > start b2
   31.448253  b2 starts
   31.448728  c1 registers b2, broker epoch 21
-  31.460818  b2 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
-  31.460818  b2 (follower) orders.placed-0: hw 0 → 2
+  31.449108  b2 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
+  31.449108  b2 (follower) orders.placed-0: hw 0 → 2
   31.461293  c1 unfences b2
   31.461293  c1 orders.placed-0: isr none → 2
   31.461293  c1 orders.placed-0: elr 1,2 → 1
@@ -99,11 +99,11 @@ run 3s
   31.463112  c1 orders.placed-0: elr 1 → none
   34.461673  > start b1
   34.461673  b1 starts
+  34.462488  b1 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
+  34.462488  b1 (follower) orders.placed-0: hw 0 → 2
+  34.462877  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   36.462941  c1 registers b1, broker epoch 25
-  36.474933  b1 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
-  36.474933  b1 (follower) orders.placed-0: hw 0 → 2
-  36.475322  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   36.475386  c1 unfences b1
-  36.976045  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  36.976520  c1 orders.placed-0: isr 2,3 → 1,2,3
-  36.977476    -- All brokers are back, but the preferred leader is a follower.
+  36.966492  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  36.966967  c1 orders.placed-0: isr 2,3 → 1,2,3
+  36.967347    -- All brokers are back, but the preferred leader is a follower.

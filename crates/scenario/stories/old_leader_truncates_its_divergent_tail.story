@@ -65,23 +65,23 @@ run 20ms
    0.020000  > start b1
    0.020000  b1 starts
    0.020453  c1 registers b1, broker epoch 14
-   0.032445  b1 is follower of orders.placed-0 in epoch 1: leo 5, hw 2
-   0.032445  b1 (follower) orders.placed-0: hw 0 → 2
-   0.032445    -- Broker 1 restarts as a follower.
+   0.020815  b1 is follower of orders.placed-0 in epoch 1: leo 5, hw 2
+   0.020815  b1 (follower) orders.placed-0: hw 0 → 2
+   0.020815    -- Broker 1 restarts as a follower.
    0.032898  c1 unfences b1
-   0.052445    -- Broker 1 fetches from offset 5.
-   0.052445  > step b1>b2
-   0.052779  b1 truncates orders.placed-0: leo 5 → 2
-   0.052779    -- Broker 1 truncates to offset 2, discarding x2 to x4.
-   0.072779  > step b1>b2
-   0.072779  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
-   0.073113  b1 copies 2..5 of orders.placed-0: leo 6, hw 6, epoch 1
-   0.073113  b1 (follower) orders.placed-0: hw 2 → 6
-   0.073113    -- Broker 1 now has b2 to b5, just like the leader.
-   0.093113  > step b1>b2
-   0.093113  b2 hears that b1 is at 6 of orders.placed-0 (knew 2)
-   0.093113  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-   0.093588  c1 orders.placed-0: isr 2,3 → 1,2,3
-   0.093588    -- Broker 1 has caught up and is back in the ISR.
-   0.093588  > release all
-   0.093588  b1>b2:fetch is whole
+   0.040815    -- Broker 1 fetches from offset 5.
+   0.040815  > step b1>b2
+   0.041149  b1 truncates orders.placed-0: leo 5 → 2
+   0.041149    -- Broker 1 truncates to offset 2, discarding x2 to x4.
+   0.061149  > step b1>b2
+   0.061149  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
+   0.061483  b1 copies 2..5 of orders.placed-0: leo 6, hw 6, epoch 1
+   0.061483  b1 (follower) orders.placed-0: hw 2 → 6
+   0.061483    -- Broker 1 now has b2 to b5, just like the leader.
+   0.081483  > step b1>b2
+   0.081483  b2 hears that b1 is at 6 of orders.placed-0 (knew 2)
+   0.081483  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+   0.081958  c1 orders.placed-0: isr 2,3 → 1,2,3
+   0.081958    -- Broker 1 has caught up and is back in the ISR.
+   0.081958  > release all
+   0.081958  b1>b2:fetch is whole

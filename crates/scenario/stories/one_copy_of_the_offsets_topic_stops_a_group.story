@@ -74,21 +74,21 @@ run 20ms
   25.986399  b3 starts
   25.986815  c1 __consumer_offsets-0: elr 3 → none
   25.986815  c1 registers b3, broker epoch 17
-  25.998646  b3 is follower of orders-0 in epoch 0: leo 2, hw 2
-  25.998646  b3 (follower) orders-0: hw 0 → 2
-  25.998646  b3 is offline of __consumer_offsets-0 in epoch 1: leo 3, hw 2
-  25.998646  b3 (follower) __consumer_offsets-0: hw 0 → 2
+  25.987148  b3 is follower of orders-0 in epoch 0: leo 2, hw 2
+  25.987148  b3 (follower) orders-0: hw 0 → 2
+  25.987148  b3 is offline of __consumer_offsets-0 in epoch 1: leo 3, hw 2
+  25.987148  b3 (follower) __consumer_offsets-0: hw 0 → 2
+  25.987604  b3 copies 2..3 of orders-0: leo 4, hw 4, epoch 0
+  25.987604  b3 (follower) orders-0: hw 2 → 4
+  25.987857  b1 hears that b3 is at 4 of orders-0 (knew 2)
   25.999062  c1 unfences b3
   25.999062  c1 __consumer_offsets-0: isr none → 3
   25.999062  c1 __consumer_offsets-0: leader none → b3 in epoch 2, partition epoch 3, unclean
-  25.999102  b3 copies 2..3 of orders-0: leo 4, hw 4, epoch 0
-  25.999102  b3 (follower) orders-0: hw 2 → 4
-  25.999355  b1 hears that b3 is at 4 of orders-0 (knew 2)
   25.999395  b3 is leader of __consumer_offsets-0 in epoch 2: leo 3, hw 3
   25.999395  b3 (leader) __consumer_offsets-0: hw 2 → 3
   26.004395  b3 coordinates group billing, members: 1
-  26.499811  b1 asks for isr 1,2 → 1,2,3 of orders-0
-  26.500264  c1 orders-0: isr 1,2 → 1,2,3
+  26.488313  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  26.488766  c1 orders-0: isr 1,2 → 1,2,3
   26.500400  group billing: app joined
   26.500400  group billing is PreparingRebalance in epoch 1
   71.004395  group billing: app session-expired

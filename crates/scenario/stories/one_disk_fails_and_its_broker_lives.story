@@ -53,18 +53,18 @@ run 20ms
    6.088497  b1 truncates orders-0: leo 1 → 0
    6.088497  > start b1
    6.088497  b1 starts
+   6.089312  b1 is follower of clicks-0 in epoch 1: leo 0, hw 0
+   6.089312  b1 is follower of orders-0 in epoch 1: leo 0, hw 0
+   6.089701  b2 hears that b1 is at 0 of clicks-0 (knew -1)
+   6.089701  b2 hears that b1 is at 0 of orders-0 (knew -1)
+   6.090035  b1 copies 0 of orders-0: leo 1, hw 1, epoch 0
+   6.090035  b1 (follower) orders-0: hw 0 → 1
+   6.090424  b2 hears that b1 is at 1 of orders-0 (knew 0)
   15.857756  c1 fences b1
-  16.093025  c1 registers b1, broker epoch 22
-  16.105017  b1 is follower of clicks-0 in epoch 1: leo 0, hw 0
-  16.105017  b1 is follower of orders-0 in epoch 1: leo 0, hw 0
-  16.105406  b2 hears that b1 is at 0 of clicks-0 (knew -1)
-  16.105406  b2 hears that b1 is at 0 of orders-0 (knew -1)
+  16.093025  c1 registers b1, broker epoch 23
   16.105470  c1 unfences b1
-  16.105740  b1 copies 0 of orders-0: leo 1, hw 1, epoch 0
-  16.105740  b1 (follower) orders-0: hw 0 → 1
-  16.106129  b2 asks for isr 2 → 1,2 of clicks-0
-  16.106129  b2 hears that b1 is at 1 of orders-0 (knew 0)
-  16.106129  b2 asks for isr 2 → 1,2 of orders-0
-  16.106604  c1 clicks-0: isr 2 → 1,2
-  16.107459  c1 orders-0: isr 2 → 1,2
-  16.205850    -- After a disk replacement and a restart, the replica is back.
+  16.605607  b2 asks for isr 2 → 1,2 of clicks-0
+  16.605607  b2 asks for isr 2 → 1,2 of orders-0
+  16.606082  c1 clicks-0: isr 2 → 1,2
+  16.606937  c1 orders-0: isr 2 → 1,2
+  16.607317    -- After a disk replacement and a restart, the replica is back.

@@ -95,28 +95,28 @@ run 20ms
   12.268593  c1 registers b1, broker epoch 25
   12.268615  c1 payments-0: elr 2 → none
   12.268615  c1 registers b2, broker epoch 26
-  12.280585  b1 is follower of payments-0 in epoch 2: leo 1, hw 1
-  12.280585  b1 (follower) payments-0: hw 0 → 1
-  12.280705  b2 is follower of orders-0 in epoch 1: leo 1, hw 1
-  12.280705  b2 (follower) orders-0: hw 0 → 1
-  12.280705  b2 is follower of payments-0 in epoch 2: leo 1, hw 1
-  12.280705  b2 (follower) payments-0: hw 0 → 1
-  12.280886  b3 hears that b1 is at 1 of payments-0 (knew -1)
+  12.268955  b1 is follower of payments-0 in epoch 2: leo 1, hw 1
+  12.268955  b1 (follower) payments-0: hw 0 → 1
+  12.268995  b2 is follower of orders-0 in epoch 1: leo 1, hw 1
+  12.268995  b2 (follower) orders-0: hw 0 → 1
+  12.268995  b2 is follower of payments-0 in epoch 2: leo 1, hw 1
+  12.268995  b2 (follower) payments-0: hw 0 → 1
+  12.269256  b3 hears that b1 is at 1 of payments-0 (knew -1)
+  12.269379  b3 hears that b2 is at 1 of orders-0 (knew -1)
+  12.269379  b3 hears that b2 is at 1 of payments-0 (knew -1)
+  12.269668  b2 copies 1 of orders-0: leo 2, hw 2, epoch 1
+  12.269668  b2 (follower) orders-0: hw 1 → 2
+  12.270052  b3 hears that b2 is at 2 of orders-0 (knew 1)
   12.281038  c1 unfences b1
-  12.281089  b3 hears that b2 is at 1 of orders-0 (knew -1)
-  12.281089  b3 hears that b2 is at 1 of payments-0 (knew -1)
   12.281180  c1 unfences b2
-  12.281378  b2 copies 1 of orders-0: leo 2, hw 2, epoch 1
-  12.281378  b2 (follower) orders-0: hw 1 → 2
-  12.281762  b3 hears that b2 is at 2 of orders-0 (knew 1)
   12.633576  till sends 1 record of payments-0 to b3
   12.633922  b3 answers the produce of till to payments-0: NOT_ENOUGH_REPLICAS
-  12.781390  b3 asks for isr 3 → 1,3 of payments-0
-  12.781806  c1 payments-0: isr 3 → 1,3
-  12.782435  b3 asks for isr 3,4 → 2,3,4 of orders-0
-  12.782435  b3 asks for isr 1,3 → 1,2,3 of payments-0
-  12.782851  c1 orders-0: isr 3,4 → 2,3,4
-  12.783600  c1 payments-0: isr 1,3 → 1,2,3
+  12.769760  b3 asks for isr 3 → 1,3 of payments-0
+  12.770176  c1 payments-0: isr 3 → 1,3
+  12.770725  b3 asks for isr 3,4 → 2,3,4 of orders-0
+  12.770725  b3 asks for isr 1,3 → 1,2,3 of payments-0
+  12.771141  c1 orders-0: isr 3,4 → 2,3,4
+  12.771890  c1 payments-0: isr 1,3 → 1,2,3
   13.561854  till sends 1 record of payments-0 to b3
   13.562200  b3 appends 1 of payments-0: leo 2, hw 1, epoch 2
   13.562403  b1 copies 1 of payments-0: leo 2, hw 1, epoch 2

@@ -90,8 +90,8 @@ run 20ms
   27.645686  c1 orders.placed-0: elr 1,3 → 3
   27.645686  c1 registers b1, broker epoch 21
   27.645686    -- Broker 1 comes back first, but it can't be elected.
-  27.657678  b1 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
-  27.657678  b1 (follower) orders.placed-0: hw 0 → 2
+  27.646048  b1 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
+  27.646048  b1 (follower) orders.placed-0: hw 0 → 2
   27.658131  c1 unfences b1
   28.658131  > heal b2
   28.658131  c1>b2 is whole

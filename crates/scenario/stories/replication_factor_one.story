@@ -82,15 +82,15 @@ run 20ms
    9.805838  b1 starts
    9.806291  c1 notes-0: elr 1 → none
    9.806291  c1 registers b1, broker epoch 17
-   9.818283  b1 is offline of notes-0 in epoch 1: leo 2, hw 0
-   9.818283  b1 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
-   9.818672  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
+   9.806653  b1 is offline of notes-0 in epoch 1: leo 2, hw 0
+   9.806653  b1 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
+   9.807042  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
    9.818736  c1 unfences b1
    9.818736  c1 notes-0: isr none → 1
    9.818736  c1 notes-0: leader none → b1 in epoch 2, partition epoch 3, unclean
    9.819098  b1 is leader of notes-0 in epoch 2: leo 2, hw 2
    9.819098  b1 (leader) notes-0: hw 0 → 2
-  10.319006  b1 (follower) orders.placed-0: hw 0 → 2
-  10.319395  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  10.319870  c1 orders.placed-0: isr 2,3 → 1,2,3
-  10.320826    -- Broker 1 is back, and the notes topic is online again.
+  10.307376  b1 (follower) orders.placed-0: hw 0 → 2
+  10.307765  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  10.308240  c1 orders.placed-0: isr 2,3 → 1,2,3
+  10.308620    -- Broker 1 is back, and the notes topic is online again.

@@ -128,9 +128,9 @@ run 20ms
   52.226478  b2: 0us more per append
   53.226478  > start b3
   53.226478  b3 starts
+  53.227227  b3 is offline of orders.placed-0 in epoch 2: leo 4, hw 3
+  53.227227  b3 (follower) orders.placed-0: hw 0 → 3
   61.229890  c1 registers b3, broker epoch 20
-  61.241721  b3 is offline of orders.placed-0 in epoch 2: leo 4, hw 3
-  61.241721  b3 (follower) orders.placed-0: hw 0 → 3
   61.242137  c1 unfences b3
   61.242137  c1 orders.placed-0: isr none → 3
   61.242137  c1 orders.placed-0: elr 1,3 → 1
@@ -143,19 +143,19 @@ run 20ms
   61.242590  c1 orders.placed-0: elr 1 → none
   61.242590  c1 registers b1, broker epoch 23
   61.242901  b3 hears that b2 is at 3 of orders.placed-0 (knew -1)
+  61.242952  b1 is follower of orders.placed-0 in epoch 3: leo 4, hw 3
+  61.242952  b1 (follower) orders.placed-0: hw 0 → 3
   61.243190  b2 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
   61.243190  b2 (follower) orders.placed-0: hw 2 → 3
+  61.243253  b3 hears that b1 is at 4 of orders.placed-0 (knew -1)
   61.243574  b3 hears that b2 is at 4 of orders.placed-0 (knew 3)
   61.243574  b3 asks for isr 3 → 2,3 of orders.placed-0
   61.243990  c1 orders.placed-0: isr 3 → 2,3
   61.244323  b3 has isr 2,3 of orders.placed-0
   61.244323  b3 (leader) orders.placed-0: hw 3 → 4
-  61.254582  b1 is follower of orders.placed-0 in epoch 3: leo 4, hw 3
-  61.254582  b1 (follower) orders.placed-0: hw 0 → 3
-  61.254883  b3 hears that b1 is at 4 of orders.placed-0 (knew -1)
   61.255035  c1 unfences b1
+  61.743456  b1 (follower) orders.placed-0: hw 3 → 4
+  61.743757  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   61.743863  b2 (follower) orders.placed-0: hw 3 → 4
-  61.755086  b1 (follower) orders.placed-0: hw 3 → 4
-  61.755387  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  61.755803  c1 orders.placed-0: isr 2,3 → 1,2,3
-  61.756866    -- With a healthy disk, broker 2 is back in sync.
+  61.744173  c1 orders.placed-0: isr 2,3 → 1,2,3
+  61.744553    -- With a healthy disk, broker 2 is back in sync.

@@ -88,8 +88,8 @@ run 20ms
   14.775042  > start b2
   14.775042  b2 starts
   14.775517  c1 registers b2, broker epoch 20
-  14.787607  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 1
-  14.787607  b2 (follower) orders.placed-0: hw 0 → 1
+  14.775897  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 1
+  14.775897  b2 (follower) orders.placed-0: hw 0 → 1
   14.788082  c1 unfences b2
   15.788082    -- Broker 2 is up, but the partition stays offline.
   15.788082  > describe orders.placed
@@ -118,16 +118,16 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   18.079667  > start b1
   18.079667  b1 starts
   18.080120  c1 registers b1, broker epoch 23
-  18.092112  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 3
-  18.092112  b1 (follower) orders.placed-0: hw 0 → 3
+  18.080482  b1 is follower of orders.placed-0 in epoch 2: leo 3, hw 3
+  18.080482  b1 (follower) orders.placed-0: hw 0 → 3
+  18.081205  b1 truncates orders.placed-0: leo 3 → 1
+  18.081205  b1 (follower) orders.placed-0: hw 3 → 1
+  18.081205    -- Broker 1 comes back and truncates records b1 and b2.
+  18.081594  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
+  18.081928  b1 copies 1 of orders.placed-0: leo 2, hw 2, epoch 2
+  18.081928  b1 (follower) orders.placed-0: hw 1 → 2
+  18.082317  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   18.092565  c1 unfences b1
-  18.092835  b1 truncates orders.placed-0: leo 3 → 1
-  18.092835  b1 (follower) orders.placed-0: hw 3 → 1
-  18.092835    -- Broker 1 comes back and truncates records b1 and b2.
-  18.093224  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
-  18.093558  b1 copies 1 of orders.placed-0: leo 2, hw 2, epoch 2
-  18.093558  b1 (follower) orders.placed-0: hw 1 → 2
-  18.093947  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
-  18.093947  b2 asks for isr 2 → 1,2 of orders.placed-0
-  18.094422  c1 orders.placed-0: isr 2 → 1,2
-  19.094422    -- Four records were acknowledged, but only two are left.
+  18.583040  b2 asks for isr 2 → 1,2 of orders.placed-0
+  18.583515  c1 orders.placed-0: isr 2 → 1,2
+  19.583515    -- Four records were acknowledged, but only two are left.

@@ -43,34 +43,34 @@ run 20ms
    8.902441  b1 starts
    8.902821  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    8.902894  c1 registers b1, broker epoch 15
-   8.914886  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 0
-   8.915275  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
+   8.903256  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 0
+   8.903645  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
    8.915339  c1 unfences b1
-   9.415609  b1 (follower) orders.placed-0: hw 0 → 1
-   9.415998  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-   9.416473  c1 orders.placed-0: isr 2,3 → 1,2,3
-   9.416473  > elect preferred orders.placed-0
-   9.416934  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
-   9.417303  admin has the answer to ElectLeaders
-   9.417331  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.417331    -- Broker 1 leads in epoch 2, but broker 3 doesn't know.
-   9.417331  > heal b3-c1:metadata
-   9.417331  c1>b3:metadata is whole
-   9.417331  b3>c1:metadata is whole
-   9.417429  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.417997  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.417997  > produce orders.placed k1 acks=1
-   9.418599  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
-   9.423670  producer sends 1 record of orders.placed-0 to b1
-   9.424044  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
-   9.424044  b1 answers the produce of producer to orders.placed-0: NONE
-   9.424343  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-   9.424378  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
-   9.424796  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-  53.914886  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
-  53.915339  c1 orders.placed-0: isr 1,2,3 → 1,2
-  53.915701  b1 has isr 1,2 of orders.placed-0
-  53.915701  b1 (leader) orders.placed-0: hw 1 → 2
-  53.991306  b2 (follower) orders.placed-0: hw 1 → 2
-  69.417997    -- Broker 3 is up and connected, but out of the ISR.
- 189.417997    -- Two minutes later, the follower still hasn't rejoined.
+   9.403979  b1 (follower) orders.placed-0: hw 0 → 1
+   9.404368  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+   9.404843  c1 orders.placed-0: isr 2,3 → 1,2,3
+   9.404843  > elect preferred orders.placed-0
+   9.405304  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
+   9.405673  admin has the answer to ElectLeaders
+   9.406020  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
+   9.406020    -- Broker 1 leads in epoch 2, but broker 3 doesn't know.
+   9.406020  > heal b3-c1:metadata
+   9.406020  c1>b3:metadata is whole
+   9.406020  b3>c1:metadata is whole
+   9.406078  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+   9.406686  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+   9.406686  > produce orders.placed k1 acks=1
+   9.407248  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
+   9.412359  producer sends 1 record of orders.placed-0 to b1
+   9.412733  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.412733  b1 answers the produce of producer to orders.placed-0: NONE
+   9.413032  producer is told: 1 record acknowledged, from 1 of orders.placed-0
+   9.413067  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.413485  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+  53.903256  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
+  53.903709  c1 orders.placed-0: isr 1,2,3 → 1,2
+  53.904071  b1 has isr 1,2 of orders.placed-0
+  53.904071  b1 (leader) orders.placed-0: hw 1 → 2
+  53.979995  b2 (follower) orders.placed-0: hw 1 → 2
+  69.406686    -- Broker 3 is up and connected, but out of the ISR.
+ 189.406686    -- Two minutes later, the follower still hasn't rejoined.

@@ -76,7 +76,7 @@ run 20ms
   54.695455  > start b3
   54.695455  b3 starts
   54.695871  c1 registers b3, broker epoch 16
-  54.707702  b3 is follower of orders.placed-0 in epoch 0: leo 0, hw 0
+  54.696204  b3 is follower of orders.placed-0 in epoch 0: leo 0, hw 0
   54.708118  c1 unfences b3
   54.708118    -- Broker 3 restarts with an empty log.
   54.708118  > release b1>c1:alter-partition

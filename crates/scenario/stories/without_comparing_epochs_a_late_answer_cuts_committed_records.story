@@ -78,60 +78,58 @@ run 20ms
    8.816230  > start b3
    8.816230  b3 starts
    8.816646  c1 registers b3, broker epoch 18
-   8.828477  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
-   8.828477  b3 is follower of orders.placed-1 in epoch 0: leo 0, hw 0
+   8.816979  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 0
+   8.816979  b3 is follower of orders.placed-1 in epoch 0: leo 0, hw 0
+   8.817435  b3 truncates orders.placed-0: leo 2 → 1
+   8.817688  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
    8.828893  c1 unfences b3
-   8.828933  b3 truncates orders.placed-0: leo 2 → 1
-   8.829186  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
-   9.329642  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-   9.329642  b1 asks for isr 1,2 → 1,2,3 of orders.placed-1
-   9.330095  c1 orders.placed-0: isr 1,2 → 1,2,3
-   9.330910  c1 orders.placed-1: isr 1,2 → 1,2,3
-   9.330910  > elect preferred orders.placed-0
-   9.331371  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
-   9.331740  admin has the answer to ElectLeaders
-   9.331838  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
-   9.332222  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 0
-   9.332515  b1 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-   9.333320  b3 hears that b1 is at 1 of orders.placed-0 (knew -1)
-  10.333184  b2 truncates orders.placed-0: leo 2 → 1
-  10.333184    -- Broker 3 leads again in epoch 2, and broker 2 truncates k1.
-  10.333184  > produce orders.placed k2 from=app partition=0
-  10.339046  app sends 1 record of orders.placed-0 to b3
-  10.339525  b3 appends 1 of orders.placed-0: leo 2, hw 0, epoch 2
-  10.339728  b1 copies 1 of orders.placed-0: leo 2, hw 0, epoch 2
-  10.339728  b1 (follower) orders.placed-0: hw 1 → 0
-  10.340029  b3 hears that b1 is at 2 of orders.placed-0 (knew 1)
-  11.333568  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  11.333568  b3 (leader) orders.placed-0: hw 0 → 1
-  11.333857  b2 copies 1 of orders.placed-0: leo 2, hw 0, epoch 2
-  11.333857  b2 (follower) orders.placed-0: hw 1 → 0
-  11.334241  b3 hears that b2 is at 2 of orders.placed-0 (knew 1)
-  11.334241  b3 (leader) orders.placed-0: hw 1 → 2
-  11.334241  b3 answers the produce of app to orders.placed-0: NONE
-  11.334624  app is told: 1 record acknowledged, from 1 of orders.placed-0
-  11.340736  b1 (follower) orders.placed-0: hw 0 → 2
-  11.834530  b2 (follower) orders.placed-0: hw 0 → 2
-  12.333184  > stop b3
-  12.333600  c1 lets b3 shut down
-  12.333600  c1 orders.placed-0: isr 1,2,3 → 1,2
-  12.333600  c1 orders.placed-0: leader b3 → b1 in epoch 3, partition epoch 4
-  12.333600  c1 orders.placed-1: isr 1,2,3 → 1,2
-  12.333933  b3 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
-  12.333962  b1 is leader of orders.placed-0 in epoch 3: leo 2, hw 2
-  12.333980  b2 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
-  12.333980    -- Record k2 is committed, and broker 1 is the leader again.
-  12.333980  > step b1>b2:fetch
-  12.333980  b2 truncates orders.placed-0: leo 2 → 1
-  12.333980  b2 (follower) orders.placed-0: hw 2 → 1
-  12.333980  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=1 high_watermark=2
-  12.333980  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=1 high_watermark=2
-  12.333980  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
-  12.333980  ! I-13 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
-  12.334398  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  12.343980    -- Broker 2 truncates k2, even though it is committed.
-  12.343980  > crash b1
-  12.343980  b1 crashes
+   9.318144  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
+   9.318144  b1 asks for isr 1,2 → 1,2,3 of orders.placed-1
+   9.318597  c1 orders.placed-0: isr 1,2 → 1,2,3
+   9.319412  c1 orders.placed-1: isr 1,2 → 1,2,3
+   9.319412  > elect preferred orders.placed-0
+   9.319873  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
+   9.320242  admin has the answer to ElectLeaders
+   9.320494  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 0
+   9.320589  b1 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+   9.320687  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
+   9.321360  b2 truncates orders.placed-0: leo 2 → 1
+   9.321360    -- Broker 3 leads again in epoch 2, and broker 2 truncates k1.
+   9.321360  > produce orders.placed k2 from=app partition=0
+   9.321394  b3 hears that b1 is at 1 of orders.placed-0 (knew -1)
+   9.321744  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
+   9.321744  b3 (leader) orders.placed-0: hw 0 → 1
+   9.327222  app sends 1 record of orders.placed-0 to b3
+   9.327701  b3 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.327904  b1 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.327990  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+   9.328205  b3 hears that b1 is at 2 of orders.placed-0 (knew 1)
+   9.328374  b3 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   9.328374  b3 (leader) orders.placed-0: hw 1 → 2
+   9.328374  b3 answers the produce of app to orders.placed-0: NONE
+   9.328757  app is told: 1 record acknowledged, from 1 of orders.placed-0
+   9.828408  b1 (follower) orders.placed-0: hw 1 → 2
+   9.828663  b2 (follower) orders.placed-0: hw 1 → 2
+  11.321360  > stop b3
+  11.321776  c1 lets b3 shut down
+  11.321776  c1 orders.placed-0: isr 1,2,3 → 1,2
+  11.321776  c1 orders.placed-0: leader b3 → b1 in epoch 3, partition epoch 4
+  11.321776  c1 orders.placed-1: isr 1,2,3 → 1,2
+  11.322109  b3 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
+  11.322138  b1 is leader of orders.placed-0 in epoch 3: leo 2, hw 2
+  11.322156  b2 is follower of orders.placed-0 in epoch 3: leo 2, hw 2
+  11.322156    -- Record k2 is committed, and broker 1 is the leader again.
+  11.322156  > step b1>b2:fetch
+  11.322156  b2 truncates orders.placed-0: leo 2 → 1
+  11.322156  b2 (follower) orders.placed-0: hw 2 → 1
+  11.322156  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=1 high_watermark=2
+  11.322156  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=1 high_watermark=2
+  11.322156  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
+  11.322156  ! I-13 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
+  11.322574  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
+  11.332156    -- Broker 2 truncates k2, even though it is committed.
+  11.332156  > crash b1
+  11.332156  b1 crashes
   20.065850  c1 orders.placed-0: isr 1,2 → 2
   20.065850  c1 orders.placed-0: elr none → 1
   20.065850  c1 orders.placed-0: leader b1 → b2 in epoch 4, partition epoch 5

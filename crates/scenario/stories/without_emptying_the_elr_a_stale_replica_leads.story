@@ -49,30 +49,30 @@ run 20ms
    0.001604  b2 stops
    0.001604  > start b3
    0.001604  b3 starts
+   0.002353  b3 is follower of orders.placed-0 in epoch 0: leo 1, hw 1
+   0.002353  b3 (follower) orders.placed-0: hw 0 → 1
    9.931693  c1 fences b2
    9.941693  c1 fences b3
   10.005765  c1 registers b3, broker epoch 20
-  10.017596  b3 is follower of orders.placed-0 in epoch 0: leo 1, hw 1
-  10.017596  b3 (follower) orders.placed-0: hw 0 → 1
   10.018012  c1 unfences b3
-  10.518305  b1 asks for isr 1 → 1,3 of orders.placed-0
-  10.518758  c1 orders.placed-0: isr 1 → 1,3
-  10.518758  ! I-03 does not hold for orders.placed-0 (b2): partition_epoch=3 min_isr=2
-  10.518758    -- Two replicas are in sync again, but broker 2 is still eligible.
-  10.518758  > produce orders.placed k1 from=app
-  10.519120  b1 has isr 1,3 of orders.placed-0
-  10.519120  ! I-14 does not hold for orders.placed-0 (b1, b2): partition_epoch=3
-  10.523758  app sends 1 record of orders.placed-0 to b1
-  10.524132  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-  10.524335  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-  10.524588  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-  10.524588  b1 (leader) orders.placed-0: hw 1 → 2
-  10.524588  b1 answers the produce of app to orders.placed-0: NONE
-  10.524588  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
-  10.524887  app is told: 1 record acknowledged, from 1 of orders.placed-0
-  11.024791  b3 (follower) orders.placed-0: hw 1 → 2
-  15.518758  > crash b3
-  15.518758  b3 crashes
+  10.512182  b1 asks for isr 1 → 1,3 of orders.placed-0
+  10.512635  c1 orders.placed-0: isr 1 → 1,3
+  10.512635  ! I-03 does not hold for orders.placed-0 (b2): partition_epoch=3 min_isr=2
+  10.512635    -- Two replicas are in sync again, but broker 2 is still eligible.
+  10.512635  > produce orders.placed k1 from=app
+  10.512997  b1 has isr 1,3 of orders.placed-0
+  10.512997  ! I-14 does not hold for orders.placed-0 (b1, b2): partition_epoch=3
+  10.517635  app sends 1 record of orders.placed-0 to b1
+  10.518009  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
+  10.518212  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+  10.518465  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+  10.518465  b1 (leader) orders.placed-0: hw 1 → 2
+  10.518465  b1 answers the produce of app to orders.placed-0: NONE
+  10.518465  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
+  10.518764  app is told: 1 record acknowledged, from 1 of orders.placed-0
+  11.018668  b3 (follower) orders.placed-0: hw 1 → 2
+  15.512635  > crash b3
+  15.512635  b3 crashes
   23.451693  c1 orders.placed-0: isr 1,3 → 1
   23.451693  c1 orders.placed-0: elr 2 → 2,3
   23.451693  c1 fences b3
@@ -86,8 +86,8 @@ run 20ms
   32.461693  b2 starts
   32.462168  c1 registers b2, broker epoch 27
   32.462168  ! I-13 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
-  32.474258  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 1
-  32.474258  b2 (follower) orders.placed-0: hw 0 → 1
+  32.462548  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 1
+  32.462548  b2 (follower) orders.placed-0: hw 0 → 1
   32.474733  c1 unfences b2
   32.474733  c1 orders.placed-0: isr none → 2
   32.474733  c1 orders.placed-0: elr 1,2,3 → 1,3

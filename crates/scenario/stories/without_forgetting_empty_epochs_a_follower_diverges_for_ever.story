@@ -43,35 +43,35 @@ run 20ms
    2.052445  b1 stops
    2.052445  > start b1
    2.052445  b1 starts
+   2.053260  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
+   2.053260  b1 (follower) orders.placed-0: hw 0 → 1
+   2.053649  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   11.152441  c1 fences b1
   12.056973  c1 registers b1, broker epoch 17
-  12.068965  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
-  12.068965  b1 (follower) orders.placed-0: hw 0 → 1
-  12.069354  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   12.069418  c1 unfences b1
-  12.570077  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  12.570552  c1 orders.placed-0: isr 2,3 → 1,2,3
-  12.570552  > elect preferred orders.placed-0
-  12.571013  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
-  12.571382  admin has the answer to ElectLeaders
-  12.571410  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-  12.571508  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-  12.571508    -- Broker 1 is the leader again, in epoch 2.
-  12.571998  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-  12.572251  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
-  12.671508  > produce orders.placed k1 acks=1
-  12.676508  producer sends 1 record of orders.placed-0 to b2
-  12.676779  b2 answers the produce of producer to orders.placed-0: NOT_LEADER_OR_FOLLOWER
-  12.677669  producer sends 1 record of orders.placed-0 to b1
-  12.678043  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
-  12.678043  b1 answers the produce of producer to orders.placed-0: NONE
-  12.678246  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
-  12.678342  producer is told: 1 record acknowledged, from 1 of orders.placed-0
-  12.678499  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-  18.068965  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
-  18.069418  c1 orders.placed-0: isr 1,2,3 → 1,3
-  18.069780  b1 has isr 1,3 of orders.placed-0
-  18.069780  b1 (leader) orders.placed-0: hw 1 → 2
-  18.183262  b3 (follower) orders.placed-0: hw 1 → 2
-  19.671508    -- Broker 2 keeps fetching, but has dropped out of the ISR.
-  26.671508    -- Broker 2 is still missing k1 and stays out of the ISR.
+  12.568832  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
+  12.569307  c1 orders.placed-0: isr 2,3 → 1,2,3
+  12.569307  > elect preferred orders.placed-0
+  12.569768  c1 orders.placed-0: leader b2 → b1 in epoch 2, partition epoch 3
+  12.570137  admin has the answer to ElectLeaders
+  12.570389  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+  12.570484  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
+  12.570542  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
+  12.570542    -- Broker 1 is the leader again, in epoch 2.
+  12.570642  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
+  12.670542  > produce orders.placed k1 acks=1
+  12.675542  producer sends 1 record of orders.placed-0 to b2
+  12.675813  b2 answers the produce of producer to orders.placed-0: NOT_LEADER_OR_FOLLOWER
+  12.676703  producer sends 1 record of orders.placed-0 to b1
+  12.677077  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
+  12.677077  b1 answers the produce of producer to orders.placed-0: NONE
+  12.677280  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+  12.677376  producer is told: 1 record acknowledged, from 1 of orders.placed-0
+  12.677533  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+  18.053260  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
+  18.053713  c1 orders.placed-0: isr 1,2,3 → 1,3
+  18.054075  b1 has isr 1,3 of orders.placed-0
+  18.054075  b1 (leader) orders.placed-0: hw 1 → 2
+  18.182296  b3 (follower) orders.placed-0: hw 1 → 2
+  19.670542    -- Broker 2 keeps fetching, but has dropped out of the ISR.
+  26.670542    -- Broker 2 is still missing k1 and stays out of the ISR.

@@ -72,8 +72,8 @@ run 20ms
   22.484018  > start b1
   22.484018  b1 starts
   22.484471  c1 registers b1, broker epoch 14
-  22.496463  b1 is offline of orders.placed-0 in epoch 2: leo 2, hw 1
-  22.496463  b1 (follower) orders.placed-0: hw 0 → 1
+  22.484833  b1 is offline of orders.placed-0 in epoch 2: leo 2, hw 1
+  22.484833  b1 (follower) orders.placed-0: hw 0 → 1
   22.496916  c1 unfences b1
   22.496916  c1 orders.placed-0: isr none → 1
   22.496916  c1 orders.placed-0: elr 2 → none
@@ -90,14 +90,14 @@ run 20ms
   22.592769  b2 starts
   22.593068  producer is told: 1 record acknowledged, from 2 of orders.placed-0
   22.593244  c1 registers b2, broker epoch 17
-  22.605334  b2 is follower of orders.placed-0 in epoch 3: leo 2, hw 1
-  22.605334  b2 (follower) orders.placed-0: hw 0 → 1
-  22.605752  b1 hears that b2 is at 2 of orders.placed-0 (knew -1)
+  22.593624  b2 is follower of orders.placed-0 in epoch 3: leo 2, hw 1
+  22.593624  b2 (follower) orders.placed-0: hw 0 → 1
+  22.594042  b1 hears that b2 is at 2 of orders.placed-0 (knew -1)
+  22.594376  b2 copies 2 of orders.placed-0: leo 3, hw 3, epoch 3
+  22.594376  b2 (follower) orders.placed-0: hw 1 → 3
+  22.594376  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=1
+  22.594794  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   22.605809  c1 unfences b2
-  22.606086  b2 copies 2 of orders.placed-0: leo 3, hw 3, epoch 3
-  22.606086  b2 (follower) orders.placed-0: hw 1 → 3
-  22.606086  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=1
-  22.606504  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
-  22.606504  b1 asks for isr 1 → 1,2 of orders.placed-0
-  22.606957  c1 orders.placed-0: isr 1 → 1,2
+  23.095546  b1 asks for isr 1 → 1,2 of orders.placed-0
+  23.095999  c1 orders.placed-0: isr 1 → 1,2
   27.592769    -- At offset 1, one log has k1 and the other has k2.

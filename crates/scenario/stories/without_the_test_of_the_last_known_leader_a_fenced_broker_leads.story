@@ -41,7 +41,7 @@ run 20ms
   17.912206  b2 starts
   17.912681  c1 orders.placed-0: elr 1,2 → 1
   17.912681  c1 registers b2, broker epoch 15
-  17.924771  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 0
+  17.913061  b2 is offline of orders.placed-0 in epoch 1: leo 1, hw 0
   17.925246  c1 unfences b2
   18.012206  > start b1
   18.012206  b1 starts
@@ -52,9 +52,9 @@ run 20ms
   18.012659  ! I-05 does not hold for orders.placed-0 (b1): partition_epoch=4
   18.012659  ! I-17 does not hold for orders.placed-0 (b1): partition_epoch=4
   18.012659    -- Broker 1 is elected leader while it is still starting.
+  18.013021  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
+  18.013021  b1 (leader) orders.placed-0: hw 0 → 1
   18.013039  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 0
-  18.024651  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
-  18.024651  b1 (leader) orders.placed-0: hw 0 → 1
   18.025104  c1 unfences b1
   19.012659    -- A moment later, broker 1 is ready and acting as leader.
   19.014209  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)

@@ -124,8 +124,8 @@ impl Broker {
 
     /// Like `affected_by_message`, for metadata records.
     fn affected_by_records(&self, records: &[Arc<MetadataRecord>], affected: &mut Vec<TopicPartition>) -> bool {
-        // With a quorum of controllers, the first records make the broker open all its logs.
-        let opens_logs = self.quorum.is_some() && !self.metadata.published;
+        // The first records make the broker open all its logs.
+        let opens_logs = !self.metadata.published;
         // `&` does not short-circuit: every record must add its partitions.
         records
             .iter()

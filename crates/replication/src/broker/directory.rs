@@ -99,7 +99,11 @@ impl Broker {
         if partitions.is_empty() {
             return;
         }
-        let request = AssignReplicasToDirsRequest { broker: self.id, broker_epoch: self.broker_epoch(), partitions };
+        // The epoch comes from the metadata, so a restarted broker can report under its previous registration.
+        // Source: AssignmentsManager, ClusterImage.brokerEpoch.
+        let registration = self.metadata.image.brokers.get(&self.id);
+        let broker_epoch = registration.map_or(self.broker_epoch(), |registration| registration.broker_epoch);
+        let request = AssignReplicasToDirsRequest { broker: self.id, broker_epoch, partitions };
         self.send_to_controller(context, Purpose::Forwarding, Request::AssignReplicasToDirs(request));
         context.out.set_timer(Timer::DirectoryAssignment, RETRY_INTERVAL);
     }

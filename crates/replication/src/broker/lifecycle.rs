@@ -1,8 +1,9 @@
 //! How a broker joins the cluster, stays in it and leaves.
 //!
-//! In STARTING a broker registers and reads the metadata log up to its own registration. In RECOVERY it loads its logs,
-//! opens its port and asks to be unfenced. It is then RUNNING. In PENDING_CONTROLLED_SHUTDOWN it asks the controller to
-//! move its leaderships, and exits when the controller agrees. At most one request to the controller is in flight.
+//! In STARTING a broker registers and reads the metadata log up to its own registration. In RECOVERY it waits until its
+//! logs are loaded, opens its port and asks to be unfenced. It is then RUNNING. In PENDING_CONTROLLED_SHUTDOWN it asks the
+//! controller to move its leaderships, and exits when the controller agrees. At most one request to the controller is in
+//! flight.
 //!
 //! Source: BrokerLifecycleManager, BrokerServer.startup, BrokerServer.shutdown, NodeToControllerChannelManager.
 
@@ -171,7 +172,7 @@ impl Broker {
             BrokerState::Starting => {
                 if response.is_caught_up {
                     self.lifecycle.state = BrokerState::Recovery;
-                    // `published` means that the logs are loaded. With a quorum that can happen before this answer.
+                    // `published` means that the logs are loaded. That usually happens before this response.
                     if self.metadata.published {
                         self.schedule_directory_assignment(context);
                     } else {

@@ -4,12 +4,13 @@
 //! fixed order: removed partitions, leaders, followers, and last the topic settings. Replicas are not touched until the
 //! broker has caught up with the log.
 //!
-//! Differs: with the default single controller, a starting broker also waits until it is registered. Kafka does not.
+//! Simplified: a process starts in no time, so a restarted broker catches up within milliseconds. A JVM takes seconds.
 //!
 //! Source: MetadataLoader, BrokerMetadataPublisher, ReplicaManager.applyDelta; TopicsDelta.localChanges.
 
 use std::sync::Arc;
 
+use super::lifecycle::BrokerState;
 use super::{Broker, Context, partition_context};
 use crate::base::cause::Halt;
 use crate::base::config::{ConfigResource, TopicConfig, is_dynamic_broker_setting};
@@ -109,7 +110,23 @@ impl Broker {
         self.metadata.reconnect = None;
         context.out.cancel_timer(Timer::RequestTimeout(correlation));
         self.apply_metadata(context, response.base_offset, &response.records);
-        self.fetch_metadata(context);
+        // The brokers of a new cluster have nothing to load. Their periodic tasks start once they are registered.
+        let has_replicas = !context.disk.logs.is_empty() || !self.metadata.image.partitions.is_empty();
+        if has_replicas && self.metadata.image.end_offset >= response.high_watermark {
+            self.maybe_start_loading_logs(context);
+        }
+        if self.lifecycle.state != BrokerState::ShuttingDown {
+            self.fetch_metadata(context);
+        }
+    }
+
+    /// Call this when the broker has reached the metadata log's high watermark. A starting broker then loads its logs
+    /// and leads or follows, registered or not, though its port stays closed.
+    /// Source: MetadataLoader.stillNeedToCatchUp, BrokerServer.startup; observed on 4.3.1.
+    pub(super) fn maybe_start_loading_logs(&mut self, context: &mut Context<'_>) {
+        if !self.metadata.published && self.metadata.image.metadata_version() > 0 {
+            self.start_loading_logs(context);
+        }
     }
 
     pub(super) fn apply_metadata(

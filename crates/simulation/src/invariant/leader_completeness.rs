@@ -27,7 +27,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     let Some((leader, replica)) = after.cluster.acting_leader(partition) else {
         return;
     };
-    let old = before.replica(leader);
+    let old = before.replica(leader).filter(|_| before.accepted_requests(leader));
     let was_already_leader =
         old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
     // A recovery is the end of an exemption. With only one replica, an exemption begins and ends in the step in which

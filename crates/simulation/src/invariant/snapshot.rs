@@ -18,7 +18,7 @@ use replication::partition::Partition;
 
 use crate::cluster::Slot;
 use crate::exemption::is_exempt;
-use crate::queries::{LeaderState, Replica, leading_in, replica_of};
+use crate::queries::{LeaderState, Replica, accepts_requests, leading_in, replica_of};
 use crate::world::World;
 
 /// A partition as it was before a step.
@@ -54,6 +54,7 @@ struct ReplicaSnapshot {
     applied: Option<Arc<PartitionRegistration>>,
     /// The sum of the broker epochs that the process knows. It changes when the process learns of a restart.
     broker_epochs: i64,
+    accepts_requests: bool,
 }
 
 /// Enough of a log to tell whether it has changed, and whether only by appends.
@@ -92,6 +93,7 @@ impl ReplicaSnapshot {
             replica: slot.node().and_then(|node| replica_of(node, &slot.disk, partition)),
             applied: applied.cloned(),
             broker_epochs,
+            accepts_requests: slot.node().is_some_and(accepts_requests),
         }
     }
 
@@ -108,6 +110,7 @@ impl ReplicaSnapshot {
         self.has_same_log(slot, partition)
             && is_same_arc(self.applied.as_ref(), applied)
             && self.broker_epochs == broker_epochs
+            && self.accepts_requests == slot.node().is_some_and(accepts_requests)
             && (is_same_arc(self.process.as_ref(), process)
                 || self.replica == slot.node().and_then(|node| replica_of(node, &slot.disk, partition))
                     && self.leading() == process.and_then(|process| leading_in(process)))
@@ -120,6 +123,7 @@ impl ReplicaSnapshot {
             && old == Replica { log_end_offset, high_watermark, ..new.replica? }
             && is_same_arc(self.applied.as_ref(), new.applied.as_ref())
             && self.broker_epochs == new.broker_epochs
+            && self.accepts_requests == new.accepts_requests
             && self.isr() == new.isr();
         has_only_grown.then_some(Growth { broker, log_end_offset, high_watermark })
     }
@@ -149,6 +153,11 @@ fn is_same_arc<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
 }
 
 impl PartitionSnapshot {
+    /// Whether the broker had opened its port. A restarted broker takes up its roles before that.
+    pub(super) fn accepted_requests(&self, broker: BrokerId) -> bool {
+        self.snapshot_of(broker).is_some_and(|snapshot| snapshot.accepts_requests)
+    }
+
     pub fn of(world: &World, partition: TopicPartition) -> PartitionSnapshot {
         let image = world.cluster.metadata();
         let snapshot_of = |(broker, slot): (BrokerId, &Slot)| (broker, ReplicaSnapshot::of(slot, partition));

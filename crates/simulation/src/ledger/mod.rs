@@ -27,7 +27,7 @@ use replication::node::Node;
 use crate::act::Direction;
 use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read, appends};
 use crate::network::Content;
-use crate::queries::{Replica, Role};
+use crate::queries::{Replica, Role, accepts_requests};
 use crate::track::Track;
 use crate::world::World;
 
@@ -132,14 +132,14 @@ impl<'a> Ledger<'a> {
         Some(&self.partition_truth(partition)?.registration)
     }
 
-    /// The broker that acts as leader in the latest epoch. Unlike `Cluster::acting_leader`, it need not accept requests
-    /// yet.
+    /// The broker that acts as leader in the latest epoch. A restarted leader does not count while its port is closed: it
+    /// is about to be replaced, so its log decides nothing.
     pub fn acting_leader(&self, partition: TopicPartition) -> Option<(BrokerId, Replica)> {
         let record = self.registration(partition)?;
         let leader = record.leader?;
         let replica = self.world.cluster.replica(leader, partition)?;
         let acts = replica.role == Role::Leader && replica.leader_epoch == record.leader_epoch;
-        acts.then_some((leader, replica))
+        (acts && accepts_requests(self.world.cluster.node(NodeId::Broker(leader))?)).then_some((leader, replica))
     }
 
     /// The brokers whose disks hold a batch, each with its log and the append that put it there.

@@ -98,12 +98,7 @@ impl Broker {
         }
         if !records.is_empty() {
             self.apply_metadata(context, self.metadata.image.end_offset, records);
-            // The broker has reached the metadata log's high watermark. It loads its logs and leads or follows now,
-            // registered or not, though its port stays closed.
-            // Source: MetadataLoader.stillNeedToCatchUp, BrokerServer.startup; observed on 4.3.1.
-            if !self.metadata.published && self.metadata.image.metadata_version() > 0 {
-                self.start_loading_logs(context);
-            }
+            self.maybe_start_loading_logs(context);
         }
     }
 
