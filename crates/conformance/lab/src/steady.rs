@@ -13,6 +13,7 @@ use scenario::language::value::duration;
 use scenario::runner::Runner;
 use scenario::story::Story;
 
+use crate::facts::BUSY_MS;
 use crate::recording::{Header, Recording};
 use crate::replay::Unsupported;
 
@@ -25,8 +26,6 @@ const PHASE_STEP_MICROS: u64 = 15_000_000 / SEEDS;
 /// (`retry.backoff.max.ms` or `reconnect.backoff.max.ms`, 1 s plus 20% jitter), and so may a follower
 /// (`replica.fetch.backoff.ms`, 1 s).
 pub const TOLERANCE_MS: u64 = 1_200 + 1_000;
-/// The longest that a story's steady writers may take in the lab.
-pub const MAX_WRITE_MICROS: u64 = 10 * 60 * 1_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Measure {
@@ -145,9 +144,6 @@ pub fn predict(header: &Header, without: Option<Rule>) -> Result<Vec<Prediction>
 
 fn play(story: &Story, header: &Header, seed: u64, without: Option<Rule>) -> Result<Runner, Unsupported> {
     let mut runner = Runner::new(seed, TOOLS);
-    let mut run = |line: &Line, command: Command| {
-        runner.line(&Line { command, ..line.clone() }, false).map_err(|error| Unsupported(error.to_string()))
-    };
     let mut first_write = None;
     for line in &story.lines {
         let mut command = line.command.clone();
@@ -161,18 +157,29 @@ fn play(story: &Story, header: &Header, seed: u64, without: Option<Rule>) -> Res
             }
             Command::Produce(produce) if produce.every.is_some() && first_write.is_none() => {
                 first_write = Some(line);
-                run(line, Command::Run(seed * PHASE_STEP_MICROS))?;
+                run(&mut runner, line, Command::Run(seed * PHASE_STEP_MICROS))?;
                 if let Some(rule) = without {
-                    run(line, Command::Rule { rule, on: false })?;
+                    run(&mut runner, line, Command::Rule { rule, on: false })?;
                 }
             }
             _ => {}
         }
-        run(line, command)?;
+        run(&mut runner, line, command)?;
     }
     if let Some(line) = first_write {
-        // The lab also lets the writers finish. If a fault keeps the cluster from settling, it is judged as it is.
-        let _ = run(line, Command::Settle { max: MAX_WRITE_MICROS });
+        // The lab also lets the writers finish, and waits for their last results.
+        let feeds = runner.history.world().cluster.feeds.values();
+        let writing = feeds.map(|active| active.feed.every.map_or(0, |every| every.0) * active.feed.left).max();
+        run(&mut runner, line, Command::Settle { max: writing.unwrap_or(0) + u64::from(BUSY_MS) * 1000 })?;
     }
     Ok(runner)
+}
+
+fn run(runner: &mut Runner, line: &Line, command: Command) -> Result<(), Unsupported> {
+    // As in the lab, a cluster that a lasting fault keeps from settling is judged as it is.
+    let may_time_out = matches!(command, Command::Settle { .. });
+    match runner.line(&Line { command, ..line.clone() }, false) {
+        Err(error) if !may_time_out => Err(Unsupported(error.to_string())),
+        _ => Ok(()),
+    }
 }

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 use lab::act::Act;
 use lab::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use lab::recording::WaitCondition;
-use lab::steady::MAX_WRITE_MICROS;
 use replication::base::version::KafkaVersion;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
@@ -54,6 +53,7 @@ pub(crate) fn needs_java_host(story: &Story) -> bool {
 
 const MAX_BYTES_PER_LINE: u64 = 200_000_000;
 const MAX_STEADY_RECORDS: i64 = 10_000;
+const MAX_STEADY_WRITE_MICROS: u64 = 10 * 60 * 1_000_000;
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
@@ -112,7 +112,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
 
 /// Whether a steady writer sends few enough records, and ends soon enough, to be run in real time.
 fn is_short_write(count: i64, interval_micros: u64) -> bool {
-    count <= MAX_STEADY_RECORDS && interval_micros.saturating_mul(count as u64) <= MAX_WRITE_MICROS
+    count <= MAX_STEADY_RECORDS && interval_micros.saturating_mul(count as u64) <= MAX_STEADY_WRITE_MICROS
 }
 
 /// Whether the voters are c1, c2 and so on, with c1 leading in epoch 1.
