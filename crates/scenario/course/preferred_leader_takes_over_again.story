@@ -34,7 +34,7 @@ settle
 describe orders
 elect preferred orders-0
 run until orders-0 leader=1
-say elected "Broker 1 is the leader again, in epoch 2." "This time the preferred election succeeds. Broker 1 is in the ISR, so it has every committed record."
+say elected "Broker 1 is the leader again, in epoch 2." "Broker 1 is in the ISR now, so it has every committed record. Records just written with acks=1 could still be lost."
 focus orders-0 b1 epochs preferred
 show until b2.orders-0 role=follower
 expect orders-0 epoch=2 partition-epoch=3 isr=1,2,3

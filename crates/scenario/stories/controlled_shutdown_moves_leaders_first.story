@@ -26,7 +26,7 @@ say meanwhile "Broker 1 is still up, but only as a follower." "A new record, b1,
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s
-say ended "Broker 1 is down, and writes have continued." "Broker 2 accepted record b1 on the second attempt. Unlike a crash, a controlled shutdown leaves a clean shutdown file on the broker's disk."
+say ended "Broker 1 is down, and writes have continued." "Broker 2 accepted record b1 on the second attempt. The handover is safe with acks=all, but it can lose records written with acks=1."
 run until order-service acknowledged=2
 expect orders.placed-0 leader=2 leo=2 hw=2
 expect orders.placed-0@1 key=b1 epoch=1

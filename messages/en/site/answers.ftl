@@ -149,6 +149,7 @@ exactly_once_covers_output_and_offsets =
 controlled_shutdown_moves_leaders_first =
     The broker first contacts the controller, which elects new leaders for its partitions and removes it from every ISR.
     Producers just retry, without having to wait for the broker’s session to expire as they would after a crash.
+    Records written with acks=0 or acks=1 during the handover can still be lost.
 rolling_restart_with_no_headroom =
     Wait until there are no under-replicated partitions. It isn’t enough for the previous broker to be running again.
     Until it has rejoined every ISR, stopping the next broker can take a partition below min.insync.replicas and block

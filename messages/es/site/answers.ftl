@@ -168,10 +168,11 @@ exactly_once_covers_output_and_offsets =
     Cubre lo que una transacción escribe en el mismo clúster de Kafka: los registros de salida y los offsets consumidos
     cuentan juntos o no cuentan. Un registro aún puede procesarse dos veces, y con él un correo o una escritura en una
     base de datos.
-# en: a30e084a
+# en: af6b7338
 controlled_shutdown_moves_leaders_first =
     Primero avisa al controlador, que da nuevos líderes a sus particiones y lo saca de todos los ISR. A los productores
     les basta un reintento, y nadie espera a que expire una sesión como tras una caída.
+    Los registros escritos con acks=0 o acks=1 durante el relevo aún pueden perderse.
 # en: 6b81bc63
 rolling_restart_with_no_headroom =
     Cuando ya no haya ninguna partición subreplicada. No basta con que el proceso esté en marcha: hasta que el último

@@ -121,9 +121,9 @@ a_lost_marker_leaves_a_hanging_transaction =
 # en: a236a0af
 exactly_once_covers_output_and_offsets =
     它涵盖事务写入同一 Kafka 集群的内容：输出记录和消费偏移量要么一起生效，要么都不生效。记录仍可能被处理两次，发邮件或写数据库也会随之发生两次。
-# en: a30e084a
+# en: af6b7338
 controlled_shutdown_moves_leaders_first =
-    它先请求控制器，控制器为它的分区指定新 Leader，并把它移出所有 ISR。生产者只需重试一次，不必像崩溃后那样等待会话过期。
+    它先请求控制器，控制器为它的分区指定新 Leader，并把它移出所有 ISR。生产者只需重试一次，不必像崩溃后那样等待会话过期。交接期间以 acks=0 或 acks=1 写入的记录仍可能丢失。
 # en: 6b81bc63
 rolling_restart_with_no_headroom =
     等到不再有副本不足的分区时。进程在运行还不够：上一个 Broker 回到所有 ISR 之前，再停一个就可能少于 min.insync.replicas，写入随之停止。
