@@ -182,7 +182,11 @@ export type Tone = "good" | "warning" | "bad";
 
 export type Finding = { label: string, tone: Tone, partitions: Array<string>, };
 
-export type Step = { text: string, 
+export type Step = { kind: StepKind, 
+/**
+ * The broker or controller that the step starts, stops, removes or waits for, if there is exactly one.
+ */
+node: number | null, text: string, 
 /**
  * For a POSIX shell with Kafka's tools on its path.
  */
@@ -199,6 +203,8 @@ interrupts: Array<string>,
  * If it stands for the same step on several nodes: those steps, each with its own command.
  */
 parts: Array<Step>, };
+
+export type StepKind = "start" | "stop" | "replace" | "repair-log-directory" | "remove-throttle" | "await-isr" | "await-voter" | "elect-unclean" | "elect-preferred" | "reassign" | "await-moves" | "cancel-moves" | "unregister" | "set-min-isr" | "disable-unclean-election" | "check-spare-replicas" | "check-outages" | "check-leaders" | "check-quorum" | "repeat" | "other";
 
 export type Hint = { text: string, command: string, };
 

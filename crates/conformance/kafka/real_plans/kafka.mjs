@@ -30,11 +30,28 @@ const TOOLS = {
   transactions: 'org.apache.kafka.tools.TransactionsCommand',
 };
 
+/** @param {number} id */
+const directoryIdOf = (id) => Buffer.from(`directory-${id}`.padEnd(16)).toString('base64url');
+
+/**
+ * A tool spends most of its time loading classes, so its first run saves them to an archive for the later ones.
+ * @type {(java: string, main: string, archive: string) => string}
+ */
+const toolScript = (java, main, archive) => `
+  [ -f '${archive}' ] && exec ${java} -XX:SharedArchiveFile='${archive}' ${main} "$@"
+  ${java} -XX:ArchiveClassesAtExit='${archive}'.$$ ${main} "$@"
+  status=$?
+  mv -f '${archive}'.$$ '${archive}' 2> /dev/null
+  exit $status`;
+
 export class Kafka {
   folder = mkdtempSync(join(tmpdir(), 'highwater-plans-'));
 
   /** @param {string} libs @param {number[]} brokers @param {number[]} voters */
-  constructor(libs, brokers, voters) {
+  constructor(libs, brokers, voters, { dynamicQuorum = false } = {}) {
+    const controller = (/** @type {number} */ id) => `127.0.0.1:${FIRST_PORT + 100 + id}`;
+    const initialVoters = voters.map((id) => `${id}@${controller(id)}:${directoryIdOf(id)}`);
+    this.formatOptions = dynamicQuorum ? `--initial-controllers ${initialVoters}` : '';
     this.nodes = [...new Set([...voters, ...brokers])];
     this.servers = brokers.map((id) => `127.0.0.1:${FIRST_PORT + id}`).join(',');
     const log = join(this.folder, 'log4j2.properties');
@@ -42,19 +59,20 @@ export class Kafka {
       log,
       'rootLogger=ERROR,err\nappender.err.type=Console\nappender.err.name=err\nappender.err.target=SYSTEM_ERR\n',
     );
-    const jvmOptions = '-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1';
+    const jvmOptions = '-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:disable';
     const java = `java ${jvmOptions} -Dlog4j2.configurationFile='${log}' -cp '${libs}/*'`;
     mkdirSync(join(this.folder, 'bin'));
     /** @param {string} name @param {string} body */
     const script = (name, body) =>
       writeFileSync(join(this.folder, `bin/kafka-${name}.sh`), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
-    for (const [name, main] of Object.entries(TOOLS)) script(name, `exec ${java} ${main} "$@"`);
+    for (const [name, main] of Object.entries(TOOLS))
+      script(name, toolScript(java, main, join(libs, `../${name}.jsa`)));
     script('server-start', `${java} kafka.Kafka "$2" >> server.log 2>&1 < /dev/null &\necho $! > pid`);
     script('server-stop', 'kill "$(cat pid)"');
     for (const id of this.nodes) {
       const listeners = [
         ...(brokers.includes(id) ? [`PLAINTEXT://127.0.0.1:${FIRST_PORT + id}`] : []),
-        ...(voters.includes(id) ? [`CONTROLLER://127.0.0.1:${FIRST_PORT + 100 + id}`] : []),
+        ...(voters.includes(id) ? [`CONTROLLER://${controller(id)}`] : []),
       ];
       const settings = {
         'node.id': id,
@@ -62,7 +80,9 @@ export class Kafka {
         listeners,
         'controller.listener.names': 'CONTROLLER',
         'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
-        'controller.quorum.voters': voters.map((voter) => `${voter}@127.0.0.1:${FIRST_PORT + 100 + voter}`),
+        ...(dynamicQuorum
+          ? { 'controller.quorum.bootstrap.servers': voters.map(controller) }
+          : { 'controller.quorum.voters': voters.map((voter) => `${voter}@${controller(voter)}`) }),
         'log.dirs': join(this.machine(id), 'data'),
         'log.cleaner.dedupe.buffer.size': 2_100_000,
         'offsets.topic.num.partitions': 1,
@@ -97,7 +117,8 @@ export class Kafka {
 
   /** Formats and starts new nodes, and waits for the brokers among them. @param {number[]} ids */
   async add(ids) {
-    for (const id of ids) this.sh(`kafka-storage.sh format -t ${CLUSTER_ID} -c config/server.properties`, id);
+    for (const id of ids)
+      this.sh(`kafka-storage.sh format -t ${CLUSTER_ID} -c config/server.properties ${this.formatOptions}`, id);
     for (const id of ids) this.sh('kafka-server-start.sh -daemon config/server.properties', id);
     const brokers = ids.filter((id) => this.servers.includes(`:${FIRST_PORT + id}`));
     await until('the brokers run', () => {
@@ -127,7 +148,19 @@ export class Kafka {
     await this.ended(id);
   }
 
-  async remove() {
+  /** Ends the nodes and deletes their files after a trial, even an interrupted one. @param {() => Promise<void>} trial */
+  async removeAfter(trial) {
+    const interrupted = () => void this.#remove().then(() => process.exit(1));
+    process.once('SIGINT', interrupted).once('SIGTERM', interrupted);
+    try {
+      await trial();
+    } finally {
+      process.off('SIGINT', interrupted).off('SIGTERM', interrupted);
+      await this.#remove();
+    }
+  }
+
+  async #remove() {
     for (const id of this.nodes) await this.kill(id);
     rmSync(this.folder, { recursive: true });
   }

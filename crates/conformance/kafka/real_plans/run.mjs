@@ -19,8 +19,7 @@ const libs = resolve(process.argv[3] ?? join(cache, 'highwater/kafka-4.3.1/libs'
 assert.ok(existsSync(highwater), `${highwater} is missing; cargo build -p cli builds it`);
 assert.ok(existsSync(libs), `${libs} is missing; npm run lab -- run the_life_of_a_batch downloads Kafka`);
 
-/** @typedef {{ text: string, command: string | null, loses: string[], parts: Step[] }} Step */
-/** @typedef {{ verdict: string, reason: string, steps: Step[] }} Answer */
+/** @import { Answer, Step } from '../../../../web/src/engine/plan' */
 
 /** @param {Kafka} kafka */
 const collectingScript = (kafka) =>
@@ -50,6 +49,49 @@ function ask(kafka, name, question) {
   return answers[0];
 }
 
+/** @param {Kafka} kafka @param {Step} step */
+async function perform(kafka, { kind, node, text, command }) {
+  if (command === null) throw new Error('expected a command');
+  const run = () => kafka.sh(command);
+  const machine = () => node ?? assert.fail('expected a step for one node');
+  switch (kind) {
+    case 'start':
+    case 'replace': {
+      // If the broker can register, a last command looks for it.
+      const [start = '', find] = command.split(/\n(?=kafka-broker-api-versions)/);
+      kafka.sh(start, machine());
+      return until(text, () => find === undefined || kafka.sh(find) !== '');
+    }
+    case 'stop':
+      kafka.sh(command, machine());
+      return kafka.ended(machine());
+    case 'await-isr': {
+      const lacksIt = new RegExp(`Replicas: [\\d,]*\\b${node}\\b.*Isr: (?![\\d,]*\\b${node}\\b)`);
+      return until(text, () => !lacksIt.test(run()));
+    }
+    case 'await-voter':
+      return until(text, () => new RegExp(`^${node}\\s+\\S+\\s+\\d+\\s+[0-2]\\s`, 'm').test(run()));
+    case 'await-moves':
+      return until(text, () => /^(?!.*in progress).*is completed/s.test(run()));
+    case 'check-leaders':
+      return until(text, () => run() === '');
+    case 'check-outages':
+    case 'check-quorum':
+    case 'check-spare-replicas':
+    case 'disable-unclean-election':
+    case 'elect-preferred':
+    case 'elect-unclean':
+    case 'other':
+    case 'reassign':
+    case 'remove-throttle':
+    case 'set-min-isr':
+    case 'unregister':
+      return assert.doesNotMatch(run(), /Error|Exception/);
+    default:
+      throw new Error(`unknown kind of step: ${kind}`);
+  }
+}
+
 /**
  * Does what each step says. A step for several machines is done by its parts.
  * @param {Kafka} kafka
@@ -57,30 +99,11 @@ function ask(kafka, name, question) {
  * @param {() => void} [whileStopped]
  */
 async function follow(kafka, { steps }, whileStopped) {
-  const needsParts = (/** @type {Step} */ { text, parts }) => parts.length > 0 && !text.startsWith('Remove');
-  for (const { text, command } of steps.flatMap((step) => (needsParts(step) ? step.parts : [step]))) {
-    console.log(`  ${text}`);
-    if (command === null) throw new Error('expected a command');
-    const id = Number(/(?:broker|controller|id) (\d+)/.exec(text)?.[1]);
-    const run = () => kafka.sh(command);
-    if (text.includes('Repeat the last command')) {
-      const last = command.lastIndexOf('\n');
-      kafka.sh(command.slice(0, last), id);
-      await until(`broker ${id} is listed`, () => kafka.sh(command.slice(last)) !== '');
-    } else if (text.startsWith('Start')) kafka.sh(command, id);
-    else if (text.startsWith('Stop')) {
-      kafka.sh(command, id);
-      await kafka.ended(id);
-      whileStopped?.();
-    } else if (text.startsWith('Wait until broker')) {
-      const lacksIt = (/** @type {string} */ row) => !new RegExp(`Isr: [\\d,]*\\b${id}\\b`).test(row);
-      await until(text, () => !(run().match(new RegExp(`.*Replicas: [\\d,]*\\b${id}\\b.*`, 'g')) ?? []).some(lacksIt));
-    } else if (text.startsWith('Wait until controller')) {
-      await until(text, () => new RegExp(`^${id}\\s+\\S+\\s+\\d+\\s+[0-2]\\s`, 'm').test(run()));
-    } else if (text.startsWith('Repeat'))
-      await until(text, () => /is completed/.test(run()) && !/in progress/.test(run()));
-    else if (text.startsWith('Check that this lists no')) await until(text, () => run() === '');
-    else assert.doesNotMatch(run(), /Error|Exception/);
+  const needsParts = (/** @type {Step} */ { kind, parts }) => parts.length > 0 && kind !== 'unregister';
+  for (const step of steps.flatMap((step) => (needsParts(step) ? step.parts : [step]))) {
+    console.log(`  ${step.kind}: ${step.text}`);
+    await perform(kafka, step);
+    if (step.kind === 'stop') whileStopped?.();
   }
 }
 
@@ -125,7 +148,7 @@ async function moveWhileAnotherRuns(kafka) {
   kafka.sh(`echo '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,2,4]}]}' > slow.json`);
   kafka.tool('reassign-partitions', '--execute --reassignment-json-file slow.json --throttle 1000');
   const answer = ask(kafka, 'running-move', ['--weak-spots']);
-  const execute = answer.steps.find(({ command }) => command?.includes('--execute'))?.command ?? '';
+  const execute = answer.steps.find(({ kind }) => kind === 'reassign')?.command ?? '';
   assert.throws(() => kafka.sh(execute.replace(' --additional', '')), /existing partition assignment/);
   await follow(kafka, answer);
   assert.match(described(kafka, 'notes'), /min.insync.replicas=2[\s\S]*Isr: \d,\d,\d/);
@@ -139,7 +162,7 @@ async function rollingRestartWithDeadController(kafka) {
   kafka.tool('topics', '--create --topic orders --replica-assignment 1:2:3,2:3:1');
   await kafka.kill(3);
   await until('broker 3 is fenced', () => !/Isr: [\d,]*3/.test(described(kafka, 'orders')));
-  assert.equal(ask(kafka, 'dead-controller', ['--restart', '1']).verdict, 'Not yet.');
+  assert.equal(ask(kafka, 'dead-controller', ['--restart', '1']).outcome, 'harmful');
   // The first answer has only the repair, and the one after it the restarts.
   await follow(kafka, ask(kafka, 'dead-controller', ['--rolling-restart']));
   await follow(kafka, ask(kafka, 'repaired-controller', ['--rolling-restart']), () => {
@@ -184,7 +207,7 @@ async function forgottenThrottle(kafka) {
   await until('broker 3 runs', () => kafka.tool('broker-api-versions', '').includes('(id: 3 '));
   await sleep(20_000);
   const answer = ask(kafka, 'forgotten-throttle', ['--health']);
-  assert.match(answer.reason, /throttle of 1 KB\/s, which no reassignment needs, is holding back broker 3/);
+  assert.ok(answer.steps.some(({ kind }) => kind === 'remove-throttle'));
   assert.match(described(kafka, 'clicks'), /Isr: \d,\d\t/, 'waiting has not helped');
   await follow(kafka, answer);
   assert.match(described(kafka, 'clicks'), /Isr: \d,\d,\d/);
@@ -194,19 +217,17 @@ async function forgottenThrottle(kafka) {
   );
 }
 
-/** The restart command returns at once, and stops the broker 20 s later. @param {Kafka} kafka */
+/** The restart command returns as soon as the new process has been started. @param {Kafka} kafka */
 async function restartScriptOfTheManual(kafka) {
   await kafka.add([1, 2, 3]);
   kafka.tool('topics', '--create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2');
   produce(kafka, 'orders', 'seq 100');
   const restartBroker = `#!/bin/sh
     cd "node$1"
-    { sleep 20
-      kafka-topics.sh --bootstrap-server ${kafka.servers} --describe > before_the_stop.txt
-      kafka-server-stop.sh
-      while ps -o stat= -p "$(cat pid)" | grep -qv Z; do sleep 1; done
-      kafka-server-start.sh -daemon config/server.properties
-    } > /dev/null 2>&1 &`;
+    kafka-topics.sh --bootstrap-server ${kafka.servers} --describe > before_the_stop.txt
+    kafka-server-stop.sh
+    while ps -o stat= -p "$(cat pid)" | grep -qv Z; do sleep 1; done
+    kafka-server-start.sh -daemon config/server.properties`;
   writeFileSync(join(kafka.folder, 'bin/restart-broker'), restartBroker, { mode: 0o755 });
   writeFileSync(join(kafka.folder, 'collect.sh'), collectingScript(kafka));
   symlinkSync(highwater, join(kafka.folder, 'bin/highwater'));
@@ -235,13 +256,8 @@ const runs = [
 const wanted = new RegExp(process.env.HIGHWATER_PLANS ?? '');
 for (const { brokers, voters, plans } of runs.filter(({ plans }) => plans.some(({ name }) => wanted.test(name)))) {
   const kafka = new Kafka(libs, brokers, voters);
-  const interrupted = () => void kafka.remove().then(() => process.exit(1));
-  process.once('SIGINT', interrupted).once('SIGTERM', interrupted);
-  try {
+  await kafka.removeAfter(async () => {
     for (const plan of plans) await plan(kafka);
-  } finally {
-    process.off('SIGINT', interrupted).off('SIGTERM', interrupted);
-    await kafka.remove();
-  }
+  });
 }
 console.log('\nEvery plan reached what it promises.');

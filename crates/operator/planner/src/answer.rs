@@ -113,6 +113,9 @@ pub struct Finding {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Step {
+    pub kind: StepKind,
+    /// The broker or controller that the step starts, stops, removes or waits for, if there is exactly one.
+    pub node: Option<i32>,
     pub text: String,
     /// For a POSIX shell with Kafka's tools on its path.
     pub command: Option<String>,
@@ -125,6 +128,37 @@ pub struct Step {
     /// What was executed on a clone. `None` if the step has `parts`, asks for a fact, or is about a consumer group.
     #[serde(skip)]
     pub action: Option<Action>,
+}
+
+/// What a step does. Programs decide by this, because the step's text can be reworded.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum StepKind {
+    Start,
+    Stop,
+    Replace,
+    RepairLogDirectory,
+    RemoveThrottle,
+    AwaitIsr,
+    AwaitVoter,
+    ElectUnclean,
+    ElectPreferred,
+    Reassign,
+    AwaitMoves,
+    CancelMoves,
+    Unregister,
+    SetMinIsr,
+    DisableUncleanElection,
+    CheckSpareReplicas,
+    CheckOutages,
+    CheckLeaders,
+    CheckQuorum,
+    /// Repeats earlier steps for further nodes, as its `parts` spell out.
+    Repeat,
+    /// Advice that was not executed on the model, such as a request for more output.
+    #[default]
+    Other,
 }
 
 /// A fact that the paste lacks, and the command that prints it.

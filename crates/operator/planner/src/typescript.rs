@@ -5,7 +5,7 @@ use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
-use crate::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, Target, Tone};
+use crate::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone};
 use crate::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause, RecordState, SettingChange};
 use crate::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
 use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
@@ -45,6 +45,7 @@ fn the_typescript_types_are_those_of_the_planner() {
         Tone::decl,
         Finding::decl,
         Step::decl,
+        StepKind::decl,
         Hint::decl,
         Request::decl,
         Report::decl,

@@ -4,6 +4,7 @@
 use paste::layout::{Describes, Layout};
 use replication::message::admin::ElectionType;
 
+use crate::answer::StepKind;
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::{Event, State, StopKind};
 
@@ -90,6 +91,40 @@ fn require(holds: bool, failure_message: &str) -> Result<(), String> {
 }
 
 impl Action {
+    pub(super) fn kind(&self) -> StepKind {
+        match self {
+            Action::Start(_) => StepKind::Start,
+            Action::Stop(_) => StepKind::Stop,
+            Action::Replace(_) => StepKind::Replace,
+            Action::RepairLogDirectory(_) => StepKind::RepairLogDirectory,
+            Action::RemoveThrottle { .. } => StepKind::RemoveThrottle,
+            Action::AwaitIsr { .. } => StepKind::AwaitIsr,
+            Action::AwaitVoter(_) => StepKind::AwaitVoter,
+            Action::ElectUnclean(_) => StepKind::ElectUnclean,
+            Action::ElectPreferred(_) => StepKind::ElectPreferred,
+            Action::Reassign { .. } => StepKind::Reassign,
+            Action::AwaitMoves(_) => StepKind::AwaitMoves,
+            Action::CancelMoves(_) => StepKind::CancelMoves,
+            Action::Unregister(_) => StepKind::Unregister,
+            Action::SetMinIsr { .. } => StepKind::SetMinIsr,
+            Action::DisableUncleanElection(_) => StepKind::DisableUncleanElection,
+            Action::Check(Check::SpareReplicas(_)) => StepKind::CheckSpareReplicas,
+            Action::Check(Check::Outages) => StepKind::CheckOutages,
+            Action::Check(Check::Leaders { .. }) => StepKind::CheckLeaders,
+            Action::Check(Check::Quorum) => StepKind::CheckQuorum,
+        }
+    }
+
+    /// The one node that this action starts, stops, removes or waits for.
+    pub(super) fn node(&self) -> Option<i32> {
+        match self {
+            Action::Start(id) | Action::Replace(id) | Action::Unregister(id) | Action::AwaitVoter(id) => Some(*id),
+            Action::AwaitIsr { broker, .. } => Some(*broker),
+            Action::Stop(ids) if ids.len() == 1 => Some(ids[0]),
+            _ => None,
+        }
+    }
+
     /// The node that this action starts, if any.
     pub(super) fn started(&self) -> Option<i32> {
         if let Action::Start(id) | Action::Replace(id) = self { Some(*id) } else { None }

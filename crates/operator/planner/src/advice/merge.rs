@@ -9,7 +9,7 @@ use paste::words::{full_list, list};
 
 use super::{Action, ExecutedStep};
 use crate::Planner;
-use crate::answer::Step;
+use crate::answer::{Step, StepKind};
 
 /// A step, with what it was made from.
 pub(super) struct WordedStep<'a> {
@@ -22,14 +22,8 @@ pub(super) struct WordedStep<'a> {
 }
 
 impl WordedStep<'_> {
-    /// The one node that the step is about.
     fn node(&self) -> Option<i32> {
-        match &self.executed.action {
-            Action::Start(id) | Action::Replace(id) | Action::Unregister(id) | Action::AwaitVoter(id) => Some(*id),
-            Action::AwaitIsr { broker, .. } => Some(*broker),
-            Action::Stop(ids) if ids.len() == 1 => Some(ids[0]),
-            _ => None,
-        }
+        self.step.node
     }
 
     fn is_same_action(&self, other: &WordedStep<'_>) -> bool {
@@ -114,7 +108,7 @@ impl Planner {
         if first.executed.cannot_register {
             text += super::wording::GO_ON_AT_ONCE;
         }
-        Step { parts: parts(steps), ..Step::lookup(text, lines.join("\n")) }
+        Step { kind: first.step.kind, parts: parts(steps), ..Step::lookup(text, lines.join("\n")) }
     }
 
     /// The steps at the start of `following` that restart further nodes just as `restart` does.
@@ -146,7 +140,7 @@ impl Planner {
         if !interrupts.is_empty() {
             text += &format!(" This interrupts writes to {}.", list(&interrupts));
         }
-        Step { parts: parts(repeats), interrupts, ..Step::lookup(text, None) }
+        Step { kind: StepKind::Repeat, parts: parts(repeats), interrupts, ..Step::lookup(text, None) }
     }
 }
 

@@ -96,6 +96,8 @@ impl Planner {
             text += &format!(" {}", self.describe_impact(impact));
         }
         Step {
+            kind: action.kind(),
+            node: action.node(),
             text,
             command,
             loses: self.names(&impact.lost),

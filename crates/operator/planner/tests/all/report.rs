@@ -52,6 +52,16 @@ fn json_has_the_outcome_and_what_each_step_costs() {
 }
 
 #[test]
+fn json_tells_a_program_what_each_step_does() {
+    let text = crate::advice::input("w1-new-broker-wipes-the-last-copy");
+    let report: Value = serde_json::from_str(&run(json!({"gone": ["1"], "json": true}), &text).stdout).unwrap();
+    let steps = report["answers"][0]["steps"].as_array().unwrap();
+    let place = |kind: &str| steps.iter().position(|step| step["kind"] == kind).expect(kind);
+    assert!(["start", "elect-unclean", "check-leaders", "replace"].map(place).is_sorted());
+    assert_eq!(["start", "replace"].map(|kind| &steps[place(kind)]["node"]), [2, 1]);
+}
+
+#[test]
 fn an_answer_has_all_of_its_commands_or_no_steps() {
     let text = crate::sizes::randomly_placed(1_900, 12);
     let all = run(json!({}), &text).stdout;
