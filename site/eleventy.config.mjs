@@ -13,6 +13,7 @@ import { manual, manualPictures } from './manual/manual.mjs';
 import { chaptersOf, markdown, withoutMarkup } from './markdown.mjs';
 import { inlineCode, mainOf, withStill } from './playground/pages.mjs';
 import { breakable, partHtml, proseHtml, withLinkedNames } from './prose.mjs';
+import { firstOutputHtml } from './runbooks/command_html.mjs';
 import { RUNBOOK_GROUPS } from './runbooks/runbooks.mjs';
 import { searchData } from './search/documents.mjs';
 import { embedCode } from './stories/embed.mjs';
@@ -74,6 +75,7 @@ export default function configure(eleventy) {
     withLinkedNames,
     prose: proseHtml,
     part: partHtml,
+    firstOutput: firstOutputHtml,
     plain: withoutMarkup,
     inline: (/** @type {string} */ source) => markdown.renderInline(source),
     code: codeHtml,

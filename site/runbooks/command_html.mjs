@@ -6,6 +6,9 @@ import { markdown } from '../markdown.mjs';
 import { say } from '../words.mjs';
 import { neededVersion, outputAmong } from './commands.mjs';
 
+/** @import { ToolRun } from '../content/content' */
+/** @import { Command } from './commands.mjs' */
+
 const { escapeHtml } = markdown.utils;
 
 /** Throws if the field is not there. @param {string} output @param {string | undefined} mark */
@@ -30,16 +33,30 @@ function versionHtml(text, lang) {
   return `<p class="needs">${escapeHtml(say('site-needs-version', lang, { version }))}${older}</p>`;
 }
 
-/**
- * @param {import('./commands.mjs').Command} command
- * @param {string} lang
- * @param {import('../content/content').ToolRun[]} runs The commands that the figure ran.
- */
+/** @type {(heading: string, output: string, mark: string | undefined) => string} */
+function withOutput(heading, output, mark) {
+  const block = `<pre tabindex="0"><code>${withMarks(output, mark)}</code></pre>`;
+  return `<div class="tool-run${output.includes('   ') ? ' has-columns' : ''}">${heading}${block}</div>`;
+}
+
+/** @param {string} html */
+const labelHtml = (html) => `<p class="example-output">${html}</p>`;
+
+/** @param {Command} command @param {string} lang @param {ToolRun[]} runs The commands that the figure ran. */
 export function commandHtml({ text, mark, output: written }, lang, runs) {
   const output = written ?? outputAmong(text, runs);
   const command = codeHtml(text, 'sh') + versionHtml(text, lang);
   if (output === undefined) return `<div class="tool-run">${command}</div>`;
-  const label = `<p class="example-output">${escapeHtml(say('site-example-output', lang))}</p>`;
-  const block = `<pre tabindex="0"><code>${withMarks(output, mark)}</code></pre>`;
-  return `<div class="tool-run${output.includes('   ') ? ' has-columns' : ''}">${command}${label}${block}</div>`;
+  return withOutput(command + labelHtml(escapeHtml(say('site-example-output', lang))), output, mark);
+}
+
+/**
+ * What a runbook's first command printed in the figure of one cause.
+ * @type {(command: Command, lang: string, runs: ToolRun[]) => string}
+ */
+export function firstOutputHtml({ text, mark }, lang, runs) {
+  const outputs = text.split('\n').flatMap((line) => outputAmong(line, runs)?.trimEnd() ?? []);
+  if (outputs.length === 0) throw new Error(`A figure must run this command after its symptom: ${text}`);
+  const link = `<a href="#content">${escapeHtml(say('site-first-output', lang))}</a>`;
+  return withOutput(labelHtml(link), outputs.join('\n'), mark);
 }

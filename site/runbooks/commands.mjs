@@ -19,6 +19,7 @@ export const COMMON_PLACEHOLDERS = [
   'config-file',
   'log-dir',
   'server-log',
+  'consumer-log',
   'backup-dir',
 ];
 
@@ -44,8 +45,12 @@ const READING = [
   // Otherwise it joins a group, and creates a topic that is misspelt.
   /^kafka-console-consumer\.sh (?!.*--group).*--partition .*allow\.auto\.create\.topics=false/,
   /^kcat .*-L/,
-  /^(cat|df|dmesg -T|grep|head|iostat|jq|ls|nc -vz|paste|pgrep|sar|sort|tail|vmstat)\b/,
+  /^kubectl describe /,
+  /^(awk|cat|df|dmesg -T|grep|head|iostat|jq|ls|nc -vz|paste|pgrep|sar|sort|tail|vmstat)\b/,
 ];
+
+/** @param {string} info A fence's first line. */
+export const markIn = (info) => info.match(/ mark=\/(.*)\/$/)?.[1];
 
 /** @param {Fence[]} fences @returns {Command[]} */
 export function commandsIn(fences) {
@@ -53,7 +58,7 @@ export function commandsIn(fences) {
     if (!/^sh\b/.test(info)) return [];
     const next = fences[index + 1];
     const output = next?.info === 'text' ? next.content.trimEnd() : undefined;
-    return { text: content.trimEnd(), mark: info.match(/ mark=\/(.*)\/$/)?.[1], output };
+    return { text: content.trimEnd(), mark: markIn(info), output };
   });
 }
 
@@ -74,7 +79,7 @@ export const neededVersion = (text) => VERSIONS.find(({ pattern }) => pattern.te
 /** Whether every program of a command only reads, and none writes to a file. @param {string} text */
 export function onlyReads(text) {
   const unquoted = text.replace(/'[^']*'|<[a-z-]+>/g, 'x');
-  const programs = unquoted.split(/[|;\n]/).map((program) => program.trim());
+  const programs = unquoted.split(/[|;\n]/).map((program) => program.replace(/^[\s(]+/, ''));
   return !unquoted.includes('>') && programs.every((program) => READING.some((pattern) => pattern.test(program)));
 }
 

@@ -3,7 +3,7 @@
 // Reading fails if a part is missing, if a check changes something, or if nothing explains a placeholder.
 
 import { itemsOf, outlineIn } from '../outline.mjs';
-import { COMMON_PLACEHOLDERS, commandsIn, onlyReads, placeholdersIn } from './commands.mjs';
+import { COMMON_PLACEHOLDERS, commandsIn, markIn, onlyReads, placeholdersIn } from './commands.mjs';
 import { figureIn, runbookFiles, SHARED_STEPS } from './files.mjs';
 import { logLinesOf } from './log_lines.mjs';
 
@@ -50,11 +50,27 @@ export function commonPlaceholdersOf(texts) {
   return COMMON_PLACEHOLDERS.filter((name) => placeholdersOf(texts).includes(name));
 }
 
-/** @param {Section} section @param {number} index @param {Section[]} shared */
-function causeOf(section, index, shared) {
-  const check = partOf(section, 'check');
-  const changing = commandsIn(check.fences).find(({ text }) => !onlyReads(text));
-  if (changing) throw new Error(`The check of "${section.title}" must only read, but has: ${changing.text}`);
+/** Throws unless the commands of a section's check only read. @param {Section | undefined} section */
+function checkCommandsOf(section) {
+  const commands = commandsIn(section?.parts.check?.fences ?? []).map(({ text }) => text);
+  const changing = commands.find((text) => !onlyReads(text));
+  if (changing) throw new Error(`The check of "${section?.title}" must only read, but has: ${changing}`);
+  return commands;
+}
+
+/** The command that tells the causes apart. @param {Section | undefined} symptom */
+function firstCommandOf(symptom) {
+  const [command, ...others] = checkCommandsOf(symptom);
+  if (command === undefined || others.length > 0) throw new Error(`The check of "${symptom?.title}" needs one fence.`);
+  return command;
+}
+
+/** @param {Section} section @param {number} index @param {Section[]} shared @param {string} firstCommand */
+function causeOf(section, index, shared, firstCommand) {
+  const repeated = checkCommandsOf(section).find((text) => firstCommand.split('\n').includes(text));
+  if (repeated) throw new Error(`The check of "${section.title}" repeats the first command: ${repeated}`);
+  const sign = partOf(section, 'sign');
+  const output = sign.fences.find(({ info }) => info.startsWith('output'));
   const remedy = partOf(section, 'remedy');
   if (remedy.steps.length === 0) throw new Error(`The remedy of "${section.title}" needs a step "#### name".`);
   return {
@@ -63,7 +79,11 @@ function causeOf(section, index, shared) {
     lead: partOf(section, 'lead').prose,
     /** The ways in which people describe it. Only the search reads them. */
     described: itemsOf(partOf(section, 'described')),
-    check,
+    /** What the first command shows if this is the cause. */
+    sign: sign.prose,
+    /** The first command, if the page shows what it printed in this cause's figure. */
+    example: output && { text: firstCommand, mark: markIn(output.info), output: undefined },
+    check: section.parts.check,
     remedy: remedy.prose,
     steps: remedy.steps.map((step) => withSharedText(step, shared)),
     cost: partOf(section, 'cost').prose,
@@ -80,7 +100,8 @@ export function runbooksIn(lang) {
     const prose = (/** @type {string} */ part) => partOf(symptom, part).prose;
     if (!RUNBOOK_GROUPS.includes(prose('group')))
       throw new Error(`${stem}.en.md: found the group ${prose('group')}; expected ${RUNBOOK_GROUPS.join(', ')}.`);
-    const causes = sections.map((section, index) => causeOf(section, index, shared));
+    const check = partOf(symptom, 'check');
+    const causes = sections.map((section, index) => causeOf(section, index, shared, firstCommandOf(symptom)));
     return {
       name,
       lang,
@@ -88,6 +109,7 @@ export function runbooksIn(lang) {
       title: symptom?.title ?? name,
       group: prose('group'),
       lead: prose('lead'),
+      check,
       lines: logLinesOf(partOf(symptom, 'lines')),
       danger: prose('danger'),
       passes: prose('passes'),
@@ -96,7 +118,10 @@ export function runbooksIn(lang) {
       described: [...itemsOf(partOf(symptom, 'described')), symptom?.parts['more keywords']?.prose ?? []].flat(),
       /** The names of errors and settings whose pages lead here. */
       related: prose('related').split(/\s+/),
-      placeholders: commonPlaceholdersOf(causes.flatMap(({ check, steps }) => [check, ...steps])),
+      placeholders: commonPlaceholdersOf([
+        check,
+        ...causes.flatMap((cause) => [cause.check ?? [], cause.steps].flat()),
+      ]),
       causes,
     };
   });

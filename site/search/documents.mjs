@@ -74,7 +74,7 @@ function runbookDocuments({ lang, title, lead, keywords, described, related, lin
       summary: shortened(withoutMarkup(cause.lead)),
       described: cause.described,
       context: [keywords, ...described].join(' '),
-      text: withoutMarkup([cause.check, ...cause.steps.slice(0, 1)].map(({ prose }) => prose).join(' ')),
+      text: withoutMarkup([cause.sign, cause.check?.prose, cause.steps[0]?.prose].join(' ')),
     })),
   ];
 }

@@ -4,7 +4,7 @@ import { termsOf, type Vocabulary } from '../../web/src/features/finder/search_t
 
 /** Every complaint has these. They count only in a query that has nothing else. */
 export const WEAK_WORDS = `not no cannot error exception warn warning info debug trace fatal caused due java org apache
-  working doesn don didn isn won wont cant unable issue problem question bug help please but even though although
+  working doesn don didn isn won wont cant unable issue problem question bug report help please but even though although
   still some any all only one other another as into than then using used seems possible way like being been am you
   your would could sometimes always cluster now keep every few many much almost just also despite show shows`;
 
@@ -24,6 +24,8 @@ const PHRASES: [RegExp, string][] = [
   [/\bshutdown|\boutage/i, 'down'],
   [/\b(?:comes?|came|coming|is|was) back\b|\bback (?:up|online)\b/i, 'rejoin'],
   [/consumer_offsets|\boffsets topic/i, 'offsetstopic'],
+  [/\bcrash[ -]?loop|\b(?:restart|boot)[ -]loop/i, 'crashloop'],
+  [/\bout[ -]of[ -]order|\bwrong order|\breorder/i, 'misorder'],
   [/\btime[ds]?[ -]out/i, 'timeout'],
 ];
 

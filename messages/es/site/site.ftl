@@ -184,8 +184,6 @@ site-printer-broker = Broker
 site-printer-controller = Controlador
 # en: 9199499b
 site-printer-tool = Herramientas de Kafka
-# en: 5b440a2b
-site-check = Cómo saberlo
 # en: fd73561e
 site-remedy = Remedio
 # en: af878537
@@ -253,6 +251,16 @@ site-needs-version = Necesita Kafka { $version } o posterior.
 site-older-command = Con versiones anteriores, usa
 # en: 62b9da6e
 site-example-output = Salida de ejemplo
+# en: ccda6743
+site-sign = Lo que ves
+# en: 505e3a05
+site-cause = Causa probable
+# en: f38307f5
+site-confirm = Cómo confirmarlo
+# en: 7e2160ba
+site-first-output = Salida de ejemplo del comando inicial
+# en: 675cc6cb
+site-value-consumer-log = El archivo de log de la aplicación consumidora.
 # en: 5f951df2
 site-scope-nodes = brokers y controladores
 # en: 6923ab1e

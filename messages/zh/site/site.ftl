@@ -178,8 +178,6 @@ site-printer-broker = Broker
 site-printer-controller = 控制器
 # en: 9199499b
 site-printer-tool = Kafka 的工具
-# en: 5b440a2b
-site-check = 怎样判断
 # en: fd73561e
 site-remedy = 处理办法
 # en: af878537
@@ -242,6 +240,16 @@ site-needs-version = 需要 Kafka { $version } 或更高版本。
 site-older-command = 旧版本请用
 # en: 62b9da6e
 site-example-output = 输出示例
+# en: ccda6743
+site-sign = 看到的现象
+# en: 505e3a05
+site-cause = 可能的原因
+# en: f38307f5
+site-confirm = 怎样确认
+# en: 7e2160ba
+site-first-output = 页首命令的输出示例
+# en: 675cc6cb
+site-value-consumer-log = 消费者应用的日志文件。
 # en: 5f951df2
 site-scope-nodes = Broker 和控制器
 # en: 6923ab1e

@@ -3,12 +3,29 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
+import { runbookFiles } from '../../../site/runbooks/files.mjs';
 import { desktop } from '../browser/controls.mjs';
 import { openPage, openSite } from '../browser/site.mjs';
 
 const site = await openSite();
 after(() => site.close());
 const top = site.siteAddress;
+
+test('a runbook has its first command, and a table that leads to every cause, on a laptop’s first screen', async () => {
+  const viewport = { width: 1366, height: 650 };
+  const { page } = await openPage(site, { ...desktop, viewport, javaScriptEnabled: false });
+  for (const { name } of runbookFiles) {
+    await page.goto(`${top}runbooks/${name}/`);
+    const { bottom, links, causes } = await page.evaluate(() => ({
+      bottom: document.querySelector('.triage .tool-run + table')?.getBoundingClientRect().bottom,
+      links: [...document.querySelectorAll('.triage td a')].map((link) => link.getAttribute('href')),
+      causes: [...document.querySelectorAll('.cause > h2')].map(({ id }) => `#${id}`),
+    }));
+    assert.ok(Number(bottom) <= viewport.height, `${name}: the table ends at ${bottom} px`);
+    assert.deepEqual(links, causes, name);
+  }
+  await page.close();
+});
 
 test('a figure plays without the engine, a command is copied, and a paste opens in Your cluster', async () => {
   const { page, problems } = await openPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] });

@@ -16,12 +16,8 @@ test('a runbook has an alert and several causes, each with a check, steps, a way
     const causes = causesAt(`runbooks/${name}`);
     assert.ok(causes.length >= 2, name);
     for (const cause of causes) {
-      assert.match(cause, /How to tell.*class="copyable sh".*>What to do<.*data-step.*To undo/s, name);
-      assert.match(
-        cause,
-        /How to tell.*Example output.*>What to do<.*say ended .*\nexpect |not model this cause/s,
-        name,
-      );
+      assert.match(cause, /(Example output|class="copyable sh").*>What to do<.*data-step.*To undo/s, name);
+      assert.match(cause, />What to do<.*say ended .*\nexpect |not model this cause/s, name);
     }
   }
 });

@@ -34,6 +34,19 @@ it('a plain description leads to its runbook, and to the cause that it names', (
   expect(missed).toEqual([]);
 });
 
+it('a symptom leads to its own cause, and not to one that shares its words', () => {
+  const causes = {
+    'messages deleted after 10 minutes although retention is 168 hours': 'records-missing/#cause-6',
+    'consumer group offsets disappear after a day of inactivity': 'records-missing/#cause-3',
+    'offsets.retention.minutes': 'records-missing/#cause-3',
+    'Bug Report: Kafka in CrashLoop': 'under-replicated-partitions/#cause-8',
+    'messages out of order after leader election': 'records-read-twice/#cause-3',
+  };
+  for (const [query, cause] of Object.entries(causes))
+    expect([linksFor(query)[0], search(query)?.fits], query).toEqual([`runbooks/${cause}`, true]);
+  expect(linksFor('Write data when one broker goes down').slice(0, 3)).toContain('runbooks/offline-partition/#cause-1');
+});
+
 it("an error's whole name comes first, however it is written", () => {
   for (const query of ['not_enough_replicas', '“NOT_ENOUGH_REPLICAS”', '\ufeff NotEnoughReplicasException\u00a0'])
     expect(firstThree(query)[0], query).toBe('errors/NOT_ENOUGH_REPLICAS/');

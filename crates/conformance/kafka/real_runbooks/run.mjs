@@ -1,8 +1,10 @@
 // @ts-check
-// Follows three remedies on a real Kafka: a replaced disk, a lost broker and an unclean election. Each command is taken
-// from the built page by its Copy button, and only its placeholders and its address are replaced. Then it runs every
-// other command of Kafka's that the runbooks' checks have.
+// Follows remedies on a real Kafka: new storage for three combined nodes with a dynamic quorum and then, with a separate
+// controller, a replaced disk, a lost broker, an unclean election and a removed broker. Each command is taken from the
+// built page by its Copy button, and only its placeholders and its address are replaced. It also runs every command of
+// Kafka's that the runbooks' checks have.
 // Usage, after a build: node crates/conformance/kafka/real_runbooks/run.mjs [LIBS]. It needs jq.
+// HIGHWATER_CLUSTER=combined or =separate runs only that cluster. HIGHWATER_FIRST_PORT moves the ports.
 
 import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync } from 'node:fs';
@@ -12,10 +14,13 @@ import { commandsIn, filledIn } from '../../../../site/runbooks/commands.mjs';
 import { runbooksIn } from '../../../../site/runbooks/runbooks.mjs';
 import { desktop } from '../../../../web/test/browser/controls.mjs';
 import { openPage, openSite } from '../../../../web/test/browser/site.mjs';
+import { quorumRowsOf } from '../../../../web/test/site/remedies/steps.mjs';
 import { Kafka, until } from '../real_plans/kafka.mjs';
 
 const cache = process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache');
 const libs = resolve(process.argv[2] ?? join(cache, 'highwater/kafka-4.3.1/libs'));
+
+const THREE_REPLICAS = { brokers: '1,2,3', 'replication-factor': 3, 'bytes-per-second': 10_000_000 };
 
 /** @typedef {{ name: string, commands: string[] }[]} Remedy */
 
@@ -49,16 +54,30 @@ async function copyRemedies(causes) {
   return remedies;
 }
 
-const [replaceDisk = [], replaceBroker = [], electUnclean = [], addReplicas = [], growOffsets = []] =
-  await copyRemedies([
-    'under-replicated-partitions/#cause-4',
-    'under-replicated-partitions/#cause-6',
-    'offline-partition/#cause-3',
-    'offline-partition/#cause-1',
-    'coordinator-not-available/#cause-2',
-  ]);
+const [
+  replaceDisk = [],
+  replaceBroker = [],
+  electUnclean = [],
+  addReplicas = [],
+  growOffsets = [],
+  newStorage = [],
+  removeBroker = [],
+  freeDisk = [],
+  fixTimestamps = [],
+] = await copyRemedies([
+  'under-replicated-partitions/#cause-4',
+  'under-replicated-partitions/#cause-6',
+  'offline-partition/#cause-3',
+  'offline-partition/#cause-1',
+  'coordinator-not-available/#cause-2',
+  'records-missing/#cause-5',
+  'under-replicated-partitions/#cause-7',
+  'disk-full/#cause-1',
+  'records-missing/#cause-6',
+]);
 
-const kafka = new Kafka(libs, [1, 2, 3], [9]);
+/** The cluster of the current trial. @type {Kafka} */
+let kafka;
 
 /**
  * Runs a copied command on a broker's machine.
@@ -67,21 +86,27 @@ const kafka = new Kafka(libs, [1, 2, 3], [9]);
  */
 function paste(command = '', values) {
   const text = filledIn(command, { 'config-file': 'config/server.properties', 'backup-dir': 'backup', ...values });
-  const output = kafka.sh(text.replaceAll('localhost:9092', kafka.servers), values.broker);
+  const output = kafka.sh(text.replaceAll('localhost:9092', values.server ?? kafka.servers), values.broker);
   console.log(`broker ${values.broker}$ ${text}\n${output.split('\n').slice(0, 12).join('\n')}`);
   return output;
 }
 
 /** @typedef {(commands: string[], values: Record<string, any>) => unknown} Way */
 
+/** @type {Way} */
+const printsNothing = ([list], values) => assert.equal(paste(list, values), '');
+
 /**
  * What the prose of a step says to do with its commands. Otherwise they are run in order.
  * @type {Record<string, Way>}
  */
 const WAYS = {
-  'check-no-offline': ([list], values) => assert.equal(paste(list, values), ''),
-  'elect-empty': ([list], values) => assert.equal(paste(list, values), ''),
-  'check-spare': (lists, values) => assert.equal(lists.map((list) => paste(list, values)).join(''), ''),
+  'check-no-offline': printsNothing,
+  'check-has-leaders': printsNothing,
+  'check-no-replicas': printsNothing,
+  'check-other-replica': printsNothing,
+  'check-spare': printsNothing,
+  'elect-empty': printsNothing,
   async 'stop-broker'([stop], values) {
     paste(stop, values);
     await kafka.ended(values.broker);
@@ -89,7 +114,16 @@ const WAYS = {
   'read-cluster-id'([read], values) {
     values['cluster-id'] = paste(read, values).trim().split(' ').at(-1);
   },
-  'replace-voter'() {},
+  'check-quorum': ([describe], values) =>
+    until('the other voters have caught up', () =>
+      quorumRowsOf(paste(describe, values)).every((row) => row.id === values.broker || !row.isVoter || row.isCaughtUp),
+    ),
+  async 'replace-voter'([describe, ...commands], values) {
+    const ownRows = () => quorumRowsOf(paste(describe, values)).filter(({ id }) => id === values.broker);
+    await until('the node has caught up', () => ownRows().some(({ isCaughtUp }) => isCaughtUp));
+    const stale = ownRows().find(({ isVoter, isCaughtUp }) => isVoter && !isCaughtUp);
+    if (stale) for (const command of commands) paste(command, { ...values, 'old-directory-id': stale.directory });
+  },
   async 'start-again'([start], values) {
     paste(start, values);
     await isRunning(values.broker);
@@ -204,7 +238,7 @@ async function lostBrokerAndUncleanElection() {
       },
     },
   );
-  const values = { topic: 'ledger', partition: 0, broker: 1, replicas: '1,2,3', 'bytes-per-second': 10_000_000 };
+  const values = { topic: 'ledger', broker: 1, ...THREE_REPLICAS };
   await follow(addReplicas, values, { 'start-broker'() {} });
   const counts = [1, 2, 3].map((id) => stored('ledger', id));
   console.log(`ledger has ${counts} records; only the one that no survivor had is lost.`);
@@ -214,16 +248,42 @@ async function lostBrokerAndUncleanElection() {
 
 async function otherCommands() {
   kafka.tool('console-consumer', '--topic ledger --group billing --from-beginning --max-messages 1');
-  const plan = { broker: 1, brokers: '1,2,3', partitions: 1, 'bytes-per-second': 10_000_000 };
+  const plan = { topic: '__consumer_offsets', broker: 1, ...THREE_REPLICAS };
   await follow(growOffsets, plan, { 'start-broker'() {} });
-  const checks = runbooksIn('en').flatMap(({ causes }) => causes.flatMap(({ check }) => commandsIn(check.fences)));
+  const checks = runbooksIn('en').flatMap((runbook) =>
+    [runbook, ...runbook.causes].flatMap(({ check }) => commandsIn(check?.fences ?? [])),
+  );
   const dir = kafka.sh('dirname data*/ledger-0', 1).trim();
   const values = { topic: 'ledger', partition: 0, offset: 0, group: 'billing', broker: 1, 'log-dir': dir };
   for (const text of new Set(checks.map(({ text }) => text).filter((text) => text.startsWith('kafka-'))))
     assert.doesNotMatch(paste(text, values), /Exception|not a recognized option/);
 }
 
-try {
+/** The disk is not really full. This shows that a broker fetches a replica again whose directory was taken away. */
+async function droppedReplica() {
+  await kafka.kill(3);
+  const values = { topic: 'ledger', partition: 0, broker: 3, 'log-dir': kafka.sh('dirname data*/ledger-0', 3).trim() };
+  const [list, move] = freeDisk.at(-1)?.commands ?? [];
+  await until('ledger is listed', () => paste(list, values).includes('ledger'));
+  kafka.sh('mkdir dropped', 3);
+  paste(move, { ...values, 'backup-dir': 'dropped' });
+  await follow(freeDisk.slice(1, 2), values);
+  await until('all are in sync', () => kafka.tool('topics', '--describe --under-replicated-partitions') === '');
+  assert.equal(stored('ledger', 3), 21);
+}
+
+async function removedBroker() {
+  await kafka.add([4]);
+  await stop(3);
+  await follow(
+    removeBroker,
+    { broker: 3, brokers: '1,2,4' },
+    { 'execute-plan': ([execute], values) => paste(execute?.replace(/ --throttle \S+/, ''), values) },
+  );
+  assert.deepEqual([stored('orders', 4), stored('ledger', 4)], [100, 21]);
+}
+
+async function separate() {
   for (const id of [1, 2, 3]) {
     const dirs = ['data', 'data2'].map((dir) => join(kafka.machine(id), dir));
     appendFileSync(join(kafka.machine(id), 'config/server.properties'), `log.dirs=${dirs}\n`);
@@ -232,7 +292,52 @@ try {
   await replacedDisk();
   await lostBrokerAndUncleanElection();
   await otherCommands();
-  console.log('Every remedy worked.');
-} finally {
-  await kafka.remove();
+  await follow(fixTimestamps, { topic: 'ledger', broker: 1 });
+  await droppedReplica();
+  await removedBroker();
 }
+
+/** Gives each node an empty volume in turn. As on its own machine, `localhost:9092` is that node. */
+async function combined() {
+  await kafka.add([1, 2, 3]);
+  kafka.tool('topics', '--create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2 --config min.insync.replicas=2');
+  const voters = () =>
+    quorumRowsOf(kafka.tool('metadata-quorum', 'describe --replication')).filter((row) => row.isVoter);
+  const oldDirectories = voters().map(({ directory }) => directory);
+  for (const broker of [1, 2, 3]) {
+    produce('orders', 100);
+    await follow(
+      newStorage,
+      { broker, server: kafka.servers.split(',')[broker - 1] },
+      {
+        'mount-volume': () => kafka.sh('rm -r data && mkdir data', broker),
+        'format-disk': ([format], values) => paste(`${format} --no-initial-controllers`, values),
+      },
+    );
+  }
+  const [leader, ...followers] = voters().filter(({ directory }) => !oldDirectories.includes(directory));
+  assert.equal(followers.length, 2);
+  assert.deepEqual(
+    [1, 2, 3].map((id) => stored('orders', id)),
+    [300, 300, 300],
+  );
+  await kafka.kill(Number(leader?.id));
+  await until('another controller has fenced it', () => !/Isr: \d,\d,\d/.test(kafka.tool('topics', '--describe')));
+  produce('orders', 1);
+  assert.deepEqual(
+    followers.map(({ id }) => stored('orders', id)),
+    [301, 301],
+  );
+  console.log('Each node has all 300 records, and the new voters survived the loss of their leader.');
+}
+
+const trials = [
+  { run: combined, brokers: [1, 2, 3], voters: [1, 2, 3], dynamicQuorum: true },
+  { run: separate, brokers: [1, 2, 3, 4], voters: [9], dynamicQuorum: false },
+].filter(({ run }) => run.name === (process.env.HIGHWATER_CLUSTER ?? run.name));
+assert.ok(trials.length > 0, 'HIGHWATER_CLUSTER is combined or separate');
+for (const { run, brokers, voters, dynamicQuorum } of trials) {
+  kafka = new Kafka(libs, brokers, voters, { dynamicQuorum });
+  await kafka.removeAfter(run);
+}
+console.log('Every remedy worked.');

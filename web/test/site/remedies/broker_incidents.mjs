@@ -17,10 +17,6 @@ export const victimIsInSync = (c) => () =>
 /** @param {Cluster} c */
 const hasLeader = (c) => () => c.until(() => c.partition().leader !== null, 10);
 
-/** Running brokers without a replica of the partition. @param {Cluster} c */
-export const outsiders = (c, name = 'payments-0') =>
-  c.shuffled(c.running.filter((id) => !c.partition(name).assigned.includes(id)));
-
 /** Makes the victim a follower of the first partition. @param {Cluster} c */
 function demoteVictim(c) {
   const others = c.partition().assigned.filter((id) => id !== c.victim);
@@ -28,8 +24,8 @@ function demoteVictim(c) {
 }
 
 /** A plan that moves the victim's replica elsewhere. The tool takes only running brokers. @param {Cluster} c */
-function movedAway(c, name = 'payments-0') {
-  const { topic, partition, assigned } = c.partition(name);
+function movedAway(c) {
+  const { topic, partition, assigned } = c.partition();
   const target = c.pick(c.brokers.filter((id) => !assigned.includes(id)));
   return { topic, partition, replicas: assigned.map((id) => (id === c.victim ? target : id)) };
 }
@@ -103,10 +99,7 @@ function startMove(c, plan, flags) {
 }
 
 /** @param {Cluster} c @param {unknown} replicas */
-export const hasReplicas =
-  (c, replicas, name = 'payments-0') =>
-  () =>
-    `${c.partition(name).assigned}` === `${replicas}`;
+const hasReplicas = (c, replicas) => () => `${c.partition().assigned}` === `${replicas}`;
 
 /** @param {(c: Cluster) => void} fail @param {Symptom['byHand']} [byHand] @returns {Incident} */
 const lostQuorum = (fail, byHand = {}) => ({
@@ -177,6 +170,7 @@ export const BROKER_INCIDENTS = {
   },
   'under-replicated-partitions#5': slowFollower,
   'under-replicated-partitions#6': {
+    downsVictim: true,
     cause(c) {
       c.withSecondFault(() => c.end('lose-disk', c.victim));
       return { isCured: () => c.stateOf(c.victim) === 'running' && hasLeader(c)() };
@@ -187,16 +181,24 @@ export const BROKER_INCIDENTS = {
       c.withSecondFault(() => c.end('stop', c.victim), HEALED);
       c.removed.add(c.victim);
       const hosted = () => c.board.partitions.filter(({ assigned }) => assigned.includes(c.victim));
-      return { each: hosted().map(({ name }) => movedAway(c, name)), isCured: () => hosted().length === 0 };
+      return { isCured: () => hosted().length === 0 };
+    },
+  },
+  'under-replicated-partitions#8': {
+    cause(c) {
+      c.do('produce payments key=big{n} count=3 size=500KB partition=0 from=shop', 'run 1s');
+      c.do(`bandwidth b${c.victim} 100KB/s only=disk`);
+      c.withSecondFault(() => c.end('crash', c.victim));
+      c.do(`start b${c.victim}`, `run until b${c.victim} disk=recovering`, 'run 5s', `crash b${c.victim}`);
+      return { byHand: { 'relax-probe'() {} }, isCured: victimIsInSync(c) };
     },
   },
 
   'offline-partition#1': {
     replicas: 1,
     cause(c) {
-      c.withSecondFault(() => c.end(c.pick(['stop', 'crash']), c.victim));
-      const replicas = [c.victim, ...outsiders(c).slice(0, 2)];
-      return { values: { replicas }, isCured: hasReplicas(c, replicas) };
+      c.withSecondFault(() => c.end(c.pick(['stop', 'crash', 'power-loss']), c.victim));
+      return { isCured: () => c.partition().isr.length === 3 };
     },
   },
   'offline-partition#2': {

@@ -2,7 +2,7 @@
 // For each cause of the runbooks about producers, consumers and old records, how it comes about on a seeded cluster.
 
 import assert from 'node:assert/strict';
-import { dropFollowers, HEALED, hasReplicas, outsiders } from './broker_incidents.mjs';
+import { dropFollowers, HEALED } from './broker_incidents.mjs';
 
 /** @import { Cluster } from './cluster.mjs' */
 /** @import { Incident, Symptom } from './incident.mjs' */
@@ -135,7 +135,7 @@ export const CLIENT_INCIDENTS = {
     },
     cause(c) {
       c.withSecondFault(() => c.do('config topic payments min.insync.replicas=2', 'run 1s'));
-      return { values: { replicas: [c.victim, ...outsiders(c).slice(0, 2)] }, isCured: () => delivers(c) };
+      return { isCured: () => delivers(c) };
     },
   },
   'min-isr-has-no-effect#3': {
@@ -257,14 +257,9 @@ export const CLIENT_INCIDENTS = {
       readAndLeave(c);
       c.withSecondFault(() => c.end(c.pick(['stop', 'crash']), c.victim));
       const topic = '__consumer_offsets';
-      const replicas = outsiders(c, `${topic}-0`).concat(c.victim).slice(0, 3);
-      // The console has no jq. crates/conformance/kafka/real_runbooks runs the page's own command.
-      const writePlan = () =>
-        c.type(`echo '${JSON.stringify({ partitions: [{ topic, partition: 0, replicas }] })}' > plan.json`);
       return {
         values: { topic },
-        byHand: { 'write-offsets-plan': writePlan },
-        isCured: () => hasReplicas(c, replicas, `${topic}-0`)() && readsAll(c, 'second'),
+        isCured: () => c.partition(`${topic}-0`).isr.length === 3 && readsAll(c, 'second'),
       };
     },
   },
@@ -298,7 +293,7 @@ export const CLIENT_INCIDENTS = {
       const below = c.partition().replicas[0]?.logEndOffset;
       c.withSecondFault(() => {}, HEALED);
       c.do(...c.partition().assigned.map((id) => `retention b${id} payments-0 below=${below}`));
-      return { values: { milliseconds: 86_400_000 }, isCured: () => readsAll(c, 'second', 'group.id=billing') };
+      return { isCured: () => readsAll(c, 'second', 'group.id=billing') };
     },
   },
   'offset-out-of-range#2': {
@@ -326,12 +321,11 @@ export const CLIENT_INCIDENTS = {
     cluster: { 'auto.create.topics.enable': true, 'log.retention.ms': undefined },
     cause(c) {
       c.withSecondFault(() => c.do('delete-topic payments', 'run 1s', 'produce payments key=new{n} count=3', 'run 4s'));
-      const replicas = [...c.partition().assigned, ...outsiders(c).slice(0, 2)];
       return {
-        values: { replicas, partitions: 3 },
+        values: { partitions: 3 },
         // A broker that is down still has the deleted topic's records, which the page says are gone.
         mayLose: ({ topic, key }) => topic === 'payments' && !key?.startsWith('new'),
-        isCured: () => hasReplicas(c, replicas)() && c.partitionsOf('payments').length === 3,
+        isCured: () => c.partition().isr.length === 3 && c.partitionsOf('payments').length === 3,
       };
     },
   },
@@ -420,11 +414,25 @@ export const CLIENT_INCIDENTS = {
       /** @type {Symptom['byHand']} */
       const byHand = {
         'mount-volume'() {
-          c.do(...['/data/1', '/data/2'].map((dir) => `replace-disk b${c.victim} ${dir}`));
-          c.ruin(c.victim);
+          c.end('lose-disk', c.victim);
         },
       };
       return { byHand, isCured: () => c.partition().isr.includes(c.victim) };
+    },
+  },
+  'records-missing#6': {
+    cause(c) {
+      c.withSecondFault(() => {}, HEALED);
+      c.do(`topic events assignment=${c.victim} retention.ms=10000`, 'run 10s');
+      const survives = (/** @type {string} */ key) => {
+        c.do(`request produce b${c.victim} events-0 key=${key} timestamp=1`, 'run 5s');
+        return c
+          .partition('events-0')
+          .replicas.every(({ logStartOffset, logEndOffset }) => logStartOffset < logEndOffset);
+      };
+      assert.ok(!survives('early'));
+      // The model has no LogAppendTime. crates/conformance/kafka/real_runbooks runs that command.
+      return { values: { topic: 'events' }, byHand: { 'fix-timestamps'() {} }, isCured: () => survives('late') };
     },
   },
 
@@ -447,6 +455,25 @@ export const CLIENT_INCIDENTS = {
         byHand: { 'use-idempotence': newProducer(c, 'enable.idempotence=true') },
         isCured: () => delivers(c, 'careful', loseResponse),
       };
+    },
+  },
+  'records-read-twice#3': {
+    cluster: { 'auto.leader.rebalance.enable': false },
+    cause(c) {
+      c.withSecondFault(() => {}, HEALED);
+      const refresh = 'metadata.max.age.ms=2000 request.timeout.ms=15000';
+      const keepsOrder = (/** @type {string} */ from) => {
+        c.until(() => !c.partition().underReplicated);
+        const send = (/** @type {number} */ n) => `produce payments key=${from}${n} partition=0 from=${from}`;
+        c.do(send(0), 'run 1s', `isolate b${c.partition().leader}`, send(1), 'run 10s', send(2), 'run 1s', 'heal all');
+        c.do('run 20s');
+        const [first, second] = [1, 2].map((n) => recordOf(c, from + n)?.copies.find(({ leads }) => leads)?.offset);
+        return (first ?? Number.NaN) < (second ?? Number.NaN);
+      };
+      c.do(`producer hasty enable.idempotence=false ${refresh}`);
+      assert.ok(!keepsOrder('hasty'));
+      const byHand = { 'use-idempotence': newProducer(c, `enable.idempotence=true ${refresh}`) };
+      return { values: { offset: 0 }, byHand, isCured: () => keepsOrder('careful') };
     },
   },
 

@@ -3,11 +3,26 @@
 // unequal length, a compacted topic whose records are older than the default retention, and usually a second fault.
 
 import { seeded } from '../../engine/random.mjs';
+import { Terminal } from './terminal.mjs';
 
 /** @import { PartitionView } from '../../../src/engine/view' */
 
 /** Something that a remedy must not do. Any other error is a fault of the page's commands, or of this test. */
 export class Harm extends Error {}
+
+/**
+ * @typedef {object} ClusterOptions
+ * @property {string} [story] The lines of a given cluster, in place of a random one.
+ * @property {number} [brokers]
+ * @property {number} [replicas]
+ * @property {Record<string, unknown>} [cluster] Settings.
+ * @property {Record<string, unknown>} [topic] Settings of `payments`.
+ * @property {boolean} [isCombined] The victim and two other brokers are the voters of a dynamic quorum.
+ * @property {boolean} [downsVictim] The second fault then spares the voters, or there would be no controller.
+ */
+
+const COMBINED = 'controllers=3 process.roles=broker,controller kraft.version=1';
+const VOTERS = [1, 2, 3];
 
 const VIEWPORT = {
   records: 0,
@@ -58,43 +73,59 @@ export class Cluster {
   /** @type {any} */
   #board;
 
+  /** @type {number[]} */
+  brokers = [];
+  victim = 0;
+  other = 0;
+  terminal = new Terminal();
+
+  /** @param {any} engine @param {number} seed @param {ClusterOptions} options */
+  constructor(engine, seed, options) {
+    this.random = seeded(seed);
+    const story = options.story ?? this.#randomStory(seed, options);
+    /** The brokers that are also controllers, in a dynamic quorum. */
+    this.voters = story.includes(COMBINED) ? VOTERS : [];
+    this.session = engine.open(`${story}\nbegin`);
+    this.shell = engine.startShell();
+    this.position = this.session.timeline(0).end.position;
+    if (options.story) this.brokers = this.running;
+    else this.write('payments', 'audit', 'clicks', 'prices');
+    this.do('run 4s');
+  }
+
   /**
    * `payments` is the topic with the symptom, and `victim` one of the brokers of its first partition. `audit` is led
    * by the victim and followed by `other`, which has the second fault.
-   * @param {any} engine
    * @param {number} seed
-   * @param {{ brokers?: number, replicas?: number, cluster?: object, topic?: object }} options
+   * @param {ClusterOptions} options
    */
-  constructor(engine, seed, { brokers, replicas, cluster, topic } = {}) {
-    this.random = seeded(seed);
+  #randomStory(seed, { brokers, replicas, cluster, topic, isCombined, downsVictim }) {
     this.brokers = Array.from({ length: brokers ?? this.between(4, 6) }, (_, index) => index + 1);
     const count = this.brokers.length;
     const factor = replicas ?? this.between(3, count - 1);
     const assignment = Array.from({ length: this.between(2, 3) }, () => this.shuffled(this.brokers).slice(0, factor));
-    this.victim = this.pick(assignment[0] ?? []);
-    this.other = this.pick(this.brokers.filter((id) => id !== this.victim));
+    const [first = []] = assignment;
+    const mayBeVictim = (/** @type {number} */ id) => !isCombined || VOTERS.includes(id);
+    if (!first.some(mayBeVictim)) first[0] = this.pick(VOTERS);
+    this.victim = this.pick(first.filter(mayBeVictim));
+    const spared = isCombined && downsVictim ? VOTERS : [this.victim];
+    this.other = this.pick(this.brokers.filter((id) => !spared.includes(id)));
     const elr = { 'eligible.leader.replicas.version': this.pick([0, 1, 1]) };
     const minimum = { 'min.insync.replicas': Math.min(2, factor) };
     const lasting = { 'retention.ms': 3_600_000 };
     const anywhere = () => this.shuffled(this.brokers).slice(0, this.between(1, 3));
-    this.session = engine.open(
-      [
-        `cluster brokers=${count} seed=${seed} ${pairs({ ...SETTINGS, ...elr, ...cluster })}`,
-        `topic payments assignment=${assignment.join('/')} ${pairs({ ...minimum, ...lasting, ...topic })}`,
-        `topic audit assignment=${this.victim},${this.other} min.insync.replicas=1 ${pairs(lasting)}`,
-        `topic clicks assignment=${anywhere()} min.insync.replicas=1 ${pairs(lasting)}`,
-        `topic prices assignment=${anywhere()} min.insync.replicas=1 cleanup.policy=compact`,
-        'producer shop',
-        'begin',
-      ].join('\n'),
-    );
-    this.shell = engine.startShell();
-    this.position = this.session.timeline(0).end.position;
-    this.write('payments', 'audit', 'clicks', 'prices');
-    this.do('run 4s');
+    return [
+      `cluster brokers=${count} seed=${seed} ${isCombined ? COMBINED : ''} ${pairs({ ...SETTINGS, ...elr, ...cluster })}`,
+      `topic payments assignment=${assignment.join('/')} ${pairs({ ...minimum, ...lasting, ...topic })}`,
+      `topic audit assignment=${this.victim},${this.other} min.insync.replicas=1 ${pairs(lasting)}`,
+      `topic clicks assignment=${anywhere()} min.insync.replicas=1 ${pairs(lasting)}`,
+      `topic prices assignment=${anywhere()} min.insync.replicas=1 cleanup.policy=compact`,
+      'producer shop',
+    ].join('\n');
   }
 
   free() {
+    this.terminal.remove();
     this.shell.free();
     this.session.free();
   }

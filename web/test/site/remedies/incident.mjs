@@ -1,11 +1,13 @@
 // @ts-check
 // Plays one incident: causes its symptom, follows a remedy, and judges the result by the ledger.
 
+import { commandsIn } from '../../../../site/runbooks/commands.mjs';
 import { Cluster, Harm } from './cluster.mjs';
 import { Reader } from './reader.mjs';
 import { bringBack, rowsOf, startOthers } from './steps.mjs';
 
 /** @import { Step, Text } from '../../../../site/outline.mjs' */
+/** @import { Command } from '../../../../site/runbooks/commands.mjs' */
 /** @import { LedgerRow } from '../../../src/engine/view' */
 
 /**
@@ -65,17 +67,17 @@ function judge(before, after, { mayLose, mayRepeat }) {
  * Throws a `Harm` if the remedy loses or repeats records beyond the page's warnings, or does not end the symptom.
  * @param {unknown} engine
  * @param {Incident} incident
- * @param {{ check?: Text, steps: Step[] }} advice
+ * @param {{ example?: Command | undefined, check?: Text | undefined, steps: Step[] }} advice
  * @param {number} seed
  */
-export function play(engine, incident, { check, steps }, seed) {
+export function play(engine, incident, { example, check, steps }, seed) {
   const cluster = new Cluster(engine, seed, incident);
   try {
     const symptom = incident.cause(cluster);
     const readers = (symptom.each ?? [{}]).map(
       (values) => new Reader(cluster, { ...symptom.values, ...values }, symptom.byHand),
     );
-    if (check) readers[0]?.check(check);
+    readers[0]?.check([example ?? [], commandsIn(check?.fences ?? [])].flat());
     const before = recoverable(cluster);
     for (const reader of readers) reader.follow(steps);
     if (!symptom.isCured()) throw new Harm('The symptom is still there.');

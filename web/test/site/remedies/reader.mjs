@@ -9,6 +9,7 @@ import { Harm } from './cluster.mjs';
 import { STEPS } from './steps.mjs';
 
 /** @import { Step, Text } from '../../../../site/outline.mjs' */
+/** @import { Command } from '../../../../site/runbooks/commands.mjs' */
 
 /** By `runbook#number`. */
 export const causes = new Map(
@@ -16,8 +17,8 @@ export const causes = new Map(
 );
 
 /** The model has no machines, so these print nothing. */
-const NOT_MODELLED = /^(cp|df|dmesg|grep|iostat|ls|nc|pgrep|sar|vmstat|kafka-dump-log.*CreateTime)\b/;
-const PATHS = { 'config-file': 'server.properties', 'log-dir': '/data', 'server-log': 'log', 'backup-dir': '/backup' };
+const NOT_MODELLED = /^(cp|df|dmesg|grep|iostat|kubectl|ls|nc|pgrep|sar|vmstat|kafka-dump-log.*CreateTime)\b/;
+const PATHS = { 'consumer-log': 'log', 'log-dir': '/data', 'server-log': 'log', 'backup-dir': '/backup' };
 
 export class Reader {
   /**
@@ -32,12 +33,13 @@ export class Reader {
     this.byHand = byHand;
   }
 
-  /** Runs a check, which must show its marked field and leave the topics alone. @param {Text} check */
-  check({ fences }) {
+  /** Runs checks, which must show their marked fields and leave the topics alone. @param {Command[]} commands */
+  check(commands) {
     const topics = () => `${this.cluster.board.partitions.map(({ name, assigned }) => `${name}:${assigned}`)}`;
     const before = topics();
-    for (const { text, mark } of commandsIn(fences)) {
-      const { output } = this.#execute(text.replace(/<(host|port|gc-log)>/g, '$1'), this.values);
+    for (const { text, mark } of commands) {
+      const lines = text.replace(/<(host|port|pod|gc-log)>/g, '$1').split('\n');
+      const output = lines.map((line) => this.#execute(line, this.values).output).join('\n');
       if (mark && !text.includes('| jq')) assert.match(output, new RegExp(mark, 'm'), `${text}\n${output}`);
     }
     if (topics() !== before) throw new Harm('The check has changed the cluster.');
@@ -78,9 +80,18 @@ export class Reader {
 
   /** @param {string} template @param {Record<string, any>} values */
   #execute(template, values) {
-    const text = filledIn(template, values);
+    // The console tells a controller by the name of its file.
+    const text = filledIn(template, { 'config-file': `c${values.broker}.properties`, ...values });
+    if (/\bawk '/.test(text)) return this.cluster.terminal.run(text, (tool) => this.#outputOf(tool));
     const output = this.#onMachine(text, values.broker);
     return output === undefined ? this.cluster.type(text.replace(/ \| jq .*/, '')) : { output, failed: false };
+  }
+
+  /** @param {string} tool */
+  #outputOf(tool) {
+    const { output, failed } = this.cluster.type(tool);
+    assert.ok(!failed, `${tool}\n${output}`);
+    return output;
   }
 
   /** Runs what the console lacks. Returns undefined for any other command. @param {string} text @param {number} id */
@@ -120,5 +131,7 @@ export class Reader {
     );
     if (blocked) throw new Harm(`Stopping broker ${id} blocks the writes to ${blocked.name}.`);
     this.cluster.end('stop', id);
+    if (this.cluster.voters.includes(id) && !this.cluster.until(() => this.cluster.board.quorum?.state === 'active'))
+      throw new Harm(`Stopping node ${id} stops the quorum.`);
   }
 }

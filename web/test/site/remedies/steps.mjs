@@ -22,6 +22,14 @@ export function rowsOf(output) {
   });
 }
 
+/** The rows of `kafka-metadata-quorum.sh describe --replication`. @param {string} output */
+export function quorumRowsOf(output) {
+  return (output.match(/^\d.*/gm) ?? []).map((row) => {
+    const [id, directory, , lag] = row.split(/\s+/);
+    return { id: Number(id), directory, isCaughtUp: Number(lag) <= 2, isVoter: !row.includes('Observer') };
+  });
+}
+
 /** The row of the partition that the reader is working on. @param {Reader} reader */
 export function ownRow({ cluster, values: { topic, partition } }) {
   const rows = rowsOf(cluster.type(`kafka-topics.sh --describe --topic ${topic}`).output);
@@ -104,11 +112,7 @@ export const STEPS = {
   'check-has-leaders': checkNoOffline,
   'check-topic-online': (reader, step) => bringBack(reader, rowsOf(reader.run(step))),
   'check-spare'(reader, step) {
-    const lacksReplicas = () =>
-      rowsOf(reader.runAll(step)).some(
-        ({ isr, replicas, leader }) =>
-          leader !== undefined && isr.includes(reader.values.broker) && isr.length < replicas.length,
-      );
+    const lacksReplicas = () => rowsOf(reader.run(step)).some(({ isr, replicas }) => isr.length < replicas.length);
     if (lacksReplicas()) startOthers(reader);
     assert.ok(
       reader.cluster.until(() => !lacksReplicas()),
@@ -121,20 +125,40 @@ export const STEPS = {
   },
   'check-other-replica'(reader, step) {
     if (rowsOf(reader.run(step)).length > 0) startOthers(reader);
-    for (const { topic, partition, replicas } of rowsOf(reader.run(step)).filter((row) => row.replicas.length === 1)) {
-      const more = reader.cluster.running.filter((id) => !replicas.includes(id)).slice(0, 2);
-      const values = { topic, partition, broker: replicas[0], replicas: [...replicas, ...more] };
-      reader.goTo('offline-partition#1', values);
-    }
+    for (const { topic, replicas } of rowsOf(reader.run(step)).filter((row) => row.replicas.length === 1))
+      reader.goTo('offline-partition#1', { topic, broker: replicas[0] });
     assert.ok(reader.cluster.until(() => rowsOf(reader.run(step)).length === 0));
   },
   'check-no-move': (reader, step) => assert.match(reader.run(step), /No partition reassignments/),
   'read-cluster-id'(reader, step) {
     reader.values['cluster-id'] = reader.run(step).split(' ').at(-1)?.trim();
   },
-  // No broker of these clusters is a controller.
-  'check-quorum'() {},
-  'replace-voter'() {},
+  'check-quorum'(reader, step) {
+    const { cluster, values } = reader;
+    if (!cluster.voters.includes(values.broker)) return;
+    const othersAreCaughtUp = () =>
+      quorumRowsOf(reader.run(step)).every(
+        ({ id, isVoter, isCaughtUp }) => id === values.broker || !isVoter || isCaughtUp,
+      );
+    if (!othersAreCaughtUp()) startOthers(reader);
+    assert.ok(cluster.until(othersAreCaughtUp), reader.run(step));
+  },
+  'replace-voter'(reader, step) {
+    const { cluster, values } = reader;
+    if (!cluster.voters.includes(values.broker)) return;
+    const ownRows = () => quorumRowsOf(reader.run(step)).filter(({ id }) => id === values.broker);
+    assert.ok(cluster.until(() => ownRows().some(({ isCaughtUp }) => isCaughtUp)));
+    const stale = ownRows().find(({ isVoter, isCaughtUp }) => isVoter && !isCaughtUp);
+    if (stale) for (const index of [1, 2]) reader.run(step, index, { 'old-directory-id': stale.directory });
+  },
+  'raise-retention'(reader, step) {
+    // A reader may well paste the example. Source: the default of log.retention.hours is 168.
+    const milliseconds = Number(step.prose.match(/\d{6,}/));
+    assert.ok(milliseconds > 168 * 3_600_000, 'The example lowers the default retention.');
+    reader.run(step, 0, { milliseconds });
+  },
+  // The model cannot remove one replica's directory. crates/conformance/kafka/real_runbooks follows this step.
+  'drop-replica': (reader, step) => reader.run(step),
   'elect-empty'(reader, step) {
     for (const { topic, partition } of listedWithBroker(reader, step).filter(
       (row) => survivorsOf(reader, row).length === 0,
@@ -150,10 +174,30 @@ export const STEPS = {
   'await-no-move': repeatUntil((output) => !output.includes('payments-0')),
   'verify-plan': repeatUntil((output) => /completed/.test(output) && !/in progress/.test(output)),
   'restore-network': ({ cluster }) => cluster.do('heal all', 'run 2s'),
+  'list-replicas'(reader, step) {
+    const { topic, partition, replicas } = reader.values;
+    assert.match(reader.run(step), new RegExp(`^${topic} ${partition} ${ownRow(reader).replicas}$`, 'm'));
+    reader.cluster.terminal.write('moves.txt', `${topic} ${partition} ${replicas}`);
+  },
+  'add-replicas': (reader, step) => reader.run(step, 0, { 'replication-factor': 3, brokers: reader.cluster.running }),
+  'replace-replicas': (reader, step) => reader.run(step, 0, { brokers: reader.cluster.running }),
+  'write-plan'(reader, step) {
+    const { terminal, running } = reader.cluster;
+    const allRun = (/** @type {string} */ line) =>
+      line
+        .split(/[ ,]/)
+        .slice(2)
+        .every((id) => running.includes(Number(id)));
+    terminal.write('moves.txt', terminal.read('moves.txt').split('\n').filter(allRun).join('\n'));
+    reader.run(step);
+    reader.cluster.type(`echo '${JSON.stringify(JSON.parse(terminal.read('plan.json')))}' > plan.json`);
+  },
   'execute-plan'(reader, step) {
-    const { cluster, values } = reader;
-    const rows = values.partitions ? cluster.partitionsOf(values.topic) : [cluster.partition(ownRow(reader).name)];
-    const isOneDown = rows.some(({ assigned }) => assigned.some((id) => !cluster.running.includes(id)));
+    const { cluster } = reader;
+    /** @type {{ partitions: { topic: string, partition: number }[] }} */
+    const { partitions } = JSON.parse(cluster.terminal.read('plan.json'));
+    const current = partitions.flatMap(({ topic, partition }) => cluster.partition(`${topic}-${partition}`).assigned);
+    const isOneDown = current.some((id) => !cluster.running.includes(id));
     const edit = (/** @type {string} */ text) => (isOneDown ? text.replace(/ --throttle \S+/, '') : text);
     reader.run(step, 0, { 'bytes-per-second': 10_000_000 }, edit);
   },
@@ -161,11 +205,11 @@ export const STEPS = {
     reader.cluster.do('run 1s');
     reader.run(step);
   },
+  'check-no-replicas': (reader, step) => assert.equal(reader.run(step), ''),
   unregister(reader, step) {
     const { cluster, values } = reader;
-    if (rowsOf(reader.run(step)).length > 0) return;
     if (cluster.stateOf(values.broker) !== 'down') cluster.end('stop', values.broker);
-    reader.run(step, 1);
+    reader.run(step);
   },
   'stop-consumers': (reader, step) => assert.match(reader.run(step), /has no active members/),
   'find-truncation'(reader, step) {
