@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
 import { WORKERS } from '../tools/build/module_files.mjs';
+import { packedModule } from '../tools/build/packed_module.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
@@ -30,10 +31,11 @@ export default defineConfig({
 function modulesBesideTheScripts() {
   return {
     name: 'modules-beside-the-scripts',
-    generateBundle() {
+    async generateBundle() {
       for (const name of WORKERS) {
-        const source = readFileSync(`${top}web/engine/${name}_bg.wasm`);
-        this.emitFile({ type: 'asset', fileName: `highwater-playground.${name}.wasm`, source });
+        const fileName = `highwater-playground.${name}.wasm`;
+        this.emitFile({ type: 'asset', fileName, source: readFileSync(`${top}web/engine/${name}_bg.wasm`) });
+        this.emitFile({ type: 'asset', fileName: `${fileName}.xz`, source: await packedModule(name) });
       }
     },
   };

@@ -22,7 +22,7 @@ export function takeOverDownloads(byAddress: StartedDownloads): void {
 }
 
 /** How much of a file has arrived. It dispatches `change`. */
-class Progress extends EventTarget {
+export class Progress extends EventTarget {
   /** Null while the file's size is not known. */
   percent: number | null = null;
 

@@ -3,32 +3,35 @@
 // (web/one_file.config.mjs). Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes
 // the file.
 
-import { download, engineProgress, withTimeout } from './download';
+import { download, engineProgress, type Progress, withTimeout } from './download';
 import { isServedFromPackage, packageUrl } from './package_url';
 
-/**
- * Prefers the engine packed with xz, which is a quarter smaller than with a server's gzip. Only the package's own
- * folder has that file; a bundler publishes only the plain one.
- */
-export function compileEngine(): Promise<WebAssembly.Module> {
-  return isServedFromPackage ? compilePackedEngine().catch(compilePlainEngine) : compilePlainEngine();
+export async function compileEngine(): Promise<WebAssembly.Module> {
+  const plain = new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url);
+  return compileSmallest('highwater-playground.wasm.xz', plain, engineProgress);
 }
 
 export async function compilePlanner(): Promise<WebAssembly.Module> {
-  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.planner.wasm', import.meta.url)));
+  const plain = new URL(/* @vite-ignore */ './highwater-playground.planner.wasm', import.meta.url);
+  return compileSmallest('highwater-playground.planner.wasm.xz', plain);
 }
 
 export async function compileLossSearch(): Promise<WebAssembly.Module> {
-  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.loss.wasm', import.meta.url)));
+  const plain = new URL(/* @vite-ignore */ './highwater-playground.loss.wasm', import.meta.url);
+  return compileSmallest('highwater-playground.loss.wasm.xz', plain);
 }
 
-async function compilePlainEngine(): Promise<WebAssembly.Module> {
-  const address = new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url);
-  return compile(await download(address, engineProgress));
+/**
+ * Prefers the module packed with xz, which is a quarter smaller than with a server's gzip. Only the package's own
+ * folder has that file; a bundler publishes only the plain one.
+ */
+function compileSmallest(packedFile: string, plain: URL, progress?: Progress): Promise<WebAssembly.Module> {
+  const compilePlain = async () => compile(await download(plain, progress));
+  return isServedFromPackage ? compilePacked(packedFile, progress).catch(compilePlain) : compilePlain();
 }
 
-async function compilePackedEngine(): Promise<WebAssembly.Module> {
-  const packed = download(packageUrl('highwater-playground.wasm.xz'), engineProgress);
+async function compilePacked(file: string, progress?: Progress): Promise<WebAssembly.Module> {
+  const packed = download(packageUrl(file), progress);
   const decoder = withTimeout('the xz decoder', import('xz-decompress'));
   // If the decoder fails to load, cancel the xz download, which would compete with that of the plain file.
   decoder.catch(async () => (await packed).cancel()).catch(() => {});

@@ -227,8 +227,9 @@ async function withoutUncaughtErrors(work) {
 }
 
 const stepOf = await tour();
-const packed = 'highwater-playground.wasm.xz';
 const plain = 'highwater-playground.wasm';
+/** A plain module is asked for only when the packed one has failed. @param {string} file */
+const withPacked = (file) => (file.endsWith('.wasm') ? [`${file}.xz`, file] : [file]);
 /**
  * Other pages, their files, the scripts of figures and the licences. All stories' reels load alike, so one test below
  * stands for them.
@@ -245,14 +246,14 @@ const files = playgroundFiles().filter((file) =>
 
 test('the drawing of a quorum comes on demand, and the search for a lost record only with that search', () => {
   assert.ok(stepOf.get('highwater-playground.extension.js'));
-  const [search, planner] = ['loss', 'planner'].map((name) => stepOf.get(`highwater-playground.${name}.wasm`));
+  const [search, planner] = ['loss', 'planner'].map((name) => stepOf.get(`highwater-playground.${name}.wasm.xz`));
   assert.ok(search && planner && onDemand.indexOf(search) > onDemand.indexOf(planner));
 });
 
-test('the tour downloads every file, except the plain module', () => {
+test('the tour downloads every file, except the plain modules', () => {
   assert.deepEqual(
     files.filter((file) => !stepOf.has(file)),
-    [plain],
+    ['highwater-playground.loss.wasm', 'highwater-playground.planner.wasm', plain],
   );
 });
 
@@ -273,15 +274,17 @@ const downloads = separateDownloads();
 for (const file of downloads.filter((file) => file === plain || stepOf.get(file) === null)) {
   test(`${file} hangs, then fails`, () =>
     withoutUncaughtErrors(async (page) => {
-      // The plain module is asked for only when the packed one has failed.
-      const server = await obstruct(page, file === plain ? [packed, plain] : [file]);
+      const server = await obstruct(page, withPacked(file));
       await goThrough(page, server, FOR_ACTING.test(file) ? acting : [...acting, ...afterPrefetch]);
     }));
 }
 
 // A page load is dear. Files of different steps can take their turns on one page, because each is first needed by its
 // step.
-const filesOfSteps = onDemand.map((step) => ({ step, own: downloads.filter((file) => stepOf.get(file) === step) }));
+const filesOfSteps = onDemand.map((step) => ({
+  step,
+  own: downloads.filter((file) => stepOf.get(withPacked(file)[0]) === step),
+}));
 for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++) {
   const turns = filesOfSteps.flatMap(({ step, own }) => own.slice(round, round + 1).map((file) => ({ step, file })));
   test(`files that come on demand, round ${round + 1}`, (context) =>
@@ -289,7 +292,7 @@ for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++)
       for (const step of acting) await take(page, step);
       for (const { step, file } of turns) {
         await context.test(`${file} hangs, then fails`, async () =>
-          goThrough(page, await obstruct(page, [file]), [step]),
+          goThrough(page, await obstruct(page, withPacked(file)), [step]),
         );
       }
     }));
