@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { chosenSteps } from './run/checks.mjs';
 import { root, script } from './run/command.mjs';
 import { setUpChromium, setup } from './run/setup.mjs';
-import { outcomeLine, runSteps } from './run/steps.mjs';
+import { report, runSteps } from './run/steps.mjs';
 
 await script(async () => {
   const steps = chosenSteps(process.argv.slice(2));
@@ -20,9 +20,5 @@ await script(async () => {
     ...(process.env.CI ? { CARGO_INCREMENTAL: '0' } : {}),
   };
 
-  const outcomes = await runSteps(steps, env);
-  for (const outcome of outcomes) console.log(outcomeLine(outcome));
-  const failed = outcomes.filter(({ passed }) => !passed).length;
-  console.log(`${outcomes.length - failed} passed, ${failed} failed`);
-  if (failed > 0) process.exitCode = 1;
+  report(await runSteps(steps, env));
 });

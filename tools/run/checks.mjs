@@ -84,7 +84,9 @@ function checksOf(owners, build) {
     PAGE_OWNERS.filter((owner) => owners.includes(owner)).flatMap((owner) => testFiles(owner, pattern));
 
   // tools/install has no tests, and its program has the same name as that of crates/cli.
-  const tests = `cargo test ${cratesOf(owners).replace('--workspace', '$& --exclude highwater')}`;
+  // The bindings are tested only as WebAssembly.
+  const excluded = ['highwater', 'bindings', 'planner_bindings', 'loss_bindings'].map((crate) => `--exclude ${crate}`);
+  const tests = `cargo test ${cratesOf(owners).replace('--workspace', `$& ${excluded.join(' ')}`)}`;
   const compile = rust('Rust tests compile', `${tests} --no-run`);
   const vitest = 'vitest run --config web/vite.config.mjs';
   return [

@@ -50,8 +50,16 @@ function printRunningSteps() {
   console.log(`still running: ${steps.join(', ')}`);
 }
 
+/** Prints the summary, and sets the exit status. @param {Outcome[]} outcomes */
+export function report(outcomes) {
+  for (const outcome of outcomes) console.log(outcomeLine(outcome));
+  const failed = outcomes.filter(({ passed }) => !passed).length;
+  console.log(`${outcomes.length - failed} passed, ${failed} failed`);
+  if (failed > 0) process.exitCode = 1;
+}
+
 /** @param {Outcome} outcome */
-export function outcomeLine({ name, passed, seconds }) {
+function outcomeLine({ name, passed, seconds }) {
   return `${passed ? 'passed' : 'failed'}: ${name} (${seconds.toFixed(1)} s)`;
 }
 

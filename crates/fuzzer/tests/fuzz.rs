@@ -1,5 +1,5 @@
-//! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
-//! healed. `highwater fuzz` runs more.
+//! Seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are healed.
+//! `HIGHWATER_SEEDS` sets their number, and `highwater fuzz` runs any range.
 //!
 //! A test that says "needs each of its rules" switches Kafka's safety rules off one by one (the mutations), and expects
 //! the fuzzer to find a violation of the matching invariant. Their codes, such as `Q-01`, are listed in
@@ -7,11 +7,11 @@
 
 use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
-/// Runs `seed_count` seeds from `first_seed` on. Each test takes one range, so that the test runner's threads share the
-/// work.
-fn assert_no_failure(first_seed: u64, seed_count: u64) {
+#[test]
+fn the_first_seeds_find_nothing() {
+    let seed_count = std::env::var("HIGHWATER_SEEDS").map_or(50, |count| count.parse().expect("it is a number"));
     let (mut total, mut exempt) = (0, 0);
-    for seed in first_seed..first_seed + seed_count {
+    for seed in 1..=seed_count {
         let outcome = fuzz(seed, &FuzzOptions::default());
         if let Some(failure) = outcome.failure {
             panic!("seed {seed}: {}\n{}", failure.text, failure.story);
@@ -21,26 +21,6 @@ fn assert_no_failure(first_seed: u64, seed_count: u64) {
     // A clean run proves little if partitions were exempt from the invariants, as they are after an unclean election,
     // for example. So that must be under 4 % of the time.
     assert!(exempt * 25 < total, "{exempt} of {total} µs of partition time were exempt");
-}
-
-#[test]
-fn seeds_1_to_50_find_nothing() {
-    assert_no_failure(1, 50);
-}
-
-#[test]
-fn seeds_51_to_100_find_nothing() {
-    assert_no_failure(51, 50);
-}
-
-#[test]
-fn seeds_101_to_150_find_nothing() {
-    assert_no_failure(101, 50);
-}
-
-#[test]
-fn seeds_151_to_200_find_nothing() {
-    assert_no_failure(151, 50);
 }
 
 /// Twenty seeds of one model minute. WebAssembly must give the same digests.
