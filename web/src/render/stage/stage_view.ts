@@ -37,7 +37,7 @@ export class StageView {
   /** The same lists, for a place outside the stage (`placeLists`). */
   readonly #listsOutside = createElement('div', '');
   readonly #redrawOutside: (draw: () => void) => void;
-  /** An element as wide as the user's font size and as high as `--hw-space`, so that a change can be observed. */
+  /** An element as wide as the user's font size and as tall as `--hw-space`, so that a change can be observed. */
   readonly #fontSizeProbe = createElement('span', 'st-ruler');
   readonly #root = createElement(
     'div',
@@ -68,7 +68,7 @@ export class StageView {
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
   #viewportJson = '';
   #recordsPerLog = 1;
-  /** Since it entered the stage, the pointer or the focus has been on a record or a message. */
+  /** Whether tooltips need records' values and messages' fields: the pointer or the focus has been on one. */
   #needsContents = false;
   /** The scripts by name; null while one is loading. */
   readonly #scripts = new Map<string, Script | null>();
@@ -79,7 +79,7 @@ export class StageView {
     this.#root.append(this.#popover.element);
     host.append(this.#root);
     adoptStyle(this.#root, looksStyle());
-    // These come first, so that a tooltip is complete when it opens.
+    // These listeners come first, so that a tooltip is complete when it opens.
     for (const type of ['pointerover', 'focusin']) this.#root.addEventListener(type, this.#onPointedAt);
     this.#root.addEventListener('pointerleave', () => {
       this.#needsContents &&= this.#root.matches(':focus-within');

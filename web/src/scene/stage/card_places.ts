@@ -19,11 +19,11 @@ export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, isr: 2.
 const TITLE = { height: 2.1, heightBelow: 1.4, gap: 0.7 };
 /** The padding above and below, as a share of that at the sides. */
 const VERTICAL_PADDING = 0.7;
-/** No card's notes are higher. */
+/** In em: a box this tall holds the notes of any card, so they are measured in it. */
 const MAX_NOTES_HEIGHT = 60;
 /** In lines of text: the count of omitted notes, with the gap above it. */
 const COUNT_LINES = 1.3;
-/** A controller of a quorum stands beside a broker's row if that is high enough. */
+/** A controller of a quorum stands beside a broker's row if the row is tall enough. */
 const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
 const FEW_ROWS = 3;
 /** In multiples of the small font size. */
@@ -101,14 +101,14 @@ export const controllerLast = (cards: readonly Card[]): Card[] =>
 function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: StageLayout) {
   if (cards[0]?.isVoter) return { placed: stackVoters(cards, whole, plan, layout), omitted: [] };
   const gap = layout.rowGap;
-  // Their count takes as much room as a slim card, so it never stands for a single one that could be slim.
+  // The count of hidden cards is as tall as a slim card, so it never replaces just one of those.
   const countHeight = cards.length > 1 ? slimHeight(layout) + gap : 0;
   const items = controllerLast(cards).map((card) => ({
     card,
     importance: card.importance ?? 0,
     forms: undefined as ReturnType<typeof formsOf> | undefined,
   }));
-  // Measuring a card is costly, so only those that come into question are.
+  // Measuring a card is costly, so it is only done for cards that might be shown.
   const forms = (item: (typeof items)[number]) => (item.forms ??= formsOf(item.card, whole, plan, layout));
   const limited = (height: number) => Math.min(height, whole.height - countHeight);
   const steps = allot(
@@ -127,7 +127,7 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
   const minHeight = sum(sizes.map(({ min }) => min + gap)) - gap;
   const wishes = sum(sizes.map(({ min, wanted }) => wanted - min));
   const lastRowEnd = Math.min(bottom(layout.body), bottom(column));
-  // A lone card ends with the rows, unless it cannot, or its form would leave it too little of so few.
+  // A lone card ends level with the last row. Beside one or two rows, the send form needs the whole column.
   const needsColumn = cards[0]?.sendsTo !== undefined && layout.rows.length < FEW_ROWS;
   const available = sizes.length === 1 && !needsColumn ? lastRowEnd - column.y : column.height;
   const granted = clamp((available - minHeight) / (wishes || 1), 0, 1);

@@ -21,7 +21,7 @@ export interface Chip {
 export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'interaction'> {
   /** From the longest to the shortest. */
   wordings: readonly string[];
-  /** These say too little to be used unless a pinned note would be left out otherwise. */
+  /** Very short wordings, used only if a pinned note would otherwise be left out. */
   lastResorts?: readonly string[];
   look?: BoxLook;
   /** Oldest first. The least important are left out first, and of those the oldest. */
@@ -33,7 +33,7 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isAttached?: boolean;
   /** It only introduces other notes, so it is not counted if it is left out. */
   isHeading?: boolean;
-  /** It has the name of an error, for which its card gets the space. */
+  /** Whether the note names an error. Its card grows to fit it. */
   isError?: boolean;
   /** Without this, it follows the note before it if it fits on that line. */
   startsLine?: boolean;
@@ -41,7 +41,7 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isLarge?: boolean;
   /** It is set as a badge if there is space: see stress.ts. */
   isStressed?: boolean;
-  /** What a press on it may ask. */
+  /** The question that pressing the note asks *Why*. */
   question?: Question;
   /** The filled parts of its bar, each with its share from 0 to 1. A gauge stands in its bar, any other note above. */
   bar?: readonly { share: number; look: BoxLook }[];
@@ -75,7 +75,7 @@ interface Variant {
   isLarge: boolean;
   /** With 0, the chips get only what the text leaves of one line. */
   chipLines: number;
-  /** The search for what fits tries it often. These are its blocks so far, by the left edge; null for a new line. */
+  /** A cache of this variant's blocks, by their left edge. The key null means the start of a line. */
   blocks: Map<number | null, Block | null>;
 }
 
@@ -161,7 +161,7 @@ const countOf = (notes: readonly Note[]) =>
 
 const isPinned = ({ priority = PRIORITY.usual }: Note) => priority >= PRIORITY.pinned;
 
-/** A count is no gain in the place of a pinned note, or of one that is as short as itself. */
+/** Whether to keep a note instead of "+1 more": it is pinned, or no longer than that label. */
 function outweighs(note: Note, counter: Note): boolean {
   const { wordings, chips = [], isHeading } = note;
   const isAsShort = chips.length === 0 && (wordings[0]?.length ?? 0) <= (counter.wordings[0]?.length ?? 0);
@@ -190,7 +190,7 @@ export function withCount(
   return uncounted;
 }
 
-/** Null if nothing of these notes counts. Its tooltip has them in full. */
+/** The "+2 more" note, whose tooltip lists the omitted notes. Null if none of them counts. */
 export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
   const count = countOf(omitted);
   const listed = omitted.filter(({ wordings, isHeading }) => wordings.length > 0 && !isHeading);
@@ -218,6 +218,20 @@ const FALLBACKS: { isFor(note: Note): boolean | undefined; variantsOf(note: Note
 const lossOf = ({ omitted }: Flow) =>
   Math.sign(omitted.length) + sum(omitted.filter(isPinned).map(({ isError }) => (isError ? 100 : 2)));
 
+/**
+ * Sets notes into a box, in their given order. If they don't all fit, they get room in order of priority, and then
+ * take the longest wordings that still fit. For example, in a box of two lines of 22 characters, with `countsIn`:
+ *
+ * ```text
+ * wordings                                      priority    result
+ * "fetching from offset 3"                      usual       +----------------------+
+ * "12 records behind the leader", "12 behind"   important   |12 behind             |
+ * "not in sync"                                 outcome     |not in sync · +1 more |
+ *                                                           +----------------------+
+ * ```
+ *
+ * The first note is returned in `omitted`.
+ */
 export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
   const { countsIn } = options;
   const setterWith = (variants: typeof variantsOf) => (some: readonly Note[]) =>

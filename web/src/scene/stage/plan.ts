@@ -35,13 +35,13 @@ export interface Card {
   /** For a card that is too narrow for its title: a shorter one, and what that leaves out. */
   shortTitle?: { title: string; detail: Note };
   members?: Member[];
-  /** It holds the send button, which sends to this partition. */
+  /** If this card holds the send button, the partition that it sends to. */
   sendsTo?: string;
   popover?: Popover;
   buttons?: { label: string; description: string; line: string }[];
   /** The partition whose ISR it shows. */
   isrOf?: PartitionView | undefined;
-  /** It is a controller of a quorum, which its extension draws. */
+  /** Whether this card is a controller of a quorum. The quorum's extension draws those. */
   isVoter?: boolean;
   /** The story is about the quorum, whose controllers therefore get most of the width. */
   isCentral?: boolean;
@@ -71,9 +71,9 @@ export interface Mark {
   offset: number;
   /** A bar runs from `offset` to here, such as over the offsets of a lag. */
   end?: number;
-  /** The caption speaks of it. */
+  /** Whether the caption mentions this mark. */
   isLit?: boolean;
-  /** That of its consumer. */
+  /** The importance of the consumer that this mark belongs to. */
   importance?: number;
   wordings: readonly string[];
   question: Question;
@@ -88,7 +88,7 @@ export interface Subject {
 
 export interface StagePlan {
   frame: Frame;
-  /** The most important first. The layout may have no space for the last. */
+  /** The partitions to draw, the most important first. A narrow layout leaves out the last ones. */
   partitions: StagePartition[];
   brokers: BrokerView[];
   /** Brokers have buttons, and there is one to send a record. */
@@ -102,7 +102,7 @@ export interface StagePlan {
   /** For each row, the number of headings above it. */
   dividers: number[];
   extensions: readonly Extension[];
-  /** Those of the extensions. */
+  /** The label files that the extensions need. */
   labelFiles: LabelFiles;
 }
 
@@ -112,14 +112,27 @@ export interface StagePlan {
  */
 export type Format = 'wide' | 'medium' | 'narrow';
 
-/** Where the parts of a plan go. A corridor is a strip that holds no text, in which messages travel. */
+/**
+ * Where the parts of a plan go, in px. A corridor is a strip without text, in which messages travel. This is the wide
+ * format; in the others, `cardAreas` are lines below `foot`.
+ *
+ * ```text
+ *                    heading
+ * +--------------+  +-------------+------------+------------+  +--------------+
+ * | cardAreas[0] |  | headerWidth | columns[0] | columns[1] |  | cardAreas[1] |  rows[0] -+
+ * |              |  +-------------+------------+------------+  |              |  rowGap   | body
+ * | producer     |  | broker 2    | [A][B][ ]  | [C][ ]     |  | controller   |  rows[1] -+
+ * |              |  +-------------+------------+------------+  | consumer     |
+ * +--------------+   foot                                      +--------------+
+ * ```
+ */
 export interface StageLayout extends Type {
   format: Format;
   width: number;
   height: number;
   /** There is one partition and much space, so roles stand with the brokers' names, and notes beside the logs. */
   isInline: boolean;
-  /** The rows are too low for a button below a broker's name. */
+  /** The rows are too short for a button below a broker's name. */
   hasButtonsBeside: boolean;
   /** The width of a corridor. */
   corridor: number;
@@ -141,7 +154,18 @@ export interface StageLayout extends Type {
   cardAreas: { cards: Card[]; rect: Rect }[];
 }
 
-/** The columns for one partition's offsets. */
+/**
+ * The columns for one partition's offsets, in px. This log has seven records, of which the first five are folded.
+ *
+ * ```text
+ * x           xOf(5)              xOf(endOffset)  trunkX   x + width
+ * |           |                   |               :        |
+ * |           |<- step->|         |<-slotStep->|  :        |  cellTop
+ * | [  +5   ]  [   F   ] [   G   ] [          ] <-+        |  cellHeight
+ * |  epoch 0            ^ gap                     :        |  bandHeight
+ *   spans[0]   spans[1]  spans[2]
+ * ```
+ */
 export interface Grid {
   partition: StagePartition;
   /** The column of the stage that the partition has. */
@@ -193,10 +217,10 @@ export interface PlacedStage {
     omittedMembers: Member[];
     /** Where the card's own notes end, if it has members. */
     membersTop: number | null;
-    /** Beside the brokers it had too little room, and is set as densely as a card below them. */
+    /** Whether the card is short of room beside the brokers, and so uses the dense form of a card below them. */
     isSlim?: boolean;
   })[];
-  /** For each column of cards that is too low for all of them: the others, and the place for their count. */
+  /** For each column that is too short for its cards: the hidden cards, and the place for their count. */
   omittedCards: readonly { cards: Card[]; rect: Rect }[];
   /** The stretches of the rows' width that no arrow or message crosses. */
   freeStretches: readonly Pick<Rect, 'x' | 'width'>[];
