@@ -190,10 +190,10 @@ test('on a phone a long reason covers no broker', () =>
     await levelShown(page, 'restart_them_all');
     await pressAll(page, ['Lift the throttle on broker 3', 'Let it run']);
     await playUntil(page, page.locator('.reason'));
-    const first = await page.locator('.st-row').first().boundingBox();
     const last = await page.locator('.st-row').last().boundingBox();
     const controls = await page.locator('.lesson .turn').boundingBox();
-    assert.ok(first && last && controls && first.y >= 0 && last.y + last.height <= controls.y);
+    assert.ok(last && controls && last.y + last.height <= controls.y);
+    assert.ok(controls.y >= 0 && controls.y + controls.height <= phone.viewport.height, 'the reason is in sight');
   }));
 
 test('the list is a page that survives a reload, and a solution for an earlier version of a level says so', () =>

@@ -22,7 +22,6 @@ import style from './learn.css?inline';
 import { type Lesson, lessonOf } from './lesson';
 import type { LessonContext, Notes } from './lesson_context';
 import { progressOf } from './progress';
-import { uncoverBrokers } from './uncover';
 
 /** The storage key of a lesson's notes: the hints shown and the answers given. */
 const notesKey = (storyText: string) => `lesson ${fnv1aHash(storyText)}`;
@@ -292,8 +291,8 @@ export class Learn implements Driver {
     // page.
     const news = container.querySelector<HTMLElement>('[data-news]');
     if (news && news.dataset.news !== this.#lastNewsKey && this.#isFullPage) {
+      news.closest('.turn')?.scrollIntoView({ block: 'nearest' });
       news.scrollIntoView({ block: 'nearest' });
-      if (news.matches('.outcome')) uncoverBrokers(this.#root);
     }
     this.#lastNewsKey = news?.dataset.news;
   };
