@@ -181,10 +181,11 @@ export class StageView {
     const { minimum, natural = minimum, preferred } = composer.heights(this.#availableSize ?? this.#measure(), plan);
     const style = this.#root.parentElement?.style;
     style?.setProperty('--stage-min-height', `${minimum}`);
-    // Measuring forces a layout. But if the page is about to grow or shrink, the rows would flicker without it.
-    if (style?.getPropertyValue('--stage-natural-height') !== `${natural}`) this.#availableSize = null;
+    const isResized = style?.getPropertyValue('--stage-natural-height') !== `${natural}`;
     style?.setProperty('--stage-natural-height', `${natural}`);
     style?.setProperty('--stage-preferred-height', `${preferred}`);
+    // Measuring forces a layout, but without it the rows would flicker as the page grows. A hidden stage has no width.
+    if (isResized && this.#root.clientWidth > 0) this.#availableSize = null;
     this.#availableSize ??= this.#measure();
     return composer.scene(this.#availableSize, plan);
   }
