@@ -27,6 +27,8 @@ for (const [device, options, use] of [
     const press = async (name, role = 'button') => {
       const target = page.getByRole(role, { name, exact: true });
       await target.waitFor();
+      // Six brokers don't fit a phone, so there the reader scrolls.
+      if (options.hasTouch) await target.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
       assert.ok(await isInViewport(target), `${name} is in sight`);
       await use(target);
     };
@@ -34,6 +36,10 @@ for (const [device, options, use] of [
     const captionText = () => page.locator('.caption-text').textContent();
 
     await t.test('a mark explains itself, and so does a choice of acks', async () => {
+      await page
+        .locator('.st-count')
+        .first()
+        .evaluate((count) => count.scrollIntoView({ block: 'nearest' }));
       const box = await page.locator('.st-count').first().boundingBox();
       const middle = [box.x + box.width / 2, box.y + box.height / 2];
       await (options.hasTouch ? page.touchscreen.tap(...middle) : page.mouse.move(...middle));
@@ -51,12 +57,13 @@ for (const [device, options, use] of [
       await playFor(page, 3000);
       await press('Crash: broker 1');
       await see('Broker 1 is down. Broker 2 is now the leader of orders-0.');
-      await playUntil(page, page.locator('.writes span'));
+      await playUntil(page, async () => (await page.locator('.writes span').count()) > 0);
       assert.match(await page.locator('.writes span').textContent(), /^([7-9]|\d\d)\ss$/);
       assert.match(await captionText(), /Nothing was lost\./);
       assert.deepEqual(await collisions(page), []);
 
-      await press('Start over');
+      for (const name of options.hasTouch ? ['Inspect', 'Start over'] : ['Start over']) await press(name);
+      if (await page.locator('.details-button[aria-expanded=true]').count()) await press('Inspect');
       await press('the leader acks=1', 'radio');
       await press('Keep sending', 'switch');
       await playUntil(page, page.getByRole('button', { name: 'Try: crash a leader' }));

@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { playFor, playUntil } from '../browser/clock.mjs';
 import { click, tap, type } from '../browser/input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from '../browser/site.mjs';
-import { cardWith, collisions, headline, isInViewport, recordOn, rowOf } from '../browser/visibility.mjs';
+import { cardWith, collisions, headline, isInViewport, recordOn, rowOf, scrollToTop } from '../browser/visibility.mjs';
 
 let site;
 
@@ -29,21 +29,27 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     await page.goto(site.address);
     await waitForEngine(page);
 
+    /** On a phone, the header may have to be scrolled away, or back. */
+    const canSee = async (locator) => {
+      for (const top of device === 'touch' ? ['.header', '#headline'] : [])
+        if (!(await isInViewport(locator))) await scrollToTop(page.locator(top));
+      return isInViewport(locator);
+    };
     let presses = 0;
     const press = async (name, role = 'button') => {
       const target = page.getByRole(role, { name, exact: true });
-      assert.ok(await isInViewport(target), `${name} is in sight`);
+      assert.ok(await canSee(target), `${name} is in sight`);
       presses += 1;
       await use(target);
     };
     const see = async (locator) => {
       await playUntil(page, locator);
-      assert.ok(await isInViewport(locator), `${locator} is in sight`);
+      assert.ok(await canSee(locator), `${locator} is in sight`);
     };
     const lesson = (name, work) =>
       t.test(name, async () => {
-        // The button appears with the first action.
-        for (const button of await page.getByRole('button', { name: 'Start over' }).all()) await button.click();
+        // The button appears with the first action. A phone shows it only beside the dock.
+        for (const button of await page.locator('.start-over').all()) await button.dispatchEvent('click');
         presses = 0;
         await work();
         assert.ok(presses <= 5, `${presses} presses`);
@@ -61,7 +67,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       await press('Send a record');
       await see(told(/D✓ written/));
       await playFor(page, 20_000);
-      assert.ok(await isInViewport(page.getByRole('button', { name: 'Let it copy' })));
+      assert.ok(await canSee(page.getByRole('button', { name: 'Let it copy' })));
       await press('Crash: broker 1');
       await see(told(/D✓ written, but lost/));
       assert.equal(await recordOn(page, 1, 3).getAttribute('data-record-mark'), 'lost');
@@ -156,7 +162,7 @@ for (const [device, { options, use }] of Object.entries(devices)) {
         await press('Legend');
         const item = page.getByText('A fold, showing how many records are hidden.');
         await item.evaluate((one) => one.scrollIntoView({ block: 'center' }));
-        assert.ok(await isInViewport(item));
+        assert.ok(await canSee(item));
         await page.keyboard.press('Escape');
         await press('Inspect');
         await press('Stop, pause, power loss and more: broker 2');

@@ -1,0 +1,140 @@
+// @ts-check
+// The site's home page in the windows that browsers really leave it.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { setViewport } from '../browser/chromium.mjs';
+import { playFor } from '../browser/clock.mjs';
+import { control, laptop, phone } from '../browser/controls.mjs';
+import { of, openSite, withBorrowedPage } from '../browser/site.mjs';
+import { isInViewport, scrollToTop } from '../browser/visibility.mjs';
+
+/** @import { Page } from 'playwright-core' */
+
+const site = await openSite();
+after(() => site.close());
+
+/** @param {object} device @param {(page: Page) => Promise<void>} work */
+const atHome = (device, work, query = '') => withBorrowedPage(site, device, site.siteAddress + query, work);
+/** @param {Page} page */
+const brokers = (page) => page.locator('.st-stage [data-broker]');
+/** @param {Page} page */
+const lostCount = (page) => page.locator('[data-count=lost]');
+
+/**
+ * Sends steadily with acks=1, and crashes broker 1. Calls `look` every 2 s, until after the election.
+ * @param {Page} page @param {string} cluster @param {(when: string) => Promise<void>} look
+ */
+async function failOver(page, cluster, look) {
+  await control(page, cluster).click();
+  await page.getByRole('radio', { name: /acks=1/ }).click();
+  await page.getByRole('switch', { name: 'Keep sending' }).click();
+  await playFor(page, 3000);
+  await page.locator('.st-tape').first().waitFor();
+  await control(page, 'Crash: broker 1').click();
+  for (let seconds = 0; seconds <= 12; seconds += 2) {
+    await look(`after ${seconds} s: ${await page.locator('.caption-words').innerText()}`);
+    await playFor(page, 2000);
+  }
+  assert.match(await lostCount(page).innerText(), /[1-9]/);
+}
+
+/** @param {Page} page @param {number} brokerCount @param {string} when */
+async function assertEssentialsInSight(page, brokerCount, when) {
+  assert.equal(await brokers(page).count(), brokerCount);
+  for (const part of ['.caption-words', '.st-stage [data-broker]', '.st-acks', '[data-count]'])
+    assert.ok(await isInViewport(page.locator(part)), `${part} is out of sight ${when}`);
+}
+
+for (const [cluster, brokerCount] of Object.entries({ '1 log': 3, '3 logs': 3, '3 racks': 6 }))
+  test(`a laptop shows all of ${cluster} throughout a failover, and no button moves`, () =>
+    atHome(laptop, async (page) => {
+      const places = new Set();
+      await failOver(page, cluster, async (when) => {
+        await assertEssentialsInSight(page, brokerCount, when);
+        assert.equal(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight), 0, when);
+        places.add(JSON.stringify(await control(page, 'Crash: broker 3').boundingBox()));
+      });
+      assert.equal(places.size, 1);
+    }));
+
+for (const cluster of ['1 log', '3 logs'])
+  test(`a phone shows the essentials of ${cluster} together throughout a failover`, () =>
+    atHome(phone, (page) =>
+      failOver(page, cluster, async (when) => {
+        await scrollToTop(page.locator('#headline'));
+        await assertEssentialsInSight(page, 3, when);
+      }),
+    ));
+
+test('a phone keeps the Why link in three racks, and Undo', () =>
+  atHome(phone, async (page) => {
+    await failOver(page, '3 racks', async () => {});
+    assert.ok(await page.locator('.st-client[data-kind=producer] .st-why').isVisible());
+    await control(page, 'Undo').tap();
+    await control(page, 'Crash: broker 1').waitFor();
+    assert.match(await of(page, 'text'), /endless=true/);
+  }));
+
+test('a caption that outgrows its room leaves the button under the finger in its place', () =>
+  atHome({ ...phone, viewport: { width: 320, height: 560 } }, async (page) => {
+    await page.locator('.caption-words').evaluate((words) => words.style.setProperty('min-height', '0'));
+    const boxes = () => Promise.all([page.locator('.caption').boundingBox(), brokers(page).first().boundingBox()]);
+    const [caption, row] = await boxes();
+    await control(page, 'Crash: broker 1').tap();
+    await playFor(page, 500);
+    const [newCaption, newRow] = await boxes();
+    assert.ok(Number(newCaption?.height) > Number(caption?.height) + 10);
+    assert.ok(Math.abs(Number(newRow?.y) - Number(row?.y)) < 1);
+  }));
+
+/**
+ * Runs in the page: the controls that scrolling the window doesn't uncover, and the parts with their own scroll bar.
+ * @param {Element} playground
+ */
+function obstacles(playground) {
+  const root = /** @type {ShadowRoot} */ (playground.getRootNode());
+  const shown = [...playground.querySelectorAll('*')].filter((element) => element.checkVisibility());
+  const covered = shown.filter((element) => {
+    if (!element.matches('button, select, input:not(.scrubber), a:not(.skip)')) return false;
+    scrollBy(0, element.getBoundingClientRect().top - innerHeight / 3);
+    const { x, y, width, height, right } = element.getBoundingClientRect();
+    return right > innerWidth + 1 || !element.contains(root.elementFromPoint(x + width / 2, y + height / 2));
+  });
+  const scrolling = [root.host, playground, ...shown].filter(
+    (element) => /auto|scroll/.test(getComputedStyle(element).overflowY) && element.scrollHeight > element.clientHeight,
+  );
+  return [...covered, ...scrolling].map(({ className, textContent }) => `${className}: ${textContent?.slice(0, 30)}`);
+}
+
+const SHORT_WINDOWS = [
+  { width: 1280, height: 585 },
+  { width: 360, height: 560 },
+  { width: 750, height: 342 },
+  { width: 683, height: 325 },
+];
+
+/** @param {Page} page */
+async function checkShortWindows(page) {
+  for (const cluster of await page.locator('.cluster-switch button').all()) {
+    await cluster.click();
+    await page.locator('.st-send').click();
+    await page.locator('[data-verb=crash]').first().click();
+    for (const size of SHORT_WINDOWS) {
+      const where = `${await cluster.textContent()} at ${size.width} × ${size.height}`;
+      await setViewport(page, size);
+      // The stage adapts to its new width, and then to the height that it has asked for.
+      await page.evaluate(async () => {
+        for (const _ of [1, 2, 3, 4]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      });
+      assert.deepEqual(await page.locator('.playground').evaluate(obstacles), [], where);
+      assert.equal((await page.locator('.header').boundingBox())?.height, 44, where);
+      await scrollToTop(brokers(page));
+      for (const row of [0, 1, 2]) assert.ok(await isInViewport(brokers(page).nth(row)), where);
+    }
+  }
+}
+
+for (const language of ['en', 'es'])
+  test(`in a short window, scrolling reaches every control, and three brokers together: ${language}`, () =>
+    atHome(phone, checkShortWindows, `?lang=${language}`));
