@@ -29,8 +29,13 @@ const quickEngine = { name: 'Quick engine', lane: 'build', command: 'node tools/
 const pageTypes = {
   name: 'Types of the engine are written',
   lane: 'cargo',
-  command: 'cargo test --locked --quiet -p view -p explain -p planner --lib typescript',
+  command: 'cargo test --locked --quiet -p view -p explain --lib typescript',
   env: { BLESS: '1' },
+};
+const plannerTypes = {
+  ...pageTypes,
+  name: 'Types of the planner are written',
+  command: 'cargo test --locked --quiet -p planner --test all typescript',
 };
 
 /** The checks of the named parts, after the steps that they need. @param {string[]} parts @returns {Step[]} */
@@ -45,7 +50,7 @@ export function chosenSteps(parts) {
       parts.length === 0 || [kind, ...owners, ...(quick ? ['check'] : [])].some((name) => parts.includes(name)),
   );
   if (parts.length > 0 && parts.every((name) => name === 'check')) {
-    const needs = [pageTypes, quickEngine];
+    const needs = [pageTypes, plannerTypes, quickEngine];
     return [...needs, ...wanted.map((step) => (step.needs ? { ...step, needs } : step))];
   }
   const needed = new Set(wanted.flatMap((step) => [step, ...(step.needs ?? [])]));

@@ -15,7 +15,7 @@ use crate::advice::Action;
 const MAX_SHORT_FORM_PARTITIONS: usize = 8;
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Question {
     Health,
@@ -29,7 +29,7 @@ pub enum Question {
 
 /// What a what-if question is about. An id may also be that of a controller.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(untagged)]
 pub enum Target {
     Broker(i32),
@@ -39,7 +39,7 @@ pub enum Target {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {
     /// A controlled shutdown, as for a restart.
@@ -52,7 +52,7 @@ pub enum Fault {
 
 /// The severity of an answer or finding.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Tone {
     #[default]
@@ -63,7 +63,7 @@ pub enum Tone {
 
 /// The verdict in machine-readable form. It decides the exit status.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Outcome {
     /// Yes, or harmless, under every plausible interpretation of the paste.
@@ -75,7 +75,7 @@ pub enum Outcome {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Answer {
     pub question: String,
     /// A few words, such as "Not yet."
@@ -103,7 +103,7 @@ pub struct Answer {
 
 /// The partitions to which one statement applies.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Finding {
     pub label: String,
     pub tone: Tone,
@@ -111,7 +111,7 @@ pub struct Finding {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Step {
     pub kind: StepKind,
     /// The broker or controller that the step starts, stops, removes or waits for, if there is exactly one.
@@ -132,7 +132,7 @@ pub struct Step {
 
 /// What a step does. Programs decide by this, because the step's text can be reworded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum StepKind {
     Start,
@@ -163,7 +163,7 @@ pub enum StepKind {
 
 /// A fact that the paste lacks, and the command that prints it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Hint {
     pub text: String,
     pub command: String,

@@ -19,8 +19,6 @@ pub mod overview;
 pub mod report;
 mod settings;
 mod story;
-#[cfg(test)]
-mod typescript;
 mod verdict;
 pub mod view;
 

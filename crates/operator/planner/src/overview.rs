@@ -13,7 +13,7 @@ use crate::advice::LaggingReplicas;
 use crate::answer::{Question, Tone};
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Overview {
     pub summary: String,
@@ -38,15 +38,15 @@ pub struct Overview {
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ControllerRow {
     pub id: i32,
-    #[cfg_attr(test, ts(type = "'active' | 'standby' | 'behind' | 'down' | 'unknown'"))]
+    #[cfg_attr(feature = "typescript", ts(type = "'active' | 'standby' | 'behind' | 'down' | 'unknown'"))]
     pub state: &'static str,
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct GroupTable {
     pub name: String,
     pub rows: Vec<LagRow>,
@@ -54,7 +54,7 @@ pub struct GroupTable {
 
 /// Offsets are text, as the tool prints them: JavaScript's numbers do not hold all of them.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LagRow {
     pub partition: String,
     pub saved: String,
@@ -72,7 +72,7 @@ fn group_table((name, group): (&String, &Group)) -> GroupTable {
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct BrokerRow {
     pub broker: Broker,
@@ -84,7 +84,7 @@ pub struct BrokerRow {
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicRow {
     pub name: String,

@@ -22,7 +22,7 @@ const MAX_COMMAND_BYTES_AMONG_ALL: usize = 4_000;
 
 /// The command's options. At most one of them is a question.
 #[derive(Clone, Debug, Default, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PlanRequest"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanRequest"))]
 #[serde(default, rename_all = "kebab-case")]
 pub struct Request {
     pub health: bool,
@@ -53,7 +53,7 @@ pub struct Request {
 
 /// The options that supply deciding facts. Each is empty if it is not given.
 #[derive(Clone, Debug, Default, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(default, rename_all = "kebab-case")]
 pub struct FactFlags {
     pub copies: String,
@@ -86,7 +86,7 @@ impl FactFlags {
 
 /// What the command prints, and its exit status.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PlanReport"))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS), ts(rename = "PlanReport"))]
 pub struct Report {
     pub stdout: String,
     pub stderr: String,

@@ -14,7 +14,7 @@ use crate::model::partition::Partition;
 const MAX_UNSORTED: usize = 10;
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct AnswerView {
     pub answer: Answer,
     /// The answer in full, as plain text.
@@ -27,7 +27,7 @@ pub struct AnswerView {
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Columns {
     pub shown: Vec<Column>,
     /// How many partitions pass the filter.
@@ -36,7 +36,7 @@ pub struct Columns {
 
 /// One partition in the grid.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Column {
     pub name: String,
     pub topic: String,
@@ -50,7 +50,7 @@ pub struct Column {
 }
 
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
     Leader,

@@ -6,6 +6,7 @@ mod documents;
 mod forms;
 mod groups;
 mod other_tools;
+mod rates;
 
 use paste::basis::{Fact, Origin};
 use paste::layout::Layout;

@@ -21,7 +21,7 @@ use super::{FaultKind, LossCase, LossOutcome, LossReport, LossSearch};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct CheckReport {
     pub search: LossReport,
@@ -37,7 +37,7 @@ pub struct CheckReport {
 
 /// An attack, played against one set of settings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct AttackRun {
     pub case: LossCase,
@@ -50,7 +50,7 @@ pub struct AttackRun {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum LossCause {
     NeverAppended,
@@ -63,7 +63,7 @@ pub enum LossCause {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct Fix {
     pub changes: Vec<SettingChange>,
@@ -74,10 +74,10 @@ pub struct Fix {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SettingChange {
     #[cfg_attr(
-        test,
+        feature = "typescript",
         ts(type = "'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | \
                    'flush.messages'")
     )]
@@ -227,34 +227,4 @@ fn candidates(case: &LossCase) -> Vec<Vec<SettingChange>> {
         all.extend(others.map(|changes| changes.iter().chain([&extra]).cloned().collect()));
     }
     all
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::loss::{LossRequest, LossSource};
-
-    const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/src/features/find_loss/default_answer.json");
-
-    /// The page shows it before the search has loaded.
-    #[test]
-    fn the_recorded_answer_is_that_of_the_default_settings() {
-        let request = LossRequest {
-            source: LossSource::Settings,
-            faults: 3,
-            allow: FaultKind::ALL.into(),
-            disk_faults: None,
-            acks: None,
-            client: None,
-            kafka: None,
-            facts: Default::default(),
-        };
-        let mut check = LossCheck::new(LossSearch::new("", request).unwrap());
-        let report = std::iter::repeat_with(|| check.advance(u64::MAX).unwrap()).find(|report| report.is_done);
-        let expected = serde_json::to_string_pretty(&report).unwrap() + "\n";
-        if std::env::var_os("BLESS").is_some() {
-            std::fs::write(PATH, &expected).unwrap();
-        }
-        assert!(std::fs::read_to_string(PATH).is_ok_and(|found| found == expected), "`npm run bless` updates {PATH}");
-    }
 }

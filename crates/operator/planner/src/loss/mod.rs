@@ -31,7 +31,7 @@ pub(crate) const DECIDING_FACTS: [Fact; 6] =
 
 /// What can happen to a broker, the mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum FaultKind {
     Isolate,
@@ -65,7 +65,7 @@ impl FaultKind {
 
 /// How the input text of a search is interpreted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum LossSource {
     /// A story. The search begins at its `begin` line.
@@ -79,7 +79,7 @@ pub enum LossSource {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LossRequest {
     pub source: LossSource,
@@ -91,20 +91,20 @@ pub struct LossRequest {
     /// Replaces the acks of the text's producers. It does not apply to a set-up.
     pub acks: Option<String>,
     /// Replaces their client, `java` or `librdkafka`, in the same way.
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub client: Option<String>,
     /// Replaces the version of Kafka, such as `3.9`, in the same way.
-    #[cfg_attr(test, ts(optional))]
+    #[cfg_attr(feature = "typescript", ts(optional))]
     pub kafka: Option<String>,
     /// Values for the facts that a paste leaves open.
     #[serde(default)]
-    #[cfg_attr(test, ts(as = "Option<BTreeMap<Fact, String>>", optional))]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<BTreeMap<Fact, String>>", optional))]
     pub facts: BTreeMap<Fact, String>,
 }
 
 /// A partition and a producer that are searched. They stand for all others with the same settings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LossCase {
     pub topic: String,
@@ -114,14 +114,14 @@ pub struct LossCase {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InjectedFault {
     pub kind: FaultKind,
     pub broker: i32,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum LossOutcome {
     /// Of the `total` ways to add fault number `faults`, `done` have been tried.
@@ -134,7 +134,7 @@ pub enum LossOutcome {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct LossReport {
     pub cases: Vec<LossCase>,

@@ -40,7 +40,7 @@ pub(super) struct WrittenRun {
 
 /// One act of an attack, and the state once the cluster has reacted to it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct AttackStep {
     pub act: AttackAct,
     /// The broker that it happens to.
@@ -54,7 +54,7 @@ pub struct AttackStep {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum AttackAct {
     Send,
@@ -70,7 +70,7 @@ pub enum AttackAct {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum RecordState {
     Unsent,

@@ -24,11 +24,11 @@ fn settings(copies: usize, min_isr: usize, unclean: bool, acks: &str) -> String 
     )
 }
 
-fn as_on_the_page() -> LossRequest {
+pub fn as_on_the_page() -> LossRequest {
     request(LossSource::Settings, 3, &FaultKind::ALL)
 }
 
-fn check(text: &str, request: LossRequest) -> CheckReport {
+pub fn check(text: &str, request: LossRequest) -> CheckReport {
     let mut check = LossCheck::new(LossSearch::new(text, request).unwrap_or_else(|error| panic!("{error}\n{text}")));
     let advance = || check.advance(u64::MAX).unwrap_or_else(|error| panic!("{error}\n{text}"));
     std::iter::repeat_with(advance).find(|report| report.is_done).unwrap()

@@ -13,6 +13,7 @@ mod controllers;
 mod copying;
 mod damage;
 mod follow;
+mod generated;
 mod lag;
 mod language;
 mod loss;

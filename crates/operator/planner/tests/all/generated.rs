@@ -1,18 +1,35 @@
-//! The TypeScript declarations of what the planner takes and gives, kept in `web/src/engine/plan.ts`.
+//! The page's files that are generated from this crate. `BLESS=1` writes them.
 
 use paste::basis::{Basis, Fact, Origin};
 use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
-use crate::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone};
-use crate::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause, RecordState, SettingChange};
-use crate::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
-use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
-use crate::report::{Report, Request};
-use crate::view::{AnswerView, Column, Columns, Role};
+use planner::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone};
+use planner::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause, RecordState, SettingChange};
+use planner::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
+use planner::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
+use planner::report::{Report, Request};
+use planner::view::{AnswerView, Column, Columns, Role};
 
-const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../web/src/engine/plan.ts");
+#[allow(clippy::disallowed_methods, reason = "the variable only chooses whether the file is written")]
+fn assert_up_to_date(file: &str, expected: &str) {
+    let path = format!("{}/../../../web/src/{file}", env!("CARGO_MANIFEST_DIR"));
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(&path, expected).unwrap();
+    }
+    assert!(std::fs::read_to_string(&path).is_ok_and(|found| found == expected), "`npm run bless` updates {path}");
+}
+
+/// The page shows it before the search has loaded.
+#[test]
+fn the_recorded_answer_is_that_of_the_default_settings() {
+    let answer = crate::check::check("", crate::check::as_on_the_page());
+    assert_up_to_date(
+        "features/find_loss/default_answer.json",
+        &(serde_json::to_string_pretty(&answer).unwrap() + "\n"),
+    );
+}
 
 #[test]
 fn the_typescript_types_are_those_of_the_planner() {
@@ -69,8 +86,5 @@ fn the_typescript_types_are_those_of_the_planner() {
     let expected = format!(
         "// The planner's types. Written by `npm run bless` from crates/operator/planner; do not edit.\n{types}"
     );
-    if std::env::var_os("BLESS").is_some() {
-        std::fs::write(PATH, &expected).unwrap();
-    }
-    assert!(std::fs::read_to_string(PATH).is_ok_and(|found| found == expected), "`npm run bless` updates {PATH}");
+    assert_up_to_date("engine/plan.ts", &expected);
 }
