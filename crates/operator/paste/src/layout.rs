@@ -227,6 +227,18 @@ pub enum Backlog {
 pub struct Note {
     pub kind: NoteKind,
     pub text: String,
+    #[serde(skip)]
+    pub about: About,
+}
+
+/// The subject of a note, for code that shows only some of them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum About {
+    UnusedSettings,
+    /// The Java producer stands in for a library that is not modelled.
+    SubstituteClient,
+    Elr,
+    Other,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
@@ -361,7 +373,11 @@ impl Layout {
 
     /// Adds a note after the others of its kind.
     pub fn note(&mut self, kind: NoteKind, text: impl Into<String>) {
+        self.note_about(About::Other, kind, text);
+    }
+
+    pub fn note_about(&mut self, about: About, kind: NoteKind, text: impl Into<String>) {
         let place = self.notes.partition_point(|note| note.kind <= kind);
-        self.notes.insert(place, Note { kind, text: text.into() });
+        self.notes.insert(place, Note { kind, text: text.into(), about });
     }
 }

@@ -4,7 +4,7 @@
 use paste::basis::{Fact, Origin};
 pub(crate) use paste::facts::UNCLEAN_ELECTION;
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
-use paste::layout::{Gap, Layout, NoteKind};
+use paste::layout::{About, Gap, Layout, NoteKind};
 use paste::words::count;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
 use replication::base::librdkafka::CLIENT_SETTING;
@@ -65,7 +65,11 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     unused.extend(defaults);
     if !unused.is_empty() {
         // Only count them. Notes go into stories that may be shared, and what looks like a setting may be a host name.
-        layout.note(NoteKind::Read, format!("The answers don't depend on {}.", count(unused.len(), "other setting")));
+        layout.note_about(
+            About::UnusedSettings,
+            NoteKind::Read,
+            format!("The answers don't depend on {}.", count(unused.len(), "other setting")),
+        );
     }
     layout.gaps.extend((!invalid.is_empty()).then_some(Gap::UnreadableRows));
     for name in invalid.keys() {

@@ -23,7 +23,7 @@ use crate::basis::{Basis, Fact};
 use crate::choices::Choices;
 use crate::facts::{ELR_FEATURE, Facts, Form, MIN_ISR, Settings, Symptom, Tools, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, Read};
-use crate::layout::{Gap, Layout, Partition, Topic};
+use crate::layout::{About, Gap, Layout, Partition, Topic};
 use crate::limits;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
 use crate::words::{self, agree, list};
@@ -293,7 +293,7 @@ impl Resolver<'_> {
                 true => "Eligible leader replicas (ELR) are on, as in clusters created with Kafka 4.1 or later.",
                 false => "Eligible leader replicas (ELR) are off, because the input shows no sign of them.",
             };
-            self.layout.note(Assumed, text);
+            self.layout.note_about(About::Elr, Assumed, text);
         }
         Ok(())
     }

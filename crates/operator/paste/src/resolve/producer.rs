@@ -3,6 +3,7 @@
 use super::Resolver;
 use crate::basis::{Basis, Fact, Origin};
 use crate::clients::{JAVA, KAFKA_GO_NEW_WRITER, Library};
+use crate::layout::About;
 use crate::layout::NoteKind::{Assumed, Conflict, NotUnderstood};
 
 impl Resolver<'_> {
@@ -80,6 +81,7 @@ impl Resolver<'_> {
             note += " That library is not modelled, so the Java producer stands in for it, with the same acks and \
                  idempotence.";
         }
-        self.layout.note(Assumed, note);
+        let about = if library.is_modelled() { About::Other } else { About::SubstituteClient };
+        self.layout.note_about(about, Assumed, note);
     }
 }

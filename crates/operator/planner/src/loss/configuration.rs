@@ -4,7 +4,7 @@
 use paste::basis::{Fact, SAFE_COPIES};
 use paste::choices::Choices;
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
-use paste::layout::Layout;
+use paste::layout::{About, Layout, Note};
 use paste::words::{commas, count, list};
 use replication::base::config::{BrokerConfig, ControllerConfig, Setting, TopicConfig};
 use replication::base::id::NodeId;
@@ -118,10 +118,12 @@ impl Configuration {
         // Keep only the notes on settings. The search does not use the cluster's state.
         let may_have_elr =
             request.kafka.as_deref().is_none_or(|name| KafkaVersion::named(name) >= Some(KafkaVersion::V4_3));
-        let is_about_settings = |text: &str| {
-            text.contains("other setting") || text.contains("stands in") || may_have_elr && text.contains("(ELR)")
+        let is_about_settings = |note: &&Note| match note.about {
+            About::UnusedSettings | About::SubstituteClient => true,
+            About::Elr => may_have_elr,
+            About::Other => false,
         };
-        notes.extend(layout.notes.iter().filter(|note| is_about_settings(&note.text)).map(ToString::to_string));
+        notes.extend(layout.notes.iter().filter(is_about_settings).map(ToString::to_string));
         let partitions = topics().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
         let voters = if layout.is_combined() { layout.quorum.voters.clone() } else { Vec::new() };
         let mut settings = producer_settings(&layout);
