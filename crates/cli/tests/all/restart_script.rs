@@ -7,10 +7,10 @@ use std::process::Command;
 const MANUAL: &str = include_str!("../../../../docs/your-cluster.md");
 const STAND_INS: [&str; 5] =
     ["kafka-topics.sh", "kafka-broker-api-versions.sh", "kafka-metadata-quorum.sh", "sleep", "restart-broker"];
-/// In seconds, except for the first two. `IGNORED` is the broker for which the restart command does nothing, and during
-/// the outage every tool times out.
-const USUAL_CLUSTER: &str =
-    "MIN_ISR=1 IGNORED=none DELAY=0 DOWNTIME=20 RECOVERY=10 RETURNS_AFTER=0 REBALANCE=300 OUTAGE_FROM=0 OUTAGE_TO=0";
+/// In seconds, except for the first three. `FAILING` is the broker for which the restart command fails, a stop is
+/// `UNNOTICED` until the broker's session ends, and during the outage every tool times out.
+const USUAL_CLUSTER: &str = "BROKERS=3 MIN_ISR=1 FAILING=none DELAY=0 UNNOTICED=0 DOWNTIME=40 RECOVERY=10 \
+                             RETURNS_AFTER=0 REBALANCE=300 OUTAGE_FROM=0 OUTAGE_TO=0";
 
 fn script_with(words: &str) -> &'static str {
     let block = MANUAL.split("```").skip(1).step_by(2).find(|block| block.contains(words)).unwrap();
@@ -55,12 +55,13 @@ fn every_broker_is_restarted_and_never_two_at_once() {
         "MIN_ISR=1",
         "MIN_ISR=2",
         "RECOVERY=100",
-        // The command returns at once, and the broker stops much later.
         "DELAY=60",
-        "DELAY=30 OUTAGE_FROM=7 OUTAGE_TO=25",
-        // The command returns when the broker runs again, or when it has caught up.
-        "RETURNS_AFTER=20 RECOVERY=60 REBALANCE=0",
-        "RETURNS_AFTER=30",
+        "UNNOTICED=18",
+        "OUTAGE_FROM=3 OUTAGE_TO=25",
+        "OUTAGE_FROM=40 OUTAGE_TO=70",
+        // The command returns when the broker runs again, or when the restart has left no trace.
+        "RETURNS_AFTER=40 RECOVERY=60 REBALANCE=0",
+        "RETURNS_AFTER=50 REBALANCE=0",
     ] {
         assert_eq!(run(cluster, ""), (true, vec![1, 2, 3]), "{cluster}");
     }
@@ -72,15 +73,18 @@ fn it_waits_for_a_broker_that_was_down_before_it_began() {
 }
 
 #[test]
-fn it_fails_unless_it_has_seen_each_broker_go_down_and_catch_up() {
+fn it_takes_the_brokers_from_the_cluster() {
+    assert_eq!(run("BROKERS=5", ""), (true, vec![1, 2, 3, 4, 5]));
+}
+
+#[test]
+fn it_fails_unless_each_broker_is_restarted_and_catches_up() {
     for (cluster, restarted) in [
-        ("IGNORED=1", &[][..]),
-        ("IGNORED=1 OUTAGE_FROM=7 OUTAGE_TO=40", &[]),
-        ("IGNORED=3", &[1, 2]),
+        ("FAILING=1", &[][..]),
+        ("OUTAGE_TO=9999", &[]),
+        ("FAILING=3", &[1, 2]),
         ("RECOVERY=9999", &[1]),
         ("DOWNTIME=9999", &[1]),
-        // This restart leaves no trace in the tools' output.
-        ("RETURNS_AFTER=30 REBALANCE=0", &[1]),
     ] {
         assert_eq!(run(cluster, ""), (false, restarted.to_vec()), "{cluster}");
     }
