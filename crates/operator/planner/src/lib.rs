@@ -30,7 +30,7 @@ use std::rc::Rc;
 
 use paste::choices::Choices;
 use paste::group::Group;
-use paste::layout::{Layout, Partition, Topic, is_internal};
+use paste::layout::{Describes, Layout, Partition, Topic, is_internal};
 use paste::words::{agree, full_list};
 
 use answer::{Fault, Question, Target};
@@ -251,15 +251,20 @@ impl Planner {
         ids
     }
 
-    /// The `members` of a target. Fails unless the cluster has all that it names.
+    /// The `members` of a target. Fails if the input shows that the cluster lacks one.
     fn existing_members(&self, target: &Target) -> Result<Vec<i32>, String> {
         let members = self.members(target);
-        let exists = |id: i32| self.layout.broker(id).is_some() || self.layout.is_separate_controller(id);
-        match members.iter().find(|id| !exists(**id)) {
+        let names_all_brokers =
+            self.layout.describes == Describes::State && self.layout.brokers.iter().all(|broker| !broker.made_up);
+        match self.unknown_node(&members).filter(|_| names_all_brokers) {
             Some(id) => Err(format!("This cluster has no broker {id}.")),
             None if members.is_empty() => Err(format!("This cluster has no {}.", self.describe_target(target))),
             None => Ok(members),
         }
+    }
+
+    fn unknown_node(&self, ids: &[i32]) -> Option<i32> {
+        ids.iter().copied().find(|id| self.layout.broker(*id).is_none() && !self.layout.is_separate_controller(*id))
     }
 
     fn are_separate_controllers(&self, ids: &[i32]) -> bool {

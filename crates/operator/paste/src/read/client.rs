@@ -1,7 +1,7 @@
 //! Recognises the library that a producer is built on, by names that only one library has. The syntax tells nothing: a
 //! dict, a map and a list of properties can configure any of them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Reader, failure};
 use crate::basis::Fact;
@@ -68,9 +68,9 @@ pub(super) struct SourceCode {
     logged_version: Option<(&'static str, usize)>,
     /// The line of a pom that names the artifact of Java's client.
     artifact_line: Option<usize>,
-    /// The lines that create one of kafka-go's Writers, and how often acks is set.
-    writers: Vec<usize>,
-    pub acks_settings: usize,
+    /// The lines that call a producer's constructor, and those that set acks.
+    constructors: Vec<usize>,
+    pub acks_settings: Vec<usize>,
     /// The first line with one of `WRAPPER_MARKS`.
     wrapper: Option<usize>,
     /// Spring Cloud Stream has the same keys for RabbitMQ, so a file may be about that alone.
@@ -81,6 +81,15 @@ pub(super) struct SourceCode {
 }
 
 impl SourceCode {
+    /// If acks is set, but less often than a producer is created: the first producer that no setting follows.
+    fn producer_without_acks(&self) -> Option<usize> {
+        let settings = BTreeSet::from_iter(self.acks_settings.iter().copied());
+        let ends = self.constructors.iter().copied().skip(1).chain([usize::MAX]);
+        let mut spans = self.constructors.iter().copied().zip(ends);
+        let (line, _) = spans.find(|(start, end)| settings.range(start..).next().is_none_or(|line| line >= end))?;
+        (1..self.constructors.len()).contains(&self.acks_settings.len()).then_some(line)
+    }
+
     /// The first line that shows the library to be in use.
     fn line_of(&self, library: &Library) -> Option<usize> {
         let found = library.marks.iter().filter(|all| all.iter().all(|mark| self.marks.contains_key(mark)));
@@ -157,7 +166,10 @@ impl Reader {
         {
             self.facts.no_retries.get_or_insert(self.line);
         }
-        self.source_code.writers.extend(text.contains(".Writer{").then_some(self.line));
+        let constructs = text.contains(".Writer{")
+            || text.contains("Producer")
+                && regex!(r"(?:\b(?:AIO)?KafkaProducer(?:<[^(]*>)?|sarama\.New\w+Producer)\(").is_match(text);
+        self.source_code.constructors.extend(constructs.then_some(self.line));
         // Such a Writer of kafka-go reports success before it sends.
         if text.contains("Async") && regex!(r"\bAsync(?::| =)\s*true").is_match(text) {
             self.unsettle(Fact::Acks, "Async");
@@ -211,8 +223,11 @@ impl Reader {
             libraries.retain(|(library, _)| library.name != JAVA);
             self.facts.producer_created = code.wrapper;
         }
-        if let Some(line) = code.writers.get(code.acks_settings).filter(|_| code.acks_settings > 0) {
-            self.facts.unsettled.insert((Fact::Acks, *line), "an additional Writer".into());
+        // The acks of one producer say nothing about another, which then has its library's default.
+        let has_safe_default =
+            !libraries.is_empty() && libraries.iter().all(|(library, _)| Fact::Acks.is_safe(library.acks));
+        if let Some(line) = code.producer_without_acks().filter(|_| !has_safe_default) {
+            self.facts.unsettled.insert((Fact::Acks, line), "one of several producers".into());
         }
         // In source code, `acks = -1` is a variable like any other.
         let is_code = |(_, text): &(usize, String)| regex!(r"\w\(|^import |^from ").is_match(text);

@@ -104,13 +104,30 @@ fn block_lines(lines: &[Line]) -> Vec<bool> {
     lines.iter().map(in_block).collect()
 }
 
+/// The indentation with which each line is given to the parser. YAML requires all lines of a list or map in brackets to
+/// be indented further than its key, but Docker Compose and Kubernetes do not, so these lines are moved to the right.
+fn indents(lines: &[Line]) -> Vec<usize> {
+    /// Enough to pass a key that follows a dash.
+    const SHIFT: usize = 4;
+    let mut expects_item = false;
+    let indent = |line: &Line| {
+        let is_in_brackets = expects_item || line.text.starts_with([']', '}']);
+        if !line.commented && !line.text.is_empty() {
+            let opens = [": [", ": {", "- [", "- {"].iter().any(|end| line.text.ends_with(end));
+            expects_item = opens || is_in_brackets && line.text.ends_with(',');
+        }
+        line.indent.saturating_sub(lines[0].indent) + if is_in_brackets { SHIFT } else { 0 }
+    };
+    lines.iter().map(indent).collect()
+}
+
 /// `None`, and the lines stay as they are, unless they are a configuration file.
 fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Rc<Node>>, String> {
-    let mut is_left = block_lines(lines);
+    let (mut is_left, indents) = (block_lines(lines), indents(lines));
     let (first, mut retried_bytes) = (lines[0].number, 0);
     for _ in 0..=MAX_SKIPPED_LINES {
         let mut text = String::new();
-        for (line, is_left) in lines.iter().zip(&is_left) {
+        for ((line, is_left), indent) in lines.iter().zip(&is_left).zip(&indents) {
             // `...` marks what the user has left out, and `{{` a template's control line.
             if !is_left
                 && !line.commented
@@ -118,7 +135,7 @@ fn take_document(lines: &mut [Line], budget: &mut usize) -> Result<Option<Rc<Nod
                 && !line.text.starts_with("{{")
                 && line.text != "..."
             {
-                text.extend(std::iter::repeat_n(' ', line.indent.saturating_sub(lines[0].indent)));
+                text.extend(std::iter::repeat_n(' ', *indent));
                 text.push_str(&line.text);
             }
             text.push('\n');

@@ -97,6 +97,10 @@ impl Reader {
             self.facts.uses_zookeeper = true;
             return true;
         }
+        // The tool then describes the topics through the older API. Source: KafkaAdminClient.describeTopics.
+        if text.contains("The DescribeTopicPartitions API is not supported") {
+            return true;
+        }
         let is_missing = ["not found", "No such file", "not recognized"].iter().any(|words| text.contains(words));
         let failure = if text.contains("Call(callName=") || text.contains("Timed out waiting") {
             // kafka-topics asks the controller for the reassignments after a broker has described the topics. A

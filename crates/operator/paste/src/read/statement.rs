@@ -262,7 +262,7 @@ impl Reader {
         if value.is_some() && !written.is_some_and(|written| written.is_firm && written.is_in_force) {
             self.hint(fact);
         }
-        self.source_code.acks_settings += usize::from(fact == Fact::Acks);
+        self.source_code.acks_settings.extend((fact == Fact::Acks).then_some(self.line));
         match value {
             Some(value) if is_believed(&value) => self.state(mention, value, scope),
             // Beside a listing, a sentence that agrees with it is no doubt. `resolve` compares them.

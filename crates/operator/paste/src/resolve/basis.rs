@@ -139,7 +139,10 @@ impl Resolver<'_> {
                 let counted = row.filter(|row| row.replicas.is_some() || row.replica_count.is_some());
                 match counted.map(|row| row.line).or(own_line) {
                     Some(line) => Basis { value: copies.to_string(), ..self.stated_or_confirmed(fact, copies, line) },
-                    None if row.is_some() => Basis::supplied(fact, copies, Origin::Assumed),
+                    None if row.is_some() => self
+                        .chosen_basis(fact)
+                        .filter(|chosen| chosen.value == copies.to_string())
+                        .unwrap_or(Basis::supplied(fact, copies, Origin::Assumed)),
                     None if topic.made_up => Basis { value: copies.to_string(), ..self.default_copies() },
                     None => Basis::supplied(fact, copies, Origin::Chosen),
                 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::Resolver;
+use crate::basis::Fact;
 use crate::facts::{Row, Symptom, distinct};
 use crate::layout::NoteKind::{Conflict, Guessed, Missing, Read};
 use crate::layout::{Backlog, Gap, Partition};
@@ -51,9 +52,12 @@ impl Resolver<'_> {
                 "only in the plan, so shown with the target replicas. Add the output of kafka-topics --describe.",
             );
         } else if row.replicas.is_none() {
-            // Without a count, assume at least min ISR replicas: Kafka caps min ISR at their number, so a
-            // NOT_ENOUGH_REPLICAS error implies that many. Invented brokers hold those that the text does not name.
-            let copies = row.replica_count.unwrap_or(min_isr.max(row.isr_size.unwrap_or(0)));
+            // Kafka caps min ISR at the number of replicas, so a NOT_ENOUGH_REPLICAS error implies that many. Exactly
+            // that many would be a weak spot that the text does not show, so one to spare is assumed. Invented brokers
+            // hold the replicas that the text does not name.
+            let shown = replicas.len().max(row.isr_size.unwrap_or(0)).max(1);
+            let chosen = self.chosen.get(&Fact::Copies).map(|value| Fact::Copies.safety(value).max(shown));
+            let copies = row.replica_count.or(chosen).unwrap_or(if shown < min_isr { min_isr + 1 } else { shown });
             for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
                 replicas.push(self.placeholder_broker(n));
             }

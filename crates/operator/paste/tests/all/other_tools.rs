@@ -50,11 +50,11 @@ fn one_partition_in_many_notations() {
 
 #[test]
 fn a_set_in_a_refusal_lists_members_and_a_bare_number_counts_them() {
-    // The topic is `a-1`. Brokers that the line does not name are made up, until there are min ISR replicas.
+    // The topic is `a-1`. Brokers that the line does not name are made up, until there is a replica to spare.
     let set = "The size of the current ISR Set(2) is insufficient to satisfy the min.isr requirement of 2 for partition a-1-0";
-    assert_eq!(partitions(&layout(set)), ["a-1-0 2 2,3 2 -"]);
+    assert_eq!(partitions(&layout(set)), ["a-1-0 2 2,3,4 2 -"]);
     let size = "Number of insync replicas for partition a-0 is [2], below required minimum [3]";
-    assert_eq!(partitions(&layout(size)), ["a-0 1 1,2,3 1,2 -"]);
+    assert_eq!(partitions(&layout(size)), ["a-0 1 1,2,3,4 1,2 -"]);
 }
 
 /// The output of `kafka-reassign-partitions --generate`.

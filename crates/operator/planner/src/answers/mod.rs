@@ -27,7 +27,6 @@ impl Planner {
     /// of starting it.
     pub(crate) fn what_if(&self, cluster: &Cluster, target: &Target, fault: Fault) -> Result<Draft<'_>, String> {
         let members = self.members(target);
-        let is_plural = matches!(target, Target::Brokers(_)) && members.len() > 1;
         let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));
         let (mut draft, scene) = match fault {
             Fault::Gone => (self.gone(cluster, &members)?, Scene::Stop(StopKind::DiskLoss, members)),
@@ -41,8 +40,24 @@ impl Planner {
             Fault::Stop => (self.restart(cluster, &running)?, Scene::Stop(StopKind::Shutdown, running)),
             Fault::Crash => (self.crash(cluster, target, &running)?, Scene::Stop(StopKind::PowerLoss, running)),
         };
+        draft.answer.question = self.what_if_question(target, fault);
+        // The scenes show the answer in the playground.
+        draft.scenes = vec![Scene::Question, scene, Scene::Verdict];
+        Ok(draft)
+    }
+
+    /// The answer about a broker that may exist, although the input does not name it.
+    pub(crate) fn what_if_unnamed(&self, target: &Target, fault: Fault, id: i32) -> Draft<'_> {
+        let mut answer = Answer::new(self.what_if_question(target, fault));
+        answer.conclude_unknown(format!("The input doesn't identify all the brokers, or show what broker {id} hosts."));
+        answer.lookup("Add the output of this command to your input.", self.tool("topics", "--describe"));
+        Draft::new(answer)
+    }
+
+    fn what_if_question(&self, target: &Target, fault: Fault) -> String {
+        let is_plural = matches!(target, Target::Brokers(_)) && self.members(target).len() > 1;
         let name = self.describe_target(target);
-        draft.answer.question = match fault {
+        match fault {
             Fault::Gone if is_plural => format!("What if {name} are gone for good?"),
             Fault::Gone => format!("What if {name} is gone for good?"),
             _ if self.is_down(target) => format!("What if I start {name}?"),
@@ -50,9 +65,6 @@ impl Planner {
             Fault::Stop => format!("May I restart {name} now?"),
             Fault::Crash if is_plural => format!("What if {name} crash together?"),
             Fault::Crash => format!("What if {name} crashes?"),
-        };
-        // The scenes show the answer in the playground.
-        draft.scenes = vec![Scene::Question, scene, Scene::Verdict];
-        Ok(draft)
+        }
     }
 }

@@ -7,6 +7,7 @@
 //! A `Plan` holds the advised steps. `plan.then(…)` tries more steps on a copy and returns that, leaving `plan` as it
 //! was. `heal` starts lagging brokers and waits for their replicas; `recover` also forces elections where needed.
 
+use paste::basis::{SAFE_COPIES, SAFE_MIN_ISR};
 use paste::words::{self, count};
 
 use crate::Planner;
@@ -60,17 +61,31 @@ impl Planner {
         let weakened = LaggingReplicas::weakening(cluster, &impact, brokers);
         let unrecovered = self.unrecovered_for_strict(cluster, brokers);
         let must_wait = impact.is_harmless() && !unrecovered.0.is_empty();
-        let verdict = if !remaining.is_harmless() {
-            match plan.then(|plan| self.add_copies(plan, &remaining, brokers)) {
-                Ok(with_copies) => {
-                    plan = with_copies;
-                    "Not without more replicas."
-                }
-                Err(_) => {
-                    reason += " No safe way was found. Neither waiting nor adding replicas on the running brokers \
-                               would avoid this.";
-                    "Not without an outage."
-                }
+        // No step can wait for a made-up broker, so whether that would help is open until there is a listing.
+        let unnamed = LaggingReplicas::of(cluster, &remaining.harmed())
+            .retain(|id, _| self.layout.broker(id).is_some_and(|broker| broker.made_up));
+        let verdict = if !unnamed.0.is_empty() {
+            reason += &format!(" At the moment, {}.", unnamed.cause(cluster, &self.layout));
+            "Not yet."
+        } else if !remaining.is_harmless() {
+            let topics = self.topics_requiring_every_replica(plan.cluster(), &remaining);
+            let lowered =
+                plan.then(|plan| plan.run(Action::SetMinIsr { topics: topics.clone(), value: SAFE_MIN_ISR }).map(drop));
+            let allows_stop = |plan: &Plan<'_>| plan.cluster().impact_of_stop(brokers).is_ok_and(|it| it.is_harmless());
+            let lowered = lowered.ok().filter(|_| !topics.is_empty());
+            reason += &self.advice_on_min_isr(&topics);
+            if let Some(lowered) = lowered.clone().filter(allows_stop) {
+                plan = lowered;
+                "Not with this min.insync.replicas."
+            } else if let Ok(with_copies) =
+                lowered.as_ref().unwrap_or(&plan).then(|plan| self.add_copies(plan, brokers))
+            {
+                plan = with_copies;
+                "Not without more replicas."
+            } else {
+                reason += " No safe way was found. Neither waiting nor adding replicas on the running brokers would \
+                           avoid this.";
+                "Not without an outage."
             }
         } else if !impact.is_harmless() {
             "Not yet."
@@ -115,6 +130,26 @@ impl Planner {
         Ok(Draft::with_plan(answer, plan))
     }
 
+    /// The harmed topics that have enough replicas, but whose `min.insync.replicas` leaves none to spare.
+    pub(super) fn topics_requiring_every_replica(&self, cluster: &Cluster, impact: &Impact) -> Vec<usize> {
+        let mut harmed = impact.harmed();
+        harmed.retain(|index| {
+            let state = cluster.partition(*index).state;
+            (SAFE_COPIES..=state.settings.min_isr).contains(&state.staying().count())
+        });
+        harmed.sort_unstable();
+        self.topics_of(&harmed)
+    }
+
+    /// A sentence to append for those topics. Empty if there are none.
+    pub(super) fn advice_on_min_isr(&self, topics: &[usize]) -> String {
+        if topics.is_empty() {
+            return String::new();
+        }
+        let names = self.list_topics(topics);
+        format!(" For {names}, min.insync.replicas requires every replica, so set it to {SAFE_MIN_ISR}.")
+    }
+
     /// What `--strict` waits for: the other replicas of these nodes' partitions and, for a voter, the other voters.
     fn unrecovered_for_strict(&self, cluster: &Cluster, nodes: &[i32]) -> LaggingReplicas {
         if !self.is_strict {
@@ -139,10 +174,10 @@ impl Planner {
 
     /// Adds replicas until `min.insync.replicas` of them are not on `brokers`, which are to stop.
     /// Fails unless the stop is harmless then.
-    fn add_copies(&self, plan: &mut Plan<'_>, impact: &Impact, brokers: &[i32]) -> Result<(), String> {
+    fn add_copies(&self, plan: &mut Plan<'_>, brokers: &[i32]) -> Result<(), String> {
         let mut placer = Placer::new(&self.layout, plan.cluster(), brokers);
         let mut moves = Vec::new();
-        for partition in impact.harmed() {
+        for partition in plan.cluster().impact_of_stop(brokers)?.harmed() {
             let harmed = plan.cluster().partition(partition);
             let stopped = harmed.target().iter().filter(|id| brokers.contains(id)).count();
             moves.push(Move {

@@ -96,7 +96,8 @@ impl Planner {
                 }
                 _ => cause,
             };
-            answer.conclude(Tone::Bad, "Not without an outage.", reason);
+            let advice = self.advice_on_min_isr(&self.topics_requiring_every_replica(cluster, first_impact));
+            answer.conclude(Tone::Bad, "Not without an outage.", reason + &advice);
         } else if !down.0.is_empty() {
             let reason = format!("Let the cluster recover first, because {}.", down.cause(cluster, &self.layout));
             answer.conclude(Tone::Warning, "Not yet.", reason);

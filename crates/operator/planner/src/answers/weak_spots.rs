@@ -311,7 +311,7 @@ impl Planner {
     }
 
     /// The topics of these partitions, each once. `partitions` is in ascending order, and so is the result.
-    fn topics_of(&self, partitions: &[usize]) -> Vec<usize> {
+    pub(super) fn topics_of(&self, partitions: &[usize]) -> Vec<usize> {
         let mut topics = Vec::from_iter(partitions.iter().map(|index| self.positions[*index].topic as usize));
         topics.dedup();
         topics

@@ -63,12 +63,16 @@ impl Planner {
     /// Fails if the cluster lacks what the question is about, or if the model does not settle, which extreme settings
     /// can cause.
     pub fn answer(&self, question: &Question) -> Result<Answer, String> {
-        let brokers = match question {
+        let mut brokers = match question {
             Question::WhatIf { target, .. } => self.existing_members(target)?,
             _ => Vec::new(),
         };
-        let draft = match question {
-            Question::Lag { group } => self.lag(group)?,
+        let draft = match (question, self.unknown_node(&brokers)) {
+            (Question::Lag { group }, _) => self.lag(group)?,
+            (Question::WhatIf { target, fault }, Some(id)) => {
+                brokers.clear();
+                self.what_if_unnamed(target, *fault, id)
+            }
             _ => self.combine(question, &brokers)?,
         };
         let Draft { mut answer, scenes, .. } = self.account_for_flaws(question, draft);
