@@ -19,7 +19,7 @@ const STEPS_PER_UPDATE: u64 = 20_000;
 
 const EXIT_STATUS: &str = "\
 The exit status is 1 if a loss was found, 0 if none was found, 3 if none was found but the input leaves room for
-doubt, and 2 on an error.";
+doubt or no fault could be injected, and 2 on an error. The recommended change is printed on standard error.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXIT_STATUS)]
@@ -65,12 +65,15 @@ pub fn run(args: &Args) -> ExitCode {
     if let LossOutcome::Lost { story, .. } = &report.outcome {
         report.facts.iter().for_each(|basis| eprintln!("  | {basis}"));
         out!("{story}");
+        print_recommendations(&report);
         return ExitCode::FAILURE;
     }
     print_what_was_tried(args, &report);
+    print_recommendations(&report);
     let objection = strict_objection(&report.facts).filter(|_| args.strict);
     objection.iter().for_each(|objection| eprintln!("{objection}"));
-    if report.is_inconclusive || objection.is_some() { ExitCode::from(UNKNOWN) } else { ExitCode::SUCCESS }
+    let is_unknown = report.is_inconclusive || !report.has_injected_fault || objection.is_some();
+    if is_unknown { ExitCode::from(UNKNOWN) } else { ExitCode::SUCCESS }
 }
 
 /// Whether the text is meant as a story, even one with mistakes: its first command is `cluster`, or all its lines
@@ -117,12 +120,24 @@ fn search(args: &Args) -> Result<LossReport, String> {
     }
 }
 
+fn print_recommendations(report: &LossReport) {
+    // Settings that may have been misread get no approval.
+    let shown = Vec::from_iter(
+        report.recommendations.iter().filter(|one| !report.is_inconclusive || !one.weaknesses.is_empty()),
+    );
+    shown.iter().for_each(|recommendation| eprint!("{recommendation}"));
+    if !shown.is_empty() && !report.condition.is_empty() {
+        eprintln!("This advice applies if {}.", report.condition);
+    }
+}
+
 fn print_what_was_tried(args: &Args, report: &LossReport) {
     let LossOutcome::NotFound { never_acknowledged, refusing_with_one_down } = &report.outcome else { return };
     let kinds = FaultKind::ALL.into_iter().filter(|kind| args.allow.contains(kind)).map(FaultKind::command);
     let faults = if args.faults == 1 { "1 fault".into() } else { format!("{} faults", args.faults) };
     let scope = format!("with up to {faults} ({})", Vec::from_iter(kinds).join(", "));
     match &report.condition[..] {
+        _ if !report.has_injected_fault => outln!("Unknown. The search {scope} could not inject any fault."),
         _ if report.is_inconclusive => {
             outln!("Unknown. The search {scope} found nothing, but the lines listed above could change that.")
         }

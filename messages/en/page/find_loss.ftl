@@ -1,18 +1,22 @@
-### The page "Would our settings lose a record?", which searches for the fewest failures that lose a record.
+### The page "Would our settings lose a record?".
 
 ## The question.
 
-introduction = Highwater injects failures into a simulated cluster and shows the fewest it takes to lose an acknowledged
-    record.
 replicationFactor = Replication factor
 uncleanElection = Unclean leader election
+storage = Storage
+summary = RF { $copies } · min ISR { $minimum } · acks={ $acks }
+uncleanSummary = unclean
+edit = Edit or paste
+hide = Hide
 remove = Remove
 paste = Paste a configuration
 pasteLabel = Broker, topic and producer properties, or the output of Kafka’s tools. The text never leaves this browser.
+tooLongToShow = Too long to show here.
 checkText = Check this text
 openFile = Open files
 useStage = Use the cluster on the stage
-more = Client, version and failures
+more = Client and version
 producerClient = Producer client
 kafkaVersion = Kafka version
 allowedFaults = Failure types
@@ -29,15 +33,129 @@ kindHints =
 maxFaults = Maximum failures
 badParameter = The URL contains { $given }, but the valid values are { AND($valid) }.
 
-## The verdict. `$failures` is a list of the phrases of `counted`.
+## The verdict.
 
+checking = Checking …
+keep = Keep these settings.
+whyKeep = Every acknowledged record is on at least two brokers, and writes continue while one broker is down.
+keepAssumes = This assumes persistent disks, working controllers, and producers that handle failed sends.
+change = { $count ->
+    [0] These settings are not enough.
+    [1] Change one setting.
+   *[other] Change { $count } settings.
+}
+concerns = This applies to { $topics }.
+moreTopics = { $count } more
+othersToChange = Other topics or producers need the changes listed further down.
+nothingToChange = no setting to change
+weaknesses =
+    .ephemeral-storage = The storage is ephemeral, so a restarted broker can come back empty.
+    .one-replica = With one replica, a failed disk loses every record.
+    .acks-zero = With acks=0, a record counts as sent before any broker has it.
+    .acks-one = With acks=1, even a clean restart can lose an acknowledged record.
+    .min-isr-one = A record can be acknowledged while only one broker has it, and be lost with that broker.
+    .unclean-election = An unclean election can pick a leader that is missing acknowledged records.
+    .rule-off = One of Kafka’s safety rules is switched off.
+    .no-spare-replica = There is no replica to spare, so every restart stops acks=all writes.
+    .dormant-unclean-election = This version ignores the unclean election setting in KRaft mode, but with ZooKeeper or
+        after an upgrade it can lose records.
+otherCause = The four main settings are right, but another one stops writes or loses a record in the runs below.
+ask = { $count ->
+    [1] One more value is needed.
+   *[other] { $count } more values are needed.
+}
+whyAsk = The answer depends on settings that your input doesn’t confirm. Choose what you use.
+unknown = Correct your input first.
+whyUnknown = Part of it was not understood, and could change the answer.
+misspelt = Not understood in the URL: { AND($parameters) }. The main parameters are replication.factor,
+    min.insync.replicas, unclean.leader.election.enable and acks.
+
+## The change.
+
+places =
+    .replicas = For a new topic. Reassign an existing one.
+    .minimum = On the topic, once { $value } replicas are in sync.
+    .unclean = On the topic.
+    .acks = On every producer that writes to the topic.
+useVolumes = Use persistent volumes
+placeOfVolumes = For every broker and controller.
+price = The price:
+costs =
+    .replicas = You need at least { $value } brokers, and each record is stored { $value } times.
+    .minimum = While brokers are down, a record may have only { $value } copies.
+    .unclean = After an outage, the partition waits for an up-to-date replica.
+    .acks = Each write waits for the followers.
+fewBrokers = { $brokers ->
+    [1] Your input shows only one broker.
+   *[other] Your input shows only { $brokers } brokers.
+}
+costOfVolumes = Each node needs its own volume.
+writesStop = Writes wait while { $down } of the { $copies } replicas are down.
+assumedValues = Assumed: { $assumed }.
+copy = Copy
+copied = Copied
+selected = Selected
+applyChange = Check the new settings
+
+## The incidents.
+
+pressRow = Press a row to watch it
+givenColumn = Yours
+assumedColumn = As assumed
+changedColumn = Changed
+incidents =
+    .restart = A broker is restarted
+    .leader-cut-off = The leader is cut off
+    .disk-dies = A disk dies
+    .disk-dies-in-maintenance = A disk dies during maintenance
+    .leader-alone = Followers fall behind, then the leader loses power
+    .stale-broker-first = After an outage, a stale broker returns first
+    .last-replica-standing = The last in-sync replica loses power
+    .all-lose-power = All brokers lose power together
+outcomes =
+    .kept = ✓ kept
+    .waits = writes wait
+    .lost = ✕ lost
+    .lost-earlier = ✕ older records lost
+    .offline = ✕ stays offline
+notApplicable = n/a
+phases =
+    .hand-over = The leader starts to shut down
+    .send-during-handover = A record is sent meanwhile
+    .leader-exits = The old leader exits
+    .isolate-leader = The leader is cut off
+    .failover = The controller reacts
+    .stop-follower = A follower is stopped
+    .cut-followers = Followers can’t fetch
+    .isolate-followers = The followers are cut off
+    .shrink-isr = Only the leader is in sync
+    .send = A record is sent
+    .send-before-failure = A record is sent
+    .lose-disk = The leader’s disk dies
+    .lose-power = The leader loses power
+    .all-lose-power = All brokers lose power
+    .crash-others = The other brokers crash
+    .start-follower = The stale broker returns
+    .recover = Every broker is back
+needsElr = Older records can still be lost if the last in-sync replica loses power before flushing them. Eligible leader
+    replicas prevent that, and are on in clusters created with Kafka 4.1 or later.
+needsZones = If all brokers lose power together, unflushed records are lost, so put them in separate zones.
+needsBackups = Replication is no backup against a deleted topic or the loss of every disk.
+assumptions = What this assumes
+incidentMethod = Every cell comes from a simulated run with default timers and a controller that stays up. “Kept” means
+    that the record was acknowledged during the incident, and is in the leader’s log at the end. “Writes wait” means
+    that it was not acknowledged in that time. With acks=0 or 1, the record is sent at the worst moment.
+notChecked = Racks, controllers, internal topics and duplicates are not checked here. For those, use Your cluster.
+
+## The search. `$failures` is a list of the phrases of `counted`.
+
+search = Search for the worst case
 searching = Searching …
 progress = { $faults ->
     [0] Trying runs with no failures.
     [1] Trying 1 failure.
    *[other] Trying { $faults } failures.
 }
-lookingForFix = A record can be lost. Looking for the smallest change that prevents it.
 noAnswer = No answer is available.
 failed = The search failed or could not be loaded: { $detail }
 counted =
@@ -65,12 +183,10 @@ counted =
         [3] three lost disks
        *[other] { $count } lost disks
     }
-lost = Yes. A record is lost after { $failures }.
-recommended = These are the recommended settings.
-recommendedAsAssumed = If the assumed values are correct, these are the recommended settings.
-stillLost = They can still lose a record.
-itTakes = It takes { $failures }.
-onlyKinds = Only these failure types were tried: { AND($kinds) }.
+lost = The shortest attack takes { $failures }.
+remaining = After the change, it takes { $failures }.
+noneRemaining = After the change, none was found within the limit of { $most }.
+anySettingsFail = Enough failures defeat any settings, so this count alone is no reason to add replicas.
 causes =
     .never-appended = With acks=0, the producer reports success even though no leader has appended the record.
     .not-copied = The leader is replaced before its successor has fetched the record.
@@ -79,21 +195,13 @@ causes =
     .last-known-leader = No replica is known to have the complete log, so the last known leader is elected.
     .unflushed = A broker loses power before it has flushed the record to disk.
     .disk-lost = A broker loses the disk that holds the record.
-leadsWithout = That leaves broker { $broker } as the leader, without the record.
-fewest = { $count ->
-    [1] No second failure is needed.
-   *[other] The search found no way to do it with fewer than { $count } failures.
-}
-mayBeFewer = Some lines could not be parsed, so it may take fewer failures.
 notFound = { $most ->
     [1] No loss was found with one failure.
    *[other] No loss was found with up to { $most } failures.
 }
-asAssumed = This result depends on the assumed values below.
+nothingInjected = None of the chosen failures can happen in this cluster, so nothing was tested.
+inconclusive = Part of the input was not understood, and could change this result.
 noProof = This is not a proof.
-someRefuse = These settings can also cause writes to be rejected (see below).
-inconclusive = Unknown. No loss was found, but the lines listed below could change the result.
-acceptsNothing = These settings reject every write, so there was nothing to lose.
 
 ## What a paste or the stage has led to.
 
@@ -104,13 +212,12 @@ searchedSettings = { $copies ->
     [1] { $topic }: { $copies } replica, { $settings }
    *[other] { $topic }: { $copies } replicas, { $settings }
 }
-weakestCombination = This is the weakest of { $count } combinations of settings. The others may need changes too.
 linkHolds = The link contains only the settings in the form, which are those of { $topic }.
 
-## The attack.
+## The runs of an incident or an attack.
 
-play = Play the attack
-steps = Steps of the attack
+play = Play all steps
+steps = Steps
 acts =
     .send = A record is sent
     .isolate = Broker { $broker } is cut off
@@ -122,9 +229,7 @@ acts =
     .wait = The controller reacts
     .await-election = The election timer fires
 asGiven = With these settings
-withChange = With { AND($changes) }
-endsLost = Loses the record
-endsKept = Keeps the record
+withChange = With the change
 record =
     .unsent = The record has not been sent yet.
     .unacknowledged = Not acknowledged yet.
@@ -138,43 +243,6 @@ holders = { $count ->
 doomed = The replicas that still have it will truncate it.
 open = Open this run
 storyTitle = A lost record
-keptTitle = The same attack with different settings
-
-## The fix.
-
-smallestChange = The smallest change that stops it
-beyondRecommended = If you need to survive this too
-noFix = None of the changes tried stops this attack. They covered acks, min.insync.replicas, unclean elections, adding a
-    replica, and flushing every record.
-copy = Copy
-copied = Copied
-selected = Selected
-places =
-    .acks = Set this on every producer that writes to the topic.
-    .unclean = Set this on the topic, where it overrides the cluster default.
-    .replicas = Pass this to kafka-topics --create. An existing topic needs a reassignment (kafka-reassign-partitions).
-    .minimum = Set this on the topic. First check that every partition has { $value } in-sync replicas, or writes to it
-        will stop immediately.
-    .flush = Set this on the topic.
-price = What it costs
-writesStop = { $down ->
-    [1] Writes stop as soon as one broker is down.
-   *[other] Writes stop when { $down } of the { $copies } brokers are down.
-}
-before = Previously it took { $down }.
-asBefore = This is the same as before.
-costs =
-    .acks = Each write waits for every in-sync replica.
-    .replicas = Each record is stored on { $value } brokers.
-    .flush = Each write waits for the disk. Kafka’s documentation recommends replication instead.
-retriesUntil = In this run, the producer waits until step { $step } for its acknowledgement.
-leaderlessUntil = The partition has no leader until step { $step }.
-remainingRisk = What can still happen
-remaining = { $count ->
-    [1] One failure can still lose a record: { $failures }.
-   *[other] { $count } failures can still lose a record: { $failures }.
-}
-applyChange = Check the new settings
 
 ## What was tried.
 
@@ -197,7 +265,6 @@ notTried = The search does not cover failures at other times, cuts of individual
     controllers, operator commands, or other latencies.
 software = The cluster runs Kafka { $kafka } in KRaft mode and starts with every replica in sync. The producer uses the
     { $client } client.
-tryMore = Try up to { $most } failures
 
 ## The level of the course in which the user's settings must withstand the search.
 

@@ -1,5 +1,3 @@
-# en: e989fe91
-introduction = Highwater prueba fallos en un clúster simulado, y reproduce los mínimos que pierden un registro con ack.
 # en: 1ac9680f
 replicationFactor = Factor de replicación
 # en: 19f68b9e
@@ -17,8 +15,6 @@ checkText = Comprobar este texto
 openFile = Abrir archivos
 # en: ddec2733
 useStage = Usar el clúster del escenario
-# en: 75bafe7a
-more = Cliente, versión y fallos
 # en: bd09e768
 producerClient = Cliente del productor
 # en: 037471db
@@ -50,8 +46,6 @@ progress = { $faults ->
     [1] Probando con 1 fallo.
    *[other] Probando con { $faults } fallos.
 }
-# en: 3004e512
-lookingForFix = Se puede perder un registro. Buscando el menor cambio que lo evite.
 # en: d9565186
 noAnswer = No hay respuesta.
 # en: b46a03a6
@@ -74,18 +68,6 @@ counted =
         [1] un disco perdido
        *[other] { $count } discos perdidos
     }
-# en: 7d998337
-lost = Sí. Se pierde un registro con { $failures }.
-# en: 96bc3f3c
-recommended = Estos son los ajustes recomendados.
-# en: 64807b0b
-recommendedAsAssumed = Si se cumplen los valores supuestos, estos son los ajustes recomendados.
-# en: 5a67c4ed
-stillLost = Aun así pueden perder un registro.
-# en: 7a12bcea
-itTakes = Basta con { $failures }.
-# en: 0af2ed71
-onlyKinds = Solo se probaron estos tipos de fallo: { AND($kinds) }.
 # en: b352eaf7
 causes =
     .never-appended = Con acks=0 el productor da el envío por bueno aunque ningún líder ha añadido el registro.
@@ -95,30 +77,13 @@ causes =
     .last-known-leader = No se sabe de ninguna réplica completa, así que se elige al último líder conocido.
     .unflushed = Un broker pierde el registro sin volcar cuando se le va la luz.
     .disk-lost = Un broker pierde el registro junto con su disco.
-# en: c2a3ac37
-leadsWithout = Después, el broker { $broker } lidera sin el registro.
-# en: 7186f74d
-fewest = { $count ->
-    [1] No hace falta un segundo fallo.
-   *[other] La búsqueda no encontró ninguna forma con menos de { $count } fallos.
-}
-# en: d1637166
-mayBeFewer = Algunas líneas no se entendieron, así que pueden bastar menos fallos.
 # en: 78b2d0ad
 notFound = { $most ->
     [1] No se encontró ninguna pérdida con un fallo.
    *[other] No se encontró ninguna pérdida con hasta { $most } fallos.
 }
-# en: 903e86be
-asAssumed = Eso depende de los valores supuestos de abajo.
 # en: 853d033b
 noProof = Eso no es una demostración.
-# en: 473364d9
-someRefuse = Estos ajustes también pueden rechazar escrituras: mira abajo.
-# en: 6cecfdb0
-inconclusive = No se sabe. No se encontró ninguna pérdida, pero las líneas de abajo pueden cambiarlo.
-# en: 0fef234e
-acceptsNothing = Estos ajustes no aceptan escrituras, así que no había nada que perder.
 
 # en: fa65ae29
 sources =
@@ -129,15 +94,9 @@ searchedSettings = { $copies ->
     [1] { $topic }: { $copies } réplica, { $settings }
    *[other] { $topic }: { $copies } réplicas, { $settings }
 }
-# en: 7b5c0bf9
-weakestCombination = Es la más débil de { $count } combinaciones de ajustes. Las demás también pueden necesitar cambios.
 # en: d7031b45
 linkHolds = El enlace solo lleva los ajustes del formulario, que son los de { $topic }.
 
-# en: 13c9c3ed
-play = Reproducir el ataque
-# en: f76c8134
-steps = Los pasos del ataque
 # en: fa336986
 acts =
     .send = Se envía un registro
@@ -151,12 +110,6 @@ acts =
     .await-election = Vence el plazo de elección
 # en: b7061f12
 asGiven = Con estos ajustes
-# en: ee22f511
-withChange = Con { AND($changes) }
-# en: 264362de
-endsLost = Se pierde
-# en: da5dfbe8
-endsKept = Se conserva
 # en: 8a1f3770
 record =
     .unsent = El registro aún no se ha enviado.
@@ -175,57 +128,13 @@ open = Abrir esta ejecución
 doomed = Las réplicas que aún lo tienen lo truncarán.
 # en: 6ac2f00a
 storyTitle = Un registro perdido
-# en: 42510c50
-keptTitle = El mismo ataque, con otros ajustes
 
-# en: b6a086a0
-smallestChange = El menor cambio que lo detiene
-# en: a583385a
-beyondRecommended = Si también necesitas sobrevivir a esto
-# en: 2362149d
-noFix = Ninguno de los cambios probados detiene este ataque: acks, el ISR mínimo, las elecciones no limpias, una réplica
-    más y volcar cada registro a disco.
 # en: 0cf1f1f2
 copy = Copiar
 # en: 5038accc
 copied = Copiado
 # en: 32850611
 selected = Seleccionado
-# en: 5ae52959
-places =
-    .acks = En la configuración de cada productor que escribe en el topic.
-    .unclean = En la configuración del topic, que prevalece sobre el valor por defecto del clúster.
-    .replicas = Para kafka-topics --create. Un topic existente necesita una reasignación (kafka-reassign-partitions).
-    .minimum = En la configuración del topic. Comprueba antes que cada partición tiene { $value } réplicas
-        sincronizadas, o sus escrituras se detendrán de inmediato.
-    .flush = En la configuración del topic.
-# en: 23f7db03
-price = Su precio
-# en: 2f741f64
-writesStop = { $down ->
-    [1] Las escrituras se detienen en cuanto cae un broker.
-   *[other] Las escrituras se detienen con { $down } de los { $copies } brokers caídos.
-}
-# en: 121eb13c
-before = Antes, con { $down }.
-# en: ceba8a7a
-asBefore = Eso no cambia.
-# en: fb519057
-costs =
-    .acks = Cada escritura espera a todas las réplicas sincronizadas.
-    .replicas = Cada registro se guarda en { $value } brokers.
-    .flush = Cada escritura espera al disco. La documentación de Kafka recomienda la replicación en su lugar.
-# en: 171c44de
-retriesUntil = Aquí el productor espera su ack hasta el paso { $step }.
-# en: dbbad206
-leaderlessUntil = La partición no tiene líder hasta el paso { $step }.
-# en: 777dcb10
-remainingRisk = Qué puede pasar todavía
-# en: 3544b66d
-remaining = { $count ->
-    [1] Un fallo aún puede perder un registro: { $failures }.
-   *[other] { $count } fallos aún pueden perder un registro: { $failures }.
-}
 # en: d7adfcf4
 applyChange = Comprobar los nuevos ajustes
 
@@ -255,8 +164,6 @@ notTried = No probado: fallos en otros momentos, cortes de un solo enlace, fallo
 # en: ab7431c4
 software = El clúster ejecuta Kafka { $kafka } en modo KRaft, y empieza con todas las réplicas sincronizadas. El cliente
     del productor es { $client }.
-# en: a01b3269
-tryMore = Probar hasta { $most } fallos
 
 # en: 78689921
 levelTitle = Ajustes que aguantan
@@ -276,3 +183,179 @@ closingRemark = Con dos réplicas sincronizadas en cada ack, un disco perdido de
 tryAllFailures = Ver ese ataque
 # en: 9b0082c5
 finish = Terminar el curso
+# en: 49b98a65
+storage = Almacenamiento
+# en: 90e7e476
+summary = RF { $copies } · ISR mín. { $minimum } · acks={ $acks }
+# en: b8e93002
+uncleanSummary = no limpia
+# en: 4a86dd45
+edit = Editar o pegar
+# en: 992387b9
+hide = Ocultar
+# en: 790523c0
+tooLongToShow = Demasiado largo para mostrarlo.
+# en: ea2db9be
+more = Cliente y versión
+# en: cb48b46a
+checking = Comprobando …
+# en: 56605df3
+keep = Mantén estos ajustes.
+# en: f10fff48
+whyKeep = Cada registro con ack está en al menos dos brokers, y las escrituras siguen con un broker caído.
+# en: f256a18e
+keepAssumes = Se suponen discos persistentes, controladores que funcionan y productores que atienden los envíos fallidos.
+# en: 895f6098
+change = { $count ->
+    [0] Estos ajustes no bastan.
+    [1] Cambia un ajuste.
+   *[other] Cambia { $count } ajustes.
+}
+# en: 88c05bd2
+concerns = Esto afecta a { $topics }.
+# en: 7522a766
+moreTopics = { $count } más
+# en: fe698a00
+othersToChange = Otros topics o productores necesitan los cambios indicados más abajo.
+# en: fc765f94
+nothingToChange = ningún ajuste que cambiar
+# en: a0b30fc0
+weaknesses =
+    .ephemeral-storage = El almacenamiento es efímero, así que un broker reiniciado puede volver vacío.
+    .one-replica = Con una réplica, un disco averiado pierde todos los registros.
+    .acks-zero = Con acks=0, un registro se da por enviado antes de llegar a un broker.
+    .acks-one = Con acks=1, hasta un reinicio limpio puede perder un registro con ack.
+    .min-isr-one = Un registro puede recibir el ack estando en un solo broker, y perderse con él.
+    .unclean-election = Una elección no limpia puede escoger un líder al que le faltan registros con ack.
+    .rule-off = Una de las reglas de seguridad de Kafka está desactivada.
+    .no-spare-replica = No sobra ninguna réplica, así que cada reinicio detiene las escrituras con acks=all.
+    .dormant-unclean-election = Esta versión ignora el ajuste de elección no limpia en modo KRaft, pero con ZooKeeper o
+        tras actualizar puede perder registros.
+# en: b92ba757
+otherCause = Los cuatro ajustes principales son correctos, pero otro detiene las escrituras o pierde un registro en las
+    ejecuciones de abajo.
+# en: bc6246f4
+ask = { $count ->
+    [1] Falta un valor.
+   *[other] Faltan { $count } valores.
+}
+# en: 1893f2c1
+whyAsk = La respuesta depende de ajustes que no constan en tus datos. Elige los que usas.
+# en: 49fc642b
+unknown = Corrige primero tus datos.
+# en: f0bf9eb9
+whyUnknown = Una parte no se ha entendido, y podría cambiar la respuesta.
+# en: ba68fde1
+misspelt = No se ha entendido en la URL: { AND($parameters) }. Los parámetros principales son replication.factor,
+    min.insync.replicas, unclean.leader.election.enable y acks.
+# en: 11f3784b
+places =
+    .replicas = Para un topic nuevo. Si ya existe, reasígnalo.
+    .minimum = En el topic, con { $value } réplicas ya sincronizadas.
+    .unclean = En el topic.
+    .acks = En cada productor que escribe en el topic.
+# en: 0634be5b
+useVolumes = Usa volúmenes persistentes
+# en: a8baf565
+placeOfVolumes = En cada broker y controlador.
+# en: 7e78ab98
+price = El precio:
+# en: 2c2c6909
+costs =
+    .replicas = Necesitas al menos { $value } brokers, y cada registro se guarda { $value } veces.
+    .minimum = Mientras haya brokers caídos, un registro puede tener solo { $value } copias.
+    .unclean = Tras una caída, la partición espera a una réplica completa.
+    .acks = Cada escritura espera a los seguidores.
+# en: a2519745
+fewBrokers = { $brokers ->
+    [1] Tus datos solo muestran un broker.
+   *[other] Tus datos solo muestran { $brokers } brokers.
+}
+# en: 75da5d32
+costOfVolumes = Cada nodo necesita su propio volumen.
+# en: 83026eda
+writesStop = Las escrituras esperan mientras { $down } de las { $copies } réplicas están caídas.
+# en: 27a4017a
+assumedValues = Se supone: { $assumed }.
+# en: ff03211d
+pressRow = Pulsa una fila para verla
+# en: 50167100
+givenColumn = Ahora
+# en: 797a6dbf
+assumedColumn = Según lo supuesto
+# en: 63afba10
+changedColumn = Con el cambio
+# en: 56869e62
+incidents =
+    .restart = Se reinicia un broker
+    .leader-cut-off = El líder queda aislado
+    .disk-dies = Falla un disco
+    .disk-dies-in-maintenance = Falla un disco durante un mantenimiento
+    .leader-alone = Los seguidores se atrasan y el líder sufre un corte de luz
+    .stale-broker-first = Tras una caída, vuelve primero un broker atrasado
+    .last-replica-standing = La última réplica sincronizada sufre un corte de luz
+    .all-lose-power = Todos los brokers sufren un corte de luz a la vez
+# en: 146045e0
+outcomes =
+    .kept = ✓ a salvo
+    .waits = la escritura espera
+    .lost = ✕ perdido
+    .lost-earlier = ✕ se pierden los anteriores
+    .offline = ✕ sigue sin líder
+# en: 1eded11d
+notApplicable = no aplica
+# en: 64077a5c
+phases =
+    .hand-over = El líder empieza a apagarse
+    .send-during-handover = Entretanto se envía un registro
+    .leader-exits = El antiguo líder termina
+    .isolate-leader = El líder queda aislado
+    .failover = El controlador reacciona
+    .stop-follower = Se detiene un seguidor
+    .cut-followers = Los seguidores no pueden hacer fetch
+    .isolate-followers = Los seguidores quedan aislados
+    .shrink-isr = Solo el líder está en el ISR
+    .send = Se envía un registro
+    .send-before-failure = Se envía un registro
+    .lose-disk = Falla el disco del líder
+    .lose-power = Corte de luz en el líder
+    .all-lose-power = Corte de luz en todos los brokers
+    .crash-others = Caen los demás brokers
+    .start-follower = Vuelve el broker atrasado
+    .recover = Vuelven todos los brokers
+# en: 59859677
+needsElr = Aún pueden perderse registros anteriores si la última réplica sincronizada sufre un corte de luz antes de
+    volcarlos a disco. El ELR lo evita, y está activo en los clústeres creados con Kafka 4.1 o posterior.
+# en: fb84eb08
+needsZones = Si todos los brokers sufren un corte de luz a la vez, se pierde lo no volcado a disco: ponlos en zonas
+    distintas.
+# en: e6a40b2e
+needsBackups = La replicación no protege de un topic borrado ni de la pérdida de todos los discos.
+# en: c322537e
+assumptions = Qué se supone
+# en: c91d0cc5
+incidentMethod = Cada celda sale de una ejecución simulada con los tiempos por defecto y un controlador que no falla. «A
+    salvo» significa que el registro recibió el ack durante el incidente y acaba en el log del líder. «La escritura
+    espera» significa que no lo recibió en ese tiempo. Con acks=0 o 1, el registro se envía en el peor momento.
+# en: 89fe92c1
+notChecked = Aquí no se comprueban racks, controladores, topics internos ni duplicados. Para eso, usa Tu clúster.
+# en: decb8cc8
+search = Buscar el peor caso
+# en: c9139069
+lost = El ataque más corto necesita { $failures }.
+# en: ab4712ef
+remaining = Tras el cambio, necesita { $failures }.
+# en: b02fe8ec
+noneRemaining = Tras el cambio, no se encontró ninguno dentro del límite de { $most }.
+# en: 4480e497
+anySettingsFail = Con suficientes fallos no resiste ningún ajuste, así que este número no basta para añadir réplicas.
+# en: 0a3f682c
+nothingInjected = Ninguno de los fallos elegidos puede darse en este clúster, así que no se ha probado nada.
+# en: 7c223f8f
+inconclusive = Una parte de los datos no se ha entendido, y podría cambiar este resultado.
+# en: 8d6ac1bd
+play = Reproducir todos los pasos
+# en: 8754da76
+steps = Pasos
+# en: 7274be04
+withChange = Con el cambio

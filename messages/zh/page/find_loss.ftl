@@ -1,5 +1,3 @@
-# en: e989fe91
-introduction = Highwater 在模拟集群上尝试各种故障，并播放能丢失已确认记录的最少故障。
 # en: 1ac9680f
 replicationFactor = 副本因子
 # en: 19f68b9e
@@ -16,8 +14,6 @@ checkText = 检查这段文本
 openFile = 打开文件
 # en: ddec2733
 useStage = 使用舞台上的集群
-# en: 75bafe7a
-more = 客户端、版本和故障
 # en: bd09e768
 producerClient = 生产者的客户端
 # en: 037471db
@@ -48,8 +44,6 @@ progress = { $faults ->
     [0] 正在尝试没有故障的运行。
    *[other] 正在尝试 { $faults } 个故障。
 }
-# en: 3004e512
-lookingForFix = 记录可能丢失。正在寻找能避免它的最小改动。
 # en: d9565186
 noAnswer = 没有答案。
 # en: b46a03a6
@@ -60,18 +54,6 @@ counted =
     .crash = { $count } 次崩溃
     .power-loss = { $count } 次断电
     .lose-disk = { $count } 次磁盘丢失
-# en: 7d998337
-lost = 会丢失记录。只需 { $failures }。
-# en: 96bc3f3c
-recommended = 这些就是推荐的设置。
-# en: 64807b0b
-recommendedAsAssumed = 如果假设的值成立，这些就是推荐的设置。
-# en: 5a67c4ed
-stillLost = 它们仍可能丢失记录。
-# en: 7a12bcea
-itTakes = 需要 { $failures }。
-# en: 0af2ed71
-onlyKinds = 只尝试了这些故障种类：{ AND($kinds) }。
 # en: b352eaf7
 causes =
     .never-appended = 使用 acks=0 时，即使没有 Leader 追加这条记录，生产者也报告成功。
@@ -81,27 +63,10 @@ causes =
     .last-known-leader = 没有已知完整的副本，所以最后已知的 Leader 当选。
     .unflushed = 一个 Broker 断电，丢失了尚未刷盘的记录。
     .disk-lost = 一个 Broker 的磁盘连同这条记录一起丢失。
-# en: c2a3ac37
-leadsWithout = 随后 Broker { $broker } 成为 Leader，但它没有这条记录。
-# en: 7186f74d
-fewest = { $count ->
-    [1] 不需要第二个故障。
-   *[other] 搜索没有找到少于 { $count } 个故障的办法。
-}
-# en: d1637166
-mayBeFewer = 有些行没能读懂，所以更少的故障也可能足够。
 # en: 78b2d0ad
 notFound = 在最多 { $most } 个故障下没有发现丢失。
-# en: 903e86be
-asAssumed = 这取决于下面假设的值。
 # en: 853d033b
 noProof = 这不是证明。
-# en: 473364d9
-someRefuse = 这些设置也可能拒绝写入，见下文。
-# en: 6cecfdb0
-inconclusive = 未知。没有发现丢失，但下面这些行可能改变结果。
-# en: 0fef234e
-acceptsNothing = 这些设置不接受写入，所以无可丢失。
 
 # en: fa65ae29
 sources =
@@ -109,15 +74,9 @@ sources =
     .stage = 来自舞台上的集群。
 # en: aa1ec119
 searchedSettings = { $topic }: { $copies } 个副本, { $settings }
-# en: 7b5c0bf9
-weakestCombination = 这是 { $count } 种设置组合中最弱的一种。其他组合可能也需要改动。
 # en: d7031b45
 linkHolds = 链接只包含表单中的设置，即 { $topic } 的设置。
 
-# en: 13c9c3ed
-play = 播放攻击
-# en: f76c8134
-steps = 攻击的步骤
 # en: fa336986
 acts =
     .send = 发送一条记录
@@ -131,12 +90,6 @@ acts =
     .await-election = 选举定时器触发
 # en: b7061f12
 asGiven = 使用这些设置
-# en: ee22f511
-withChange = 使用 { AND($changes) }
-# en: 264362de
-endsLost = 最终丢失
-# en: da5dfbe8
-endsKept = 最终保住
 # en: 8a1f3770
 record =
     .unsent = 记录还没有发送。
@@ -155,52 +108,13 @@ open = 打开这次运行
 doomed = 仍持有它的副本会把它截断。
 # en: 6ac2f00a
 storyTitle = 一条丢失的记录
-# en: 42510c50
-keptTitle = 同样的攻击，不同的设置
 
-# en: b6a086a0
-smallestChange = 能挡住它的最小改动
-# en: a583385a
-beyondRecommended = 如果连这种情况也要扛住
-# en: 2362149d
-noFix = 尝试过的改动都挡不住这次攻击：acks、最小 ISR、Unclean 选举、多一个副本，以及每条记录都刷盘。
 # en: 0cf1f1f2
 copy = 复制
 # en: 5038accc
 copied = 已复制
 # en: 32850611
 selected = 已选中
-# en: 5ae52959
-places =
-    .acks = 写在每个向该主题写入的生产者的配置中。
-    .unclean = 写在主题配置中，它会覆盖集群的默认值。
-    .replicas = 用于 kafka-topics --create。已有的主题需要重分配（kafka-reassign-partitions）。
-    .minimum = 写在主题配置中。请先确认每个分区都有 { $value } 个同步副本，否则它的写入会立即停止。
-    .flush = 写在主题配置中。
-# en: 23f7db03
-price = 代价
-# en: 2f741f64
-writesStop = { $down ->
-    [1] 只要一个 Broker 宕机，写入就会停止。
-   *[other] { $copies } 个 Broker 中有 { $down } 个宕机时，写入停止。
-}
-# en: 121eb13c
-before = 之前需要 { $down } 个。
-# en: ceba8a7a
-asBefore = 这一点没有变。
-# en: fb519057
-costs =
-    .acks = 每次写入都要等待所有同步副本。
-    .replicas = 每条记录存放在 { $value } 个 Broker 上。
-    .flush = 每次写入都要等待磁盘。Kafka 的文档建议改用复制。
-# en: 171c44de
-retriesUntil = 在这里，生产者要到第 { $step } 步才得到确认。
-# en: dbbad206
-leaderlessUntil = 分区到第 { $step } 步才有 Leader。
-# en: 777dcb10
-remainingRisk = 仍可能发生什么
-# en: 3544b66d
-remaining = { $count } 个故障仍可能丢失记录：{ $failures }。
 # en: d7adfcf4
 applyChange = 检查改动后的设置
 
@@ -218,8 +132,6 @@ method = 每次运行发送一条记录。持有副本的 Broker 以任意顺序
 notTried = 未尝试：其他时刻的故障、单条连接中断、客户端或独立控制器的故障、运维人员的命令，以及其他延迟。
 # en: ab7431c4
 software = 集群以 KRaft 模式运行 Kafka { $kafka }，开始时所有副本都是同步的。生产者的客户端是 { $client }。
-# en: a01b3269
-tryMore = 尝试最多 { $most } 个故障
 
 # en: 78689921
 levelTitle = 经得住考验的设置
@@ -237,3 +149,165 @@ closingRemark = 每次确认时都有两个同步副本，丢一块磁盘后仍�
 tryAllFailures = 看看那次攻击
 # en: 9b0082c5
 finish = 完成课程
+# en: 49b98a65
+storage = 存储
+# en: 90e7e476
+summary = { $copies } 副本 · 最小 ISR { $minimum } · acks={ $acks }
+# en: b8e93002
+uncleanSummary = Unclean 选举
+# en: 4a86dd45
+edit = 编辑或粘贴
+# en: 992387b9
+hide = 收起
+# en: 790523c0
+tooLongToShow = 文本太长，不在此显示。
+# en: ea2db9be
+more = 客户端和版本
+# en: cb48b46a
+checking = 正在检查…
+# en: 56605df3
+keep = 保持这些配置。
+# en: f10fff48
+whyKeep = 每条已确认的记录至少在两个 Broker 上，且一个 Broker 宕机时仍可写入。
+# en: f256a18e
+keepAssumes = 前提是磁盘持久、控制器正常，且生产者会处理发送失败。
+# en: 895f6098
+change = { $count ->
+    [0] 这些配置还不够。
+   *[other] 请修改 { $count } 项配置。
+}
+# en: 88c05bd2
+concerns = 适用于 { $topics }。
+# en: 7522a766
+moreTopics = 另外 { $count } 个
+# en: fe698a00
+othersToChange = 其他主题或生产者所需的修改列在下方。
+# en: fc765f94
+nothingToChange = 无需修改配置
+# en: a0b30fc0
+weaknesses =
+    .ephemeral-storage = 存储是临时的，Broker 重启后数据可能全部消失。
+    .one-replica = 只有一个副本时，一块磁盘损坏就会丢失所有记录。
+    .acks-zero = acks=0 时，记录还没到达任何 Broker 就算发送成功。
+    .acks-one = acks=1 时，即使正常重启也可能丢失已确认的记录。
+    .min-isr-one = 记录可能只在一个 Broker 上就被确认，并随它一起丢失。
+    .unclean-election = Unclean 选举可能选出缺少已确认记录的 Leader。
+    .rule-off = Kafka 的一条安全规则已被关闭。
+    .no-spare-replica = 没有富余的副本，每次重启都会中断 acks=all 写入。
+    .dormant-unclean-election = 此版本在 KRaft 模式下忽略 Unclean 选举配置，但使用 ZooKeeper 或升级后可能丢失记录。
+# en: b92ba757
+otherCause = 四项主要配置都正确，但在下面的运行中，另一项配置导致写入中断或记录丢失。
+# en: bc6246f4
+ask = 还需要 { $count } 个值。
+# en: 1893f2c1
+whyAsk = 答案取决于你的输入中尚未确定的配置。请选择你实际使用的值。
+# en: 49fc642b
+unknown = 请先更正输入。
+# en: f0bf9eb9
+whyUnknown = 有一部分无法识别，可能会改变答案。
+# en: ba68fde1
+misspelt = URL 中无法识别：{ AND($parameters) }。主要参数是 replication.factor、min.insync.replicas、unclean.leader.election.enable 和 acks。
+# en: 11f3784b
+places =
+    .replicas = 用于新主题。已有主题需要重分配。
+    .minimum = 有 { $value } 个同步副本后，在主题上设置。
+    .unclean = 在主题上设置。
+    .acks = 在写入该主题的每个生产者上设置。
+# en: 0634be5b
+useVolumes = 使用持久卷
+# en: a8baf565
+placeOfVolumes = 用于每个 Broker 和控制器。
+# en: 7e78ab98
+price = 代价：
+# en: 2c2c6909
+costs =
+    .replicas = 至少需要 { $value } 个 Broker，每条记录存 { $value } 份。
+    .minimum = 有 Broker 宕机时，记录可能只有 { $value } 份。
+    .unclean = 故障之后，分区要等待数据完整的副本。
+    .acks = 每次写入都要等待 Follower。
+# en: a2519745
+fewBrokers = 你的输入中只有 { $brokers } 个 Broker。
+# en: 75da5d32
+costOfVolumes = 每个节点都需要自己的卷。
+# en: 83026eda
+writesStop = { $copies } 个副本中有 { $down } 个宕机时，写入会等待。
+# en: 27a4017a
+assumedValues = 假设：{ $assumed }。
+# en: ff03211d
+pressRow = 点击一行即可观看
+# en: 50167100
+givenColumn = 当前
+# en: 797a6dbf
+assumedColumn = 按假设
+# en: 63afba10
+changedColumn = 修改后
+# en: 56869e62
+incidents =
+    .restart = 重启一个 Broker
+    .leader-cut-off = Leader 被孤立
+    .disk-dies = 一块磁盘损坏
+    .disk-dies-in-maintenance = 维护期间一块磁盘损坏
+    .leader-alone = Follower 滞后，随后 Leader 断电
+    .stale-broker-first = 故障之后，数据陈旧的 Broker 先恢复
+    .last-replica-standing = 最后一个同步副本断电
+    .all-lose-power = 所有 Broker 同时断电
+# en: 146045e0
+outcomes =
+    .kept = ✓ 保留
+    .waits = 写入等待
+    .lost = ✕ 丢失
+    .lost-earlier = ✕ 较早的记录丢失
+    .offline = ✕ 持续离线
+# en: 1eded11d
+notApplicable = 不适用
+# en: 64077a5c
+phases =
+    .hand-over = Leader 开始关闭
+    .send-during-handover = 此时发送一条记录
+    .leader-exits = 原 Leader 退出
+    .isolate-leader = Leader 被孤立
+    .failover = 控制器作出反应
+    .stop-follower = 停止一个 Follower
+    .cut-followers = Follower 无法拉取
+    .isolate-followers = Follower 被孤立
+    .shrink-isr = ISR 中只剩 Leader
+    .send = 发送一条记录
+    .send-before-failure = 发送一条记录
+    .lose-disk = Leader 的磁盘损坏
+    .lose-power = Leader 断电
+    .all-lose-power = 所有 Broker 断电
+    .crash-others = 其他 Broker 崩溃
+    .start-follower = 数据陈旧的 Broker 恢复
+    .recover = 所有 Broker 都已恢复
+# en: 59859677
+needsElr = 如果最后一个同步副本在刷盘前断电，较早的记录仍可能丢失。ELR 可以避免这种情况，用 Kafka 4.1 或更高版本创建的集群默认启用。
+# en: fb84eb08
+needsZones = 所有 Broker 同时断电时，未刷盘的记录会丢失，因此请把它们放在不同的可用区。
+# en: e6a40b2e
+needsBackups = 复制不是备份，无法应对主题被删除或所有磁盘损坏。
+# en: c322537e
+assumptions = 所作的假设
+# en: c91d0cc5
+incidentMethod = 每个单元格都来自一次模拟运行，使用默认的超时设置，且控制器始终正常。“保留”表示记录在事故期间得到确认，且最终在 Leader 的日志中。“写入等待”表示在此期间没有得到确认。acks=0 或 1 时，记录在最不利的时刻发送。
+# en: 89fe92c1
+notChecked = 这里不检查机架、控制器、内部主题和重复记录。这些请使用“你的集群”。
+# en: decb8cc8
+search = 搜索最坏情况
+# en: c9139069
+lost = 最短的攻击需要{ $failures }。
+# en: ab4712ef
+remaining = 修改后需要{ $failures }。
+# en: b02fe8ec
+noneRemaining = 修改后，在 { $most } 次故障以内没有找到攻击。
+# en: 4480e497
+anySettingsFail = 故障足够多时任何配置都会失效，所以不应仅凭这个数字增加副本。
+# en: 0a3f682c
+nothingInjected = 所选的故障都不可能在此集群中发生，因此没有测试任何内容。
+# en: 7c223f8f
+inconclusive = 输入中有一部分无法识别，可能会改变此结果。
+# en: 8d6ac1bd
+play = 播放所有步骤
+# en: 8754da76
+steps = 步骤
+# en: 7274be04
+withChange = 修改之后

@@ -1,6 +1,6 @@
 // @ts-check
 // "Would our settings lose a record?": from opening the page to its first answer, and from the press on a setting to
-// the whole answer, with the fix and the risk that remains. The first search also starts the worker.
+// the whole answer, with the change and the incidents. The first press also starts the worker.
 
 import { withSite } from './site.mjs';
 
@@ -9,14 +9,14 @@ import { withSite } from './site.mjs';
  * @type {[string, string, string, string][]}
  */
 const PRESSES = [
-  ['min.insync.replicas', '2', 'the recommended settings', 'These are the recommended'],
-  ['Unclean leader election', 'true', 'min ISR 2, unclean election', 'three network cuts'],
-  ['acks', '1', 'acks=1, unclean election', 'one network cut'],
-  ['Unclean leader election', 'false', 'acks=1, min ISR 2', 'one network cut'],
-  ['acks', 'all', 'the recommended settings again', 'These are the recommended'],
-  ['min.insync.replicas', '3', 'min ISR 3', 'two crashes and one power loss'],
-  ['Replication factor', '2', 'two replicas', 'one crash and one power loss'],
-  ['Replication factor', '4', 'four replicas', 'These are the recommended'],
+  ['min.insync.replicas', '2', 'the recommended settings', 'Keep'],
+  ['Unclean leader election', 'true', 'min ISR 2, unclean election', 'Change one'],
+  ['acks', '1', 'acks=1, unclean election', 'Change 2'],
+  ['Unclean leader election', 'false', 'acks=1, min ISR 2', 'Change one'],
+  ['acks', 'all', 'the recommended settings again', 'Keep'],
+  ['min.insync.replicas', '3', 'min ISR 3', 'Change one'],
+  ['Replication factor', '2', 'two replicas', 'Change 2'],
+  ['Replication factor', '4', 'four replicas', 'Keep'],
 ];
 
 /** Another build need not have the page. @param {import('../../budget.mjs').Build} build */
@@ -29,12 +29,13 @@ export async function figures(build) {
     const time = async (/** @type {string} */ what, /** @type {() => Promise<unknown>} */ work) => {
       const start = performance.now();
       await work();
-      all.push({ what, value: performance.now() - start, unit: 'ms', target: '≤ 2,000 ms' });
+      const target = all.length === 0 ? '≤ 2,000 ms' : '≤ 300 ms';
+      all.push({ what, value: performance.now() - start, unit: 'ms', target });
     };
     const answer = (/** @type {string} */ words) => tab.locator('.check-verdict h3').getByText(words).waitFor();
     await time('opening ?check', async () => {
       await tab.goto(`${site.address}?check`);
-      await answer('Yes.');
+      await answer('Change one');
     });
     await tab.locator('.attack-stage .st-row').first().waitFor();
     for (const [name, value, what, words] of PRESSES) {

@@ -1,25 +1,29 @@
-// The page's client for the search for faults that lose a record. The search runs in a worker, a short slice at a time.
+// The page's client for the worker that answers "Would our settings lose a record?".
 
 import { loadOnce } from './download';
-import type { LossInput } from './loss_service';
-import type { CheckReport } from './plan';
+import type { LossCall, LossInput } from './loss_service';
+import type { CheckReport, Decision, Incident, IncidentRuns } from './plan';
 import { compileLossSearch } from './wasm_modules';
 import { loadWorker, WorkerClient } from './worker_client';
 
 export const loadLossSearch = loadOnce(() => loadWorker(compileLossSearch(), () => import('./loss_worker')));
 
-/** Every call means "compute the next slice", so a call carries no data: it is always null. */
-export class LossClient extends WorkerClient<LossInput, null> {
+export class LossClient extends WorkerClient<LossInput, LossCall> {
   protected load = loadLossSearch;
 
-  /** Yields a report after each slice. The next slice is computed only when the caller asks for the next report. */
-  async *search(input: LossInput): AsyncGenerator<CheckReport> {
-    for (;;) {
-      const report = await this.call<CheckReport>(input, null);
-      yield report;
-      if (report.isDone) return;
-      // Without a worker the search runs on the page's thread, so let the page draw between slices.
-      if (this.areWorkersForbidden) await new Promise((resume) => setTimeout(resume));
-    }
+  decide(input: LossInput): Promise<Decision> {
+    return this.call(input, 'decide');
+  }
+
+  play(input: LossInput, incident: Incident): Promise<IncidentRuns> {
+    return this.call(input, { incident });
+  }
+
+  /** Computes the next short slice of the search for the shortest attack. */
+  async searchOn(input: LossInput): Promise<CheckReport> {
+    const report = await this.call<CheckReport>(input, 'search');
+    // Without a worker the search runs on the page's thread, so let the page draw between slices.
+    if (this.areWorkersForbidden) await new Promise((resume) => setTimeout(resume));
+    return report;
   }
 }

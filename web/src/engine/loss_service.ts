@@ -1,8 +1,7 @@
-// The worker's script that searches for faults that lose a record. Each call computes a slice of the search and reports
-// the progress.
+// The script of the worker that answers "Would our settings lose a record?".
 
 import init, { LossCheck } from '../../engine/loss.js';
-import type { LossRequest } from './plan';
+import type { Incident, LossRequest } from './plan';
 import { createService } from './worker_service';
 
 export interface LossInput {
@@ -11,11 +10,16 @@ export interface LossInput {
   request: LossRequest;
 }
 
+export type LossCall = 'decide' | 'search' | { incident: Incident };
+
 /** Steps of the engine in one slice: about 50 ms, which the page's thread can bear where workers are forbidden. */
 const SLICE_STEPS = 8_000;
 
-export const serve = createService<LossInput, null, LossCheck>(
+export const serve = createService<LossInput, LossCall, LossCheck>(
   init,
   ({ text, request }) => new LossCheck(text, JSON.stringify(request)),
-  (getSearch) => getSearch().advance(SLICE_STEPS),
+  (getCheck, call) => {
+    if (call === 'decide') return getCheck().decide();
+    return call === 'search' ? getCheck().advance(SLICE_STEPS) : getCheck().incident(JSON.stringify(call.incident));
+  },
 );

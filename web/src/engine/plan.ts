@@ -278,7 +278,15 @@ isInconclusive: boolean,
 /**
  * How many sequences of moves were run, and how many different states they led to.
  */
-runs: number, states: number, outcome: LossOutcome, };
+runs: number, states: number, 
+/**
+ * If no run had a fault, finding no loss says nothing.
+ */
+hasInjectedFault: boolean, outcome: LossOutcome, 
+/**
+ * The weakest settings first. They do not depend on the outcome.
+ */
+recommendations: Array<Recommendation>, };
 
 export type LossCase = { topic: string, copies: number, 
 /**
@@ -296,9 +304,14 @@ export type CheckReport = { search: LossReport,
  */
 kinds: Array<FaultKind>, 
 /**
- * Every case has acks=all, no unclean elections, a minimum ISR of at least 2 and a replica to spare.
+ * Every case has acks=all, no unclean elections, a minimum ISR of at least 2 and a replica to spare, and the
+ * storage is not ephemeral.
  */
-isRecommended: boolean, attack: AttackRun | null, fix: Fix | null, 
+isRecommended: boolean, attack: AttackRun | null, 
+/**
+ * Absent without an attack, or if the attacked case has the recommended settings.
+ */
+fix: Fix | null, 
 /**
  * Until then, the other fields may be incomplete.
  */
@@ -336,7 +349,7 @@ export type LossCause = "never-appended" | "not-copied" | "deposed-leader" | "un
 
 export type Fix = { changes: Array<SettingChange>, 
 /**
- * The same attack against the changed settings.
+ * The same attack against the changed settings. One that fails every replica may still lose the record.
  */
 run: AttackRun, 
 /**
@@ -345,3 +358,73 @@ run: AttackRun,
 remaining: Array<FaultKind>, };
 
 export type SettingChange = { name: 'acks' | 'unclean.leader.election.enable' | 'replication.factor' | 'min.insync.replicas' | 'flush.messages', value: string, };
+
+export type Recommendation = { case: LossCase, topics: Array<string>, 
+/**
+ * Empty if these are the recommended settings.
+ */
+weaknesses: Array<Weakness>, 
+/**
+ * In the order in which to make them.
+ */
+changes: Array<SettingChange>, };
+
+export type Weakness = "ephemeral-storage" | "one-replica" | "acks-zero" | "acks-one" | "min-isr-one" | "unclean-election" | "rule-off" | "no-spare-replica" | "dormant-unclean-election";
+
+export type Decision = { verdict: Verdict, 
+/**
+ * The verdict and the incidents are about these settings.
+ */
+weakest: Recommendation, others: Array<Recommendation>, 
+/**
+ * The facts that the reader has to supply before the verdict can be to keep the settings.
+ */
+assumed: Array<Fact>, incidents: Array<IncidentRow>, 
+/**
+ * The runs of the first row that differs, or else of the first in which the record is not simply kept.
+ */
+opened: IncidentRuns, 
+/**
+ * The incidents beyond the table that lose a record even after the change.
+ */
+remaining: Array<Incident>, 
+/**
+ * Writes stop once this many of the partition's brokers are down: now, and after the change.
+ */
+writesStopWith: [number, number], 
+/**
+ * How many brokers the input shows, if it shows any.
+ */
+brokers: number | null, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
+
+export type Verdict = "keep" | "change" | "ask" | "unknown";
+
+export type IncidentRow = { incident: Incident, 
+/**
+ * Absent if the incident needs more replicas.
+ */
+given: IncidentOutcome | null, 
+/**
+ * Absent if there is nothing to change.
+ */
+changed: IncidentOutcome | null, };
+
+export type IncidentRuns = { incident: Incident, phases: Array<Phase>, given: IncidentRun | null, changed: IncidentRun | null, };
+
+export type IncidentRun = { outcome: IncidentOutcome, story: string, 
+/**
+ * The state at the end of each phase.
+ */
+steps: Array<Progress>, };
+
+export type Incident = "restart" | "leader-cut-off" | "disk-dies" | "disk-dies-in-maintenance" | "leader-alone" | "stale-broker-first" | "last-replica-standing" | "all-lose-power";
+
+export type IncidentOutcome = "kept" | "waits" | "lost" | "lost-earlier" | "offline";
+
+export type Phase = "hand-over" | "send-during-handover" | "leader-exits" | "isolate-leader" | "failover" | "stop-follower" | "cut-followers" | "isolate-followers" | "shrink-isr" | "send" | "send-before-failure" | "lose-disk" | "lose-power" | "all-lose-power" | "crash-others" | "start-follower" | "recover";
+
+export type Progress = { position: number, record: RecordState, 
+/**
+ * The brokers whose logs have the record.
+ */
+holders: Array<number>, leader: number | null, };

@@ -1,5 +1,8 @@
 // Decodes a text file that is in UTF-8, UTF-16 or Windows-1252.
 
+/** A text area with more than this stalls the page. */
+export const MAX_EDITABLE_CHARACTERS = 300_000;
+
 /** Reads files as one text, with every line end changed to LF, as in a text area. */
 export async function readTextFiles(files: readonly Blob[]): Promise<string> {
   const contents = await Promise.all(files.map((file) => file.arrayBuffer()));

@@ -1,6 +1,7 @@
 // The address of "Would our settings lose a record?".
 
 import { expect, test } from 'vitest';
+import type { Recommendation } from '../../src/engine/plan';
 import { changed, hasDefaultAnswer, settingsOf } from '../../src/features/find_loss/question';
 import { checkSettingsIn, withCheckSettings } from '../../src/model/subjects/check';
 import released from '../fixtures/released_checks/95b65844.json';
@@ -31,19 +32,41 @@ test('an address is read as people type and forward it', () => {
 
 test('the recorded answer is shown only for the default question', () => {
   expect(hasDefaultAnswer({ settings: changed({}, {}) })).toBe(true);
-  for (const settings of [{ acks: '' }, { kafka: '3.9' }, { 'flush.messages': '1' }, { 'max-failures': '2' }])
+  for (const settings of [
+    { acks: '' },
+    { acks: 'all' },
+    { kafka: '3.9' },
+    { 'flush.messages': '1' },
+    { 'max-failures': '2' },
+  ])
     expect(hasDefaultAnswer({ settings })).toBe(false);
   expect(hasDefaultAnswer({ source: { kind: 'stage' } })).toBe(false);
 });
 
-test('of a paste, the address gets the settings and no name', () => {
-  const found = { topic: 'secret', copies: 2, settings: ['acks=1', 'min.insync.replicas=1', 'kafka=3.9'] };
-  expect(settingsOf(found, { client: 'librdkafka', 'max-failures': '2' })).toEqual({
-    'replication.factor': '2',
-    'min.insync.replicas': '1',
+test('a parameter that is meant for the page is never dropped silently', () => {
+  for (const name of ['ack', 'akcs', 'rf', 'min.isr', 'minIsr', 'replication-factor', 'unclean', 'clinet', 'version']) {
+    const address = `${PAGE}?check&${name}=1`;
+    expect(checkSettingsIn(new URL(address))).toEqual({ misspelt: `${name}=1` });
+    expect(withCheckSettings(address, { misspelt: `${name}=1` }).href).toBe(address);
+    expect(withCheckSettings(address, {}).search).toBe('?check');
+  }
+  expect(settingsIn('?check&utm_medium=a&fbclid=b&ref=c&lang=es&story=d&at=e&tracking=f&source=g')).toEqual({});
+  expect(settingsIn('?check&amp;replication.factor=2&amp;acks=1')).toEqual({ 'replication.factor': '2', acks: '1' });
+});
+
+test('of a paste, the address gets the settings, but no name and no assumption that reassures', () => {
+  const weakest: Recommendation = {
+    case: { topic: 'secret', copies: 3, settings: ['acks=1', 'min.insync.replicas=2', 'kafka=3.9'] },
+    topics: ['secret'],
+    weaknesses: ['ephemeral-storage', 'acks-one'],
+    changes: [{ name: 'acks', value: 'all' }],
+  };
+  expect(settingsOf({ verdict: 'change', weakest, assumed: ['copies', 'acks'] })).toEqual({
+    'min.insync.replicas': '2',
     'unclean.leader.election.enable': 'false',
     acks: '1',
+    storage: 'ephemeral',
     kafka: '3.9',
-    'max-failures': '2',
   });
+  expect(settingsOf({ verdict: 'unknown', weakest, assumed: [] })).toEqual({});
 });

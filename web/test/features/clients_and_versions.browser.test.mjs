@@ -18,7 +18,7 @@ test('the search takes the client from its code, and the version from its form',
   await page.locator('.check textarea').fill("p = confluent_kafka.Producer({'acks': 1})");
   await control(page, 'Check this text').click();
   await page.waitForURL(/acks=1&.*client=librdkafka/);
-  await page.getByText('Client, version and failures').click();
+  await page.getByText('Client and version').click();
   await control(page, '3.6').click();
   await page.getByText(/runs Kafka 3.6 .*uses the librdkafka client/).waitFor({ state: 'attached' });
   await page.close();

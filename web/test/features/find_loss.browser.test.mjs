@@ -14,6 +14,7 @@ const site = await openSite();
 after(() => site.close());
 
 const TOOL = 'Would our settings lose a record?';
+const SEARCH = 'Search for the worst case';
 const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 
 /** @param {Page} page @param {string} group @param {string} name */
@@ -33,33 +34,42 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
   });
   await page.route('**/*.loss.wasm*', (route) => released.then(() => route.continue()));
   await page.goto(`${site.address}?check`);
-  await answerHas(page, 'Yes. A record is lost after two network cuts and one power loss.');
+  await answerHas(page, 'Change one setting.');
   assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
-  await answerHas(page, 'Writes stop when 2 of the 3 brokers are down. Previously it took 3.');
-  await answerHas(page, 'one network cut, one crash and one power loss');
-  await page.locator('.attack-run[data-ending=kept] .st-row').first().waitFor();
-  await control(page, /A record is sent/).click();
+  await answerHas(page, 'Writes wait while 2 of the 3 replicas are down.');
+  const openRow = page.locator('.check-incidents tr:has([aria-pressed=true]) td');
+  assert.deepEqual(await openRow.allTextContents(), ['✕ lost', 'writes wait']);
+  await page.locator('.attack-run').last().locator('.st-row').first().waitFor();
+  await control(page, /Only the leader is in sync/).click();
   const states = await page.locator('.attack-foot b').allTextContents();
   assert.deepEqual(states, ['Reported as written.', 'Not acknowledged yet.']);
   assert.equal(await seriousViolations(page), '');
   release();
 
   await control(page, 'Check the new settings').click();
-  await answerHas(page, 'These are the recommended settings.');
+  await answerHas(page, 'Keep these settings.');
   await choose(page, 'Replication factor', '2');
-  await answerHas(page, 'Yes. A record is lost after one crash and one power loss.');
+  await answerHas(page, 'every restart stops acks=all writes');
   const settings = 'replication.factor=2&min.insync.replicas=2&unclean.leader.election.enable=false&acks=all';
   assert.equal(query(page), `?check&${settings}`);
   await page.reload();
   await answerHas(page, '--replication-factor 3');
 
+  await control(page, 'A disk dies').click();
+  await control(page, /The leader’s disk dies/).waitFor();
   await control(page, 'Open this run').first().click();
-  await headline(page, 'With these settings, 2 faults can lose a record.').waitFor();
-  assert.match(await of(page, 'text'), /^power-loss b\d$.*^expect producer acknowledged=1 lost=1$/ms);
+  await headline(page, 'A disk dies.').waitFor();
+  assert.match(await of(page, 'text'), /^lose-disk b1$.*^expect producer acknowledged=4 lost=0$/ms);
   assert.equal(query(page), '');
   await page.goBack();
-  await answerHas(page, 'Yes. A record is lost after one crash and one power loss.');
+  await page.getByText(SEARCH).click();
+  await answerHas(page, 'The shortest attack takes one crash and one power loss.');
 
+  await page.goto(`${site.address}?check&replication.factor=3&min.insync.replicas=2&ack=1`);
+  await answerHas(page, 'Not understood in the URL: ack=1.');
+  assert.equal(await page.locator('.check [data-outcome]').count(), 0);
+  await control(page, 'Remove').click();
+  await answerHas(page, '2 more values are needed.');
   await page.goto(`${site.address}?check&ACKS=2.`);
   await answerHas(page, 'acks=2: expected 0, 1 or all.');
   await page.close();
@@ -71,7 +81,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await page.goto(site.address);
   await waitForEngine(page);
   await openTool(page, TOOL);
-  await page.getByText('Client, version and failures').click();
+  await page.getByText(SEARCH).click();
   await choose(page, 'Maximum failures', '1');
   await answerHas(page, 'No loss was found with one failure.');
   await answerHas(page, 'orders: 3 replicas, acks=all, min.insync.replicas=2');
@@ -85,9 +95,15 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await check('hello');
   await answerHas(page, 'No setting that affects data loss was found in the input');
   await check('min.insync.replicas=2\nack=1');
-  await answerHas(page, 'Unknown. No loss was found');
+  await answerHas(page, 'Correct your input first.');
   await answerHas(page, 'Not understood: line 2: ack; did you mean acks?');
   assert.equal(await page.locator('.check-settings [aria-pressed=true], .check-link').count(), 0);
+
+  await check('default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=false');
+  await answerHas(page, 'One more value is needed.');
+  assert.doesNotMatch(query(page), /acks/);
+  await control(page.locator('.check-ask'), 'all').click();
+  await answerHas(page, 'Keep these settings.');
 
   const listing =
     'Topic: secret\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:\r\n' +
@@ -106,6 +122,29 @@ test('the stage and a paste are searched, and only their settings reach the addr
   assert.deepEqual(problems, []);
 });
 
+test('a long paste stays out of its field, and the verdict and the longest change are in sight', async () => {
+  const weak = 'default.replication.factor=1\nmin.insync.replicas=1\nunclean.leader.election.enable=true\nacks=0\n';
+  for (const viewport of [
+    { width: 1366, height: 650 },
+    { width: 390, height: 664 },
+  ]) {
+    const { page } = await openPage(site, { ...still, viewport });
+    await page.goto(`${site.address}?check`);
+    if (viewport.width < viewport.height) await control(page, /Edit or paste/).click();
+    await page.getByText('Paste a configuration').click();
+    await page.getByText('Client and version').scrollIntoViewIfNeeded();
+    const buffer = Buffer.from(weak + `${' '.repeat(99)}\n`.repeat(3_000));
+    await page.getByLabel('Open files').setInputFiles({ name: 'server.properties', mimeType: 'text/plain', buffer });
+    await answerHas(page, 'Change 4 settings.');
+    for (const part of ['.check-verdict', '.check-fix ol']) {
+      const box = await page.locator(part).boundingBox();
+      assert.ok(box && box.y >= 0 && box.y + box.height <= viewport.height, `${part}: ${JSON.stringify(box)}`);
+    }
+    assert.equal(await page.locator('.check textarea').inputValue(), '');
+    await page.close();
+  }
+});
+
 test('where workers are forbidden, Your cluster hands its paste to the search', async () => {
   const { page } = await openEmbed(site, '<highwater-playground></highwater-playground>', {
     ...still,
@@ -116,9 +155,9 @@ test('where workers are forbidden, Your cluster hands its paste to the search', 
   await control(page, 'Try an example').click();
   await control(page.locator('.cluster'), TOOL).click();
   await answerHas(page, 'payments: 2 replicas, acks=all, min.insync.replicas=1');
-  await answerHas(page, 'This is the weakest of 2 combinations');
+  await answerHas(page, 'This applies to payments.');
   await control(page, 'Open this run').first().click();
-  await headline(page, 'With these settings, 2 faults can lose a record.').waitFor();
+  await headline(page, 'A disk dies during maintenance.').waitFor();
   await page.close();
 });
 
@@ -133,7 +172,7 @@ test('the last level is won by settings that lose nothing and still accept write
     { 'Replication factor': '3', acks: 'all', 'min.insync.replicas': '2' },
     'is lost after three network cuts',
   );
-  assert.equal(await page.locator('.check-fix, [data-ending=kept]').count(), 0);
+  assert.equal(await page.locator('.check-fix, .attack-run').count(), 1);
   await control(page, 'Open this run').click();
   await headline(page, 'With these settings, 3 faults can lose a record.').waitFor();
   const level = page.locator('[data-level=unbreakable]').last();

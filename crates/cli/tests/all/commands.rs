@@ -254,7 +254,11 @@ fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
     assert!(status == Some(1) && story.contains("\nisolate b1\n"), "{story}");
     assert_eq!(highwater(&["check", "-"], story.as_bytes()), (Some(0), String::new()));
     let (status, output) = highwater(&["find-loss", "-", "--faults=0", "--allow=crash"], set_up);
-    assert!(status == Some(0) && output.contains("up to 0 faults (crash). This is not a proof."), "{output}");
+    assert!(status == Some(3) && output.contains("up to 0 faults (crash) could not inject any fault."), "{output}");
+    let weak = b"cluster brokers=3\ntopic orders assignment=1,2,3";
+    let (status, output) = highwater(&["find-loss", "-", "--faults=1", "--allow=crash"], weak);
+    assert!(status == Some(0) && output.contains("up to 1 fault (crash). This is not a proof."), "{output}");
+    assert!(output.contains("Set min.insync.replicas=2 on the topic"), "{output}");
     assert_eq!(highwater(&["find-loss", "-"], b"cluster brokers=3\ncrash b9").0, Some(2));
     for (paste, options, expected) in
         [("acks=1", "", 1), ("acks=${ACKS}", "", 3), ("acks=${ACKS}", " --acks=all", 0), ("acks=all", " --strict", 3)]

@@ -28,7 +28,7 @@ impl LossSearch {
     }
 }
 
-/// Like `LossSearch`, but it goes on to the smallest change of settings that stops the attack.
+/// Like `LossSearch`, but it goes on to repeat the attack against the recommended settings.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct LossCheck(planner::loss::check::LossCheck);
@@ -38,6 +38,17 @@ impl LossCheck {
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, request: &str) -> Result<LossCheck, String> {
         LossSearch::new(text, request).map(|search| LossCheck(planner::loss::check::LossCheck::new(search.0)))
+    }
+
+    /// Returns the `Decision`, which needs no call of `advance`.
+    pub fn decide(&self) -> Result<String, String> {
+        serde_json::to_string(&self.0.search.decide()?).map_err(|error| error.to_string())
+    }
+
+    /// Takes an `Incident` as JSON, and returns its `IncidentRuns`.
+    pub fn incident(&self, incident: &str) -> Result<String, String> {
+        let incident = serde_json::from_str(incident).map_err(|error| error.to_string())?;
+        serde_json::to_string(&self.0.search.incident(incident)?).map_err(|error| error.to_string())
     }
 
     pub fn advance(&mut self, steps: u32) -> Result<String, String> {

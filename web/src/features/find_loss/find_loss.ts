@@ -1,10 +1,9 @@
 // The page "Would our settings lose a record?", which stands in for everything below the header. The store's
-// `lossSearch` has what it is asked, so that the address can follow. Each new question starts a search in a worker.
+// `lossSearch` has what it is asked, so that the address can follow. A worker answers each new question.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { LossClient, loadLossSearch } from '../../engine/loss';
-import type { LossInput } from '../../engine/loss_service';
-import type { CheckReport } from '../../engine/plan';
+import type { Decision, Incident } from '../../engine/plan';
 import { InvalidInputError } from '../../engine/worker_client';
 import { pageAddress } from '../../link/address';
 import type { Driver } from '../../model/store/driver';
@@ -18,22 +17,15 @@ import { readTextFiles } from '../../text/file_text';
 import { findLossLabels } from '../../text/labels/find_loss';
 import { pageLabels } from '../../text/labels/page';
 import { partLoading } from '../../text/problem';
-import { type Answer, answerBody, isSound, verdictOf } from './answer';
-import { AttackPlayer } from './attack_player';
+import { adviceView, assumptionsView, verdictOf, verdictView } from './decision_view';
 import defaultAnswer from './default_answer.json';
 import style from './find_loss.css?inline';
-import { type Form, settingsForm } from './form';
-import { changed, hasDefaultAnswer, inputOf, LEVEL_START, settingsOf } from './question';
-
-/** A search for one input. It has ended once it has `error`, or its `report` is done. */
-interface Search {
-  input: LossInput | string;
-  source: CheckRequest['source'];
-  report: CheckReport | null;
-  error: { text: string; canRetry: boolean } | null;
-}
-
-const isRunning = (search: Search | null) => search !== null && search.error === null && !search.report?.isDone;
+import { type Form, limitsForm, settingsForm, settingsSummary } from './form';
+import { incidentsView } from './incidents_view';
+import { Inquiry } from './inquiry';
+import { changed, chosenSettings, hasDefaultAnswer, inputOf, LEVEL_START, limitsOf, settingsOf } from './question';
+import { type PlayerSlot, RunPlayer } from './run_player';
+import { isSound, levelBody, levelVerdict, progressOf, searchView } from './search_view';
 
 export class CheckPage implements Driver {
   readonly #element = createElement('section', 'check');
@@ -41,10 +33,16 @@ export class CheckPage implements Driver {
   #request: CheckRequest = {};
   /** The last requests outside and inside the course's level. The page returns to them. */
   readonly #left: { own?: CheckRequest; level?: CheckRequest } = {};
-  #search: Search | null = null;
+  #inquiry: Inquiry | null = null;
   /** The newest answer. It stays, dimmed, while the next one is computed, so that the page does not jump. */
-  #answered: Pick<Answer, 'report' | 'request' | 'most'> | null = null;
-  #player: AttackPlayer | null = null;
+  #answered: Inquiry | null = null;
+  /** What is wrong with a limit in the address. */
+  #addressError: string | null = null;
+  #players: RunPlayer[] = [];
+  #isModuleLoaded = false;
+  #isSearchOpen = false;
+  /** On a narrow page, the form is folded so that the answer comes first. */
+  #isFormOpen = false;
   #linkStatus: 'copied' | 'notCopied' | null = null;
 
   constructor(
@@ -57,7 +55,12 @@ export class CheckPage implements Driver {
     // The shortcuts of the page are for the run, which is out of sight.
     this.#element.addEventListener('keydown', (event) => event.stopPropagation());
     // A failed download is reported when a search needs it.
-    loadLossSearch().catch(() => {});
+    loadLossSearch().then(
+      () => {
+        this.#isModuleLoaded = true;
+      },
+      () => {},
+    );
   }
 
   open(request: CheckRequest): void {
@@ -67,14 +70,18 @@ export class CheckPage implements Driver {
       this.#ask(this.#left[place] ?? { ...request, settings: level ? LEVEL_START : {} });
       return;
     }
+    const wasLevel = this.#request.level !== undefined;
+    const hasOtherSource = source !== this.#request.source;
     this.#request = request;
     // The stage may have changed by the next visit.
     this.#left[place] = source?.kind === 'stage' ? { settings: settings ?? {} } : request;
     this.#linkStatus = null;
     const isNew = !this.#element.isConnected;
     if (isNew) this.root.querySelector('.main')?.append(this.#element);
-    this.#searchIfChanged();
-    this.#draw();
+    // An address that limits the search is a link to its result.
+    if (isNew || wasLevel) this.#isSearchOpen = Object.keys(limitsOf(request)).length > 0;
+    this.#inquireIfChanged(hasOtherSource);
+    this.#takeNews();
     if (!isNew) return;
     this.#element.parentElement?.scrollTo(0, 0);
     // An embed must not take the focus from the page around it.
@@ -84,13 +91,14 @@ export class CheckPage implements Driver {
 
   /** Called with each new state, of which only the engine's arrival matters. */
   update(): void {
-    void this.#player?.loadStages();
+    for (const player of this.#players) void player.loadStages();
   }
 
   close(): void {
     this.#client.stop();
-    this.#player?.destroy();
-    this.#search = this.#answered = this.#player = null;
+    this.#inquiry?.cancel();
+    for (const player of this.#players.splice(0)) player.destroy();
+    this.#inquiry = this.#answered = null;
     render(nothing, this.#element);
     this.#element.remove();
   }
@@ -112,48 +120,39 @@ export class CheckPage implements Driver {
 
   async #paste(content: string | readonly Blob[]): Promise<void> {
     const text = typeof content === 'string' ? content : await readTextFiles(content);
-    if (this.#element.isConnected) this.#ask({ ...this.#request, source: { kind: 'paste', text } });
+    if (this.#element.isConnected) this.#askAbout({ kind: 'paste', text });
   }
 
-  #searchIfChanged(): void {
-    const { source } = this.#request;
+  #askAbout(source: NonNullable<CheckRequest['source']>): void {
+    this.#isFormOpen = false;
+    this.#ask({ settings: limitsOf(this.#request), source });
+    // The field may be far below the verdict.
+    this.#element.querySelector('.check-question > *')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  #inquireIfChanged(hasOtherSource: boolean): void {
     const input = inputOf(this.#request, this.store);
-    const before = this.#search;
-    if (before && before.source === source && JSON.stringify(before.input) === JSON.stringify(input)) return;
-    const search: Search = { input, source, report: null, error: null };
-    this.#search = search;
-    this.#player?.pause();
-    if (typeof input === 'string') search.error = { text: input, canRetry: false };
-    else if (hasDefaultAnswer(this.#request)) this.#take(search, input, defaultAnswer as CheckReport);
-    else void this.#run(search, input);
+    if (typeof input !== 'string' && !hasOtherSource && this.#inquiry?.isAbout(input)) return;
+    for (const player of this.#players) player.pause();
+    this.#inquiry?.cancel();
+    this.#addressError = typeof input === 'string' ? input : null;
+    this.#inquiry = typeof input === 'string' ? null : new Inquiry(this.#client, input, () => this.#takeNews());
+    if (this.#inquiry === null || this.#request.level) return;
+    if (hasDefaultAnswer(this.#request)) this.#inquiry.decision = defaultAnswer as unknown as Decision;
+    else void this.#inquiry.decide();
   }
 
-  async #run(search: Search, input: LossInput): Promise<void> {
-    try {
-      for await (const report of this.#client.search(input)) {
-        if (search !== this.#search) return;
-        this.#take(search, input, report);
-        this.#draw();
-      }
-    } catch (error) {
-      if (search !== this.#search) return;
-      const isInvalid = error instanceof InvalidInputError;
-      const text = isInvalid ? error.message : findLossLabels(this.store.words).failed({ detail: String(error) });
-      search.error = { text, canRetry: !isInvalid };
-      this.#draw();
-    }
-  }
-
-  #take(search: Search, input: LossInput, report: CheckReport): void {
-    search.report = report;
-    if (!report.isDone) return;
+  #takeNews(): void {
     const request = this.#request;
     const { settings = {}, source, level } = request;
-    this.#answered = { report, request, most: input.request.faults };
-    const found = report.attack?.case ?? report.search.cases[0];
-    if (source && found && !report.search.isInconclusive)
-      this.#ask({ ...request, settings: settingsOf(found, settings) });
-    if (!level || !isSound(report)) return;
+    const { decision, report } = this.#inquiry ?? {};
+    const isNewAnswer = this.#answered !== this.#inquiry && (level ? report?.isDone : decision);
+    if (isNewAnswer) this.#answered = this.#inquiry;
+    if (level || this.#isSearchOpen) void this.#inquiry?.search();
+    this.#draw();
+    if (!isNewAnswer) return;
+    if (source && decision) this.#ask({ source, settings: { ...settingsOf(decision), ...limitsOf(request) } });
+    if (!level || !report || !isSound(report)) return;
     const pairs = Object.entries(settings).map((pair) => pair.join('='));
     const solution = pairs.join(' ').replace('replication.factor', 'replication-factor');
     this.store.send({ kind: 'level-solved', level, solution });
@@ -162,88 +161,126 @@ export class CheckPage implements Driver {
   get #form(): Form {
     const request = this.#request;
     const { source, ...withoutSource } = request;
-    const report = this.#search?.report;
-    const settingsWith = (change: CheckSettings) => changed(request.settings ?? {}, change);
+    const settingsWith = (change: CheckSettings) => changed(chosenSettings(request), change);
+    const set = (change: CheckSettings) => this.#ask({ ...withoutSource, settings: settingsWith(change) });
     return {
       words: this.store.words,
       request,
-      areSettingsKnown: !source || Boolean(report?.isDone && !report.search.isInconclusive),
-      set: (change) => this.#ask({ ...withoutSource, settings: settingsWith(change) }),
+      set,
       limit: (change) => this.#ask({ ...request, settings: settingsWith(change) }),
+      supply: ({ fact, name }, value) =>
+        source?.kind === 'paste'
+          ? this.#ask({ ...request, source: { ...source, facts: { ...source.facts, [fact]: value } } })
+          : set({ [name]: value }),
       paste: (content) => void this.#paste(content),
-      useStage: () => this.#ask({ ...request, source: { kind: 'stage' } }),
+      useStage: () => this.#askAbout({ kind: 'stage' }),
     };
   }
 
   #draw(): void {
     const hadFocus = this.#element.contains(this.root.activeElement);
-    if (this.#search?.error) this.#answered = null;
     render(this.#template(), this.#element);
-    // The button that was pressed may be gone with the old answer.
-    if (hadFocus && this.root.activeElement?.closest('[inert]') !== null)
+    // The button that was pressed may be gone with the old answer, or folded away with the form.
+    const focused = this.root.activeElement;
+    if (hadFocus && (!focused?.getClientRects().length || focused.closest('[inert]')))
       this.#element.querySelector<HTMLElement>('.check-verdict')?.focus();
-    const container = this.#element.querySelector<HTMLElement>('.attack');
-    if (container === (this.#player?.container ?? null)) return;
-    this.#player?.destroy();
-    const { attack = null, fix = null } = this.#answered?.report ?? {};
-    // The level would be no challenge with its solution beside it.
-    this.#player =
-      container && attack && new AttackPlayer(container, this.store, attack, this.#request.level ? null : fix);
+    const before = this.#players;
+    this.#players = [...this.#element.querySelectorAll<PlayerSlot>('.attack')].map(
+      (slot) => before.find(({ container }) => container === slot) ?? new RunPlayer(slot, this.store),
+    );
+    for (const player of before) if (!this.#players.includes(player)) player.destroy();
     // The words of the answer are painted first.
     setTimeout(() => this.update());
   }
 
   #template(): TemplateResult {
-    const { store } = this;
-    const { words } = store;
+    const { words } = this.store;
     const labels = findLossLabels(words);
     const form = this.#form;
     const { level } = form.request;
-    const send = (intent: Intent) => store.send(intent);
-    const isBusy = isRunning(this.#search);
-    const answer = this.#answered && { ...form, ...this.#answered, send };
+    const send = (intent: Intent) => this.store.send(intent);
     const close = () => send(level ? { kind: 'learn', page: '' } : { kind: 'find-loss', request: null });
+    const toggleForm = () => {
+      this.#isFormOpen = !this.#isFormOpen;
+      this.#draw();
+    };
+    const summary = html`<button type="button" class="check-summary" aria-expanded=${this.#isFormOpen}
+      @click=${toggleForm}>${settingsSummary(form)} <b>${this.#isFormOpen ? labels.hide : labels.edit}</b></button>`;
+    const error = this.#errorView();
+    const isBusy = error === null && this.#answered !== this.#inquiry;
+    const { verdict = nothing, body = nothing, hasLink = false } = (error === null && this.#answerView(form)) || {};
     return html`<div class="check-question">
         ${level ? nothing : checkTabs(words, 'yourSettings', send)}${closeButton(words, close)}
         <h2 id="check-title" tabindex="-1">${level ? labels.levelTitle : pageLabels(words).findLoss}</h2>
-        <p class="quiet">${level ? labels.task : labels.introduction}</p>
-        ${settingsForm(form)}
+        ${level ? html`<p class="quiet">${labels.task}</p>` : summary}
+        <div class="check-form">${settingsForm(form)}</div>
       </div>
       <div class="check-answer" aria-busy=${isBusy}>
-        <div class="check-head">
-          <div class="check-verdict" role="status" tabindex="-1">${this.#verdict(isBusy ? null : answer)}</div>
-          ${level || !form.areSettingsKnown || this.#search?.error ? nothing : this.#linkButton()}
-        </div>
-        <div class="check-body" ?inert=${isBusy}>${answer ? answerBody(answer) : nothing}</div>
+        <div class="check-verdict" role="status" tabindex="-1">${error ?? (isBusy ? this.#busyView() : verdict)}</div>
+        <div class="check-body" ?inert=${isBusy}>${body}</div>
+        ${level || body === nothing ? nothing : this.#searchFold(form)}
+        ${hasLink ? this.#linkButton() : nothing}
       </div>`;
   }
 
-  #verdict(answer: Answer | null): TemplateResult {
+  #answerView(form: Form): { verdict: unknown; body: unknown; hasLink?: boolean } | null {
+    const { level } = form.request;
+    const { decision, report, pressed } = this.#answered ?? {};
+    if (level && report?.isDone) {
+      const body = levelBody(form, report, level, (intent) => this.store.send(intent));
+      return { verdict: levelVerdict(form.words, report), body };
+    }
+    if (level || !decision) return null;
+    const answer = { ...form, decision };
+    const press = async (incident: Incident) => {
+      await this.#inquiry?.play(incident);
+      this.#element.querySelector('.check-incident')?.scrollIntoView({ block: 'nearest' });
+    };
+    // A column of ticks would reassure, whatever the verdict says.
+    const isUnderstood = verdictOf(answer) !== 'unknown';
+    const incidents = isUnderstood ? incidentsView(answer, pressed ?? decision.opened, press) : nothing;
+    const body = [adviceView(answer), incidents, assumptionsView(answer)];
+    return { verdict: verdictView(answer), body, hasLink: isUnderstood };
+  }
+
+  #searchFold(form: Form): TemplateResult {
+    const toggle = ({ target }: Event) => {
+      this.#isSearchOpen = (target as HTMLDetailsElement).open;
+      if (this.#element.isConnected) this.#takeNews();
+    };
+    return html`<details class="folded check-search" .open=${this.#isSearchOpen} @toggle=${toggle}>
+      <summary>${findLossLabels(form.words).search}</summary>
+      <div>${this.#isSearchOpen ? searchView(form, this.#inquiry?.report ?? null) : nothing}</div></details>`;
+  }
+
+  #busyView(): TemplateResult {
+    const { words } = this.store;
+    const report = this.#inquiry?.report;
+    const loading = this.#isModuleLoaded ? nothing : partLoading(words, 'loss');
+    return html`<h3 data-tone="busy">${findLossLabels(words).checking}</h3>
+      <p aria-hidden="true">${report ? progressOf(words, report) : loading}</p>`;
+  }
+
+  #errorView(): TemplateResult | null {
     const { words } = this.store;
     const labels = findLossLabels(words);
-    const { error = null, report = null } = this.#search ?? {};
-    if (answer !== null) {
-      const { tone, headline, sentences } = verdictOf(answer);
-      return html`<h3 data-tone=${tone}>${headline}</h3><p>${sentences.filter(Boolean).join(' ')}</p>`;
-    }
+    const error = this.#inquiry?.error ?? null;
+    const invalid = error instanceof InvalidInputError ? error.message : this.#addressError;
+    if (error === null && invalid === null) return null;
     const retry = () => {
-      this.#search = null;
+      this.#inquiry = this.#answered = null;
       this.open(this.#request);
     };
-    if (error !== null)
-      return html`<h3 data-tone="caution">${labels.noAnswer}</h3><p class="check-error">${error.text}</p>
-        ${error.canRetry ? button(pageLabels(words).recoveries['try-again'], retry) : nothing}`;
-    const outcome = report?.search.outcome;
-    const searching = outcome?.kind === 'searching' ? outcome : null;
-    const progress = searching ? labels.progress({ faults: searching.faults }) : labels.lookingForFix;
-    return html`<h3 data-tone="busy">${labels.searching}</h3>
-      <p aria-hidden="true">${report === null ? partLoading(words, 'loss') : progress}</p>`;
+    return html`<h3 data-tone="caution">${labels.noAnswer}</h3>
+      <p class="check-error">${invalid ?? labels.failed({ detail: String(error) })}</p>
+      ${this.#addressError === null ? nothing : limitsForm(this.#form)}
+      ${invalid === null ? button(pageLabels(words).recoveries['try-again'], retry) : nothing}`;
   }
 
   #linkButton(): TemplateResult {
     const { words } = this.store;
     const labels = pageLabels(words);
-    const settings = changed(this.#request.settings ?? {}, {});
+    const settings = changed(chosenSettings(this.#request), {});
     const { href } = withCheckSettings(pageAddress(words, this.root.host as HTMLElement), settings);
     const copy = async () => {
       this.#linkStatus = (await copyText(href)) ? 'copied' : 'notCopied';
@@ -251,7 +288,7 @@ export class CheckPage implements Driver {
       this.#element.querySelector<HTMLInputElement>('.check-link input')?.select();
     };
     const field = html`<input class="input" readonly aria-label=${labels.copy} .value=${href} />`;
-    return html`<div class="check-link">${button(labels.copy, copy, 'primary')}
+    return html`<div class="check-link">${button(labels.copy, copy)}
       <span role="status">${this.#linkStatus && labels[this.#linkStatus]}</span>
       ${this.#linkStatus === 'notCopied' ? field : nothing}</div>`;
   }

@@ -2,7 +2,7 @@
 // the form.
 
 import type { LossInput } from '../../engine/loss_service';
-import type { FaultKind, LossCase, LossRequest } from '../../engine/plan';
+import type { Decision, FaultKind, LossCase, LossRequest } from '../../engine/plan';
 import type { Store } from '../../model/store/store';
 import { type CheckRequest, type CheckSettings, checkSettingsOf } from '../../model/subjects/check';
 import { findLossLabels } from '../../text/labels/find_loss';
@@ -11,7 +11,7 @@ import { findLossLabels } from '../../text/labels/find_loss';
 export const FAULT_KINDS: FaultKind[] = ['isolate', 'crash', 'power-loss', 'lose-disk'];
 export const FAULT_COUNTS = ['1', '2', '3', '4', '5', '6'];
 
-/** Three replicas, and otherwise Kafka's defaults. An address always spells these four out, or none. */
+/** Three replicas, and otherwise Kafka's defaults. */
 const MAIN_DEFAULTS = {
   'replication.factor': '3',
   'min.insync.replicas': '1',
@@ -27,6 +27,16 @@ export const DEFAULTS = {
 };
 export const RECOMMENDED = { ...MAIN_DEFAULTS, 'min.insync.replicas': '2' };
 
+/** The facts that a verdict needs from the reader, with their parameters and usual values. */
+export const FIELDS = [
+  { fact: 'copies', name: 'replication.factor', values: ['1', '2', '3', '4'] },
+  { fact: 'min-isr', name: 'min.insync.replicas', values: ['1', '2', '3'] },
+  { fact: 'unclean-election', name: 'unclean.leader.election.enable', values: ['false', 'true'] },
+  { fact: 'acks', name: 'acks', values: ['0', '1', 'all'] },
+  { fact: 'storage', name: 'storage', values: ['persistent', 'ephemeral'] },
+] as const;
+export type Field = (typeof FIELDS)[number];
+
 export const LEVEL_START = {
   ...MAIN_DEFAULTS,
   'replication.factor': '1',
@@ -40,30 +50,60 @@ type Limits = Pick<LossRequest, 'allow' | 'faults' | 'diskFaults'>;
 
 const DEFAULT_BY_NAME: Record<string, string> = DEFAULTS;
 
-function withoutDefaults(settings: CheckSettings): CheckSettings {
-  return Object.fromEntries(
-    Object.entries(settings).filter(([name, value]) => value && value !== DEFAULT_BY_NAME[name]),
-  );
-}
+const isMain = (name: string) => name in MAIN_DEFAULTS;
+const isLimit = (name: string) => name.endsWith('failures');
+
+const keeping = (settings: CheckSettings, isKept: (name: string, value: string) => boolean): CheckSettings =>
+  Object.fromEntries(Object.entries(settings).filter(([name, value]) => isKept(name, value)));
+
+/** The form starts with the defaults chosen. If only some of the four are given, the others are not the reader's. */
+export const chosenSettings = ({ settings = {}, source }: CheckRequest): CheckSettings =>
+  source || Object.keys(settings).some(isMain) ? settings : { ...MAIN_DEFAULTS, ...settings };
 
 /** An empty value removes a setting. */
-export const changed = (settings: CheckSettings, change: CheckSettings): CheckSettings => ({
+export const changed = (settings: CheckSettings, change: CheckSettings): CheckSettings =>
+  keeping(
+    { ...settings, ...change },
+    (name, value) => value !== '' && (isMain(name) || value !== DEFAULT_BY_NAME[name]),
+  );
+
+export const limitsOf = ({ settings = {} }: CheckRequest): CheckSettings => keeping(settings, isLimit);
+
+export const mostFailures = ({ settings }: CheckRequest): number =>
+  Number(settings?.['max-failures'] ?? DEFAULTS['max-failures']);
+
+export const settingsOfCase = ({ copies, settings }: LossCase): CheckSettings => ({
   ...MAIN_DEFAULTS,
-  ...withoutDefaults({ ...settings, ...change }),
+  ...checkSettingsOf(settings.map((setting) => setting.split('='))),
+  'replication.factor': `${copies}`,
 });
 
-/** The settings of a case, with the limits of `before`. */
-export function settingsOf({ copies, settings }: LossCase, before: CheckSettings): CheckSettings {
-  const limits = Object.entries(before).filter(([name]) => name.endsWith('failures'));
-  const found = checkSettingsOf([...limits, ...settings.map((setting) => setting.split('='))]);
-  return changed(found, { 'replication.factor': `${copies}` });
+/**
+ * The settings of a paste or the stage, for the form and the address. A link must not turn an assumption into an
+ * assurance, so an assumed value is left out unless it is one to change.
+ */
+export function settingsOf({
+  verdict,
+  weakest,
+  assumed,
+}: Pick<Decision, 'verdict' | 'weakest' | 'assumed'>): CheckSettings {
+  if (verdict === 'unknown') return {};
+  const isAssumed = (name: string) => FIELDS.some((field) => field.name === name && assumed.includes(field.fact));
+  const isWeak = (name: string) => verdict === 'change' && weakest.changes.some((change) => change.name === name);
+  const settings = keeping(settingsOfCase(weakest.case), (name) => !isAssumed(name) || isWeak(name));
+  return weakest.weaknesses.includes('ephemeral-storage') ? { ...settings, storage: 'ephemeral' } : settings;
 }
 
-export const hasDefaultAnswer = ({ settings = {}, source, level }: CheckRequest): boolean =>
-  !source && !level && Object.entries(settings).every(([name, value]) => value === DEFAULT_BY_NAME[name]);
+export function hasDefaultAnswer(request: CheckRequest): boolean {
+  const settings = chosenSettings(request);
+  const isDefault = Object.entries(settings).every(([name, value]) => value === DEFAULT_BY_NAME[name]);
+  return !request.source && isDefault && Object.keys(MAIN_DEFAULTS).every((name) => name in settings);
+}
 
 /** The input of the search, or else what is wrong with a limit in the address. The search checks the other values. */
-export function inputOf({ settings = {}, source, level }: CheckRequest, store: Store): LossInput | string {
+export function inputOf(question: CheckRequest, store: Store): LossInput | string {
+  const { source, level } = question;
+  const { misspelt: _, ...settings } = chosenSettings(question);
   const { failures = DEFAULTS.failures, 'max-failures': most = DEFAULTS['max-failures'], ...rest } = settings;
   const labels = findLossLabels(store.words);
   const allow = failures.split(/[\s,]+/) as FaultKind[];

@@ -6,7 +6,7 @@ import type { Answer, AnswerView, Choices, Columns, Overview, Question } from '.
 import { PlannerClient } from '../../engine/planner';
 import type { PlannerInput } from '../../engine/planner_service';
 import { InvalidInputError } from '../../engine/worker_client';
-import { readTextFiles } from '../../text/file_text';
+import { MAX_EDITABLE_CHARACTERS, readTextFiles } from '../../text/file_text';
 import { yourClusterLabels } from '../../text/labels/your_cluster';
 import type { Words } from '../../text/words';
 import { MAX_STORED_CHARACTERS, NO_CHOICES, SAMPLE } from './inputs';
@@ -14,8 +14,6 @@ import { hasTarget } from './target';
 
 /** The limit for files. It is twice the planner's limit for text, because UTF-16 files are twice as large. */
 const MAX_MEBIBYTES = 128;
-/** A text area with more than this stalls the page. */
-const MAX_EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
 export const PARTITIONS_PER_PAGE = 40;
 

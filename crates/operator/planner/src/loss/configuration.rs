@@ -1,7 +1,7 @@
 //! The settings of one kind of partition, taken from a running cluster or a paste (text from the user's own cluster),
 //! and a small healthy cluster that has them. The search for a lost record begins on that cluster.
 
-use paste::basis::{Fact, SAFE_COPIES};
+use paste::basis::{EPHEMERAL, Fact, SAFE_COPIES};
 use paste::choices::Choices;
 use paste::facts::{IDEMPOTENCE, MIN_ISR, Settings};
 use paste::layout::{About, Layout, Note};
@@ -16,6 +16,7 @@ use simulation::world::World;
 
 use super::LossRequest;
 use super::reading::Reading;
+use super::recommendation::SettingChange;
 use super::start::{MAX_COPIES, producers, user_partitions};
 use crate::settings::{
     FLUSH_MESSAGES, UNCLEAN_ELECTION, allows_unclean_election, keep_modelled_settings, modelled_version,
@@ -24,6 +25,13 @@ use crate::settings::{
 
 const DEFAULT_PRODUCER: &str = "producer";
 pub(super) const REPLICATION_FACTOR: &str = "replication.factor";
+/// The settings that a verdict is about.
+pub(super) const MAIN_SETTINGS: [(Fact, &str); 4] = [
+    (Fact::Copies, REPLICATION_FACTOR),
+    (Fact::MinIsr, MIN_ISR),
+    (Fact::UncleanElection, UNCLEAN_ELECTION),
+    (Fact::Acks, "acks"),
+];
 
 #[derive(Clone, Debug)]
 pub(super) struct Configuration {
@@ -42,6 +50,10 @@ pub(super) struct Configuration {
     /// that the page keeps it out of the address bar.
     is_pasted: bool,
     uses_zookeeper: bool,
+    /// The other topics that this one stands for.
+    pub alike_topics: Vec<String>,
+    /// The keys of the records that the set-up sends.
+    earlier_records: &'static [&'static str],
 }
 
 impl Configuration {
@@ -87,6 +99,8 @@ impl Configuration {
                 producers: senders.clone(),
                 is_pasted,
                 uses_zookeeper: false,
+                alike_topics: Vec::new(),
+                earlier_records: &[],
             })
         }))
     }
@@ -139,11 +153,13 @@ impl Configuration {
             producers: vec![(DEFAULT_PRODUCER.into(), settings.clone())],
             is_pasted: true,
             uses_zookeeper: layout.uses_zookeeper,
+            alike_topics: Vec::new(),
+            earlier_records: &[],
         })))
     }
 
     /// A topic with three replicas and otherwise Kafka's defaults, changed by lines of `name=value`.
-    pub fn of_settings(text: &str) -> Result<Configuration, String> {
+    pub fn of_settings(text: &str, reading: &mut Reading) -> Result<Configuration, String> {
         let mut configuration = Configuration {
             topic: "orders".into(),
             replicas: (1..).take(SAFE_COPIES).collect(),
@@ -154,23 +170,37 @@ impl Configuration {
             producers: vec![default_producer(None, None)],
             is_pasted: false,
             uses_zookeeper: false,
+            alike_topics: Vec::new(),
+            earlier_records: &[],
         };
+        let mut missing = Vec::from(MAIN_SETTINGS);
         for line in text.lines() {
             let (name, value) = line.split_once('=').unwrap_or((line, ""));
-            configuration.set(name, value).map_err(|expected| format!("{line:.60}: expected {expected}."))?;
+            let invalid = |expected| format!("{line:.60}: expected {expected}.");
+            if name == Fact::Storage.flag() {
+                let storage = Fact::Storage.parse(value).ok_or_else(|| invalid(Fact::Storage.expected()))?;
+                reading.is_ephemeral = storage == EPHEMERAL;
+            } else {
+                configuration.set(name, value).map_err(invalid)?;
+            }
+            missing.retain(|(_, setting)| *setting != name);
         }
+        reading.assumed = missing.into_iter().map(|(fact, _)| fact).collect();
         Ok(configuration)
     }
 
     /// Changes one of the settings that decide about a loss. The error is worded to follow "expected".
-    pub fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+    fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
         let parse = |fact: Fact| fact.parse(value).ok_or_else(|| fact.expected());
         let number = |max: i64| value.trim().parse::<i64>().ok().filter(|number| (1..=max).contains(number));
         match name {
             REPLICATION_FACTOR => {
                 let copies = number(MAX_COPIES as i64).ok_or_else(|| format!("a number from 1 to {MAX_COPIES}"))?;
-                let taken = [&self.replicas[..], &self.combined_controllers[..]].concat();
-                let unused = (taken.iter().min().copied().unwrap_or(1)..).filter(|id| !taken.contains(id));
+                // Combined nodes are brokers already, so they get replicas before a new broker does.
+                let voters = &self.combined_controllers;
+                let lowest = self.replicas.iter().chain(voters).min().copied().unwrap_or(1);
+                let brokers = voters.iter().copied().chain((lowest..).filter(|id| !voters.contains(id)));
+                let unused = brokers.filter(|id| !self.replicas.contains(id));
                 self.replicas = self.replicas.iter().copied().chain(unused).take(copies as usize).collect();
             }
             MIN_ISR => _ = self.topic_settings.insert(name.into(), parse(Fact::MinIsr)?),
@@ -188,6 +218,20 @@ impl Configuration {
             _ => return Err(format!("{REPLICATION_FACTOR}, {MIN_ISR}, {UNCLEAN_ELECTION} or acks")),
         }
         Ok(())
+    }
+
+    pub fn with(&self, changes: &[SettingChange]) -> Result<Configuration, String> {
+        let mut changed = self.clone();
+        changes.iter().try_for_each(|change| changed.set(change.name, &change.value))?;
+        Ok(changed)
+    }
+
+    /// The incidents are about a topic's replicas, so they have a controller that never fails, and the brokers' default
+    /// timers. A paste and the link to its settings then give the same results.
+    pub fn for_incidents(&self, earlier_records: &'static [&'static str]) -> Configuration {
+        let mut plain = Configuration { combined_controllers: Vec::new(), earlier_records, ..self.clone() };
+        plain.cluster_settings.retain(|name, _| !name.ends_with(".ms") && !name.ends_with(".seconds"));
+        plain
     }
 
     /// The same configuration without its other producers.
@@ -260,7 +304,11 @@ impl Configuration {
             self.producers.iter().map(|(name, settings)| format!("producer {name}{}", as_story_arguments(settings))),
         );
         // The followers of a new topic take a moment to begin fetching.
-        lines.join("\n") + "\nrun 2s\n"
+        lines.push("run 2s".into());
+        let (producer, _) = &self.producers[0];
+        lines.extend(self.earlier_records.iter().map(|key| format!("produce {topic} key={key} from={producer}")));
+        lines.extend(self.earlier_records.first().map(|_| "run 1s".into()));
+        lines.join("\n") + "\n"
     }
 }
 
@@ -282,16 +330,21 @@ fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
     Ok(layout)
 }
 
-/// Removes configurations that differ from an earlier one only in topic name, broker ids and `max.message.bytes`.
+/// Merges configurations that differ only in topic name, broker ids and `max.message.bytes`.
 fn distinct(all: impl Iterator<Item = Configuration>) -> Vec<Configuration> {
-    let mut seen = std::collections::BTreeSet::new();
-    all.filter(|one| {
+    let (mut kept, mut indexes) = (Vec::<Configuration>::new(), std::collections::BTreeMap::new());
+    for one in all {
         let on_controllers = one.replicas.iter().filter(|id| one.combined_controllers.contains(id)).count();
         let mut settings = one.topic_settings.clone();
         settings.remove("max.message.bytes");
-        seen.insert((one.replicas.len(), on_controllers, settings))
-    })
-    .collect()
+        let index = *indexes.entry((one.replicas.len(), on_controllers, settings)).or_insert(kept.len());
+        match kept.get_mut(index) {
+            None => kept.push(one),
+            Some(first) if *first.alike_topics.last().unwrap_or(&first.topic) == one.topic => {}
+            Some(first) => first.alike_topics.push(one.topic),
+        }
+    }
+    kept
 }
 
 fn client_of(producer: &Settings) -> ClientLibrary {

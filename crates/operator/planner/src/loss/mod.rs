@@ -1,13 +1,19 @@
-//! "Would our settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
+//! "Would our settings lose a record?"
 //!
 //! `start` turns a story or a paste (text from the user's own cluster) into the clusters to begin with. A `trial` is a
-//! clone of one, with the moves made so far. A *move* is a fault, the repair of a broker, the sending of the record, or
-//! a wait. This file visits the trials in the order of their number of faults, and `story` writes down the first that
-//! loses the record. `check` adds the smallest change of settings that stops that attack.
+//! clone of one, with the moves made so far, and `story` writes it down. `decision` gives the answer: the
+//! `recommendation`, and what each `incident` does with and without it.
+//!
+//! This file searches for the fewest faults after which an acknowledged record is gone. A *move* is a fault, the repair
+//! of a broker, the sending of the record, or a wait. Trials are visited in the order of their number of faults.
+//! `check` repeats the first that loses the record against the recommended settings.
 
 pub mod check;
 mod configuration;
+pub mod decision;
+pub mod incident;
 mod reading;
+pub mod recommendation;
 mod start;
 mod story;
 mod trial;
@@ -19,10 +25,12 @@ use paste::basis::{Basis, Fact};
 use serde::{Deserialize, Serialize};
 
 use reading::Reading;
-use story::{Ending, WrittenRun};
+use recommendation::{Recommendation, recommendations};
+use story::{Occasion, WrittenRun};
 use trial::{Move, Signature, Trial};
 
 pub use start::MAX_COPIES;
+pub use story::{Progress, RecordState};
 
 pub const MAX_FAULTS: usize = 9;
 /// The facts of a paste that decide about a loss.
@@ -102,6 +110,14 @@ pub struct LossRequest {
     pub facts: BTreeMap<Fact, String>,
 }
 
+impl LossRequest {
+    /// The storage matters to the search only if a broker may go down, and its disk is not among the faults anyway.
+    fn depends_on_storage(&self) -> bool {
+        let allows = |kind| self.allow.contains(&kind);
+        (allows(FaultKind::Crash) || allows(FaultKind::PowerLoss)) && !allows(FaultKind::LoseDisk)
+    }
+}
+
 /// A partition and a producer that are searched. They stand for all others with the same settings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -151,7 +167,11 @@ pub struct LossReport {
     /// How many sequences of moves were run, and how many different states they led to.
     pub runs: usize,
     pub states: usize,
+    /// If no run had a fault, finding no loss says nothing.
+    pub has_injected_fault: bool,
     pub outcome: LossOutcome,
+    /// The weakest settings first. They do not depend on the outcome.
+    pub recommendations: Vec<Recommendation>,
 }
 
 /// A move that has not been tried yet, and the trial that it continues.
@@ -164,6 +184,8 @@ pub struct LossSearch {
     /// The trial without any move for each `LossCase`, in the order of the report's cases.
     starts: Vec<Trial>,
     reading: Reading,
+    /// Never empty.
+    recommendations: Vec<Recommendation>,
     /// Summaries of the states reached so far.
     visited: BTreeSet<Signature>,
     /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
@@ -179,8 +201,9 @@ pub struct LossSearch {
     /// The cases in which some run got its record acknowledged.
     acknowledged: BTreeSet<usize>,
     runs: usize,
+    has_injected_fault: bool,
     result: Option<LossOutcome>,
-    /// The trial that has lost its record, and its story.
+    /// The trial that has lost its record, with every broker back, and its story.
     loss: Option<(Trial, WrittenRun)>,
 }
 
@@ -191,7 +214,9 @@ impl LossSearch {
             return Err(format!("You asked for {} faults; the search supports at most {MAX_FAULTS}.", request.faults));
         }
         let (starts, reading) = start::prepare(text, &request)?;
-        request.allow.extend(reading.loses_disks.then_some(FaultKind::LoseDisk));
+        if reading.is_ephemeral && request.depends_on_storage() {
+            request.allow.push(FaultKind::LoseDisk);
+        }
         request.allow.sort();
         request.allow.dedup();
         Ok(LossSearch::starting_with(starts, reading, request))
@@ -201,6 +226,7 @@ impl LossSearch {
         let mut search = LossSearch {
             request,
             starts: starts.clone(),
+            recommendations: recommendations(&starts, reading.is_ephemeral),
             reading,
             visited: BTreeSet::new(),
             free_moves: VecDeque::new(),
@@ -210,6 +236,7 @@ impl LossSearch {
             next_fault_moves: Vec::new(),
             acknowledged: BTreeSet::new(),
             runs: 0,
+            has_injected_fault: false,
             result: None,
             loss: None,
         };
@@ -228,13 +255,15 @@ impl LossSearch {
             let mut trial = Trial::clone(&parent);
             let can_continue = trial.make(next);
             self.runs += 1;
+            self.has_injected_fault |= matches!(next, Move::Fault(..));
             spent += trial.steps() - parent.steps();
             if !can_continue {
                 continue;
             }
             if trial.is_lost_for_good() {
                 let (case, faults) = (trial.case.index, trial.faults().collect());
-                let written = story::write(&trial.repaired(), Ending::Lost)?;
+                let trial = trial.repaired();
+                let written = story::write(&trial, Occasion::ShortestAttack)?;
                 self.result = Some(LossOutcome::Lost { case, faults, story: written.story.clone() });
                 self.loss = Some((trial, written));
             } else {
@@ -252,7 +281,9 @@ impl LossSearch {
             is_inconclusive: self.reading.is_inconclusive,
             runs: self.runs,
             states: self.visited.len(),
+            has_injected_fault: self.has_injected_fault,
             outcome: self.result.clone().unwrap_or(progress),
+            recommendations: self.recommendations.clone(),
         })
     }
 

@@ -1,32 +1,45 @@
-//! What the search for a loss assumes about a paste, and what in it keeps "No loss was found" from being an assurance.
+//! What is assumed about the input, and what in it keeps a good result from being an assurance.
 
 use paste::basis::{Basis, EPHEMERAL, Fact, Origin};
 use paste::choices::Choices;
 use paste::facts::FROM_THE_PASTE;
-use paste::layout::Layout;
+use paste::layout::{Describes, Layout};
 
-use super::{DECIDING_FACTS, FaultKind, LossRequest};
+use super::configuration::MAIN_SETTINGS;
+use super::{DECIDING_FACTS, LossRequest};
 use crate::basis;
 use crate::settings::ZOOKEEPER_CAVEAT;
 
-/// How the text was read. `LossReport` describes the fields.
+/// How the text was read. `LossReport` and `Decision` describe the other fields.
 #[derive(Debug, Default)]
 pub(super) struct Reading {
     pub notes: Vec<String>,
     pub warnings: Vec<String>,
     pub facts: Vec<Basis>,
     pub is_inconclusive: bool,
-    /// The storage is ephemeral, so a broker that goes down can lose its disk.
-    pub loses_disks: bool,
+    /// Something is wrong with the text, and no supplied fact makes up for that.
+    pub has_flaw: bool,
+    /// Like `facts`, with those that the search does not depend on.
+    pub all_facts: Vec<Basis>,
+    /// The main settings that are neither read nor chosen, and the storage if a line leaves it open.
+    pub assumed: Vec<Fact>,
+    /// Those of them whose value is too arbitrary to advise a change on.
+    pub guessed: Vec<Fact>,
+    pub brokers: Option<usize>,
+    /// A broker that goes down can lose its disk.
+    pub is_ephemeral: bool,
 }
 
 impl Reading {
     pub fn take_layout(&mut self, layout: &Layout, request: &LossRequest) {
         self.facts = basis::table(layout, &DECIDING_FACTS);
-        // The storage matters only if a broker may go down, and its disk is not among the faults anyway.
-        let allows = |kind| request.allow.contains(&kind);
-        let needs_storage = (allows(FaultKind::Crash) || allows(FaultKind::PowerLoss)) && !allows(FaultKind::LoseDisk);
-        self.facts.retain(|basis| basis.fact != Fact::Storage || needs_storage);
+        // Kafka's default is a fair assumption for a broker's file that leaves a setting out. These have no such ground.
+        let is_guess = |basis: &&Basis| match (basis.fact, layout.describes) {
+            (Fact::Copies, Describes::Settings) => basis.is_default() && basis.value != "1",
+            (Fact::Copies, _) | (Fact::MinIsr, Describes::Producer) => basis.is_default(),
+            _ => basis.origin == Origin::Tried,
+        };
+        self.guessed = self.facts.iter().filter(is_guess).map(|basis| basis.fact).collect();
         for basis in &mut self.facts {
             match (basis.origin, &request.acks) {
                 (_, Some(acks)) if basis.fact == Fact::Acks => {
@@ -40,14 +53,23 @@ impl Reading {
                 _ => {}
             }
         }
-        self.loses_disks = needs_storage && layout.value(Fact::Storage) == EPHEMERAL;
-        if self.loses_disks {
+        let is_needed = |basis: &&Basis| match basis.fact {
+            Fact::Storage => basis.origin == Origin::Unknown,
+            fact => MAIN_SETTINGS.iter().any(|(main, _)| *main == fact) && basis.origin > Origin::Chosen,
+        };
+        self.assumed = self.facts.iter().filter(is_needed).map(|basis| basis.fact).collect();
+        self.all_facts = self.facts.clone();
+        self.brokers = layout.brokers.iter().all(|broker| !broker.made_up).then_some(layout.brokers.len());
+        self.is_ephemeral = layout.value(Fact::Storage) == EPHEMERAL;
+        self.facts.retain(|basis| basis.fact != Fact::Storage || request.depends_on_storage());
+        if self.is_ephemeral && request.depends_on_storage() {
             self.notes.push("The storage is ephemeral, so the search also tries losing a disk.".into());
         }
         self.notes.extend(layout.uses_zookeeper.then(|| ZOOKEEPER_CAVEAT.into()));
         self.warnings.extend(layout.warnings().map(ToString::to_string));
         let request = basis::request(&self.facts);
-        self.is_inconclusive = request.is_some() || layout.gaps.iter().any(|gap| gap.is_flaw());
+        self.has_flaw = layout.gaps.iter().any(|gap| gap.is_flaw());
+        self.is_inconclusive = request.is_some() || self.has_flaw;
         self.warnings.extend(request);
     }
 
@@ -62,6 +84,15 @@ impl Reading {
         let lines = story.lines().map(|line| if is_marker(line) || is_set_up(line) { line } else { "" });
         let text = Vec::from_iter(lines).join("\n");
         self.take_layout(&paste::resolve(&paste::read(&text)?, &Choices::default())?, request);
+        Ok(())
+    }
+
+    /// For a run of such a story. Its settings may have changed since, but opening a paste on the stage confirms nothing.
+    pub fn take_doubts_of_import(&mut self, story: &str, request: &LossRequest) -> Result<(), String> {
+        let mut import = Reading::default();
+        import.take_imported_story(story, request)?;
+        (self.assumed, self.has_flaw, self.is_ephemeral) = (import.assumed, import.has_flaw, import.is_ephemeral);
+        self.warnings = import.warnings;
         Ok(())
     }
 

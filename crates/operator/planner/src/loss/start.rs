@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use kafka_tools::TOOLS;
+use paste::basis::Fact;
 use paste::facts::MIN_ISR;
 use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
@@ -40,7 +41,7 @@ const HEALTHY_START_NOTE: &str = "The search uses only the settings. It starts w
 
 /// The trials, and notes on what was assumed.
 pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Reading), String> {
-    let (acks, mut reading, mut trials) = (request.acks.as_deref(), Reading::default(), Vec::new());
+    let (mut reading, mut trials) = (Reading::default(), Vec::new());
     let mut configurations = match request.source {
         LossSource::SetUp => {
             let (mut set_up, mut world) = run_set_up(text)?;
@@ -64,16 +65,23 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
             }
         }
         LossSource::Run { position } => {
-            Configuration::of_cluster(&run_to(text, position.into())?, acks, is_imported(text))
+            reading.take_doubts_of_import(text, request)?;
+            settings_of(&run_to(text, position.into())?, text, request, &mut reading)
         }
-        LossSource::Paste if is_plain_story(text) => Configuration::of_cluster(&run_set_up(text)?.1, acks, false),
+        LossSource::Paste if is_plain_story(text) => settings_of(&run_set_up(text)?.1, text, request, &mut reading),
         LossSource::Paste => Configuration::of_paste(text, request, &mut reading)?,
-        LossSource::Settings => vec![Configuration::of_settings(text)?],
+        LossSource::Settings => vec![Configuration::of_settings(text, &mut reading)?],
     };
     check_case_count(configurations.len())?;
     if request.source != LossSource::SetUp {
-        let version = chosen(&request.kafka, KafkaVersion::named)?;
-        let client = chosen(&request.client, ClientLibrary::named)?;
+        let version =
+            chosen(VERSION_SETTING, &request.kafka, KafkaVersion::named, &KafkaVersion::ALL.map(KafkaVersion::name))?;
+        let client = chosen(
+            CLIENT_SETTING,
+            &request.client,
+            ClientLibrary::named,
+            &ClientLibrary::ALL.map(ClientLibrary::name),
+        )?;
         configurations.iter_mut().for_each(|configuration| configuration.choose(version, client));
     }
     reading.notes.extend(configurations.first().into_iter().flat_map(Configuration::notes_on_software));
@@ -87,8 +95,26 @@ pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, 
     Ok((trials, reading))
 }
 
+/// The configurations in the world of a story.
+fn settings_of(world: &World, story: &str, request: &LossRequest, reading: &mut Reading) -> Vec<Configuration> {
+    let has_producer = !producers(&world.cluster).is_empty();
+    let acks = request.acks.as_ref().or(request.facts.get(&Fact::Acks).filter(|_| !has_producer));
+    if acks.is_none() && !has_producer && !reading.assumed.contains(&Fact::Acks) {
+        reading.assumed.push(Fact::Acks);
+    }
+    reading.brokers = Some(world.cluster.brokers().count());
+    Configuration::of_cluster(world, acks.map(String::as_str), is_imported(story))
+}
+
+/// The trial without any move for a configuration that has one producer.
+pub(super) fn start_of(configuration: &Configuration) -> Result<Trial, String> {
+    let mut trials = Vec::new();
+    add_trials_for(configuration, &mut trials)?;
+    trials.pop().ok_or_else(|| "With these settings, the producer does not start.".into())
+}
+
 /// Starts a healthy cluster with this configuration, and adds its trials.
-pub(super) fn add_trials_for(configuration: &Configuration, trials: &mut Vec<Trial>) -> Result<(), String> {
+fn add_trials_for(configuration: &Configuration, trials: &mut Vec<Trial>) -> Result<(), String> {
     check_copies(&configuration.topic, configuration.replicas.len())?;
     let (set_up, world) = run_set_up(&configuration.set_up())
         .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
@@ -103,8 +129,14 @@ pub(super) fn add_trials_for(configuration: &Configuration, trials: &mut Vec<Tri
 }
 
 /// The version or client that a request names, if it names one.
-fn chosen<T>(name: &Option<String>, named: fn(&str) -> Option<T>) -> Result<Option<T>, String> {
-    name.as_deref().map(|name| named(name).ok_or_else(|| format!("{name:.20} is not modelled."))).transpose()
+fn chosen<T>(
+    setting: &str,
+    given: &Option<String>,
+    named: fn(&str) -> Option<T>,
+    valid: &[&str],
+) -> Result<Option<T>, String> {
+    let invalid = |name| format!("{setting}={name:.20}: expected one of {}.", valid.join(", "));
+    given.as_deref().map(|name| named(name).ok_or_else(|| invalid(name))).transpose()
 }
 
 /// The lines before `begin` without their captions and questions, and the world after them.

@@ -1,6 +1,5 @@
-//! Writes a story from a trial (one run of the search for a loss) that lost its record, or kept it through the same
-//! faults. Each line is run as it is written: captions and `expect` lines say what that run shows, and the ledger (the
-//! account of what became of every record) has to confirm the ending in it.
+//! Writes a story from a trial: an attack that the search has found, or an incident. Each line is run as it is written,
+//! so captions and `expect` lines say what that run shows. It has to end as the trial did.
 
 use kafka_tools::TOOLS;
 use paste::words::{agree, brokers, commas, count};
@@ -25,48 +24,32 @@ use super::FaultKind;
 use super::trial::{Case, Event, KEY, Trial};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Ending {
-    Lost,
-    Kept,
+pub(super) enum Occasion {
+    ShortestAttack,
+    /// That attack, against the recommended settings.
+    RepeatedAttack,
+    /// With its title.
+    Incident(&'static str),
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct WrittenRun {
     pub story: String,
-    pub steps: Vec<AttackStep>,
+    /// At the start, and after each event.
+    pub progress: Vec<Progress>,
     /// `None` if the record is kept.
     pub cause: Option<Cause>,
 }
 
-/// One act of an attack, and the state once the cluster has reacted to it.
+/// How far the record has got at one position of a story.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub struct AttackStep {
-    pub act: AttackAct,
-    /// The broker that it happens to.
-    pub broker: Option<i32>,
-    /// The position in the story.
+pub struct Progress {
     pub position: u32,
     pub record: RecordState,
     /// The brokers whose logs have the record.
     pub holders: Vec<i32>,
     pub leader: Option<i32>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-#[serde(rename_all = "kebab-case")]
-pub enum AttackAct {
-    Send,
-    Isolate,
-    Crash,
-    PowerLoss,
-    LoseDisk,
-    Start,
-    Reconnect,
-    /// The cluster reacts to a fault that came just before the send.
-    Wait,
-    AwaitElection,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -81,8 +64,9 @@ pub enum RecordState {
 
 struct Writer<'a> {
     case: &'a Case,
-    ending: Ending,
-    steps: Vec<AttackStep>,
+    occasion: Occasion,
+    progress: Vec<Progress>,
+    loses_earlier_record: bool,
     runner: Runner,
     /// What the lines so far have declared, which the parser needs for the next line.
     declared: Declarations,
@@ -98,33 +82,35 @@ struct Writer<'a> {
 }
 
 /// `trial` has every broker back.
-pub(super) fn write(trial: &Trial, ending: Ending) -> Result<WrittenRun, String> {
-    let failed = |cause: String| {
-        format!("The search found a run whose story does not replay, which is a bug in Highwater: {cause}")
-    };
-    let mut writer = Writer::new(trial, ending).map_err(|error| failed(error.to_string()))?;
+pub(super) fn write(trial: &Trial, occasion: Occasion) -> Result<WrittenRun, String> {
+    let failed = |cause: String| format!("The story of a run does not replay, which is a bug in Highwater: {cause}");
+    let mut writer = Writer::new(trial, occasion).map_err(|error| failed(error.to_string()))?;
     writer.write_all(&trial.events).map_err(|error| failed(error.to_string()))?;
     let cause = writer.loss().map(|loss| loss.cause);
-    if cause.is_some() != (ending == Ending::Lost) {
+    if cause.is_some() != trial.is_lost() {
         return Err(failed("it ends differently".into()));
     }
-    Ok(WrittenRun { story: writer.text, steps: writer.steps, cause })
+    Ok(WrittenRun { story: writer.text, progress: writer.progress, cause })
 }
 
 impl<'a> Writer<'a> {
-    fn new(trial: &'a Trial, ending: Ending) -> Result<Writer<'a>, StoryError> {
+    fn new(trial: &'a Trial, occasion: Occasion) -> Result<Writer<'a>, StoryError> {
         let case = &*trial.case;
         let set_up = Story::parse(&case.set_up, TOOLS)?;
         let runner = run(&set_up)?;
         let all_faults = trial.faults().count();
-        let summary = match ending {
-            Ending::Lost => format!("An acknowledged record is lost after {}.", count(all_faults, "fault")),
-            Ending::Kept => format!("An acknowledged record survives {}.", count(all_faults, "fault")),
+        let faults = count(all_faults, "fault");
+        let summary = match occasion {
+            Occasion::Incident(title) => title.into(),
+            _ if trial.is_lost() => format!("An acknowledged record is lost after {faults}."),
+            _ if trial.is_acknowledged() => format!("An acknowledged record survives {faults}."),
+            _ => format!("A record is not acknowledged during {faults}."),
         };
         Ok(Writer {
             case,
-            ending,
-            steps: Vec::new(),
+            occasion,
+            progress: Vec::new(),
+            loses_earlier_record: trial.has_lost_earlier_record(),
             producer: runner.history.world().cluster.clients[usize::from(case.record.producer.0)].to_string(),
             partition: format!("{}-{}", case.summary.topic, case.partition.partition),
             runner,
@@ -147,16 +133,20 @@ impl<'a> Writer<'a> {
             summary.settings.join(", ")
         );
         self.run_and_write("begin")?;
-        match self.ending {
-            Ending::Lost => self.say(
+        match self.occasion {
+            Occasion::ShortestAttack => self.say(
                 &format!("With these settings, {faults} can lose a record."),
                 &format!("{settings} The search found no way to lose one with fewer faults."),
             ),
-            Ending::Kept => self.say("Here is the same attack with the new settings.", &settings),
+            Occasion::Incident(title) => self.say(title, &settings),
+            Occasion::RepeatedAttack => self.say("Here is the same attack with the new settings.", &settings),
         }?;
+        let mut is_sent = false;
+        self.note_progress(is_sent);
         for (index, event) in events.iter().enumerate() {
             self.write_event(event)?;
-            self.note_step(event);
+            is_sent |= matches!(event, Event::Send | Event::UnacknowledgedSend(_));
+            self.note_progress(is_sent);
             // Each wait gets a caption. The last one needs none if the loss has been told: `write_ending` follows.
             if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_narrated_loss) {
                 self.write_reaction()?;
@@ -165,24 +155,7 @@ impl<'a> Writer<'a> {
         self.write_ending()
     }
 
-    /// Adds the step that ends with this event. A wait belongs to the fault or repair before it.
-    fn note_step(&mut self, event: &Event) {
-        let (act, broker) = match *event {
-            Event::Delay(_) => return,
-            Event::Send | Event::UnacknowledgedSend(_) => (AttackAct::Send, None),
-            Event::Fault(FaultKind::Isolate, broker) => (AttackAct::Isolate, Some(broker.0)),
-            Event::Fault(FaultKind::Crash, broker) => (AttackAct::Crash, Some(broker.0)),
-            Event::Fault(FaultKind::PowerLoss, broker) => (AttackAct::PowerLoss, Some(broker.0)),
-            Event::Fault(FaultKind::LoseDisk, broker) => (AttackAct::LoseDisk, Some(broker.0)),
-            Event::Start(broker) | Event::Resume(broker) => (AttackAct::Start, Some(broker.0)),
-            Event::Heal(broker, _) => (AttackAct::Reconnect, Some(broker.0)),
-            Event::AwaitElection(_) => (AttackAct::AwaitElection, None),
-            Event::Wait(_) => match self.steps.pop_if(|step| step.act != AttackAct::Send) {
-                Some(step) => (step.act, step.broker),
-                None => (AttackAct::Wait, None),
-            },
-        };
-        let is_sent = act == AttackAct::Send || self.steps.iter().any(|step| step.act == AttackAct::Send);
+    fn note_progress(&mut self, is_sent: bool) {
         let record = match self.batch() {
             _ if self.loss().is_some() => RecordState::Lost,
             Some(batch) if self.ledger().is_acknowledged(&batch) => RecordState::Acknowledged,
@@ -192,7 +165,7 @@ impl<'a> Writer<'a> {
         let registration = self.runner.history.world().cluster.registration(self.case.partition);
         let leader = registration.and_then(|registration| registration.leader).map(|leader| leader.0);
         let (position, holders) = (self.runner.mark().position as u32, self.holders());
-        self.steps.push(AttackStep { act, broker, position, record, holders, leader });
+        self.progress.push(Progress { position, record, holders, leader });
     }
 
     fn write_event(&mut self, event: &Event) -> Result<(), StoryError> {
@@ -201,7 +174,31 @@ impl<'a> Writer<'a> {
                 self.run_and_write(&format!("{} b{id}", kind.command()))?;
                 self.faults += 1;
                 let (what, text) = describe_fault(*kind);
-                self.say(&format!("Fault {} of {}: broker {id} {what}.", self.faults, self.all_faults), text)
+                match self.occasion {
+                    Occasion::Incident(_) => self.say(&format!("Broker {id} {what}."), text),
+                    _ => self.say(&format!("Fault {} of {}: broker {id} {what}.", self.faults, self.all_faults), text),
+                }
+            }
+            Event::Stop(BrokerId(id)) => {
+                self.run_and_write(&format!("stop b{id}"))?;
+                self.say(
+                    &format!("Broker {id} begins a controlled shutdown."),
+                    "It asks the controller before it exits.",
+                )
+            }
+            Event::Cut(BrokerId(one), BrokerId(other)) => {
+                self.run_and_write(&format!("cut b{one}-b{other}"))?;
+                self.say(&format!("Broker {other} can't reach broker {one}."), "Both still reach the controller.")
+            }
+            Event::HoldMetadata(link) => {
+                self.run_and_write(&format!("hold {}>{}:metadata", self.name(link.from), self.name(link.to)))?;
+                self.say(
+                    "The leader's metadata is delayed.",
+                    "In a real cluster, brokers learn of a new leader at different moments.",
+                )
+            }
+            Event::ReleaseMetadata(link) => {
+                self.run_and_write(&format!("release {}>{}:metadata", self.name(link.from), self.name(link.to)))
             }
             Event::Start(BrokerId(id)) => {
                 self.run_and_write(&format!("start b{id}"))?;
@@ -215,7 +212,7 @@ impl<'a> Writer<'a> {
                 self.say(&format!("Broker {id} resumes."), "It still has everything it had when it was paused.")
             }
             Event::Heal(BrokerId(id), links) => {
-                let name = |node: NodeId| scenario::facts::node_name(&self.runner.history.world().cluster, node);
+                let name = |node| self.name(node);
                 let lines = match links {
                     None => vec![format!("heal b{id}")],
                     Some(links) => {
@@ -223,7 +220,12 @@ impl<'a> Writer<'a> {
                     }
                 };
                 lines.iter().try_for_each(|line| self.run_and_write(line))?;
-                self.say(&format!("Broker {id} is reconnected."), "Its process kept running the whole time.")
+                match self.runner.history.world().cluster.node(NodeId::Broker(BrokerId(*id))) {
+                    Some(_) => {
+                        self.say(&format!("Broker {id} is reconnected."), "Its process kept running the whole time.")
+                    }
+                    None => self.say("The network is repaired.", &format!("Broker {id} is still down.")),
+                }
             }
             Event::Send => self.write_send(),
             Event::UnacknowledgedSend(time) => {
@@ -245,6 +247,10 @@ impl<'a> Writer<'a> {
             }
             Event::Wait(time) => self.run_and_write(&format!("run {}", print_duration(time.0))),
         }
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        scenario::facts::node_name(&self.runner.history.world().cluster, node)
     }
 
     fn write_produce(&mut self) -> Result<(), StoryError> {
@@ -317,11 +323,18 @@ impl<'a> Writer<'a> {
             false => format!("This run would have ended differently with {}.", ways.join(", or with ")),
         };
         let location = self.record_location();
-        match self.ending {
-            Ending::Lost => {
+        let is_acknowledged = self.batch().is_some_and(|batch| self.ledger().is_acknowledged(&batch));
+        match () {
+            () if self.loss().is_some() => {
                 self.say("The faults are over, but the record is permanently lost.", &format!("{location} {remedy}"))
             }
-            Ending::Kept => self.say("The faults are over, and the acknowledged record has survived.", &location),
+            () if self.loses_earlier_record => {
+                self.say("The faults are over, but earlier records are lost.", &location)
+            }
+            () if is_acknowledged => {
+                self.say("The faults are over, and the acknowledged record has survived.", &location)
+            }
+            () => self.say("The faults are over, but the record has not been acknowledged.", &location),
         }?;
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
         self.write_expect(&producer, "sent=0", &["acknowledged", "lost"])?;
@@ -373,6 +386,11 @@ impl<'a> Writer<'a> {
     /// Writes an `expect` line with the present values of these facts. `any_fact` is a dummy
     /// that completes a line, so that the parser resolves `subject`.
     fn write_expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
+        // The only controller may have lost its disk, and the partition with it.
+        if subject == self.partition && self.runner.history.world().cluster.registration(self.case.partition).is_none()
+        {
+            return Ok(());
+        }
         let probe = scenario::language::line(1, &format!("expect {subject} {any_fact}"), &mut self.declared.clone())?;
         let Some(Command::Expect(condition)) = probe.map(|line| line.command) else { return Ok(()) };
         let mut facts = all_facts(&condition, &self.runner.history, &self.runner.context);

@@ -1,4 +1,4 @@
-//! One run of the search for a lost record: a clone of the cluster, the moves that can be made on it, and a summary of
+//! One run of the search or of an incident: a clone of the cluster, the moves that can be made on it, and a summary of
 //! its state.
 //!
 //! Each event has exactly the effect of the line that `story.rs` writes for it, so the story replays the same run.
@@ -35,7 +35,7 @@ pub(super) const KEY: &str = "paid";
 /// While waiting, the cluster is inspected at this interval.
 const POLL_INTERVAL: Micros = Micros(250_000);
 /// A send that is not acknowledged this long after `linger.ms` counts as refused.
-const SEND_TIMEOUT: Micros = Micros(5_000_000);
+pub(super) const SEND_TIMEOUT: Micros = Micros(5_000_000);
 /// By then a producer with the default `delivery.timeout.ms` of Java has succeeded or given up.
 const RETRY_TIMEOUT: Micros = Micros(125_000_000);
 
@@ -87,6 +87,11 @@ pub(super) enum AfterFault {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Event {
     Fault(FaultKind, BrokerId),
+    /// Begins a controlled shutdown.
+    Stop(BrokerId),
+    Cut(BrokerId, BrokerId),
+    HoldMetadata(LinkSelector),
+    ReleaseMetadata(LinkSelector),
     Start(BrokerId),
     Resume(BrokerId),
     /// Heals all links of a broker, or only these while another broker has to stay isolated.
@@ -147,7 +152,7 @@ impl Trial {
     }
 
     /// The severity of all faults. It orders runs with equally many of them.
-    pub fn severity(&self) -> u32 {
+    fn severity(&self) -> u32 {
         self.faults().map(|fault| fault.kind.severity()).sum()
     }
 
@@ -180,6 +185,9 @@ impl Trial {
         let follow_ups = [(AfterFault::Send, may_send), (AfterFault::Wait, true), (AfterFault::Restart, may_restart)];
         let mut moves = Vec::new();
         for broker in self.distinct_replicas(|health| health == Health::Healthy) {
+            if kind == FaultKind::Isolate && self.links_to_servers(broker).is_empty() {
+                continue;
+            }
             moves.extend(
                 follow_ups.iter().filter(|(_, applies)| *applies).map(|(then, _)| Move::Fault(kind, broker, *then)),
             );
@@ -199,12 +207,7 @@ impl Trial {
                 }
             }
             Move::Send => return self.send(SEND_TIMEOUT),
-            Move::SendBetweenFetches => {
-                let Some(delay) = self.delay_to_miss_a_fetch() else { return false };
-                self.run_for(delay);
-                self.events.push(Event::Delay(delay));
-                return self.send(SEND_TIMEOUT);
-            }
+            Move::SendBetweenFetches => return self.await_gap_between_fetches() && self.send(SEND_TIMEOUT),
             Move::Repair(broker) => self.repair(broker),
             Move::Wait => self.wait(),
             Move::AwaitElection => {
@@ -225,13 +228,9 @@ impl Trial {
             match *event {
                 Event::Fault(kind, broker) => trial.inject(kind, broker),
                 Event::Start(broker) | Event::Resume(broker) | Event::Heal(broker, _) => trial.bring_back(broker),
-                Event::Send | Event::UnacknowledgedSend(_) => {
-                    let (start, patience) = (trial.world.cluster.now, trial.case.linger + SEND_TIMEOUT);
-                    if !trial.send(SEND_TIMEOUT) {
-                        trial.run_for((start + patience).since(trial.world.cluster.now));
-                        trial.events.pop();
-                        trial.events.push(Event::UnacknowledgedSend(patience));
-                    }
+                Event::Send | Event::UnacknowledgedSend(_) => trial.send_or_leave_pending(SEND_TIMEOUT),
+                Event::Stop(_) | Event::Cut(..) | Event::HoldMetadata(_) | Event::ReleaseMetadata(_) => {
+                    unreachable!("only attacks are repeated")
                 }
                 Event::Delay(time) | Event::AwaitElection(time) => {
                     trial.run_for(time);
@@ -270,14 +269,7 @@ impl Trial {
         if !trial.has_reacted() {
             trial.wait();
         }
-        for &broker in &self.case.replicas {
-            // A broker can be both down and isolated.
-            for _ in 0..2 {
-                if trial.health(broker) != Health::Healthy {
-                    trial.repair(broker);
-                }
-            }
-        }
+        self.case.replicas.iter().for_each(|broker| trial.repair_if_faulty(*broker));
         trial
     }
 
@@ -369,9 +361,9 @@ impl Trial {
         match cluster.slot(node) {
             Some(slot) if slot.paused => Health::Paused,
             Some(slot) if slot.process.is_some() => {
-                let leads_to_server = |links: &LinkSelector| links.to.client().is_none();
-                let mut servers = self.links_of(broker).into_iter().filter(leads_to_server);
-                if servers.all(|links| is_cut(links.to)) { Health::Isolated } else { Health::Healthy }
+                let links = self.links_to_servers(broker);
+                let is_isolated = !links.is_empty() && links.iter().all(|links| is_cut(links.to));
+                if is_isolated { Health::Isolated } else { Health::Healthy }
             }
             _ => Health::Down,
         }
@@ -394,19 +386,39 @@ impl Trial {
         Some(batch?.into_owned())
     }
 
-    fn is_lost(&self) -> bool {
+    pub fn is_lost(&self) -> bool {
+        self.has_lost(self.case.record)
+    }
+
+    /// Whether a record that the producer sent in the set-up is lost.
+    pub fn has_lost_earlier_record(&self) -> bool {
+        (0..self.case.record.n).any(|n| self.has_lost(RecordId { n, ..self.case.record }))
+    }
+
+    fn has_lost(&self, record: RecordId) -> bool {
         let track = Track::default();
         let ledger = Ledger::new(&self.world, &track);
-        self.batch().is_some_and(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost)
+        let batch = self.world.truth.record(record).and_then(|(_, batch)| batch);
+        batch.is_some_and(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost)
+    }
+
+    pub fn has_leader(&self) -> bool {
+        self.world.cluster.acting_leader(self.case.partition).is_some()
+    }
+
+    pub fn isr_size(&self) -> usize {
+        self.world.cluster.registration(self.case.partition).map_or(0, |registration| registration.isr.len())
     }
 
     /// Whether the controller has fenced exactly the faulty replicas, and the others know it and have caught up.
     /// `simulation::settle` would wait for isolated brokers too.
     fn has_reacted(&self) -> bool {
         let (cluster, partition) = (&self.world.cluster, self.case.partition);
-        let Some(registration) = cluster.registration(partition).filter(|_| cluster.controller_is_up()) else {
+        if !cluster.controller_is_up() {
             return true;
-        };
+        }
+        // A quorum that has just restarted knows no partition until it has elected its leader.
+        let Some(registration) = cluster.registration(partition) else { return false };
         let leader_end = cluster.acting_leader(partition).map(|(_, leader)| leader.log_end_offset);
         self.case.replicas.iter().all(|&broker| {
             if self.health(broker) != Health::Healthy {
@@ -435,18 +447,59 @@ impl Trial {
         others.flat_map(|other| own.iter().map(|id| LinkSelector::both(*id, *other))).collect()
     }
 
-    fn inject(&mut self, kind: FaultKind, broker: BrokerId) {
+    /// Empty for the only node of a cluster, which nothing can isolate.
+    fn links_to_servers(&self, broker: BrokerId) -> Vec<LinkSelector> {
+        self.links_of(broker).into_iter().filter(|links| links.to.client().is_none()).collect()
+    }
+
+    pub fn inject(&mut self, kind: FaultKind, broker: BrokerId) {
         self.events.push(Event::Fault(kind, broker));
         match kind {
             FaultKind::Isolate => {
                 // Only the links to brokers and controllers are cut. Clients still reach the broker.
-                for links in self.links_of(broker).into_iter().filter(|links| links.to.client().is_none()) {
+                for links in self.links_to_servers(broker) {
                     self.operate(Operation::Cut(links));
                 }
             }
             FaultKind::Crash => self.operate(Operation::Crash(NodeId::Broker(broker))),
             FaultKind::PowerLoss => self.operate(Operation::PowerLoss(broker)),
             FaultKind::LoseDisk => self.operate(Operation::LoseDisk(broker)),
+        }
+    }
+
+    pub fn stop(&mut self, broker: BrokerId) {
+        self.events.push(Event::Stop(broker));
+        self.operate(Operation::Stop(NodeId::Broker(broker)));
+    }
+
+    pub fn cut(&mut self, one: BrokerId, other: BrokerId) {
+        self.events.push(Event::Cut(one, other));
+        self.operate(Operation::Cut(LinkSelector::both(NodeId::Broker(one), NodeId::Broker(other))));
+    }
+
+    fn metadata_link(&self, broker: BrokerId) -> LinkSelector {
+        let controller = self.world.cluster.deciding_controller().expect("a cluster with a topic has a controller");
+        LinkSelector::one_way(NodeId::Controller(controller), NodeId::Broker(broker)).only(Purpose::Metadata)
+    }
+
+    pub fn hold_metadata(&mut self, broker: BrokerId) {
+        let link = self.metadata_link(broker);
+        self.events.push(Event::HoldMetadata(link));
+        self.operate(Operation::Hold(link));
+    }
+
+    pub fn release_metadata(&mut self, broker: BrokerId) {
+        let link = self.metadata_link(broker);
+        self.events.push(Event::ReleaseMetadata(link));
+        self.operate(Operation::Release(link));
+    }
+
+    pub fn repair_if_faulty(&mut self, broker: BrokerId) {
+        // A broker can be both down and isolated.
+        for _ in 0..2 {
+            if self.health(broker) != Health::Healthy {
+                self.repair(broker);
+            }
         }
     }
 
@@ -470,7 +523,7 @@ impl Trial {
         }
     }
 
-    fn heal(&mut self, broker: BrokerId) {
+    pub fn heal(&mut self, broker: BrokerId) {
         let others = self.case.replicas.iter().filter(|id| **id != broker && self.health(**id) == Health::Isolated);
         let isolated = Vec::from_iter(others.map(|id| NodeId::Broker(*id)));
         let mut healed = self.links_of(broker);
@@ -502,6 +555,24 @@ impl Trial {
         self.is_acknowledged()
     }
 
+    /// Like `send`, but the run goes on if the record is not acknowledged in time. The producer keeps retrying it.
+    pub fn send_or_leave_pending(&mut self, timeout: Micros) {
+        let (start, patience) = (self.world.cluster.now, self.case.linger + timeout);
+        if !self.send(timeout) {
+            self.run_for((start + patience).since(self.world.cluster.now));
+            self.events.pop();
+            self.events.push(Event::UnacknowledgedSend(patience));
+        }
+    }
+
+    /// Waits for the worst moment to send. Returns false if there is none, because no follower would take over.
+    pub fn await_gap_between_fetches(&mut self) -> bool {
+        let Some(delay) = self.delay_to_miss_a_fetch() else { return false };
+        self.run_for(delay);
+        self.events.push(Event::Delay(delay));
+        true
+    }
+
     /// How long to delay the send so that the record reaches the leader just after it has answered a fetch of the next
     /// leader. With acks=1, the producer then gets its acknowledgement before that follower has the record.
     fn delay_to_miss_a_fetch(&self) -> Option<Micros> {
@@ -528,11 +599,17 @@ impl Trial {
         Some(Micros(answered_at(&probe.world)?.since(start).0 - send_to_append.0 + 1))
     }
 
-    fn wait(&mut self) {
+    pub fn wait_for(&mut self, time: Micros) {
+        self.run_for(time);
+        self.events.push(Event::Wait(time));
+    }
+
+    /// Waits until the cluster has reacted.
+    pub fn wait(&mut self) {
         self.wait_until(self.case.reaction_timeout, Trial::has_reacted);
     }
 
-    fn wait_until(&mut self, timeout: Micros, is_over: impl Fn(&Trial) -> bool) {
+    pub fn wait_until(&mut self, timeout: Micros, is_over: impl Fn(&Trial) -> bool) {
         let mut waited = 0;
         while waited == 0 || (waited < timeout.0 && !is_over(self)) {
             self.run_for(POLL_INTERVAL);

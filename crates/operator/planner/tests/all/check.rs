@@ -1,11 +1,11 @@
-//! "Would our settings lose a record?": each attack loses its record when its story is played, and does not with the fix.
+//! The shortest attack loses its record when its story is played, and the report is true about the recommended change.
 //!
 //! `HIGHWATER_SEEDS=100` tries every combination of the page's four settings up to three replicas, and that many random
 //! other requests. Without it, a part of each is tried.
 
 use planner::loss::FaultKind::{self, Crash, Isolate, LoseDisk, PowerLoss};
-use planner::loss::check::{AttackAct, AttackRun, CheckReport, LossCheck, RecordState};
-use planner::loss::{LossOutcome, LossRequest, LossSearch, LossSource};
+use planner::loss::check::{AttackAct, AttackRun, CheckReport, LossCheck};
+use planner::loss::{LossOutcome, LossRequest, LossSearch, LossSource, RecordState};
 use replication::base::id::RecordId;
 use simulation::ground_truth::Outcome;
 
@@ -13,11 +13,11 @@ use crate::loss::request;
 use crate::random::Random;
 
 #[allow(clippy::disallowed_methods, reason = "the variable only chooses how much the tests try")]
-fn seeds() -> Option<u64> {
+pub fn seeds() -> Option<u64> {
     std::env::var("HIGHWATER_SEEDS").ok().and_then(|seeds| seeds.parse().ok())
 }
 
-fn settings(copies: usize, min_isr: usize, unclean: bool, acks: &str) -> String {
+pub fn settings(copies: usize, min_isr: usize, unclean: bool, acks: &str) -> String {
     format!(
         "replication.factor={copies}\nmin.insync.replicas={min_isr}\nunclean.leader.election.enable={unclean}\n\
          acks={acks}"
@@ -76,8 +76,10 @@ fn verified(text: &str, request: LossRequest) -> CheckReport {
     assert_eq!(attack.steps.last().unwrap().record, RecordState::Lost, "{text}");
     assert_eq!(attack.writes_stop_with, expected_stop(attack), "{text}");
     let Some(fix) = &report.fix else { return report };
-    assert!(keeps_its_record(&fix.run), "{}", fix.run.story);
-    assert!(fix.run.steps.iter().all(|step| step.record != RecordState::Lost), "{}", fix.run.story);
+    let is_kept = fix.run.steps.iter().all(|step| step.record != RecordState::Lost);
+    assert_eq!(keeps_its_record(&fix.run), is_kept, "{}", fix.run.story);
+    // With the recommended settings, only an attack on every replica can succeed.
+    assert!(is_kept || fix.remaining.len() >= fix.run.case.copies, "{}", fix.run.story);
     assert_eq!(fix.run.writes_stop_with, expected_stop(&fix.run), "{text}");
     let acts = |run: &AttackRun| Vec::from_iter(run.steps.iter().map(|step| (step.act, step.broker)));
     assert_eq!(acts(attack), acts(&fix.run), "{text}");
@@ -96,11 +98,8 @@ fn every_combination_up_to_three_replicas_has_an_attack_and_a_fix() {
     for (copies, min_isr, unclean, acks) in (0..54).step_by(if seeds().is_some() { 1 } else { 13 }).map(combination) {
         let text = settings(copies, min_isr, unclean, acks);
         let report = verified(&text, as_on_the_page());
-        let (Some(fix), LossOutcome::Lost { faults, .. }) = (&report.fix, &report.search.outcome) else {
-            panic!("{text}")
-        };
-        let kinds = Vec::from_iter(faults.iter().map(|fault| fault.kind));
-        println!("{copies} {min_isr} {unclean} {acks}: {kinds:?}; {:?} leaves {:?}", changes(&report), fix.remaining);
+        let LossOutcome::Lost { faults, .. } = &report.search.outcome else { panic!("{text}") };
+        assert_eq!(report.fix.is_none(), report.is_recommended, "{text}");
         // With acks=all every replica has to fail, and otherwise only the leader.
         assert_eq!(faults.len(), if acks == "all" { copies } else { 1 }, "{text}");
         assert_eq!(report.is_recommended, (copies, min_isr, unclean, acks) == (3, 2, false, "all"));
@@ -132,13 +131,11 @@ fn random_requests_have_true_answers() {
 }
 
 #[test]
-fn the_fix_is_the_smallest_step_towards_the_recommended_settings() {
+fn the_fix_is_all_that_is_missing_from_the_recommended_settings() {
     for (text, expected) in [
         (settings(3, 2, false, "1"), &["acks=all"][..]),
-        // A minimum of 2 would stop this attack too, but then one failure stops all writes.
-        (settings(2, 1, false, "all"), &["replication.factor=3"]),
-        (settings(1, 1, false, "1"), &["acks=all", "replication.factor=3"]),
-        (settings(2, 1, true, "all"), &["unclean.leader.election.enable=false"]),
+        (settings(2, 2, false, "all"), &["replication.factor=3"]),
+        (settings(1, 1, false, "1"), &["acks=all", "replication.factor=3", "min.insync.replicas=2"]),
     ] {
         let report = check(&text, request(LossSource::Settings, 2, &FaultKind::ALL));
         assert_eq!(changes(&report), expected, "{text}");
@@ -160,7 +157,7 @@ fn a_fix_that_rejects_the_record_at_first_stores_it_in_the_end() {
 fn an_attack_may_wait_five_minutes_for_an_unclean_election() {
     let one_disk = || LossRequest { disk_faults: Some(1), ..request(LossSource::Settings, 2, &[Isolate, LoseDisk]) };
     let report = verified(&settings(2, 2, true, "all"), one_disk());
-    assert_eq!(changes(&report), ["unclean.leader.election.enable=false"]);
+    assert_eq!(changes(&report), ["unclean.leader.election.enable=false", "replication.factor=3"]);
     assert!(report.attack.unwrap().steps.iter().any(|step| step.act == AttackAct::AwaitElection));
     assert_eq!(check(&settings(2, 2, false, "all"), one_disk()).attack, None);
 }
@@ -177,7 +174,7 @@ fn a_paste_and_a_run_get_a_fix_for_their_weakest_topic() {
         (story, LossSource::Run { position: u32::MAX }, "acks=all"),
     ] {
         let report = check(text, request(source, 1, &[Crash, Isolate, PowerLoss]));
-        assert_eq!(changes(&report), [expected]);
+        assert_eq!(changes(&report), [expected, "min.insync.replicas=2"]);
         let (attack, fix) = (report.attack.unwrap(), report.fix.unwrap());
         assert_eq!(attack.case.topic, "pay");
         assert!(!keeps_its_record(&attack) && keeps_its_record(&fix.run));
@@ -204,4 +201,6 @@ fn a_wrong_setting_is_named_with_its_valid_values() {
     ] {
         assert_eq!(LossSearch::new(text, as_on_the_page()).unwrap_err(), expected);
     }
+    let old = LossRequest { kafka: Some("2.8".into()), ..as_on_the_page() };
+    assert_eq!(LossSearch::new("", old).unwrap_err(), "kafka=2.8: expected one of 3.6, 3.9, 4.3, 4.4.");
 }

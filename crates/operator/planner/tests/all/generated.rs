@@ -6,8 +6,13 @@ use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
 use planner::answer::{Answer, Fault, Finding, Hint, Outcome, Question, Step, StepKind, Target, Tone};
-use planner::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause, RecordState, SettingChange};
-use planner::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
+use planner::loss::check::{AttackAct, AttackRun, AttackStep, CheckReport, Fix, LossCause};
+use planner::loss::decision::{Decision, IncidentRow, IncidentRuns, Verdict};
+use planner::loss::incident::{Incident, IncidentOutcome, IncidentRun, Phase};
+use planner::loss::recommendation::{Recommendation, SettingChange, Weakness};
+use planner::loss::{
+    FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource, Progress, RecordState,
+};
 use planner::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
 use planner::report::{Report, Request};
 use planner::view::{AnswerView, Column, Columns, Role};
@@ -24,7 +29,7 @@ fn assert_up_to_date(file: &str, expected: &str) {
 /// The page shows it before the search has loaded.
 #[test]
 fn the_recorded_answer_is_that_of_the_default_settings() {
-    let answer = crate::check::check("", crate::check::as_on_the_page());
+    let answer = crate::decision::decide(&crate::check::settings(3, 1, false, "all"), crate::check::as_on_the_page());
     assert_up_to_date(
         "features/find_loss/default_answer.json",
         &(serde_json::to_string_pretty(&answer).unwrap() + "\n"),
@@ -81,6 +86,17 @@ fn the_typescript_types_are_those_of_the_planner() {
         LossCause::decl,
         Fix::decl,
         SettingChange::decl,
+        Recommendation::decl,
+        Weakness::decl,
+        Decision::decl,
+        Verdict::decl,
+        IncidentRow::decl,
+        IncidentRuns::decl,
+        IncidentRun::decl,
+        Incident::decl,
+        IncidentOutcome::decl,
+        Phase::decl,
+        Progress::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
     let expected = format!(

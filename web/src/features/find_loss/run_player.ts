@@ -1,8 +1,9 @@
-// Plays an attack on a stage, and beside it the same attack against the changed settings. The two runs take different
-// times, so they keep in step by the attack's acts: at the value n, both have finished their nth step.
+// Plays an incident or an attack on a stage, and beside it the same against the changed settings. The two runs take
+// different times, so they keep in step by their steps: at the value n, both have finished the nth.
 
+import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import type { AttackRun, AttackStep, Fix } from '../../engine/plan';
+import type { IncidentOutcome, IncidentRun } from '../../engine/plan';
 import type { LayerName } from '../../engine/view';
 import { FrameScheduler } from '../../model/playback/playback';
 import { Run } from '../../model/run/run';
@@ -11,9 +12,8 @@ import { button, iconButton } from '../../panel/controls';
 import { FigureStage } from '../../render/stage/figure_stage';
 import { findLossLabels } from '../../text/labels/find_loss';
 import { timeLabels } from '../../text/labels/time';
+import type { Words } from '../../text/words';
 import { frameAt, type Track, trackOf } from '../figures/track';
-import { breakingAtDots } from './answer';
-import { FAULT_KINDS } from './question';
 
 const LAYERS: LayerName[] = ['roles', 'followers', 'high-watermark', 'isr', 'producer'];
 /** In ms: how long a step takes, and how long its result stays before the next. */
@@ -21,8 +21,30 @@ const PACE = { move: 1300, hold: 1300 };
 /** Playback does not jump after a hidden tab or a long task. */
 const MAX_FRAME_MS = 100;
 
-export class AttackPlayer {
-  readonly #runs: readonly AttackRun[];
+type PlayedRun = IncidentRun & { heading: string };
+
+export interface Playlist {
+  /** The title of a run that is opened on the full stage. */
+  title: string;
+  steps: { name: string; isFailure: boolean }[];
+  runs: PlayedRun[];
+}
+
+export type PlayerSlot = HTMLElement & { playlist: Playlist };
+
+/** An empty element for the page to start a player in. Another `key` makes a new one. */
+export const playerSlot = (key: object, playlist: Playlist): unknown =>
+  keyed(key, html`<div class="attack" .playlist=${playlist}></div>`);
+
+export const outcomeBadge = (words: Words, outcome: IncidentOutcome): TemplateResult =>
+  html`<b data-outcome=${outcome}>${findLossLabels(words).outcomes[outcome]}</b>`;
+
+export class RunPlayer {
+  /** Playback starts when the reader has scrolled to it. */
+  readonly #onceInSight = new IntersectionObserver(
+    (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#play(),
+    { threshold: 0.5 },
+  );
   readonly #frames = new FrameScheduler((now) => this.#advance(now));
   #stages: { track: Track; stage: FigureStage }[] = [];
   #phase: 'no-engine' | 'loading' | 'shown' | 'destroyed' = 'no-engine';
@@ -31,14 +53,15 @@ export class AttackPlayer {
   #playing: { elapsed: number; lastFrame: number | null } | null = null;
 
   constructor(
-    readonly container: HTMLElement,
+    readonly container: PlayerSlot,
     private readonly store: Store,
-    private readonly attack: AttackRun,
-    private readonly fix: Fix | null,
   ) {
-    this.#runs = fix ? [attack, fix.run] : [attack];
-    this.#value = attack.steps.length;
+    this.#value = this.#end;
     this.#draw();
+  }
+
+  get #end(): number {
+    return this.container.playlist.steps.length;
   }
 
   /** Draws the stages as soon as the engine is there. The steps are told in words until then. */
@@ -46,7 +69,8 @@ export class AttackPlayer {
     const { store } = this;
     if (this.#phase !== 'no-engine' || !store.hasEngine) return;
     this.#phase = 'loading';
-    const tracks = store.read(({ engine }) => this.#runs.map((run) => this.#trackOf(new Run(engine, run.story), run)));
+    const { runs } = this.container.playlist;
+    const tracks = store.read(({ engine }) => runs.map((run) => this.#trackOf(new Run(engine, run.story), run)));
     if (tracks === null) return;
     const retry = () => {
       if (this.#phase === 'loading') this.#phase = 'no-engine';
@@ -56,13 +80,14 @@ export class AttackPlayer {
     const scripts = await store.download('extension', loading, retry);
     if (scripts === null || this.#phase !== 'loading') return;
     this.#phase = 'shown';
-    this.#stages = [...this.container.querySelectorAll<HTMLElement>('.attack-stage')].map((element, index) => {
+    const elements = [...this.container.querySelectorAll<HTMLElement>('.attack-stage')];
+    this.#stages = elements.map((element, index) => {
       const stage = new FigureStage(element, scripts);
       stage.reserve(tracks.flatMap(({ stops }) => stops));
       return { track: tracks[index] as Track, stage };
     });
-    if (store.state.reducedMotion) this.#draw();
-    else this.#play();
+    this.#draw();
+    if (!store.state.reducedMotion && elements[0]) this.#onceInSight.observe(elements[0]);
   }
 
   pause(): void {
@@ -71,11 +96,12 @@ export class AttackPlayer {
 
   destroy(): void {
     this.#phase = 'destroyed';
+    this.#onceInSight.disconnect();
     this.#frames.cancel();
     for (const { stage } of this.#stages) stage.destroy();
   }
 
-  #trackOf(run: Run, { steps }: AttackRun): Track {
+  #trackOf(run: Run, { steps }: PlayedRun): Track {
     const stops = [run.timeline.begin.position, ...steps.map(({ position }) => position)];
     try {
       return trackOf(this.store.words, run, { stops, layers: LAYERS });
@@ -85,6 +111,7 @@ export class AttackPlayer {
   }
 
   #goTo(value: number): void {
+    this.#onceInSight.disconnect();
     this.#frames.cancel();
     this.#playing = null;
     this.#value = value;
@@ -92,7 +119,8 @@ export class AttackPlayer {
   }
 
   #play(): void {
-    if (this.#value >= this.attack.steps.length) this.#value = 0;
+    this.#onceInSight.disconnect();
+    if (this.#value >= this.#end) this.#value = 0;
     this.#playing = { elapsed: this.#value * (PACE.move + PACE.hold), lastFrame: null };
     this.#frames.request();
     this.#draw();
@@ -106,8 +134,8 @@ export class AttackPlayer {
     const period = PACE.move + PACE.hold;
     const moved = Math.min(1, (playing.elapsed % period) / PACE.move);
     const value = Math.floor(playing.elapsed / period) + (this.store.state.reducedMotion ? 1 : moved);
-    if (value >= this.attack.steps.length) {
-      this.#goTo(this.attack.steps.length);
+    if (value >= this.#end) {
+      this.#goTo(this.#end);
       return;
     }
     this.#frames.request();
@@ -125,37 +153,33 @@ export class AttackPlayer {
     const { words } = this.store;
     const labels = findLossLabels(words);
     const current = Math.ceil(this.#value);
-    const nameOf = ({ act, broker }: AttackStep) => labels.acts({ broker: broker ?? 0 })[act];
-    const stepButton = (step: AttackStep, index: number) => html`<li>
+    const { steps, runs } = this.container.playlist;
+    const stepButton = ({ name, isFailure }: Playlist['steps'][number], index: number) => html`<li>
       <button type="button" aria-current=${index + 1 === current ? 'step' : nothing}
-        ?data-failure=${FAULT_KINDS.some((kind) => kind === step.act)} @click=${() => this.#goTo(index + 1)}
-        ><i>${index + 1}</i> <span>${nameOf(step)}</span></button></li>`;
-    const step = this.attack.steps[current - 1];
+        ?data-failure=${isFailure} @click=${() => this.#goTo(index + 1)}
+        ><i>${index + 1}</i> <span>${name}</span></button></li>`;
     const playButton = this.#playing
       ? iconButton('pause', timeLabels(words).pause, () => this.pause(), 'attack-play')
       : iconButton('play', labels.play, () => this.#play(), 'attack-play');
     return html`<div class="attack-steps">
-        ${playButton}<ol aria-label=${labels.steps}>${this.attack.steps.map(stepButton)}</ol>
-        <p aria-hidden="true">${step && nameOf(step)}</p>
+        ${playButton}<ol aria-label=${labels.steps}>${steps.map(stepButton)}</ol>
+        <p aria-hidden="true">${steps[current - 1]?.name}</p>
       </div>
-      <div class="attack-runs">${this.#runs.map((run) => this.#runView(run))}</div>`;
+      <div class="attack-runs">${runs.map((run) => this.#runView(run))}</div>`;
   }
 
-  #runView(run: AttackRun): TemplateResult {
-    const { store, fix } = this;
+  #runView(run: PlayedRun): TemplateResult {
+    const { store } = this;
     const labels = findLossLabels(store.words);
-    const isKept = run === fix?.run;
-    const changes = fix?.changes.map(({ name, value }) => `${name}=${value}`) ?? [];
     const { record = 'unsent', holders = [] } = run.steps[Math.floor(this.#value) - 1] ?? {};
     const ahead = run.steps[Math.ceil(this.#value) - 1];
     // Within a step that changes the record's state, neither the old nor the new words are known to be true.
     const isChanging = ahead !== undefined && (ahead.record !== record || `${ahead.holders}` !== `${holders}`);
     const count = holders.length;
     const whereabouts = record === 'lost' && count > 0 ? labels.doomed : labels.holders({ count, brokers: holders });
-    const title = isKept ? labels.keptTitle : labels.storyTitle;
-    return html`<section class="attack-run" data-ending=${isKept ? 'kept' : 'lost'}>
-      <h4><span>${isKept ? breakingAtDots(labels.withChange({ changes })) : labels.asGiven}</span>
-        <b>${isKept ? labels.endsKept : labels.endsLost}</b></h4>
+    const { title } = this.container.playlist;
+    return html`<section class="attack-run">
+      <h4><span>${run.heading}</span> ${outcomeBadge(store.words, run.outcome)}</h4>
       <div class="attack-stage"></div>
       <div class="attack-foot">
         <p aria-live=${this.#playing ? 'off' : 'polite'} ?data-changing=${isChanging}>

@@ -1,0 +1,155 @@
+//! The answer that the page leads with: keep the settings or change them, and what the incidents do to either.
+
+use paste::basis::{Basis, Fact};
+use serde::Serialize;
+
+use super::LossSearch;
+use super::incident::{Incident, IncidentOutcome, IncidentRun, Phase, TestCluster};
+use super::recommendation::{Recommendation, Weakness};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Verdict {
+    Keep,
+    Change,
+    /// It depends on the assumed facts, so the reader has to supply them.
+    Ask,
+    /// Something in the input was not understood, and may matter.
+    Unknown,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct Decision {
+    pub verdict: Verdict,
+    /// The verdict and the incidents are about these settings.
+    pub weakest: Recommendation,
+    pub others: Vec<Recommendation>,
+    /// The facts that the reader has to supply before the verdict can be to keep the settings.
+    pub assumed: Vec<Fact>,
+    pub incidents: Vec<IncidentRow>,
+    /// The runs of the first row that differs, or else of the first in which the record is not simply kept.
+    pub opened: IncidentRuns,
+    /// The incidents beyond the table that lose a record even after the change.
+    pub remaining: Vec<Incident>,
+    /// Writes stop once this many of the partition's brokers are down: now, and after the change.
+    pub writes_stop_with: (usize, usize),
+    /// How many brokers the input shows, if it shows any.
+    pub brokers: Option<usize>,
+    // As in `LossReport`.
+    pub facts: Vec<Basis>,
+    pub warnings: Vec<String>,
+    pub notes: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct IncidentRow {
+    pub incident: Incident,
+    /// Absent if the incident needs more replicas.
+    pub given: Option<IncidentOutcome>,
+    /// Absent if there is nothing to change.
+    pub changed: Option<IncidentOutcome>,
+}
+
+/// The runs behind the cells of an `IncidentRow`.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct IncidentRuns {
+    pub incident: Incident,
+    pub phases: Vec<Phase>,
+    pub given: Option<IncidentRun>,
+    pub changed: Option<IncidentRun>,
+}
+
+/// A cluster with the weakest of the reader's settings, and one with the recommended change.
+struct Comparison {
+    given: TestCluster,
+    changed: Option<TestCluster>,
+}
+
+impl Comparison {
+    fn row(&self, incident: Incident) -> IncidentRow {
+        let outcome = |cluster: &TestCluster| cluster.play(incident).map(|play| play.outcome());
+        IncidentRow { incident, given: outcome(&self.given), changed: self.changed.as_ref().and_then(outcome) }
+    }
+
+    fn runs(&self, incident: Incident) -> Result<IncidentRuns, String> {
+        let run = |cluster: &TestCluster| cluster.play(incident).map(|play| play.written());
+        let (given, changed) = (run(&self.given).transpose()?, self.changed.as_ref().and_then(run).transpose()?);
+        Ok(IncidentRuns { incident, phases: incident.phases().into(), given, changed })
+    }
+}
+
+fn does_lasting_harm(outcome: IncidentOutcome) -> bool {
+    matches!(outcome, IncidentOutcome::Lost | IncidentOutcome::LostEarlier | IncidentOutcome::Offline)
+}
+
+impl LossSearch {
+    /// Needs only what was read from the input, and no call of `advance`.
+    pub fn decide(&self) -> Result<Decision, String> {
+        let (comparison, reading) = (self.comparison()?, &self.reading);
+        let incidents = Incident::SURVIVABLE.map(|incident| comparison.row(incident));
+        let opened = incidents
+            .iter()
+            .find(|row| row.changed.is_some() && row.given != row.changed)
+            .or_else(|| incidents.iter().find(|row| row.given != Some(IncidentOutcome::Kept)))
+            .unwrap_or(&incidents[0]);
+        let best = comparison.changed.as_ref().unwrap_or(&comparison.given);
+        let still_loses =
+            |incident: &Incident| best.play(*incident).is_some_and(|play| does_lasting_harm(play.outcome()));
+        let stops_now = comparison.given.brokers_down_to_stop_writes();
+        let stops_then = comparison.changed.as_ref().map_or(stops_now, TestCluster::brokers_down_to_stop_writes);
+        Ok(Decision {
+            verdict: self.verdict(&incidents),
+            weakest: self.recommendations[0].clone(),
+            others: self.recommendations[1..].into(),
+            assumed: reading.assumed.clone(),
+            opened: comparison.runs(opened.incident)?,
+            incidents: incidents.into(),
+            remaining: Incident::BEYOND_SETTINGS.into_iter().filter(still_loses).collect(),
+            writes_stop_with: (stops_now, stops_then),
+            brokers: reading.brokers,
+            facts: reading.all_facts.clone(),
+            warnings: reading.warnings.clone(),
+            notes: reading.notes.clone(),
+        })
+    }
+
+    pub fn incident(&self, incident: Incident) -> Result<IncidentRuns, String> {
+        self.comparison()?.runs(incident)
+    }
+
+    fn comparison(&self) -> Result<Comparison, String> {
+        let (Recommendation { case, changes, .. }, is_ephemeral) =
+            (&self.recommendations[0], self.reading.is_ephemeral);
+        let start = self.starts.iter().find(|start| start.case.summary == *case);
+        let configuration = start.and_then(|start| start.case.configuration.as_ref());
+        let configuration = configuration.ok_or("The incidents need a run, a paste or settings, and not a set-up.")?;
+        let changed =
+            (is_ephemeral || !changes.is_empty()).then(|| TestCluster::new(&configuration.with(changes)?, false));
+        Ok(Comparison { given: TestCluster::new(configuration, is_ephemeral)?, changed: changed.transpose()? })
+    }
+
+    fn verdict(&self, incidents: &[IncidentRow]) -> Verdict {
+        let reading = &self.reading;
+        let weaknesses = Vec::from_iter(self.recommendations.iter().flat_map(|one| one.weaknesses.iter().copied()));
+        let is_founded = |weakness: &Weakness| !reading.guessed.iter().any(|fact| weakness.depends_on(*fact));
+        // The runs have the last word: some other setting, such as `max.message.bytes`, can spoil the recommended four.
+        let fails = |row: &IncidentRow| match row.incident {
+            Incident::Restart => row.given != Some(IncidentOutcome::Kept),
+            _ => row.given.is_some_and(does_lasting_harm),
+        };
+        // A fact that stays open although the reader has supplied it is not worth asking for again.
+        let can_ask = reading.assumed.iter().any(|fact| !self.request.facts.contains_key(fact));
+        match () {
+            () if weaknesses.iter().any(is_founded) => Verdict::Change,
+            () if weaknesses.is_empty() && incidents.iter().any(fails) => Verdict::Change,
+            () if can_ask && !reading.has_flaw => Verdict::Ask,
+            () if reading.has_flaw || reading.is_inconclusive || !reading.assumed.is_empty() => Verdict::Unknown,
+            () => Verdict::Keep,
+        }
+    }
+}

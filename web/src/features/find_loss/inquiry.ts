@@ -1,0 +1,58 @@
+// All that the worker has answered about one input. Each part is computed when the page first asks for it.
+
+import type { LossClient } from '../../engine/loss';
+import type { LossInput } from '../../engine/loss_service';
+import type { CheckReport, Decision, Incident, IncidentRuns } from '../../engine/plan';
+
+export class Inquiry {
+  decision: Decision | null = null;
+  /** The runs of the row that the reader has pressed. */
+  pressed: IncidentRuns | null = null;
+  /** The search for the shortest attack, as far as it has got. */
+  report: CheckReport | null = null;
+  error: unknown = null;
+  #hasBegunSearch = false;
+  #isCancelled = false;
+
+  constructor(
+    private readonly client: LossClient,
+    readonly input: LossInput,
+    private readonly onChange: () => void,
+  ) {}
+
+  isAbout({ text, request }: LossInput): boolean {
+    return text === this.input.text && JSON.stringify(request) === JSON.stringify(this.input.request);
+  }
+
+  decide(): Promise<void> {
+    return this.#attempt(async () => {
+      this.decision = await this.client.decide(this.input);
+    });
+  }
+
+  play(incident: Incident): Promise<void> {
+    return this.#attempt(async () => {
+      this.pressed = await this.client.play(this.input, incident);
+    });
+  }
+
+  async search(): Promise<void> {
+    if (this.#hasBegunSearch) return;
+    this.#hasBegunSearch = true;
+    while (!this.#isCancelled && this.error === null && !this.report?.isDone)
+      await this.#attempt(async () => {
+        this.report = await this.client.searchOn(this.input);
+      });
+  }
+
+  cancel(): void {
+    this.#isCancelled = true;
+  }
+
+  async #attempt(work: () => Promise<void>): Promise<void> {
+    await work().catch((error) => {
+      this.error = error;
+    });
+    if (!this.#isCancelled) this.onChange();
+  }
+}
