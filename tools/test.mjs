@@ -12,7 +12,7 @@ await script(async () => {
   const steps = chosenSteps(process.argv.slice(2));
   setup({ tests: true });
   const runs = (/** @type {string} */ file) => steps.some(({ command }) => command.includes(file));
-  if (runs('wasm_pack') || runs('.browser.test')) setUpChromium({ driver: runs('wasm_pack') });
+  if (runs('wasm_pack') || runs('.browser.test')) setUpChromium({ driver: true });
   const env = {
     PATH: [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter),
     HIGHWATER_TEST_TOOLS: runs('wasm_pack') ? '1' : undefined,

@@ -68,6 +68,9 @@ export const MOVED_ANCHORS = {
     'add-a-label': 'messages#add-a-label',
     'how-it-works': 'messages#how-it-works',
   },
+  tests: {
+    'site-generators-and-firefox': 'tests#site-generators',
+  },
   'your-cluster': {
     'the-facts-that-decide-an-answer': 'your-cluster-reference#the-facts-that-decide-an-answer',
     'what-is-read': 'your-cluster-reference#what-is-read',

@@ -113,7 +113,7 @@ function installNpmPackages(execute) {
   });
 }
 
-/** Makes sure that there is a Chromium which the tests can use. Only wasm-pack needs its `driver`. */
+/** Makes sure that there is a Chromium which the tests can use. Playwright needs no `driver`. */
 export function setUpChromium({ driver = false } = {}) {
   installDebianPackages(
     ['chromium', 'chromium-driver', 'chromium-headless-shell', 'fonts-dejavu-core'],

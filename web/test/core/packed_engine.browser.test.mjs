@@ -5,7 +5,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
+import { control, desktop } from '../browser/controls.mjs';
+import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
+import { serveFolder } from '../webdriver/server.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -41,5 +43,34 @@ test('an element with a story of its own requests the engine once, without waiti
   await page.evaluate((html) => (document.body.innerHTML = html), element);
   await waitForEngine(page);
   assert.equal(requests, 1);
+  await page.close();
+});
+
+test("on a slow connection the page shows the user's choices and the progress, and then carries them out", async () => {
+  const { address, pages } = await serveFolder('dist');
+  const half = Math.ceil(packed.length / 2);
+  /** @type {Promise<import('node:http').ServerResponse>} */
+  const requested = new Promise((resolve) => pages.set('highwater-playground.wasm.xz', resolve));
+  const { page, problems } = await openPage(site, desktop);
+  await page.goto(address);
+  const response = (await requested).writeHead(200, { 'content-length': packed.length });
+  // The page gives up on a download that stalls, as this one might on a busy machine.
+  let sent = 0;
+  const sendUpTo = (/** @type {number} */ end) => {
+    response.write(packed.subarray(sent, end));
+    sent = end;
+  };
+  const trickle = setInterval(() => sendUpTo(sent + 1), 1000).unref();
+  await Promise.all([page.waitForRequest('**/*.tape_scene.js'), control(page, '3 racks').click()]);
+  assert.equal(await control(page, '3 racks').getAttribute('aria-pressed'), 'true');
+  await page.getByRole('switch', { name: 'Keep sending' }).check();
+  sendUpTo(half);
+  await page.locator('progress[value="50"]').waitFor();
+  clearInterval(trickle);
+  response.end(packed.subarray(sent));
+  await page.locator('[data-broker="6"]').first().waitFor();
+  await page.getByRole('switch', { name: 'Keep sending', checked: true }).waitFor();
+  assert.match(await of(page, 'text'), /racks=.*\nbegin.*\nproduce .*rate=/s);
+  assert.deepEqual(problems, []);
   await page.close();
 });

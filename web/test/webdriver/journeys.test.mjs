@@ -7,6 +7,7 @@ import { after, afterEach, test } from 'node:test';
 import { INTER } from '../browser/fonts.mjs';
 import { overflowingTexts } from '../browser/text_overflow.mjs';
 import { installPackage } from '../docs/installed.mjs';
+import { shell } from '../docs/tools.mjs';
 import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
 import { openBrowser, until } from './driver.mjs';
 import { playReadmeEmbed } from './readme_page.mjs';
@@ -102,7 +103,11 @@ test('an embed in a narrow place plays from its reel', async () => {
   assert.equal(await of('digest'), null);
 });
 
-test("the README's embed plays to its end", () => playReadmeEmbed(browser, installPackage()));
+test("the README's embed plays to its end from the installed package", () => {
+  const project = installPackage();
+  shell('npx highwater-playground copy highwater', project);
+  return playReadmeEmbed(browser, project);
+});
 
 test('shortcuts work before and after a click', async () => {
   await browser.goto(`${address}index.html`);

@@ -1,11 +1,9 @@
 // @ts-check
-// The README's embed in an author's project: the packed file is installed outside the checkout, `copy` copies it, and
-// the page has the snippet exactly as the README prints it.
+// The README's embed, exactly as the README prints it, in a page outside the checkout.
 
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shell } from '../docs/tools.mjs';
 import { until } from './driver.mjs';
 import { serveFolder } from './server.mjs';
 
@@ -16,12 +14,11 @@ const headlines = [...story.matchAll(/^say \S+ "(.*?)"/gm)].map(([, headline]) =
 /**
  * Plays it to its last caption in real time, with one press for each step.
  * @param {Awaited<ReturnType<typeof import('./driver.mjs').openBrowser>>} browser
- * @param {string} project A folder in which the package is installed.
+ * @param {string} folder The top of a site, with the playground's files in `highwater`.
  */
-export async function playReadmeEmbed(browser, project) {
-  shell('npx highwater-playground copy .readme/highwater', project);
-  writeFileSync(join(project, '.readme/index.html'), `<!doctype html><title>An article</title>\n${snippet}`);
-  const { address, errors } = await serveFolder(join(project, '.readme'));
+export async function playReadmeEmbed(browser, folder) {
+  writeFileSync(join(folder, 'index.html'), `<!doctype html><title>An article</title>\n${snippet}`);
+  const { address, errors } = await serveFolder(folder);
   const pausedAt = () => {
     const element = document.querySelector('highwater-playground');
     return !element?.playing && element?.shadowRoot?.querySelector('#headline')?.textContent;

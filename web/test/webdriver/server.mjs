@@ -16,14 +16,14 @@ const REPORTER = `<script>{
 }</script>`;
 
 /**
- * The server ends with the process. `pages` holds further files, by their paths.
+ * The server ends with the process. `pages` holds further files, or functions that respond, by their paths.
  * @param {string} folder
  * @param {string} base The path at which the folder is served.
  */
 export async function serveFolder(folder, base = '/') {
   /** @type {string[]} */
   const errors = [];
-  /** @type {Map<string, string | Buffer>} */
+  /** @type {Map<string, string | Buffer | ((response: import('node:http').ServerResponse) => void)>} */
   const pages = new Map();
   const server = createServer(async (request, response) => {
     if (request.method === 'POST') {
@@ -34,6 +34,7 @@ export async function serveFolder(folder, base = '/') {
     const file = pathname.replace(/\/$/, '/index.html').slice(base.length);
     const body = pages.get(file) ?? (await readFile(join(folder, file)).catch(() => null));
     if (body === null || !pathname.startsWith(base)) return response.writeHead(404).end();
+    if (typeof body === 'function') return body(response);
     response.setHeader('content-type', TYPES[extname(file)] ?? 'application/octet-stream');
     return response.end(file.endsWith('.html') ? `${body}`.replace('<title', `${REPORTER}<title`) : body);
   });
