@@ -110,7 +110,9 @@ async function follow(kafka, { steps }, whileStopped) {
 /** @param {Kafka} kafka @param {string} topic @param {string} source A command that prints the records. */
 function produce(kafka, topic, source) {
   const producer = `kafka-console-producer.sh --bootstrap-server ${kafka.servers} --topic ${topic}`;
-  assert.doesNotMatch(kafka.sh(`${source} | ${producer} --request-required-acks all 2>&1`), /Exception/);
+  // On a busy machine, records would expire in the default buffer of 32 MiB.
+  const buffer = '--max-memory-bytes 2000000';
+  assert.doesNotMatch(kafka.sh(`${source} | ${producer} ${buffer} --request-required-acks all 2>&1`), /Exception/);
 }
 
 /** @param {Kafka} kafka @param {string} topic */
