@@ -1,5 +1,5 @@
 // @ts-check
-// Plays one incident: causes its symptom, follows a remedy, and judges the result by the ledger.
+// Plays one incident: causes its symptom, follows a remedy, and has the engine judge the result (`scenario::remedy`).
 
 import { commandsIn } from '../../../../site/runbooks/commands.mjs';
 import { Cluster, Harm } from './cluster.mjs';
@@ -8,7 +8,7 @@ import { bringBack, rowsOf, startOthers } from './steps.mjs';
 
 /** @import { Step, Text } from '../../../../site/outline.mjs' */
 /** @import { Command } from '../../../../site/runbooks/commands.mjs' */
-/** @import { LedgerRow } from '../../../src/engine/view' */
+/** @import { LedgerRow, RemedyVerdict } from '../../../src/engine/view' */
 
 /**
  * @typedef {object} Symptom
@@ -21,19 +21,13 @@ import { bringBack, rowsOf, startOthers } from './steps.mjs';
  */
 /** @typedef {ConstructorParameters<typeof Cluster>[2] & { cause: (cluster: Cluster) => Symptom }} Incident */
 
-/** Longer than every periodic task of the cluster. */
-const AFTERMATH = 'run 7s';
-
-/** @param {LedgerRow} record */
+/** @param {{ producer: string, n: number }} record */
 const idOf = ({ producer, n }) => `${producer}#${n}`;
 
-/** The acknowledged records that are still on a readable disk. @param {Cluster} cluster */
-function recoverable(cluster) {
-  return cluster.records.filter(
-    ({ told, acks, fate, partition, copies }) =>
-      told.kind === 'acknowledged' &&
-      (acks === 'all' || fate === 'committed') &&
-      copies.some(({ broker, offset }) => offset !== null && !cluster.ruined.has(`${partition}@${broker}`)),
+/** The model can repair any disk, but the incident may say that one is ruined. @param {Cluster} cluster */
+function recordsOnReadableDisks({ records, ruined }) {
+  return records.filter(({ partition, copies }) =>
+    copies.some(({ broker, offset }) => offset !== null && !ruined.has(`${partition}@${broker}`)),
   );
 }
 
@@ -44,27 +38,35 @@ function restoreAll(reader) {
   startOthers(reader);
   for (const broker of [...cluster.unformatted]) reader.goTo('under-replicated-partitions#6', { broker });
   bringBack(reader, rowsOf(cluster.type('kafka-topics.sh --describe --unavailable-partitions').output));
-  cluster.do(AFTERMATH);
 }
 
-/** @type {(before: LedgerRow[], after: LedgerRow[], symptom: Symptom) => void} */
-function judge(before, after, { mayLose, mayRepeat }) {
-  const now = new Map(after.map((record) => [idOf(record), record]));
-  /** @type {(what: string, isHarmed: (old: LedgerRow, record: LedgerRow) => boolean) => void} */
-  const forbid = (what, isHarmed) => {
-    const harmed = before.filter((old) => isHarmed(old, now.get(idOf(old)) ?? old));
-    const partitions = [...new Set(harmed.map(({ partition }) => partition))];
-    if (harmed.length > 0) throw new Harm(`${harmed.length} records of ${partitions} are ${what}.`);
-  };
-  forbid('lost', (old, { copies, cleaned }) => {
-    const isKept = cleaned !== undefined || copies.some(({ leads, offset }) => leads && offset !== null);
-    return !isKept && !mayLose?.(old);
-  });
-  forbid('read twice', (old, { readBy }) => readBy.length > Math.max(1, old.readBy.length) && !mayRepeat?.(old));
+/** @param {string} what @param {LedgerRow[]} harmed */
+function forbid(what, harmed) {
+  const partitions = [...new Set(harmed.map(({ partition }) => partition))];
+  if (harmed.length > 0) throw new Harm(`${harmed.length} records of ${partitions} are ${what}.`);
+}
+
+/** @type {(cluster: Cluster, start: number, before: LedgerRow[], symptom: Symptom) => void} */
+function forbidHarmSince(cluster, start, before, { mayLose, mayRepeat }) {
+  /** @type {RemedyVerdict} */
+  const { lost, deleted, stranded, halted, isQuorumWeaker } = cluster.session.judgeRemedy(start, cluster.position);
+  const gone = new Set([...lost, ...deleted, ...stranded].map(idOf));
+  forbid(
+    'lost',
+    before.filter((old) => gone.has(idOf(old)) && !mayLose?.(old)),
+  );
+  if (isQuorumWeaker) throw new Harm('The quorum is weaker.');
+  if (halted.length > 0) throw new Harm(`${halted} has halted.`);
+  const reads = new Map(cluster.records.map((record) => [idOf(record), record.readBy.length]));
+  forbid(
+    'read twice',
+    before.filter((old) => Number(reads.get(idOf(old))) > Math.max(1, old.readBy.length) && !mayRepeat?.(old)),
+  );
 }
 
 /**
- * Throws a `Harm` if the remedy loses or repeats records beyond the page's warnings, or does not end the symptom.
+ * Throws a `Harm` if the remedy loses or repeats records beyond the page's warnings, weakens the quorum, or does not
+ * end the symptom.
  * @param {unknown} engine
  * @param {Incident} incident
  * @param {{ example?: Command | undefined, check?: Text | undefined, steps: Step[] }} advice
@@ -78,11 +80,12 @@ export function play(engine, incident, { example, check, steps }, seed) {
       (values) => new Reader(cluster, { ...symptom.values, ...values }, symptom.byHand),
     );
     readers[0]?.check([example ?? [], commandsIn(check?.fences ?? [])].flat());
-    const before = recoverable(cluster);
+    const start = cluster.position;
+    const before = recordsOnReadableDisks(cluster);
     for (const reader of readers) reader.follow(steps);
     if (!symptom.isCured()) throw new Harm('The symptom is still there.');
     restoreAll(new Reader(cluster));
-    judge(before, cluster.records, symptom);
+    forbidHarmSince(cluster, start, before, symptom);
   } catch (error) {
     Object(error).story = cluster.session.text();
     throw error;

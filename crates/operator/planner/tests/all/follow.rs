@@ -22,6 +22,8 @@ pub struct Operator {
     runner: Runner,
     /// What the story has declared so far, which the parser needs for further lines.
     declared: Declarations,
+    /// The setup, and a line for everything that was played or run as a step since.
+    pub story: String,
     /// False alarms: the advice said that a stop would interrupt a partition, but it went on taking writes.
     pub needless_warnings: Vec<String>,
 }
@@ -40,12 +42,18 @@ pub struct PartitionState {
 impl Operator {
     pub fn new(setup: &str) -> Operator {
         let declared = Story::parse(setup, TOOLS).unwrap().declared;
-        Operator { runner: crate::run(setup), declared, needless_warnings: Vec::new() }
+        Operator {
+            runner: crate::run(setup),
+            declared,
+            story: format!("{}\n", setup.trim_end()),
+            needless_warnings: Vec::new(),
+        }
     }
 
     pub fn play(&mut self, lines: &str) -> Result<(), String> {
         lines.lines().try_for_each(|text| {
             let line = scenario::language::line(1, text, &mut self.declared).unwrap().unwrap();
+            self.story += &format!("{text}\n");
             self.runner.line(&line, false).map_err(|error| format!("{text}: {error}"))
         })
     }
@@ -189,13 +197,18 @@ impl Operator {
     /// Runs the step's commands as they are printed, through the checks of Kafka's tools.
     pub fn run_commands(&mut self, step: &Step) -> Result<(), String> {
         // The name and content of the file that the last `echo` has written.
-        let mut files = Vec::new();
+        let mut files: Vec<(&str, &str)> = Vec::new();
         for line in step.command.iter().flat_map(|command| command.lines()) {
             if let Some((json, name)) = line.strip_prefix("echo '").and_then(|rest| rest.split_once("' > ")) {
                 files = vec![(name, json)];
                 continue;
             }
-            let mut run = |command| self.runner.run_tool(command, &files).map_err(|error| format!("{line}: {error}"));
+            let mut run = |command: &str| {
+                // A story has no files, so its line has the JSON in place of the file's name.
+                let inline = files.first().map(|(name, json)| command.replace(name, &format!("'{json}'")));
+                self.story += &format!("{}\n", inline.as_deref().unwrap_or(command));
+                self.runner.run_tool(command, &files).map_err(|error| format!("{line}: {error}"))
+            };
             let (first, fallback) =
                 line.split_once(" || ").map_or((line, None), |(first, second)| (first, Some(second)));
             let mut output = run(first)?;

@@ -23,6 +23,7 @@ mod notations;
 mod pastes;
 mod predictions;
 mod random;
+mod remedies;
 mod report;
 mod restored;
 mod secrets;

@@ -24,7 +24,7 @@ pub fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
 }
 
-fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -> Vec<Question> {
+pub fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -> Vec<Question> {
     let broker = random.pick(&cluster.brokers);
     let is_rack = random.one_in(4);
     let target = if is_rack { Target::Rack(format!("r{}", broker % 3)) } else { Target::Broker(broker) };
@@ -54,7 +54,7 @@ fn is_targeted(target: &Target, broker: &Broker) -> bool {
 }
 
 /// A run of the cluster as it is just before the first step of the advice: after the failure, if the question has one.
-fn operator_for(complete: &Planner, question: &Question) -> Operator {
+pub fn operator_for(complete: &Planner, question: &Question) -> Operator {
     let mut operator = Operator::new(&setup(complete));
     if let Question::WhatIf { target, fault: fault @ (Fault::Crash | Fault::Gone) } = question {
         let brokers = complete.layout().brokers.iter().filter(|broker| is_targeted(target, broker));
