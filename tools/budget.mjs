@@ -24,6 +24,7 @@ const sections = [
   'actions',
   'frames',
   'idle',
+  'running',
   'busy',
   'opening',
   'planner',

@@ -37,6 +37,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
     download: store.download,
   };
   const stage = new StageView(words, stageElement, intents);
+  store.followMotion((time) => stage.moveTo(time));
   slowConnectionsByDragging(stageElement, store, canAct);
   const visibilityObserver = pauseFreePlayWhileHidden(stageElement.parentElement as HTMLElement, store);
   const listeners = new AbortController();
@@ -63,7 +64,8 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
       overview = null;
       if (wantsOverview) void loadOverview();
     }
-    const frame = { ...frameOf(state, state.shownRun, canAct()), ...store.lessonStage, picture };
+    const time = store.motionTime ?? state.shownRun.time;
+    const frame = { ...frameOf(state, state.shownRun, canAct()), ...store.lessonStage, picture, time };
     stage.placeLists(state.internals ? root.querySelector('.internals-lists') : null);
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then
@@ -74,6 +76,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   function end(): void {
     visibilityObserver.disconnect();
     listeners.abort();
+    store.followMotion(null);
     stage.destroy();
     overview?.destroy();
     wantsOverview = false;

@@ -10,6 +10,7 @@ import type { Run } from '../run/run';
 import type { SearchResult } from '../run/search_past_end';
 import type { Presenter } from '../store/presenter';
 import type { ShownRun, State } from '../store/state';
+import { BoardPacer } from './board_pacer';
 import {
   frameDelayMs,
   hasSeveralRecordsUnderWay,
@@ -41,6 +42,7 @@ const MAX_NEXT_MS = 7000;
 export const PAUSED: Partial<State> = { playing: null, skipNotice: null, idleNotice: null, hasInteracted: true };
 
 export class Player {
+  readonly pacer = new BoardPacer();
   readonly #playback = new Playback();
   readonly #frames = new FrameScheduler((now, delayMs) => this.withRecovery(() => this.#onFrame(now, delayMs)));
   /** Where the last call of `play` was to stop. */
@@ -120,7 +122,14 @@ export class Player {
     this.#destination = { place, speed: maxWallMs === undefined ? null : Math.max(1, wallMs / maxWallMs) };
   }
 
+  /** Brings the state to the exact place on the stage, which may have moved on since the last board. */
+  catchUp(): void {
+    const point = this.pacer.pointAheadOf(this.presenter.state);
+    if (point !== null) this.#showPoint(point);
+  }
+
   pause(): void {
+    this.catchUp();
     this.halt();
     this.presenter.set({ playing: null, skipNotice: null });
     this.presenter.settle();
@@ -232,6 +241,11 @@ export class Player {
     this.#quietSinceMs = null;
   }
 
+  #requestNextFrame(now: number): void {
+    const { shownRun, pace } = this.presenter.state;
+    this.#frames.request(shownRun?.isFreePlay && pace.kind === 'event' ? this.#frameDelayMs(shownRun, now) : 0);
+  }
+
   #frameDelayMs({ board, nextAction }: ShownRun, now: number): number {
     const isEventful = nextAction === 'step' || isSendingSteadily(board);
     if (isEventful || this.#quietSinceMs === null) this.#quietSinceMs = now;
@@ -263,6 +277,10 @@ export class Player {
       return;
     }
     const { point, isLast } = frame;
+    if (!isLast && this.presenter.liveRun && this.pacer.moveOnly(this.presenter.state, point, now)) {
+      this.#requestNextFrame(now);
+      return;
+    }
     const { furthestPosition } = this.presenter;
     this.#updateSkipNotice(point.segment);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
@@ -280,8 +298,7 @@ export class Player {
     if (playing === 'forwards' && this.pausesAtSuggestion && isUrgentSuggestionNew) {
       this.pausesAtSuggestion = false;
       this.pause();
-    } else if (!isLast)
-      this.#frames.request(shownRun?.isFreePlay && pace.kind === 'event' ? this.#frameDelayMs(shownRun, now) : 0);
+    } else if (!isLast) this.#requestNextFrame(now);
     else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();
   }

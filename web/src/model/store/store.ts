@@ -250,7 +250,28 @@ export class Store {
     return (work) => this.#withPanicRecovery(() => work(this.#presenter, this.#player));
   }
 
+  /** `onMove` gets the frames of playback that change only the time, and not the state. */
+  followMotion(onMove: ((time: number) => void) | null): void {
+    this.#player.pacer.onMove = onMove;
+  }
+
+  /** The time of the last such frame, if that is later than the state's. */
+  get motionTime(): number | undefined {
+    return this.#player.pacer.pointAheadOf(this.state)?.time;
+  }
+
   send(intent: Intent): void {
+    if (this.motionTime === undefined) {
+      this.#dispatch(intent);
+      return;
+    }
+    this.#withPanicRecovery(() => {
+      this.#player.catchUp();
+      this.#dispatch(intent);
+    });
+  }
+
+  #dispatch(intent: Intent): void {
     if (this.#drivers.some((driver) => driver.handle(intent))) return;
     const { problem } = this.state;
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);

@@ -124,6 +124,11 @@ export class StageView {
     this.#movingParts.toggleAttribute('data-moves', frame.animates);
   }
 
+  /** Moves the marks and the messages of the last frame to a later time. */
+  moveTo(time: number): void {
+    if (this.#scene && this.#frame) this.#paintMoving(shapesInMotion(this.#scene, { ...this.#frame, time }));
+  }
+
   /** From the next update on, draws the lists of Internals into `container`, or with null below the stage. */
   placeLists(container: Element | null): void {
     if (this.#listsOutside.parentElement === container) return;
