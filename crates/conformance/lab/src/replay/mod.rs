@@ -21,7 +21,7 @@ mod story_lines;
 mod timing;
 mod tools;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kafka_tools::TOOLS;
 use replication::base::cause::Halt;
@@ -33,6 +33,7 @@ use replication::message::alter_partition::ProposedIsr;
 use replication::message::application::{Answer, Completion};
 use replication::message::fetch_session::SessionId;
 use replication::message::{Envelope, Purpose as ModelPurpose};
+use replication::node::Node;
 use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use serde_json::Value;
@@ -105,8 +106,8 @@ pub struct Replay {
     proposal_counts: BTreeMap<i32, u32>,
     /// The same counts at the time of the last `hold`.
     proposal_counts_at_hold: BTreeMap<i32, u32>,
-    /// How many connections of clients have been closed so far.
-    closed_connections: u32,
+    /// The processes that have lost a connection. Each Produce act has a client of its own.
+    disconnected: BTreeSet<NodeId>,
     /// The number of records produced so far.
     records_produced: u32,
     /// The last exception of each consumer's `poll()` that was about a position, and not about its group.
@@ -187,7 +188,7 @@ impl Replay {
             proposals: Vec::new(),
             proposal_counts: BTreeMap::new(),
             proposal_counts_at_hold: BTreeMap::new(),
-            closed_connections: 0,
+            disconnected: BTreeSet::new(),
             records_produced: 0,
             read_errors: BTreeMap::new(),
         };
@@ -324,10 +325,10 @@ impl Replay {
         let Some(broker) = broker.filter(|_| has_controller) else { return Ok(Value::Null) };
         let incarnation = cluster.slots[&NodeId::Broker(broker)].incarnation;
         self.run_until(|replay| {
-            let image = replay.cluster().metadata();
-            let registration = image.and_then(|image| image.brokers.get(&broker));
+            // The lab asks the broker itself, which therefore also knows of any election that its return has caused.
+            let Some(Node::Broker(process)) = replay.cluster().node(NodeId::Broker(broker)) else { return true };
+            let registration = process.metadata.image.brokers.get(&broker);
             registration.is_some_and(|registration| registration.incarnation.0 == incarnation && !registration.fenced)
-                || replay.cluster().node(NodeId::Broker(broker)).is_none()
         });
         let world = self.runner.history.world();
         Ok(match world.truth.last_halt(NodeId::Broker(broker)).map(|(_, because)| because) {
@@ -412,10 +413,8 @@ impl Replay {
             return false;
         }
         let step = self.runner.history.advance(&Choice::Due);
-        if let StepKind::Disconnected { notified, .. } = step.kind
-            && matches!(notified, NodeId::Client(_))
-        {
-            self.closed_connections += 1;
+        if let StepKind::Disconnected { notified, .. } = step.kind {
+            self.disconnected.insert(notified);
         }
         self.collect_answers(&step.completed);
         self.collect_read_errors(&step);

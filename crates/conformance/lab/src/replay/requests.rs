@@ -40,7 +40,7 @@ impl Replay {
         match act {
             Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let partition = self.partition(partition)?;
-                let (client, closed_before) = (self.add_client(), self.closed_connections);
+                let client = self.add_client();
                 let request = Request::Produce(ProduceRequest {
                     topic_names: scenario::raw_request::topic_names(self.cluster(), partition),
                     transactional_id: None,
@@ -51,7 +51,7 @@ impl Replay {
                 let tag = self.send(client, self.node(*to), request);
                 if *acks == 0 {
                     self.run_for(ACKS_0_WAIT);
-                    return Ok(json!({"connection_closed": self.closed_connections > closed_before}));
+                    return Ok(json!({"connection_closed": self.disconnected.contains(&NodeId::Client(client))}));
                 }
                 self.run_until_answered(tag, Millis((*patience_ms).into()));
                 if self.answers.contains_key(&tag) {

@@ -78,7 +78,11 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         producer.idempotent && producer.id.is_none()
     };
     if needs_id {
-        let port = driver.cluster.processes.client_port(leader);
+        // A broker gets its producer ids from the controller, so an isolated one may have none.
+        let port = match driver.is_cut_off(leader) {
+            true => driver.cluster.any_port()?,
+            false => driver.cluster.processes.client_port(leader),
+        };
         let id = init_producer_id(port).await?;
         driver.clients.producers.get_mut(name).expect("it exists").id = Some(id);
     }

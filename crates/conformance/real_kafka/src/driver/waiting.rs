@@ -50,7 +50,7 @@ impl Driver<'_> {
         } else if for_ms >= DEFAULT_SESSION_TIMEOUT_MS.min(self.cluster.shrink_time_ms().unwrap_or(u32::MAX)) {
             self.await_sessions().await?;
             self.await_lag_checks(for_ms).await?;
-            return self.settle().await;
+            return self.finish_settling().await;
         }
         self.snapshot_unless_sending().await
     }
@@ -210,6 +210,11 @@ impl Driver<'_> {
     /// have left the ISR, and consumer groups have their members. Then it takes a snapshot.
     pub(super) async fn settle(&mut self) -> LabResult<()> {
         self.await_sessions().await?;
+        self.finish_settling().await
+    }
+
+    /// Waiting batches are sent only once the cluster is at rest, because a new leader may not know of its election yet.
+    async fn finish_settling(&mut self) -> LabResult<()> {
         self.await_isr_shrinks().await?;
         self.await_group_members().await?;
         self.snapshot(SETTLE_TIME).await
