@@ -4,12 +4,14 @@
 //! that `web/conformance.html` and the README's summary line are up to date. The page is self-contained: it has no
 //! script and loads no other file.
 
+pub mod chart;
 mod example;
 pub mod trials;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
+use self::chart::SteadyResult;
 use self::trials::Trials;
 use crate::compare::{Comparison, with_engine};
 use crate::exclusion::Exclusion;
@@ -48,31 +50,30 @@ fn regression_tests(results: &[StoryResult]) -> usize {
     results.iter().filter(|result| !result.differs()).count()
 }
 
-/// The summary, which the README also shows.
-pub fn summary(results: &[StoryResult], trials: &Trials) -> String {
-    let differing = match results.iter().filter(|result| result.differs()).count() {
-        0 => String::new(),
-        count => format!(" The engine differs from {}.", count_of(count, "other recording", "other recordings")),
-    };
+/// The README's two sentences.
+pub fn summary(steady: &[SteadyResult], trials: &Trials) -> String {
+    let (agreeing, rows) = chart::score(steady);
     format!(
-        "{} recorded on real Apache Kafka {} clusters serve as regression tests. The engine was fixed until it matched \
-         them, so new stories are a tougher test.{differing} {}",
-        count_of(regression_tests(results), "story", "stories"),
-        versions(results),
-        trials.headline()
+        "{} With faults under steady traffic, the lost records, duplicates and longest wait agreed in {agreeing} of {rows} cases.",
+        trials.random.headline()
     )
 }
 
 /// The whole page as HTML.
-pub fn page(results: &[StoryResult], trials: &Trials) -> String {
-    let mut html = String::from(HEAD);
+pub fn page(results: &[StoryResult], steady: &[SteadyResult], trials: &Trials) -> String {
+    let mut html = String::from(include_str!("conformance/head.html"));
     let _ = write!(
         html,
-        "<h1>How closely Highwater matches Kafka</h1>\n{}<p>{}</p>\n{}{}<h2>The evidence</h2>\n{ABOUT}",
-        figures(results, trials),
-        escaped(&summary(results, trials)),
+        "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}<h2>Recorded stories</h2>\n\
+         <p>The engine matches {} of the {} recorded on Apache Kafka {}. We corrected it until it did, so these are \
+         regression tests. The first tries above tell you more about a story that nobody has run yet.</p>\n{}",
+        chart::section(steady, &trials.steady_conditions),
         trials.sections(),
-        example::example(results)
+        example::example(results),
+        regression_tests(results),
+        count_of(results.len(), "story", "stories"),
+        versions(results),
+        include_str!("conformance/method.html")
     );
     // A difference is never folded away.
     let open = if results.iter().any(StoryResult::differs) { " open" } else { "" };
@@ -90,17 +91,6 @@ pub fn page(results: &[StoryResult], trials: &Trials) -> String {
     html.push_str(&left_out(results));
     html.push_str("</main>\n</body>\n</html>\n");
     html
-}
-
-/// The numbers at the top of the page.
-fn figures(results: &[StoryResult], trials: &Trials) -> String {
-    format!(
-        "<ul class=\"figures\"><li><b>{} of {}</b> new stories matched on the first try</li>\
-         <li><b>{}</b> recorded stories are regression tests</li></ul>\n",
-        trials.new_stories.matched.len(),
-        trials.new_stories.tried(),
-        regression_tests(results)
-    )
 }
 
 /// One story's row of the table.
@@ -238,64 +228,3 @@ fn capitalized(text: &str) -> String {
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
-
-const ABOUT: &str = "<details><summary>How a story is compared</summary>
-<p>Each story runs on Apache Kafka processes on one machine, with a proxy between them that can hold any Fetch. The lab \
-records the controller's metadata records in order; every replica's log, leader epochs, log end offset and high watermark; each Fetch that was \
-stepped through the proxy; the responses to requests; the output of Kafka's tools; and the value of each fact that the story checks. The engine then \
-performs the same actions, and the two results are compared field by field, in both directions. The engine's own timers decide when a session expires or a follower has lagged \
-too long.</p>
-<p>Real elections are random, so the controllers in a quorum are compared by role: which one is active, what is committed, and which uncommitted \
-records each one holds or truncates. Groups and transactions run on Kafka's own Java clients. Quorums, groups and transactions are compared only \
-once they have settled, which excludes the steps within an election or a rebalance, a client's individual requests, and metadata snapshots. If a \
-quorum story is recorded twice, both recordings are compared with the engine.</p>
-<p>The duration of a throttled move, and how far the logs have grown during it, must agree within 25 %. A small tmpfs stands in for a full disk. \
-The lab cannot limit a real broker's network or disk throughput, so <code>bandwidth</code> and log recovery times are not compared.</p>
-<p>To try it on your own machine, install Java 17 and Maven and run <code>npm run lab -- run the_life_of_a_batch</code>.</p>
-</details>
-";
-
-const HEAD: &str = "<!doctype html>
-<html lang=\"en\">
-<head>
-<meta charset=\"utf-8\">
-<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">
-<title>How closely Highwater matches Kafka</title>
-<style>
-:root { color-scheme: light dark; --ink: #1d1f24; --quiet: #5b6069; --paper: #fffdf8; --line: #d9d6cd; --accent: #1f5fae; --bad: #a32014; }
-@media (prefers-color-scheme: dark) { :root { --ink: #e9e9ea; --quiet: #a3a8b1; --paper: #15181d; --line: #363a42; --accent: #7db2f5; --bad: #ff9d8f; } }
-body { margin: 0; background: var(--paper); color: var(--ink); font: 1rem/1.5 system-ui, sans-serif; }
-main { max-width: 68rem; margin: auto; padding: 1.5rem 1rem 4rem; }
-h1 { margin: 0; font-size: 1.6rem; letter-spacing: -0.015em; }
-h2 { margin: 2.5rem 0 0.5rem; font-size: 1.15rem; }
-h3 { margin: 1.5rem 0 0; font-size: 1rem; }
-p { max-width: 44rem; }
-.figures { display: flex; flex-wrap: wrap; gap: 1rem 3rem; padding: 0; list-style: none; }
-.figures b { display: block; font-size: 2.25rem; }
-main > details > summary { padding-block: 0.5rem; font-weight: 650; }
-a { color: var(--accent); }
-code { font: 0.92em/1.5 ui-monospace, monospace; overflow-wrap: anywhere; }
-table { width: 100%; border-collapse: collapse; font-size: 0.92rem; }
-th, td { padding: 0.5rem 0.75rem 0.5rem 0; border-block-end: 1px solid var(--line); text-align: start; vertical-align: top; }
-thead th { color: var(--quiet); font-weight: 400; }
-tbody th { font-weight: 400; }
-th p { margin: 0.15rem 0 0; color: var(--quiet); }
-.date { white-space: nowrap; }
-.differs { color: var(--bad); font-weight: 650; }
-summary { min-height: 1.5rem; color: var(--accent); cursor: pointer; }
-details ul { margin: 0.25rem 0; padding: 0; list-style: none; columns: 15rem; color: var(--quiet); }
-dt { margin-block-start: 0.75rem; font-weight: 650; }
-dt span { color: var(--quiet); font-weight: 400; }
-dd { margin: 0; max-width: 44rem; overflow-wrap: anywhere; }
-@media (max-width: 46rem) {
-  .by-story thead { display: none; }
-  .by-story tr { display: flex; flex-wrap: wrap; column-gap: 1rem; padding-block: 0.5rem; border-block-end: 1px solid var(--line); }
-  .by-story :is(th, td) { padding: 0.1rem 0; border: 0; }
-  .by-story th { width: 100%; }
-}
-</style>
-</head>
-<body>
-<main>
-<p><a href=\"./\">The playground</a></p>
-";

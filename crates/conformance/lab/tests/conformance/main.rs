@@ -3,7 +3,9 @@
 
 mod page;
 mod planted;
+mod random;
 mod recordings;
+mod steady;
 mod stories;
 
 use std::fs;

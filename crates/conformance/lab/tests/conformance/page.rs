@@ -5,15 +5,16 @@ use std::fs;
 use std::path::Path;
 
 use lab::conformance::trials::Trials;
-use lab::conformance::{StoryResult, page, summary};
+use lab::conformance::{page, summary};
 
+use crate::steady::STEADY;
 use crate::{RESULTS, results};
 
 const CRATE_DIR: &str = env!("CARGO_MANIFEST_DIR");
 /// The start of the README's summary line.
 const SUMMARY_PREFIX: &str = "**Compared with Kafka:** ";
 
-fn trials() -> Trials {
+pub fn trials() -> Trials {
     let text = fs::read_to_string(Path::new(CRATE_DIR).join("trials.json")).expect("the file can be read");
     serde_json::from_str(&text).expect("trials.json is valid")
 }
@@ -32,13 +33,13 @@ fn check_generated(file: &str, generate: impl Fn(&str) -> String) {
 
 #[test]
 fn page_and_readme_say_what_the_recordings_say() {
-    check_generated("web/conformance.html", |_| page(&RESULTS, &trials()));
+    check_generated("web/conformance.html", |_| page(&RESULTS, &*STEADY, &trials()));
     check_generated("README.md", |readme| {
         assert!(readme.contains(SUMMARY_PREFIX), "the README has a line that begins with {SUMMARY_PREFIX}");
         let line = |line: &str| match line.strip_prefix(SUMMARY_PREFIX) {
             Some(_) => format!(
-                "{SUMMARY_PREFIX}{} [The known differences, and every story](web/conformance.html).",
-                summary(&RESULTS, &trials())
+                "{SUMMARY_PREFIX}{} [See the results and the known differences](web/conformance.html).",
+                summary(&*STEADY, &trials())
             ),
             None => line.into(),
         };
@@ -49,14 +50,14 @@ fn page_and_readme_say_what_the_recordings_say() {
 /// The essay is written by hand, in three languages.
 #[test]
 fn the_essay_has_the_figure_of_the_first_tries() {
-    let new = trials().new_stories;
+    let random = trials().random;
     for language in ["en", "es", "zh"] {
         let essay =
             fs::read_to_string(format!("{CRATE_DIR}/../../../site/learn/essay.{language}.md")).expect("the essay");
         let line = essay.lines().find(|line| line.contains("/conformance.html")).expect("it links to the page");
         let numbers =
             Vec::from_iter(line.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok()));
-        assert!(numbers.contains(&new.tried()) && numbers.contains(&new.matched.len()), "{language}: {line}");
+        assert!(numbers.contains(&random.count) && numbers.contains(&random.matched()), "{language}: {line}");
     }
 }
 
@@ -82,7 +83,7 @@ fn a_difference_is_shown_on_the_page_with_both_values() {
         kafka: 41.into(),
         ours: 42.into(),
     });
-    let (page, summary) = (page(&results, &trials()), summary(&results, &trials()));
+    let page = page(&results, &[], &trials());
     assert!(page.contains("a &lt;story&gt;, snapshot after 3 (line 9), b1 hw: Kafka has 41, ours is 42"));
-    assert!(summary.starts_with("0 stories") && summary.contains("differs from 1 other recording."), "{summary}");
+    assert!(page.contains("The engine matches 0 of the 1 story"));
 }

@@ -1,0 +1,95 @@
+//! The chart of steady runs: a table in which each cell plots Kafka's runs above the engine's seeds.
+
+use std::fmt::Write;
+
+use super::escaped;
+use crate::recording::Recording;
+use crate::steady::{Measure, Prediction, SEEDS, TOLERANCE_MS};
+
+/// Kafka's runs of one story, and what the engine predicts for it.
+#[derive(Debug)]
+pub struct SteadyResult {
+    /// At least one.
+    pub runs: Vec<Recording>,
+    pub predictions: Vec<Prediction>,
+}
+
+impl SteadyResult {
+    pub fn on_kafka(&self, prediction: &Prediction) -> Vec<u64> {
+        self.runs.iter().filter_map(|run| prediction.on_kafka(run)).collect()
+    }
+
+    pub fn agrees(&self, prediction: &Prediction) -> bool {
+        self.runs.iter().all(|run| prediction.on_kafka(run).is_some_and(|value| prediction.allows(value)))
+    }
+
+    /// The predictions for each producer.
+    fn rows(&self) -> impl Iterator<Item = &[Prediction]> {
+        self.predictions.chunks(Measure::ALL.len())
+    }
+}
+
+/// How many rows agree in every measure and run, and how many rows there are.
+pub(super) fn score(results: &[SteadyResult]) -> (usize, usize) {
+    let rows = results.iter().flat_map(|result| result.rows().map(|row| row.iter().all(|cell| result.agrees(cell))));
+    rows.fold((0, 0), |(agreeing, all), agrees| (agreeing + usize::from(agrees), all + 1))
+}
+
+/// The whole section. `conditions` says how the runs were recorded.
+pub(super) fn section(results: &[SteadyResult], conditions: &str) -> String {
+    let (agreeing, rows) = score(results);
+    let mut html = format!(
+        "<p>We caused the same faults under steady traffic on a real Kafka cluster and in Highwater. The outcomes agree in \
+         {agreeing} of {rows} cases. Each dot is one run: <b class=\"kafka\">● Kafka</b> above, \
+         <b class=\"engine\">○ Highwater</b> below.</p>\n<table class=\"outcomes\">\n<thead><tr><th scope=\"col\">Producer</th>\
+         <th scope=\"col\">Records lost</th><th scope=\"col\">Duplicates</th><th scope=\"col\">Longest wait</th></tr></thead>\n"
+    );
+    for result in results {
+        let fault = escaped(result.runs[0].header.summary.trim_end_matches('.'));
+        let _ = writeln!(html, "<tbody>\n<tr><th scope=\"rowgroup\" colspan=\"4\">{fault}</th></tr>");
+        for row in result.rows() {
+            let _ = write!(html, "<tr><th scope=\"row\">acks={}</th>", escaped(&row[0].acks));
+            html.extend(row.iter().map(|prediction| cell(result, prediction, largest(results, prediction.measure))));
+            html.push_str("</tr>\n");
+        }
+        html.push_str("</tbody>\n");
+    }
+    let (conditions, tolerance) = (escaped(conditions), Measure::LongestWait.print_range(&[TOLERANCE_MS]));
+    html + &format!(
+        "</table>\n<p>{conditions}</p>\n\
+         <p>A record is lost if its producer reported success but the final leader's log doesn't have it. The wait runs from \
+         <code>send()</code> to the result. Highwater played each story with {SEEDS} seeds, which move the fault between \
+         heartbeats and lag checks.</p>\n\
+         <p>A case agrees if every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
+         producer and one by a follower. A count can be off by the records sent in that time, but never by more than \
+         Highwater's highest count, so zero must match exactly. We set these tolerances before recording.</p>\n\
+         <p>The two networks fail differently. On the real cluster, <code>cut</code> and <code>isolate</code> close the \
+         connections, so both sides notice at once. In the playground, and in Highwater's runs above, a cut is silent and \
+         requests wait until they time out.</p>\n"
+    )
+}
+
+/// The end of a column's scale.
+fn largest(results: &[SteadyResult], measure: Measure) -> u64 {
+    let values = results.iter().flat_map(|result| {
+        let column = result.predictions.iter().filter(|prediction| prediction.measure == measure);
+        column.flat_map(|prediction| [result.on_kafka(prediction), prediction.values.clone()].concat())
+    });
+    values.max().unwrap_or(0)
+}
+
+fn cell(result: &SteadyResult, prediction: &Prediction, largest: u64) -> String {
+    let strip = |class: &str, name: &str, values: &[u64], verdict: &str| {
+        let range = prediction.measure.print_range(values);
+        let dots = String::from_iter(values.iter().map(|value| {
+            let per_mille = value * 1000 / largest.max(1);
+            format!("<circle cx=\"{}.{}%\" cy=\"50%\" r=\"4\"/>", per_mille / 10, per_mille % 10)
+        }));
+        format!(
+            "<div class=\"{class}\"><svg role=\"img\" aria-label=\"{name}\">{dots}</svg><span>{range}{verdict}</span></div>"
+        )
+    };
+    let verdict = if result.agrees(prediction) { "" } else { " <b class=\"differs\">differs</b>" };
+    let kafka = strip("kafka", "Kafka", &result.on_kafka(prediction), verdict);
+    format!("<td>{kafka}{}</td>", strip("engine", "Highwater", &prediction.values, ""))
+}
