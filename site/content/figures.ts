@@ -4,10 +4,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { recordingOf } from '../../web/cli/recorder';
+import { sweepStill } from '../../web/cli/sweep_still';
 import { packed } from '../../web/record/recording.mjs';
 import type { PackedVerbs } from '../../web/src/engine/recorded_figures';
 import { parseReel, type Recording } from '../../web/src/engine/reel';
-import { sweepStill } from '../../web/src/features/figures/sweep/still';
 import { trackOf, valueAt } from '../../web/src/features/figures/track';
 import * as verbs from '../../web/src/features/figures/verbs/recorded';
 import { ReelRun } from '../../web/src/model/run/reel_run';

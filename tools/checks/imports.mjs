@@ -32,7 +32,7 @@ const web = order(
   [
     '{engine tokens} < text < model < scene < render < panel < link',
     // The folders of web/src/features
-    '{share editors console finder inspect your_cluster} < {figures course} < {compare find_loss}',
+    '{editors console finder inspect your_cluster} < {figures course} < {share compare find_loss}',
     'element',
   ].join(' < '),
 );

@@ -3,9 +3,8 @@
 import { explainedFrame, packed, packedVerbs, recording } from '../record/recording.mjs';
 import { sourceOf } from '../src/element/recording';
 import type { Engine } from '../src/engine/engine';
-import { figurePositions } from '../src/engine/figure_positions';
+import { figurePositions, figureViewport } from '../src/engine/figure_positions';
 import { recordSweep } from '../src/features/figures/sweep/record';
-import { figureViewport } from '../src/features/figures/track';
 import { recordVerbs } from '../src/features/figures/verbs/record';
 import { atOnce } from '../src/model/run/sliced_work';
 import { englishWords } from '../src/text/words';

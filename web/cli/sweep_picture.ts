@@ -2,13 +2,13 @@
 // in px.
 
 import type { RecordedSweep } from '../src/engine/recorded_figures';
-import { sweepStill } from '../src/features/figures/sweep/still';
 import { element } from '../src/features/share/picture/markup';
 import { fontFamily, type Theme } from '../src/features/share/picture/palette';
 import { Pen, translation } from '../src/features/share/picture/pen';
 import type { Picture } from '../src/features/share/picture/picture';
 import { drawStage, stageHeight } from '../src/features/share/picture/stage';
 import { englishWords } from '../src/text/words';
+import { sweepStill } from './sweep_still';
 
 const MARGIN = 16;
 /** The column of an article. */

@@ -3,10 +3,22 @@
 import type { Frames } from './frames';
 import { positionsWithinLimits } from './reel_positions';
 import type { Board, TimelinePart } from './view';
-import { emptyViewport } from './viewport';
+import { emptyViewport, type Viewport } from './viewport';
 
 /** Enough to catch each heartbeat of a session on a slowed connection. */
 const DENSE_WAIT_SAMPLES = { count: 100, distance: 100_000 };
+
+/** As many as the widest figure has cells. */
+const RECORDS_PER_LOG = 32;
+
+export const figureViewport = (partitions: readonly string[]): Viewport => ({
+  ...emptyViewport,
+  openPartitions: [...partitions],
+  records: RECORDS_PER_LOG,
+  landmarks: true,
+  paginationThreshold: partitions.length,
+  routineMessages: true,
+});
 
 /** A figure whose `draw` line names the controller shows the heartbeats, and no other routine traffic. */
 export const showsHeartbeats = ({ layers }: Board): boolean => layers?.includes('controller') ?? false;

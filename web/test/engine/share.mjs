@@ -14,7 +14,7 @@ import { createServer } from 'vite';
  *   typeof import('../../src/features/your_cluster/inputs') & typeof import('../../src/features/course/challenge') &
  *   typeof import('../../src/features/figures/track') & typeof import('../../src/model/run/run') &
  *   typeof import('../../src/engine/reel') & typeof import('./walk_recording') &
- *   typeof import('../../src/model/run/written_acts') &
+ *   typeof import('../../src/model/run/written_acts') & typeof import('../../src/engine/figure_positions') &
  *   typeof import('../../src/features/share/figure/draft') & typeof import('../../src/features/share/figure/edits') &
  *   typeof import('../../src/features/share/figure/code') &
  *   typeof import('../../cli/examples') & typeof import('../../cli/figure_limits') &
@@ -42,6 +42,7 @@ export async function loadShare() {
       'features/your_cluster/inputs.ts',
       'features/course/challenge.ts',
       'features/figures/track.ts',
+      'engine/figure_positions.ts',
       'model/run/run.ts',
       'engine/reel.ts',
       '../test/engine/walk_recording.ts',

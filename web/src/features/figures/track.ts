@@ -2,11 +2,10 @@
 // Between two stops, a message's flight gets about as much of the slider as a wait of many seconds, because in Kafka
 // the one takes less than a millisecond and no linear scale could show both.
 
-import { figurePositions, showsHeartbeats } from '../../engine/figure_positions';
+import { figurePositions, figureViewport, showsHeartbeats } from '../../engine/figure_positions';
 import { lastWhere } from '../../engine/sorted';
 import { captionStop, type Timeline } from '../../engine/timeline';
 import type { Caption, LayerName, MessageView, Place } from '../../engine/view';
-import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { captionAt } from '../../model/playback/grouping';
 import { openingPlace } from '../../model/run/opening_place';
 import { parseMicros } from '../../model/run/parse_time';
@@ -41,17 +40,6 @@ const STOP_MARGIN = 0.08;
 /** The share of the slider that time itself gets between two stops, where a message's flight gets 1. */
 const WAIT_WEIGHT = { short: 0.25, long: 3 };
 const LONG_WAIT_MICROS = 1_000_000;
-/** As many as the widest figure has cells. */
-const RECORDS_PER_LOG = 32;
-
-export const figureViewport = (partitions: readonly string[]): Viewport => ({
-  ...emptyViewport,
-  openPartitions: [...partitions],
-  records: RECORDS_PER_LOG,
-  landmarks: true,
-  paginationThreshold: partitions.length,
-  routineMessages: true,
-});
 
 function withHeartbeats(frame: Frame): Frame {
   const { board } = frame;

@@ -1,6 +1,7 @@
 // Records all runs of a figure with verbs.
 
 import type { Engine, Session, Walk } from '../../../engine/engine';
+import { figureViewport } from '../../../engine/figure_positions';
 import type { RecordedRun, RecordedVerbs, Shot } from '../../../engine/recorded_figures';
 import { refuseManyPartitions } from '../../../engine/reel_positions';
 import { mergeTimeline, type Timeline } from '../../../engine/timeline';
@@ -8,7 +9,6 @@ import type { VerbOutline, VerbRun } from '../../../engine/view';
 import { groupMoments } from '../../../model/playback/grouping';
 import { eventsNeeded } from '../../../model/run/recent_events';
 import { freeing, type SlicedWork } from '../../../model/run/sliced_work';
-import { figureViewport } from '../track';
 
 /** Of the moments after one press, at most so many get a board: the most important ones. */
 const MAX_MOMENTS = 16;

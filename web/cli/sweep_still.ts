@@ -1,16 +1,16 @@
 // The still picture of a sweep, for print and for pages without scripts: what its figure shows when it opens. Lengths
 // are in px.
 
-import type { SweepBar, SweepStretch } from '../../../engine/explain';
-import type { RecordedSweep } from '../../../engine/recorded_figures';
-import type { Rect } from '../../../scene/geometry';
-import type { Words } from '../../../text/words';
-import type { Pen } from '../../share/picture/pen';
-import { measureText, truncate, wrapLines } from '../../share/picture/text';
-import { axisOf, markSpans, outcomeSpans, type Span } from './axis';
-import { recordedSource } from './recorded';
-import { frameAt, openingPlace, stretchAt } from './source';
-import { barLabel, barText, momentText, outcomeWord, splitLabel, verdictOf } from './words';
+import type { SweepBar, SweepStretch } from '../src/engine/explain';
+import type { RecordedSweep } from '../src/engine/recorded_figures';
+import { axisOf, markSpans, outcomeSpans, type Span } from '../src/features/figures/sweep/axis';
+import { recordedSource } from '../src/features/figures/sweep/recorded';
+import { frameAt, openingPlace, stretchAt } from '../src/features/figures/sweep/source';
+import { barLabel, barText, momentText, outcomeWord, splitLabel, verdictOf } from '../src/features/figures/sweep/words';
+import type { Pen } from '../src/features/share/picture/pen';
+import { measureText, truncate, wrapLines } from '../src/features/share/picture/text';
+import type { Rect } from '../src/scene/geometry';
+import type { Words } from '../src/text/words';
 
 const ROW_HEIGHT = 26;
 const BAR_HEIGHT = 20;
