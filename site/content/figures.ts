@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { recordingOf } from '../../web/cli/recorder';
 import { sweepStill } from '../../web/cli/sweep_still';
-import { packed } from '../../web/record/recording.mjs';
+import { packed } from '../../web/record/packed.mjs';
 import type { PackedVerbs } from '../../web/src/engine/recorded_figures';
 import { parseReel, type Recording } from '../../web/src/engine/reel';
 import { trackOf, valueAt } from '../../web/src/features/figures/track';

@@ -1,6 +1,7 @@
 // Records an author's story, so that the element plays it without the engine.
 
-import { explainedFrame, packed, packedVerbs, recording } from '../record/recording.mjs';
+import { packed } from '../record/packed.mjs';
+import { explainedFrame, packedVerbs, recording } from '../record/recording.mjs';
 import { sourceOf } from '../src/element/recording';
 import type { Engine } from '../src/engine/engine';
 import { figurePositions, figureViewport } from '../src/engine/figure_positions';

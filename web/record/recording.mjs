@@ -1,8 +1,7 @@
 // @ts-check
-// Turns a session into the content of a reel, for the shipped stories and for `highwater-playground record`.
+// Turns a session into the content of a reel, for the shipped stories, `highwater-playground record` and *Share*.
 // web/src/engine/reel.ts defines the format.
 
-import { gzip } from 'pako';
 import { change, Slots } from './change.mjs';
 import { wholeBoard } from './whole_board.mjs';
 
@@ -22,12 +21,6 @@ const times = [
   'behindSince',
   'lagEnds',
 ];
-
-/**
- * A lower `memLevel` makes shorter blocks, each with its own code table, which suits a reel's different parts.
- * @param {unknown} value
- */
-export const packed = (value) => gzip(JSON.stringify(value), { level: 9, memLevel: 6 });
 
 /**
  * A copy of an explanation in which the fields `message`, `title` and `summary` are formatted.

@@ -1,7 +1,8 @@
 // Records reels. web/src/engine/reel.ts defines the format.
 
 import { readFileSync } from 'node:fs';
-import { explainedFrame, packed, recording } from '../../../web/record/recording.mjs';
+import { packed } from '../../../web/record/packed.mjs';
+import { explainedFrame, recording } from '../../../web/record/recording.mjs';
 import { wholeBoard } from '../../../web/record/whole_board.mjs';
 import { positionsToRecord } from '../../../web/src/engine/reel_positions.ts';
 import { storyCards } from './cards.mjs';

@@ -1,0 +1,24 @@
+// The types of recording.mjs, for the page's sources, which are checked without JavaScript files.
+
+import type { Session } from '../src/engine/engine';
+import type { Arg } from '../src/engine/explain';
+import type { PackedVerbs, RecordedVerbs } from '../src/engine/recorded_figures';
+import type { Recording } from '../src/engine/reel';
+import type { Board, TimelinePart } from '../src/engine/view';
+
+type Format = (message: Arg) => string;
+
+export function packedVerbs(verbs: RecordedVerbs): PackedVerbs;
+export function withText(value: unknown, format: Format): unknown;
+export function explainedFrame(
+  session: Session,
+  position: number,
+  partitions: string[],
+  format: Format,
+): { board: Board };
+export function recording(
+  session: Session,
+  positionsOf: (session: Session, timeline: TimelinePart) => number[],
+  frameAt: (position: number, partitions: string[]) => { board: Board },
+  start?: object,
+): Omit<Recording, 'engine' | 'kinds' | 'frames'> & { frames: unknown[] };
