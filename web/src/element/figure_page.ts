@@ -1,10 +1,11 @@
 // What the element does for a figure (`controls="figure"`): it finds the story, and follows the page around it.
 
-import { takeOverDownloads } from '../engine/download';
+import { takeOverDownloads, withTimeout } from '../engine/download';
 import { catalogOf, hostForReel } from '../engine/host';
+import { pageAddress } from '../link/address';
 import { followEngineProgress } from '../panel/notices';
 import type { Language } from '../text/language';
-import type { Problem } from '../text/problem';
+import { type Problem, partMissing } from '../text/problem';
 import { wordsOf } from '../text/words';
 import { containKeys } from './contain_keys';
 import { dispatchProblem } from './events';
@@ -22,6 +23,7 @@ const NO_REQUESTS = { requestEngine() {}, requestStory() {}, onPrecomputedActsLo
 export function figurePage(host: HTMLElement, entry: EntryScript, language: Language | null) {
   const words = wordsOf(language);
   const root = host.shadowRoot as ShadowRoot;
+  const isLinked = host.hasAttribute('fragment');
   takeOverDownloads(entry.startedDownloads);
   const loader = new Loader(words, entry.reelFiles, entry.prefetched, NO_REQUESTS);
 
@@ -30,7 +32,26 @@ export function figurePage(host: HTMLElement, entry: EntryScript, language: Lang
     followEngineProgress(root, signal);
     containKeys(root, signal);
     fitPaperWhenPrinting(root, signal);
-    watchInlineStory(host, onStoryChange, signal);
+    if (isLinked) addEventListener('hashchange', onStoryChange, { signal });
+    else watchInlineStory(host, onStoryChange, signal);
+  }
+
+  async function loadLink(onWaitForEngine: () => void) {
+    onWaitForEngine();
+    const script = withTimeout('link', words.withLabels(import('../link/open'))).catch(() => null);
+    const [source, parser] = await Promise.all([loader.loadEngine(), script]);
+    if ('kind' in source) return source;
+    if (parser === null) return partMissing(words, 'link');
+    const link = await parser.openLink(words, location.hash, source.engine);
+    if ('trouble' in link || link.content.byHand !== '') return { kind: 'story-broken', message: '' } as const;
+    // A figure has its author's actions in its text.
+    return { source, readText: () => link.text, maxWorkUnits: source.engine.linkWorkLimit(link.text, link.text) };
+  }
+
+  /** The playground takes over a link that makes no figure. It says what is wrong, and plays what it can. */
+  function reportProblem(problem: Problem): void {
+    dispatchProblem(words, host, problem);
+    if (isLinked && problem.kind === 'story-broken') location.replace(pageAddress(words, host) + location.hash);
   }
 
   async function loadStory(onWaitForEngine: () => void) {
@@ -47,5 +68,6 @@ export function figurePage(host: HTMLElement, entry: EntryScript, language: Lang
     return { source, readText: () => ownText ?? catalog.storyText(name ?? catalog.stories()[0]?.name ?? '') };
   }
 
-  return { host, words, follow, loadStory, reportProblem: (problem: Problem) => dispatchProblem(words, host, problem) };
+  const outline = () => entry.figureOutline(host);
+  return { host, words, follow, outline, loadStory: isLinked ? loadLink : loadStory, reportProblem };
 }

@@ -6,8 +6,10 @@
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/store/intent';
+import { figureOutline } from './figure_outline';
 import { languageFiles } from './language_files';
 import type { MountedElement } from './mounted_element';
+import { reclaimContent } from './reclaim_content';
 
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
@@ -33,7 +35,11 @@ const NEEDS_ENGINE =
  */
 const PLAYS_SHIPPED_STORY = ':is([story],[fragment]):not([src],[learn]:not([learn=""]),:has(pre,script))';
 
-const FIGURE = '[controls=figure]:not([link],[learn],[what-if],[fragment])';
+/** With `?figure`, the full page shows the story of its link as a figure. */
+const showsFigure = (host: HTMLElement) =>
+  host.hasAttribute('fragment')
+    ? new URLSearchParams(location.search).has('figure')
+    : host.matches('[controls=figure]:not([link],[learn],[what-if])');
 
 /** The function that loads a translation. Undefined for English, and for a language without a translation. */
 const languageLoaderFor = (lang: string | null) => languageFiles[`${lang}`.slice(0, 2).toLowerCase()];
@@ -65,6 +71,8 @@ export class HighwaterPlayground extends Base {
   /** Whether what is mounted, or about to be, is a figure. */
   #isFigure = false;
   #isMountRequested = false;
+  /** Shown until the element is mounted: a slot for its children, or the outline of a figure. */
+  #fallback: HTMLElement | undefined;
   /** Shown below the fallback while the main script is slow or missing. */
   #notice: HTMLElement | undefined;
   /** Method calls made before the element was mounted. */
@@ -72,6 +80,7 @@ export class HighwaterPlayground extends Base {
 
   connectedCallback(): void {
     if (this.hasAttribute('fragment')) this.#readAddress();
+    this.#attachRoot();
     this.#showFallback();
     this.#visibility.observe(this);
     this.addEventListener('click', this.#onClick);
@@ -93,7 +102,7 @@ export class HighwaterPlayground extends Base {
     if (before === now) return;
     // The state holds texts in the old language, so the element starts again.
     const hasNewLanguage = name === 'lang' && languageLoaderFor(before) !== languageLoaderFor(now);
-    if (this.#isMountRequested && (hasNewLanguage || this.#isFigure !== this.matches(FIGURE))) {
+    if (this.#isMountRequested && (hasNewLanguage || this.#isFigure !== showsFigure(this))) {
       this.#unmount();
       void this.#mount();
     } else if (name === 'controls') this.#mounted?.draw?.();
@@ -157,13 +166,18 @@ export class HighwaterPlayground extends Base {
   }
 
   /** Makes the element a block. An inline element around blocks has no box, and would never be reported as visible. */
-  #showFallback(): void {
+  #attachRoot(): void {
     if (this.shadowRoot !== null) return;
     const style = new CSSStyleSheet();
     style.replaceSync(':host{display:block}:host([hidden]){display:none}');
-    const root = this.attachShadow({ mode: 'open' });
-    root.adoptedStyleSheets = [style];
-    root.append(document.createElement('slot'));
+    this.attachShadow({ mode: 'open' }).adoptedStyleSheets = [style];
+  }
+
+  #showFallback(isFigureLoading = showsFigure(this)): void {
+    reclaimContent(this);
+    this.#fallback?.remove();
+    this.#fallback = (isFigureLoading && figureOutline(this)) || document.createElement('slot');
+    this.shadowRoot?.prepend(this.#fallback);
   }
 
   /**
@@ -185,16 +199,20 @@ export class HighwaterPlayground extends Base {
     if (this.#isMountRequested || !this.isConnected) return;
     this.#isMountRequested = true;
     this.#visibility.disconnect();
+    // If the script has run before the page was parsed, the element had no children when it was connected.
+    this.#showFallback();
     // Fetch the reel, or else the engine, while the main script is loading.
     const reelFile = `${opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first}.reel`;
     const usesReel = this.matches(PLAYS_SHIPPED_STORY) && this.link === null;
     const prefetched = usesReel ? { [reelFile]: reelFiles.fetch(reelFile) } : {};
     if (this.link === null && this.matches(NEEDS_ENGINE)) requestEngineEarly();
     this.#notice?.remove();
-    const timer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), LOADING_NOTICE_DELAY_MS);
     const loadLanguage = languageLoaderFor(this.lang);
-    const isFigure = this.matches(FIGURE);
+    const isFigure = showsFigure(this);
     this.#isFigure = isFigure;
+    // A notice would move the text below a figure.
+    const sayLoading = () => isFigure || this.#showNotice('status', 'Loading the playground …');
+    const timer = setTimeout(sayLoading, LOADING_NOTICE_DELAY_MS);
     const figureScript = isFigure ? import('../features/figures/mounted_figure') : null;
     const scripts = await Promise.all([import('./mounted'), loadLanguage?.(), figureScript]).catch(() => null);
     clearTimeout(timer);
@@ -204,7 +222,9 @@ export class HighwaterPlayground extends Base {
     if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang) || isFigure !== this.#isFigure) return;
     if (scripts === null) return this.#showLoadFailure();
     const [main, translation, figure] = scripts;
-    const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay };
+    reclaimContent(this);
+    this.#fallback?.remove();
+    const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay, figureOutline };
     const parts = [this, entry, translation?.default ?? null] as const;
     this.#mounted = figure ? new figure.MountedFigure(main.figurePage(...parts)) : new main.MountedPlayground(...parts);
     for (const intent of this.#queuedIntents.splice(0)) this.#mounted.send(intent);
@@ -213,6 +233,7 @@ export class HighwaterPlayground extends Base {
   /** Any click on the element tries again, so the button needs no listener. */
   #showLoadFailure(): void {
     this.#isMountRequested = false;
+    this.#showFallback(false);
     const message = "The playground's main script could not be loaded.";
     const button = Object.assign(document.createElement('button'), { textContent: 'Try again' });
     this.#showNotice('alert', `${message} `, button);

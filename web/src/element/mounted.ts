@@ -96,8 +96,6 @@ export class MountedPlayground implements MountedElement {
     watchInlineStory(host, this.open, signal);
 
     this.#root = host.shadowRoot as ShadowRoot;
-    // Remove the placeholder that showed the fallback content.
-    this.#root.querySelector('slot')?.remove();
     fitRemTo(this.#root, signal);
     this.#root.adoptedStyleSheets = [sharedStyleSheet(tokens + style)];
     this.#addListeners(signal);

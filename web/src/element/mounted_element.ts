@@ -11,6 +11,7 @@ export interface EntryScript {
   prefetched: PrefetchedFiles;
   startedDownloads: StartedDownloads;
   opensFreePlay(host: HTMLElement): boolean;
+  figureOutline(host: HTMLElement): HTMLElement | null;
 }
 
 /** The playground or a figure. The first four are the element's properties of the same names. */

@@ -66,7 +66,6 @@ export async function findUnknownLevel(name: string | null): Promise<Problem | n
  * next.
  */
 export function watchInlineStory(element: HTMLElement, onChange: () => void, signal: AbortSignal): void {
-  reclaimContent(element);
   let text = inlineStory<Node>(element)?.text;
   const observer = new MutationObserver(() => {
     const textBefore = text;
@@ -76,21 +75,4 @@ export function watchInlineStory(element: HTMLElement, onChange: () => void, sig
   });
   observer.observe(element, { childList: true, characterData: true, subtree: true });
   signal.addEventListener('abort', () => observer.disconnect());
-}
-
-/**
- * Some Markdown converters take an unknown tag for inline text and write
- * `<p><highwater-playground></p> code <p></highwater-playground></p>`. Browsers close the element with the first
- * paragraph, which leaves the code outside it and an empty paragraph after the code. This moves the code back in, with
- * the picture that may follow it. It requires the empty paragraph.
- */
-function reclaimContent(element: HTMLElement): void {
-  const endsAParagraph = element.matches('p > :last-child:not([story], [link], [src])');
-  if (!endsAParagraph || element.innerHTML.trim() !== '') return;
-  const code = element.parentElement?.nextElementSibling;
-  const codeWithoutPlayground = ':is(pre, script, :has(pre)):not(highwater-playground, :has(highwater-playground))';
-  if (!code?.matches(codeWithoutPlayground)) return;
-  const next = code.nextElementSibling;
-  const content = next?.querySelector('img') ? [code, next] : [code];
-  if (content.at(-1)?.nextElementSibling?.matches('p:empty')) element.append(...content);
 }

@@ -15,7 +15,8 @@ export function pageAddress(words: Words, element: HTMLElement): string {
   const address = withCheckSettings(location.href, null);
   address.hash = '';
   // These parameters are dropped, so that the link's fragment alone decides what opens.
-  for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over']) address.searchParams.delete(name);
+  for (const name of ['story', 'at', 'controls', 'theme', 'learn', 'take-over', 'figure'])
+    address.searchParams.delete(name);
   return address.href;
 }
 

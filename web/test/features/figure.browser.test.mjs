@@ -4,8 +4,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { of, openEmbed, openSite, shown } from '../browser/site.mjs';
+import { of, openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
 import { releasedRecordings } from '../fixtures/released_recordings.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -134,7 +135,7 @@ test('a recording spares a figure and a minimal embed the engine, unless it is o
     .locator('highwater-playground script')
     .first()
     .evaluate((script, text) => script.replaceChildren(text), STORY);
-  await page.getByText('Every broker has A.').waitFor();
+  await page.locator('.figure-caption').getByText('Every broker has A.').waitFor();
   assert.deepEqual([engines(asked).length, problems], [1, []]);
   await page.close();
 });
@@ -171,6 +172,35 @@ test('a sweep without a recording is computed by the engine, and `at` moves its 
   await page.evaluate(() => document.querySelector('highwater-playground')?.seek('200ms'));
   assert.match(`${await page.getByRole('status').textContent()}`, /^Lost/);
   assert.deepEqual([await copiesOf(page, 'D'), problems], [1, []]);
+  await page.close();
+});
+
+for (const width of [390, 740]) {
+  test(`a loading figure shows its first caption in place of its source, at about its height: ${width} px`, async () => {
+    const { html } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
+    let release = () => {};
+    const held = new Promise((resolve) => (release = () => resolve(null)));
+    /** @param {Page} page */
+    const prepare = (page) => page.route(/\.wasm/, (route) => held.then(() => route.fallback()));
+    const { page, problems } = await openEmbed(site, `${html}<hr>`, { prepare, viewport: { width, height: 664 } });
+    const top = () => page.locator('hr').evaluate((rule) => rule.getBoundingClientRect().top);
+    const headline = await page.locator('.figure-outline b:visible').textContent();
+    assert.equal(await page.locator('pre').isVisible(), false);
+    const before = await top();
+    release();
+    assert.equal(await page.locator('.figure-caption [data-current] b').textContent(), headline);
+    const moved = (await top()) - before;
+    assert.ok(Math.abs(moved) <= 30, `${moved} px`);
+    assert.deepEqual(problems, []);
+    await page.close();
+  });
+}
+
+test('the playground, opened from disk, asks for a web server', async () => {
+  const { page } = await openPage(site);
+  await page.goto(pathToFileURL('index.html').href);
+  assert.match(`${await page.getByRole('alert').textContent()}`, /needs a web server.*http\.server/s);
+  assert.equal(await page.getByRole('button').count(), 0);
   await page.close();
 });
 

@@ -1,11 +1,14 @@
 // What stands below the stage of a figure: the slider of a plain one, the slider and the bars of a sweep, or verbs.
 
+import type { Engine, Session } from '../../engine/engine';
 import type { Host } from '../../engine/host';
 import type { RecordedSweep } from '../../engine/recorded_figures';
 import type { FigureKind } from '../../engine/view';
+import { openSession } from '../../model/run/computation';
 import { parseMicros } from '../../model/run/parse_time';
-import { ReelRun } from '../../model/run/reel_run';
+import { type AnyRun, ReelRun } from '../../model/run/reel_run';
 import { Run } from '../../model/run/run';
+import { inSlices, type SlicedWork } from '../../model/run/sliced_work';
 import type { Words } from '../../text/words';
 import type { PreparedFigure } from './prepared';
 import { FigureSlider } from './slider';
@@ -17,8 +20,23 @@ export function figureKind(host: Host, text: string): FigureKind {
   return host.reel.verbs === undefined ? 'slider' : 'verbs';
 }
 
-function trackFrom(words: Words, host: Host, text: string): Track {
-  const run = host.engine === null ? new ReelRun(host.reel, text) : new Run(host.engine, text);
+const SLICE_MS = 40;
+
+/** The set-up of a figure from a long run takes seconds. */
+function* play(engine: Engine, text: string, maxWorkUnits?: number): SlicedWork<Run> {
+  const opening: Iterator<number, Session, number> = openSession(engine, [text, '', undefined, maxWorkUnits]);
+  try {
+    for (;;) {
+      const { done, value } = opening.next(performance.now() + SLICE_MS);
+      if (done) return new Run(engine, text, '', value);
+      yield;
+    }
+  } finally {
+    opening.return?.();
+  }
+}
+
+function trackFrom(words: Words, run: AnyRun): Track {
   try {
     return trackOf(words, run);
   } finally {
@@ -26,9 +44,17 @@ function trackFrom(words: Words, host: Host, text: string): Track {
   }
 }
 
-/** Throws if the story fails. */
-export function prepareSlider(words: Words, host: Host, text: string): PreparedFigure {
-  const track = trackFrom(words, host, text);
+/** Rejects if the story fails. */
+export async function prepareSlider(
+  words: Words,
+  host: Host,
+  text: string,
+  signal: AbortSignal,
+  maxWorkUnits?: number,
+): Promise<PreparedFigure> {
+  const run =
+    host.engine === null ? new ReelRun(host.reel, text) : await inSlices(play(host.engine, text, maxWorkUnits), signal);
+  const track = trackFrom(words, run);
   return {
     frames: track.stops,
     beginTime: track.timeline.begin.time,

@@ -19,14 +19,24 @@ import type { FigureControls, PreparedFigure } from './prepared';
 
 type Loaded = { text: string; figure: PreparedFigure; extensions: FigureScripts };
 
+interface LoadedStory {
+  source: Host;
+  /** Throws if no story has the requested name. */
+  readText(): string;
+  /** The limit for a story from a link, which may be a stranger's. */
+  maxWorkUnits?: number;
+}
+
 /** What the element does for a figure. */
 interface FigurePage {
   host: HTMLElement;
   words: Words;
   /** Follows the page's theme, keys and printing, and a story among the element's children, until `signal` aborts. */
   follow(onStoryChange: () => void, signal: AbortSignal): void;
-  /** Loads the story's recording, or else the engine. `readText` throws if no story has the requested name. */
-  loadStory(onWaitForEngine: () => void): Promise<{ source: Host; readText(): string } | Problem>;
+  /** What stands in for the figure while it loads. Null for the element's children. */
+  outline(): HTMLElement | null;
+  /** Loads the story's recording, or else the engine. */
+  loadStory(onWaitForEngine: () => void): Promise<LoadedStory | Problem>;
   /** Tells the page around the element. */
   reportProblem(problem: Problem): void;
 }
@@ -51,8 +61,6 @@ export class MountedFigure {
     this.#host = page.host;
     this.#root = page.host.shadowRoot as ShadowRoot;
     this.#words = page.words;
-    // Remove the placeholder that showed the fallback content.
-    this.#root.querySelector('slot')?.remove();
     fitRemTo(this.#root, this.#listeners.signal);
     this.#root.adoptedStyleSheets = [sharedStyleSheet(tokens + panelStyle), sharedStyleSheet(style)];
     page.follow(this.open, this.#listeners.signal);
@@ -67,7 +75,6 @@ export class MountedFigure {
     this.#close();
     this.#loading = new AbortController();
     const { signal } = this.#loading;
-    render(html`<slot></slot>`, this.#root);
     const loaded = await this.#load(signal);
     if (signal.aborted) return;
     if (!('kind' in loaded)) return this.#show(loaded);
@@ -103,13 +110,18 @@ export class MountedFigure {
   }
 
   async #load(signal: AbortSignal): Promise<Loaded | Problem> {
-    const story = await this.#page.loadStory(() => {
-      if (!signal.aborted) render(html`<slot></slot>${loadingNote(this.#words)}`, this.#root);
-    });
+    const outline = this.#page.outline();
+    const showWaiting = (note?: unknown) =>
+      render(
+        outline ? html`<div class="figure-outline">${outline}${note}</div>` : html`<slot></slot>${note}`,
+        this.#root,
+      );
+    showWaiting();
+    const story = await this.#page.loadStory(() => signal.aborted || showWaiting(loadingNote(this.#words)));
     if ('kind' in story) return story;
-    const { source, readText } = story;
+    const { source } = story;
     try {
-      return await prepare(this.#words, source, readText(), signal);
+      return await prepare(this.#words, story, signal);
     } catch (error) {
       if (source.engine !== null && source.isPanic(error)) source.restart();
       return { kind: 'story-broken', message: (error as Error).message };
@@ -159,9 +171,12 @@ export class MountedFigure {
 }
 
 /** Takes all frames from the reel or the engine, and loads the scripts that they need. */
-async function prepare(words: Words, host: Host, text: string, signal: AbortSignal): Promise<Loaded | Problem> {
+async function prepare(words: Words, story: LoadedStory, signal: AbortSignal): Promise<Loaded | Problem> {
+  const { source: host, maxWorkUnits } = story;
+  const text = story.readText();
   let figure: PreparedFigure;
-  const kind = figureKind(host, text);
+  // A limit covers one run, whereas sweeps and verbs have many.
+  const kind = maxWorkUnits === undefined ? figureKind(host, text) : 'slider';
   if (kind === 'sweep') {
     const script = await loadSweepScript(words).catch(() => null);
     if (script === null) return partMissing(words, 'panel');
@@ -172,7 +187,7 @@ async function prepare(words: Words, host: Host, text: string, signal: AbortSign
     const script = await loadVerbScript(words).catch(() => null);
     if (script === null) return partMissing(words, 'panel');
     figure = await script.prepareVerbs(words, host, text, signal);
-  } else figure = prepareSlider(words, host, text);
+  } else figure = await prepareSlider(words, host, text, signal, maxWorkUnits);
   const extensions = await FigureStage.loadExtensions(figure.frames).catch(() => null);
   return extensions === null ? partMissing(words, 'extension') : { text, figure, extensions };
 }
