@@ -1,6 +1,6 @@
 import { siteFolder } from '../../web/src/features/share/site_folder';
 
-/** Makes a story's embed code load the script from this site, as *Share › Embed* does. */
+/** Makes a story's embed code load the script from this site, as *Share* does. */
 export function pointEmbedCodeHere(): void {
   const address = [...document.querySelectorAll('.embed .hljs-string')].find(({ textContent }) =>
     textContent.endsWith('.js"'),

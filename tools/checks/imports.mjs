@@ -109,7 +109,9 @@ function insideCrate(ranks, imports) {
 }
 
 function insideWeb() {
-  const layerOf = (file) => file.replace(/^web\/src\/(features\/)?/, '').split('/')[0];
+  // web/record writes the engine's reels. It is plain JavaScript, because the build runs it too.
+  const layerOf = (file) =>
+    file.startsWith('web/record/') ? 'engine' : file.replace(/^web\/src\/(features\/)?/, '').split('/')[0];
   return webImports.flatMap(({ from, to, at }) => {
     // The manifest, and a page of the docs, a Fluent file or a story that is imported as text, belong to no layer.
     if (to === 'package.json' || /\.(md|ftl|story)\?raw$/.test(to)) return [];

@@ -4,41 +4,22 @@
 
 title = Share
 tabs =
-    .link = Link
+    .moment = This moment
     .figure = Figure
-    .picture = Picture
-    .embed = Embed
     .more = More
-introductions =
-    .link = Opens this story at this moment, including everything you did. The story and your actions are in the link
-        itself, so nothing is stored on a server.
-    .figure = A figure for your docs, with a slider and captions. Edit the captions, then copy the code and paste it
-        into a page.
-    .embed = Embeds the playground in your own page, opened at this moment, so readers can carry on from here. They see
-        a picture of it until it has loaded.
-    .story = The whole run as story text, including your actions. You can edit it, save it, and run it on the command
-        line.
-    .picture = The stage and its caption as an image that needs no script. Use it in a README, wiki, chat or slide.
-    .text = The event log for a time range.
-    .diagram = The messages in a time range as a Mermaid diagram, which GitHub and many documentation tools can render.
-contentLabels =
-    .link = The link
-    .figure = The code to paste
-    .embed = The markup to paste
-    .story = The story
-    .picture = The picture as SVG
-    .text = The text
-    .diagram = The diagram
+aboutMoment = The playground as it is now, including everything you did. To choose a range and write your own captions,
+    open Figure.
+aboutFigure = Choose a range and edit its captions. Every format uses them.
 copyButtons =
     .link = Copy link
-    .figure = Copy figure
-    .embed = Copy embed
-    .story = Copy story
+    .iframe = Copy iframe
     .picture = Copy SVG
+    .markdown = Copy Markdown
+    .html = Copy HTML
+    .story = Copy story
     .text = Copy text
     .diagram = Copy diagram
-localFileNote = This link points to a file on your computer. The part from # onwards works in any copy of the
-    playground.
+localLink = This link works only on your computer. Share it from a published copy of the playground.
 copied = Copied.
 storyPage = This story also has its own page, with the answer and every step:
 notCopied = Your browser blocked copying. The text is selected, so press Ctrl+C (⌘C on a Mac).
@@ -53,7 +34,6 @@ playIt = Play it
 tooLong = This run is too long for a link. You can copy its story text instead.
 emptyInterval = Nothing happened in this time range.
 ownStory = A story of my own
-characterCount = { $letters } characters
 
 # The choices of the tab More.
 otherFormats =
@@ -63,7 +43,7 @@ otherFormats =
 
 ## The Figure tab of the Share dialog. A mark is a place in the run that has a caption.
 
-makingFigure = Creating the figure …
+makingFigure = Loading the figure …
 figureEnds =
     .first = Starts at
     .last = Ends at
@@ -76,40 +56,47 @@ captionHints =
     .text = Text (optional)
 includeCaption = Include caption { $number }, at { $time }
 restoreCaption = Restore the suggestion
-figureFormats =
-    .markdown = Markdown
-    .html = HTML
 figureObstacles =
-    .tooManyPartitions = A figure can show at most { $partitions } partitions, and this cluster has more. Embed has no
-        such limit.
-    .tooManyEvents = This range has too much activity. A figure can hold at most { $events } events, and the same number
-        of steps around them. Start later or end earlier.
-    .notReproduced = This range could not be turned into a story. Choose a different range, or use Embed.
+    .tooManyPartitions = A figure can show at most { $partitions } partitions, and this cluster has more. Share “This
+        moment” instead.
+    .tooManyEvents = This range has too much activity. A figure can hold at most { $positions } events, and the same
+        number of steps around them. Start later or end earlier.
+    .notReproduced = This range could not be turned into a story. Choose a different range, or share “This moment”.
+figureFailed = The figure could not be loaded: { $detail }
 playFirst = Nothing has happened yet. Close this dialog, send a record or crash a broker, and come back.
-withoutComparison = A figure shows only one run. To share the comparison, use Embed.
-slowFigure = This run will take a while to compute in your readers’ browsers. To make it start immediately, record it by
-    running npx highwater-playground record on your pages.
-firstFigure = First figure on this site?
+withoutComparison = A figure shows only one run. The comparison is under “This moment”.
+slowFigure = Readers’ browsers will take a while to compute this run. A picture or a GIF appears at once, and so does a
+    figure in your docs after npx highwater-playground record.
 
-# Follows the commands of `install`.
-loadScript = It prints the lines that load the element. Add them to your pages once.
-
-## The Embed tab of the Share dialog.
+## The formats, where each works, and the code to embed.
 
 format = Format
 formats =
-    .html = HTML
-    .mdx = MDX
-    .markdown = Markdown fence
+    .link = Link
     .iframe = iframe
+    .picture = Picture
+    .gif = GIF
+    .markdown = Markdown
+    .html = HTML
+uses =
+    .link = Works in any chat, email or ticket. The link contains the run, so nothing is stored on a server.
+    .iframe = Plays inside a wiki or blog that allows iframes.
+    .picture = Works wherever an image does: a README, a wiki, a chat or a slide.
+    .gif = Plays in a loop in a README, a wiki, a chat or a slide.
+    .markdown = Plays in a docs site such as MkDocs, VitePress or Docusaurus. For GitHub, use a picture or a GIF.
+    .html = Plays in any page that you can add a script to.
+    .story = The whole run as story text, including your actions. You can edit it, save it, and run it on the command
+        line.
+    .text = The event log for a time range.
+    .diagram = The messages in a time range as a Mermaid diagram, which GitHub and many documentation tools can render.
+textToCopy = The text to copy
 folder = Where does your site serve the files?
 
-# Followed by two commands.
-install = To add Highwater’s files to your site, run this in the site’s folder:
+install = Run this command in your site’s folder. It prints the remaining steps.
+firstTime = Set up your site
+buildPackage = Build the package by running npm run package in Highwater’s source folder, and copy the resulting file to
+    your site.
 
-# Like `install`, where the package has no address to be installed from.
-installLocal = To add Highwater’s files to your site, build the package by running npm run package in Highwater’s source
-    folder. Copy the resulting file to your site’s folder, and run:
 otherOrigin = A page on another site can load them only if this server allows it (CORS). An iframe doesn’t have this
     restriction.
 onlyLocal = This address works only on your computer. Your readers need an address on your site, such as /highwater/.
@@ -125,17 +112,13 @@ replace = Replace the names
 keep = Share with my names
 pastedNamesTitle = Your cluster, with names replaced
 
-## The Picture tab of the Share dialog.
+## Pictures and GIFs.
 
-extent = What to show
-moment = This moment
-interval = An interval
 dark = Dark background
 speed = GIF speed
-gifDuration = The GIF plays for { $seconds } s (the limit is { $most } s). SVG and PNG show one picture per caption.
-intervalReversed = The interval ends before it starts.
+gifPreview = Preview ({ $seconds } s)
+everyCaption = One picture for each caption
 download = Download { $format }
-downloadGif = Animated GIF …
 loading = Loading the encoder …
 encoding = Creating the file
 stop = Stop

@@ -1,48 +1,27 @@
 # en: 6d100e06
 title = Compartir
-# en: f6841564
+# en: fa1230c1
 tabs =
-    .link = Enlace
+    .moment = Este momento
     .figure = Figura
-    .picture = Imagen
-    .embed = Insertar
     .more = Más
-# en: 3fd3ba53
-introductions =
-    .link = Abre esta historia en este momento, con todo lo que hiciste. El enlace contiene la historia y tus acciones;
-        no se guarda nada en un servidor.
-    .figure = Una figura para tu documentación, con un control deslizante y tus explicaciones. Edítalas, copia el código y
-        pégalo en una página.
-    .embed = El propio Highwater en tu página, en este momento, para que los lectores sigan jugando. Hasta que carga, ven
-        su imagen.
-    .story = Toda la ejecución como texto de historia, con tus acciones. Puedes editarlo, guardarlo y ejecutarlo en la
-        línea de comandos.
-    .picture = Para un README, una wiki, un chat o una diapositiva: el escenario y su explicación en un archivo que no
-        necesita scripts.
-    .text = Los eventos entre dos instantes.
-    .diagram = Los mensajes entre dos instantes como diagrama de Mermaid, que GitHub y muchas herramientas de
-        documentación dibujan.
-# en: 0154a99d
-contentLabels =
-    .link = El enlace
-    .figure = El código para pegar
-    .embed = El código para pegar
-    .story = La historia
-    .picture = La imagen como SVG
-    .text = El texto
-    .diagram = El diagrama
-# en: 5055d70f
+# en: a17eee09
+aboutMoment = El simulador tal como está ahora, con todo lo que hiciste. Para elegir un intervalo y escribir tus propias
+    explicaciones, abre Figura.
+# en: ebd32b83
+aboutFigure = Elige un intervalo y edita sus explicaciones. Todos los formatos las usan.
+# en: 5a0f4785
 copyButtons =
     .link = Copiar enlace
-    .figure = Copiar figura
-    .embed = Copiar código
-    .story = Copiar historia
+    .iframe = Copiar iframe
     .picture = Copiar SVG
+    .markdown = Copiar Markdown
+    .html = Copiar HTML
+    .story = Copiar historia
     .text = Copiar texto
     .diagram = Copiar diagrama
-# en: 24df2190
-localFileNote = Este enlace apunta a un archivo de tu equipo. La parte que empieza por # se abre en cualquier copia de
-    Highwater.
+# en: bccb1a85
+localLink = Este enlace solo funciona en tu equipo. Compártelo desde una versión publicada del simulador.
 # en: b1f54f3d
 copied = Copiado.
 # en: 098e7289
@@ -71,8 +50,6 @@ tooLong = Esta ejecución es demasiado larga para un enlace. Puedes copiar su hi
 emptyInterval = No pasó nada entre estos instantes.
 # en: 49f00c38
 ownStory = Una historia mía
-# en: 8475979a
-characterCount = { $letters } caracteres
 # en: acf61990
 otherFormats =
     .story = Historia
@@ -81,12 +58,31 @@ otherFormats =
 
 # en: ace99c53
 format = Formato
-# en: 41c07f5d
+# en: bab1d8cd
 formats =
-    .html = HTML
-    .mdx = MDX
-    .markdown = Bloque Markdown
+    .link = Enlace
     .iframe = iframe
+    .picture = Imagen
+    .gif = GIF
+    .markdown = Markdown
+    .html = HTML
+# en: c6ce495c
+uses =
+    .link = Funciona en cualquier chat, correo o ticket. El enlace contiene la ejecución; no se guarda nada en un
+        servidor.
+    .iframe = Se reproduce dentro de una wiki o un blog que admita iframes.
+    .picture = Funciona donde se admita una imagen: un README, una wiki, un chat o una diapositiva.
+    .gif = Se reproduce en bucle en un README, una wiki, un chat o una diapositiva.
+    .markdown = Se reproduce en sitios de documentación como MkDocs, VitePress o Docusaurus. Para GitHub, usa una imagen
+        o un GIF.
+    .html = Se reproduce en cualquier página a la que puedas añadir un script.
+    .story = Toda la ejecución como texto de historia, con tus acciones. Puedes editarlo, guardarlo y ejecutarlo en la
+        línea de comandos.
+    .text = Los eventos entre dos instantes.
+    .diagram = Los mensajes entre dos instantes como diagrama de Mermaid, que GitHub y muchas herramientas de
+        documentación dibujan.
+# en: 76e20a02
+textToCopy = El texto para copiar
 # en: 5a0b07b2
 folder = ¿Dónde sirve tu sitio los archivos?
 # en: b149e7d3
@@ -98,11 +94,12 @@ onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan u
 minimalControls = Solo con la barra de tiempo
 # en: 32e88d3b
 withScript = Con la etiqueta script
-# en: a66e9ba0
-install = Para añadir los archivos de Highwater a tu sitio, ejecuta esto en su carpeta:
-# en: 8b87ca0a
-installLocal = Para añadir los archivos de Highwater a tu sitio, crea el paquete con npm run package en la carpeta de su
-    código fuente. Pon ese archivo en la carpeta de tu sitio y ejecuta:
+# en: f85e9cf5
+install = Ejecuta este comando en la carpeta de tu sitio. Te indicará los pasos que faltan.
+# en: 8be801c6
+firstTime = Prepara tu sitio
+# en: 88964b98
+buildPackage = Crea el paquete con npm run package en la carpeta del código de Highwater, y lleva el archivo a tu sitio.
 
 # en: 8d03e0ec
 warning = Esta ejecución tiene los nombres de tus topics y racks. Quien reciba un enlace, un código insertado o una
@@ -116,24 +113,16 @@ keep = Compartir con mis nombres
 # en: 0b30248a
 pastedNamesTitle = Tu clúster, con otros nombres
 
-# en: ff9b8429
-extent = Qué mostrar
-# en: 122dc0fd
-moment = Este momento
-# en: 5d10c450
-interval = Un intervalo
 # en: fe57f106
 dark = Fondo oscuro
 # en: 3099170b
 speed = Velocidad del GIF
-# en: 6bad40ba
-gifDuration = El GIF dura { $seconds } s; el límite es { $most } s. SVG y PNG muestran una imagen por cada explicación.
-# en: 13a421e2
-intervalReversed = El intervalo termina antes de empezar.
+# en: 58bac065
+gifPreview = Vista previa ({ $seconds } s)
+# en: 251f44dc
+everyCaption = Una imagen por explicación
 # en: 9281a443
 download = Descargar { $format }
-# en: ede1aa31
-downloadGif = GIF animado …
 # en: ab36563c
 loading = Cargando el codificador …
 # en: bd1ec39a
@@ -171,8 +160,8 @@ gifTooLong = El GIF duraría { $seconds } s, y el límite es { $most } s. Elige 
 # en: 5028d3b4
 tooManyPixels = La imagen tendría { $width } × { $height } píxeles, y el límite es { $millions } millones. Un SVG no
     tiene ese límite.
-# en: a9767060
-makingFigure = Creando la figura …
+# en: 85b129b3
+makingFigure = Cargando la figura …
 # en: 59ecb38b
 figureEnds =
     .first = Empieza en
@@ -191,25 +180,19 @@ captionHints =
 includeCaption = Incluir la explicación { $number }, en { $time }
 # en: 89ef1d83
 restoreCaption = Restaurar la propuesta
-# en: a8a2272f
-figureFormats =
-    .markdown = Markdown
-    .html = HTML
-# en: e702a3ab
+# en: 24e67b00
 figureObstacles =
-    .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Insertar no
-        tiene ese límite.
-    .tooManyEvents = En este intervalo pasan demasiadas cosas: una figura admite como máximo { $events } eventos, y otros
-        tantos pasos cerca de ellos. Empieza más tarde o termina antes.
-    .notReproduced = No se pudo escribir este intervalo como historia. Elige otro, o usa Insertar.
+    .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Comparte
+        «Este momento».
+    .tooManyEvents = Este intervalo tiene demasiada actividad. Una figura admite como máximo { $positions } eventos, y
+        otros tantos pasos a su alrededor. Empieza más tarde o termina antes.
+    .notReproduced = No se pudo convertir este intervalo en una historia. Elige otro, o comparte «Este momento».
+# en: b8b88cb5
+figureFailed = No se pudo cargar la figura: { $detail }
 # en: c12955d5
 playFirst = Aún no ha pasado nada. Cierra este diálogo, envía un registro o tumba un broker, y vuelve.
-# en: 029c1cf4
-withoutComparison = Una figura muestra una sola ejecución. Para compartir la comparación, usa Insertar.
-# en: 8d1e1782
-slowFigure = El navegador de tus lectores tardará un poco en calcular esta ejecución. Con una grabación empieza al
-    instante: ejecuta npx highwater-playground record sobre tus páginas.
-# en: 694bb893
-firstFigure = ¿Es la primera figura de este sitio?
-# en: 24048fcc
-loadScript = Imprime las líneas que cargan el elemento en tus páginas. Añádelas una sola vez.
+# en: 304ad356
+withoutComparison = Una figura solo muestra una ejecución. La comparación está en «Este momento».
+# en: b4393264
+slowFigure = Los navegadores de tus lectores tardarán en calcular esta ejecución. Una imagen o un GIF aparece al
+    instante, igual que una figura de tu documentación tras npx highwater-playground record.

@@ -6,7 +6,7 @@ const CAPTION = /(?:say +[\w-]+|when +"[^"]*") +("(?:\\.|[^"\\])*"|“.*?”)(?:
 const BROKERS = /cluster .*?brokers=(\d+)/i;
 const MAX_ROWS = 8;
 
-/** Typical heights in px: of a stage without its brokers in each of the style's four ranges of width, and of a broker. */
+/** Typical heights in px: of a stage without its brokers in the style's four ranges of width, and of a broker. */
 const STAGE = [143, 133, 113, 131];
 const ROW = 55;
 const SLIDER = 40;

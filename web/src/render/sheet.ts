@@ -27,7 +27,7 @@ export const remOf = (px: number): string => `${(rem.scale * px) / 16}rem`;
 export function fitRemTo(root: ShadowRoot, signal: AbortSignal): void {
   const rescale = () => {
     const rootSize = fontSizeOf(document.documentElement);
-    if (!rootSize || rootSize === rem.rootSize) return;
+    if (!root.isConnected || !rootSize || rootSize === rem.rootSize) return;
     const pageSize = Math.min(rootSize, fontSizeOf(root.host.parentElement ?? document.documentElement));
     const before = rem.scale;
     rem = { scale: Math.max(pageSize, readersFontSize(root)) / rootSize, rootSize };

@@ -1,4 +1,4 @@
-// The element in a writer's page: stories as generators write them, story files, errors, Share → Embed, and the
+// The element in a writer's page: stories as generators write them, story files, errors, Share, and the
 // gallery.
 
 import assert from 'node:assert/strict';
@@ -131,19 +131,18 @@ test('an embed opens in full at its moment, where Share gives a frame and rememb
   await shown(full);
   assert.equal(await of(full, 'position'), position);
 
-  const openEmbedTab = async () => {
+  const shareAsFrame = async () => {
     await full.getByRole('button', { name: 'Share' }).first().click();
-    await full.getByRole('tab', { name: 'Embed' }).click();
+    await full.getByRole('button', { name: 'iframe', exact: true }).click();
     await full.locator('.share-preview').waitFor();
   };
   const folder = full.getByLabel('Where does your site serve the files?');
-  await openEmbedTab();
+  await shareAsFrame();
   assert.equal(await folder.inputValue(), '/some/where/');
   await folder.fill(` "${site.address}highwater-playground.js" `);
   await full.getByText('works only on your computer').waitFor();
-  await full.getByRole('radio', { name: 'iframe' }).check();
   await full.reload();
-  await openEmbedTab();
+  await shareAsFrame();
   await outcomes(page, await full.locator('.share textarea').inputValue());
   await shown(page.frameLocator('iframe'));
   assert.equal(await of(page.frames()[1], 'position'), position);

@@ -23,19 +23,17 @@ const files = join(project, 'highwater');
 shell('npx highwater-playground copy highwater', project);
 cpSync(join(import.meta.dirname, 'sites/html'), project, { recursive: true });
 
-/** @type {Record<string, string>} */
-const formats = { mdx: 'MDX', adoc: 'HTML' };
-
-/** By generator, the code that Share → Embed gives for one moment. */
+/** By generator, the code that Share gives for one moment. */
 const shared = await visit(files, {}, async (page, address) => {
   await page.goto(`${address}?story=replication_factor_one&at=gone`);
   const { position } = await looksAt(page.locator('highwater-playground'));
   await page.getByRole('button', { name: 'Share' }).first().click();
-  await page.getByRole('tab', { name: 'Embed' }).click();
+  await page.getByRole('button', { name: 'HTML', exact: true }).click();
   await page.locator('.share-preview').waitFor();
   const code = new Map();
   for (const [name, { dialect, base = '/', addsBase, served = 'highwater' }] of Object.entries(generators)) {
-    await page.getByRole('radio', { name: formats[dialect.extension] ?? 'Markdown fence' }).check();
+    await page.getByRole('button', { name: dialect.extension === 'adoc' ? 'HTML' : 'Markdown', exact: true }).click();
+    await page.getByLabel('Include the script tag').check();
     await page.getByLabel('Where does your site serve the files?').fill((addsBase ? '/' : base) + served);
     await page.getByLabel('Include the script tag').setChecked(name !== 'vitepress');
     code.set(name, await page.locator('.share textarea').inputValue());

@@ -63,7 +63,7 @@ export const formsOf = ({ numbered }) => ['fence', ...(numbered ? ['numbered'] :
 /**
  * File names and texts.
  * @param {import('./generators.mjs').Generator} generator
- * @param {string} pasted Code from Share → Embed.
+ * @param {string} pasted Code from Share.
  */
 export function pagesOf(generator, pasted) {
   const { dialect, numbered = '', src = 'payments.story', home = 'index' } = generator;

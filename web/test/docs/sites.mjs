@@ -24,7 +24,7 @@ export function configurationOf(name) {
  * Returns the folders of the site's pages and of its output.
  * @param {string} name
  * @param {import('./generators.mjs').Generator} generator
- * @param {{ files: string, pasted: string }} input The folder that `copy` wrote, and code from Share → Embed.
+ * @param {{ files: string, pasted: string }} input The folder that `copy` wrote, and code from Share.
  */
 export function buildSite(name, generator, { files, pasted }) {
   const tool = install(generator.tool);

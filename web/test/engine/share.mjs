@@ -16,7 +16,7 @@ import { createServer } from 'vite';
  *   typeof import('../../src/engine/reel') & typeof import('./walk_recording') &
  *   typeof import('../../src/model/run/written_acts') & typeof import('../../src/engine/figure_positions') &
  *   typeof import('../../src/features/share/figure/draft') & typeof import('../../src/features/share/figure/edits') &
- *   typeof import('../../src/features/share/figure/code') &
+ *   typeof import('../../src/engine/figure_requests') & typeof import('../../src/features/share/embed') &
  *   typeof import('../../cli/examples') & typeof import('../../cli/figure_limits') &
  *   { words: import('../../src/text/words').Words, close: () => Promise<void> }
  * >}
@@ -49,7 +49,8 @@ export async function loadShare() {
       'model/run/written_acts.ts',
       'features/share/figure/draft.ts',
       'features/share/figure/edits.ts',
-      'features/share/figure/code.ts',
+      'engine/figure_requests.ts',
+      'features/share/embed.ts',
       '../cli/examples.ts',
       '../cli/figure_limits.ts',
     ].map(load),

@@ -65,16 +65,16 @@ test('a change is chosen from the menu; its link and embeds show the same compar
 
   await control(page, 'Share').click();
   const content = page.locator('dialog.share textarea');
-  await page.locator('.share-length').waitFor();
+  await page.getByRole('button', { name: 'Copy link', disabled: false }).waitFor();
   const link = await content.inputValue();
-  await page.getByRole('tab', { name: 'Picture' }).click();
+  await control(page, 'Picture').click();
   const pictured = await page.locator('.share-preview text').allTextContents();
   for (const outcome of OUTCOMES) assert.ok(pictured.includes(`In the end: ${outcome}`), outcome);
   assert.equal(pictured.filter((words) => words === 'broker 2').length, 2);
-  await page.getByRole('tab', { name: 'Embed' }).click();
+  await control(page, 'HTML').click();
   assert.ok((await content.inputValue()).includes(`link="${new URL(link).hash}"`));
   assert.deepEqual(await outcomes(page.locator('.share-preview')), OUTCOMES);
-  await page.getByRole('radio', { name: /Markdown/ }).check();
+  await control(page, 'Markdown').click();
   assert.match(await content.inputValue(), /at="62\d{4}us" what-if="acks=all"/);
   await page.keyboard.press('Escape');
   await control(page, 'Close').click();

@@ -72,11 +72,18 @@ const onDemand = [
   {
     async start(page) {
       await control(page, 'Share').click();
-      await page.getByRole('tab', { name: 'Picture' }).click();
+      await control(page, 'Picture').click();
       await control(page, 'Download PNG').click();
     },
     isDone: sees((page) => page.getByText(/Downloaded .*\.png/)),
     retry: (page) => control(page, 'Download PNG').click(),
+  },
+  {
+    async start(page) {
+      await control(page, 'Share').click();
+      await page.getByRole('tab', { name: 'Figure' }).click();
+    },
+    isDone: sees((page) => page.locator('.share-preview .figure-caption')),
   },
   { start: (page) => control(page, 'Learn').click(), isDone: sees((page) => page.locator('.course [data-level]')) },
   tool('Story text', editor),

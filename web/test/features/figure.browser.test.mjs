@@ -176,7 +176,7 @@ test('a sweep without a recording is computed by the engine, and `at` moves its 
 });
 
 for (const width of [390, 740]) {
-  test(`a loading figure shows its first caption in place of its source, at about its height: ${width} px`, async () => {
+  test(`a loading figure shows its first caption, not its source, at about its height: ${width} px`, async () => {
     const { html } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
     let release = () => {};
     const held = new Promise((resolve) => (release = () => resolve(null)));

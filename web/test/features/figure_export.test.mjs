@@ -3,6 +3,7 @@
 // HIGHWATER_SEEDS=200 takes more runs of free play.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { engine, Page, share } from '../engine/page_in_node.mjs';
 import { seeded } from '../engine/random.mjs';
@@ -11,12 +12,12 @@ import { SESSION_KINDS } from '../engine/random_sessions.mjs';
 after(() => share.close());
 
 /** @typedef {InstanceType<typeof share.FigureDraft>} Draft */
+/** @typedef {Awaited<ReturnType<Draft['make']>>} Made */
 
 const SECOND = 1_000_000;
 
 /** A stand-in for the tab's storage, which keeps JSON. */
-function newStorage() {
-  let json = 'null';
+function newStorage(json = 'null') {
   return {
     read: () => JSON.parse(json),
     /** @param {string} _key @param {unknown} value */
@@ -27,6 +28,21 @@ function newStorage() {
   };
 }
 
+/** Like the dialog's worker, it works on a replay of the run. @param {Page} page @param {Draft} draft */
+async function make(page, draft) {
+  const replay = page.store.read((run) => share.Run.fromSaved(engine, run.story, run.toSaved())) ?? assert.fail();
+  const made = await draft.make(
+    async (request) => /** @type {never} */ (share.respond(engine, () => replay.session, request)),
+  );
+  replay.free();
+  return made;
+}
+
+/** @param {Page} page @param {Made} made */
+function storyOf(page, made) {
+  return typeof made === 'string' ? assert.fail(`${made} for\n${page.store.storyText}`) : made.story;
+}
+
 /** @param {Page} page */
 const draftOf = (page, storage = newStorage()) =>
   new share.FigureDraft(page.store, page.shownRun, new share.FigureEdits(storage));
@@ -34,9 +50,11 @@ const draftOf = (page, storage = newStorage()) =>
 /** @param {Draft} draft */
 const headlines = (draft) => draft.marksInRange.map((mark) => draft.captionOf(mark).headline);
 
-/** The story that `check` finds in the pasted code. @param {Draft} draft @param {'markdown' | 'html'} format */
-function pasted(draft, format, path = 'page.md') {
-  const text = `# A page\n\n${share.figureCode(format, draft.story)}\nWith \`code\` below.\n`;
+/** The story that `check` finds in the pasted code. @param {string} story @param {'markdown' | 'html'} format */
+function pasted(story, format, path = 'page.md') {
+  const embed = { story, description: '', height: 0, folder: '/', withScript: false, link: '' };
+  const code = share.embedCode(share.words, format, { ...embed, controls: 'figure' });
+  const text = `# A page\n\n${code}\nWith \`code\` below.\n`;
   const examples = share.findExamples(/** @type {never} */ ({ path, text }));
   assert.deepEqual(
     examples.map(({ attributes }) => attributes.controls),
@@ -59,11 +77,11 @@ function logsAndTally(session, position) {
 
 /**
  * Applies what `check` applies to a figure, and compares the figure's end with a position of the run.
- * @param {Page} page @param {Draft} draft
+ * @param {Page} page @param {Draft} draft @param {number} [position] By default, that of the last caption.
+ * @param {Made} [made]
  */
-function checkFigure(page, draft, position = draft.marksInRange.at(-1)?.position ?? 0) {
-  assert.equal(draft.obstacle, null, `no figure for\n${page.store.storyText}`);
-  const story = pasted(draft, 'markdown');
+async function checkFigure(page, draft, position, made) {
+  const story = pasted(storyOf(page, made ?? (await make(page, draft))), 'markdown');
   assert.doesNotThrow(() => engine.checkStory(story), story);
   share.checkFigureLimits(engine, story);
   const session = engine.open(story);
@@ -72,7 +90,7 @@ function checkFigure(page, draft, position = draft.marksInRange.at(-1)?.position
   session.free();
   assert.deepEqual(
     shown,
-    page.store.read((run) => logsAndTally(run.session, position)),
+    page.store.read((run) => logsAndTally(run.session, position ?? draft.marksInRange.at(-1)?.position ?? 0)),
     story,
   );
   assert.equal(captions.at(-1)?.position, end.position);
@@ -93,7 +111,7 @@ async function playLoss() {
 test('a loss with acks=1 becomes a short story with one producer, and captions for send, crash and loss', async () => {
   const page = await playLoss();
   const draft = draftOf(page);
-  const { story } = checkFigure(page, draft, page.shownRun.position);
+  const { story } = await checkFigure(page, draft, page.shownRun.position);
   assert.match(
     headlines(draft).join('\n'),
     /^Broker 1 is the leader.*\n.*record D.*\n.*crashed.*\n.*Broker 2 is now the leader.*D is lost\.$/,
@@ -105,7 +123,9 @@ test('a loss with acks=1 becomes a short story with one producer, and captions f
 });
 
 test('any text survives as a caption, in Markdown and in HTML', async () => {
-  const draft = draftOf(await playLoss());
+  const page = await playLoss();
+  const draft = draftOf(page);
+  await make(page, draft);
   const texts = [
     'a "quote", a \\ and a \\n # no comment',
     '`code` and ```\n```\n---\n\n~~~ fences',
@@ -113,9 +133,10 @@ test('any text survives as a caption, in Markdown and in HTML', async () => {
     '“curly” ‘quotes’ – it’s {{ x }} $& key=value 日本語 🙂',
   ];
   draft.marksInRange.forEach((mark, i) => {
-    draft.editCaption(mark, { headline: texts[i], text: `${texts[i]}\r\n\tnext` });
+    draft.edits.change(mark.key, { headline: texts[i], text: `${texts[i]}\r\n\tnext` });
   });
-  for (const story of [pasted(draft, 'markdown'), pasted(draft, 'html'), pasted(draft, 'html', 'page.html')]) {
+  const edited = storyOf(page, await make(page, draft));
+  for (const story of [pasted(edited, 'markdown'), pasted(edited, 'html'), pasted(edited, 'html', 'page.html')]) {
     const session = engine.open(story);
     const found = session.timeline(0).captions.map(({ headline, text }) => [headline, text]);
     session.free();
@@ -124,34 +145,36 @@ test('any text survives as a caption, in Markdown and in HTML', async () => {
       texts.map((text) => [text, `${text}\n\tnext`]),
     );
   }
-  for (const mark of draft.marks) draft.editCaption(mark, { headline: '', text: '' });
-  engine.checkStory(draft.story);
+  for (const mark of draft.marks) draft.edits.change(mark.key, { headline: '', text: '' });
+  engine.checkStory(storyOf(page, await make(page, draft)));
 });
 
 test('edits outlast another range, a reload and more play, and do not reach another branch', async () => {
   const page = await playLoss();
   const storage = newStorage();
   const draft = draftOf(page, storage);
+  await make(page, draft);
   const [, sent, crashed, lost] = draft.marks;
   assert.ok(sent && crashed && lost);
-  draft.editCaption(sent, { headline: 'Sent.' });
-  draft.editCaption(lost, { headline: 'Gone.' });
+  draft.edits.change(sent.key, { headline: 'Sent.' });
+  draft.edits.change(lost.key, { headline: 'Gone.' });
   draft.include(crashed, false);
   draft.moveEnd('first', 3);
-  assert.doesNotMatch(checkFigure(page, draft).story, /Sent\./);
+  assert.doesNotMatch((await checkFigure(page, draft)).story, /Sent\./);
   draft.moveEnd('first', 1);
-  const saidIn = (/** @type {Draft} */ one) => checkFigure(page, one).captions.map(({ headline }) => headline);
-  assert.deepEqual(saidIn(draft), ['Sent.', 'Gone.']);
-  assert.deepEqual(saidIn(draftOf(page, storage)), ['Sent.', 'Gone.']);
+  const saidIn = async (/** @type {Draft} */ one) =>
+    (await checkFigure(page, one)).captions.map(({ headline }) => headline);
+  assert.deepEqual(await saidIn(draft), ['Sent.', 'Gone.']);
+  assert.deepEqual(await saidIn(draftOf(page, storage)), ['Sent.', 'Gone.']);
 
   await page.send({ kind: 'act', line: 'start b1' });
   await page.wait(5 * SECOND);
-  assert.deepEqual(saidIn(draftOf(page, storage)).slice(1, 3), ['Sent.', 'Gone.']);
+  assert.deepEqual((await saidIn(draftOf(page, storage))).slice(1, 3), ['Sent.', 'Gone.']);
 
   await page.send({ kind: 'go', position: sent.position + 1 });
   await page.send({ kind: 'act', line: 'crash b3' });
   await page.wait(12 * SECOND);
-  const onBranch = saidIn(draftOf(page, storage));
+  const onBranch = await saidIn(draftOf(page, storage));
   assert.ok(onBranch.includes('Sent.') && !onBranch.includes('Gone.'), onBranch.join('\n'));
 });
 
@@ -163,10 +186,44 @@ test('the proposed range fits the limits, and a range that does not fit says so'
   await page.send({ kind: 'act', line: 'crash b1' });
   await page.wait(11 * SECOND);
   const draft = draftOf(page);
-  checkFigure(page, draft, page.shownRun.position);
+  await checkFigure(page, draft, page.shownRun.position);
   assert.ok(draft.marksInRange.length > 1);
   draft.moveEnd('first', 0);
-  assert.deepEqual([draft.obstacle, draft.story], ['tooManyEvents', '']);
+  assert.equal(await make(page, draft), 'tooManyEvents');
+});
+
+test('of a long run, the time around the last fault is proposed', async () => {
+  const page = await playLoss();
+  await page.send({ kind: 'act', line: 'start b1' });
+  await page.wait(100 * SECOND);
+  const faultTime = page.shownRun.time;
+  await page.send({ kind: 'act', line: 'crash b2' });
+  await page.wait(100 * SECOND);
+  await page.send({ kind: 'send-record', partition: 'orders-0', acks: 'all' });
+  await page.wait(2 * SECOND);
+  const draft = draftOf(page);
+  const { story } = await checkFigure(page, draft);
+  assert.match(story, /^begin$.*^expect b2 state=down$.*^expect orders-0 leader=[13]/ms);
+  for (const { time } of draft.marksInRange) assert.ok(Math.abs(time - faultTime) < 30 * SECOND, story);
+});
+
+test('a figure and a draft of 0.4.0 open whole', async () => {
+  const released = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
+  const page = new Page();
+  await page.openLink(released.link.replace('index.html', ''));
+  const storage = newStorage(Object.values(released.sessionStorage)[0]);
+  const { captions } = await checkFigure(page, draftOf(page, storage));
+  assert.equal(captions.at(-1)?.headline, 'Our “order” is <b>gone</b>.');
+  for (const text of [released.markdown, released.html]) {
+    const story = share.findExamples(/** @type {never} */ ({ path: 'page.md', text }))[0]?.story?.text ?? '';
+    engine.checkStory(story);
+    share.checkFigureLimits(engine, story);
+    // The draft has a chosen range, and leaves a caption out.
+    assert.deepEqual(
+      captions.map(({ id }) => id),
+      story.match(/(?<=^say )\S+/gm),
+    );
+  }
 });
 
 test('a story keeps its captions, and what was done to it is narrated', async () => {
@@ -174,14 +231,14 @@ test('a story keeps its captions, and what was done to it is narrated', async ()
   page.store.open({ name: 'acks_1_record_is_lost_when_its_leader_dies' });
   const written = page.shownRun.timeline.captions.map(({ headline }) => headline);
   assert.deepEqual(
-    checkFigure(page, draftOf(page)).captions.map(({ headline }) => headline),
+    (await checkFigure(page, draftOf(page))).captions.map(({ headline }) => headline),
     written,
   );
   await page.send({ kind: 'next' });
   await page.wait(1_234);
   await page.send({ kind: 'act', line: 'crash b3' });
   await page.wait(11 * SECOND);
-  const { captions } = checkFigure(page, draftOf(page), page.shownRun.position);
+  const { captions } = await checkFigure(page, draftOf(page), page.shownRun.position);
   assert.equal(captions[0]?.headline, written[0]);
   assert.match(captions.at(-1)?.headline ?? '', /roker 3/);
 });
@@ -192,7 +249,7 @@ test('a pasted cluster becomes a figure', async () => {
   await page.untilComputed();
   await page.send({ kind: 'act', line: 'crash b11' });
   await page.wait(11 * SECOND);
-  checkFigure(page, draftOf(page), page.shownRun.position);
+  await checkFigure(page, draftOf(page), page.shownRun.position);
 });
 
 /** Free play with a few presses of what the stage offers. @param {number} seed */
@@ -241,14 +298,15 @@ test('the figure of any run of free play passes check, and ends with its logs an
   for (let seed = 1; seed <= seeds; seed++) {
     const { page, random } = await playAtRandom(seed);
     const draft = draftOf(page);
-    const { story, captions } = checkFigure(page, draft, page.shownRun.position);
+    const { story, captions } = await checkFigure(page, draft, page.shownRun.position);
     assert.equal(story.match(/^say .*\n(focus .*\n)?expect /gm)?.length, captions.length, story);
     assert.doesNotThrow(() => share.recordAndWalk(engine, story), story);
     counts.withOneProducerLine += Number(story.match(/^producer producer/gm)?.length === 1);
     counts.lines += story.split('\n').length;
     // All that comes before a later start moves into the set-up.
     draft.moveEnd('first', random(draft.range.last + 1));
-    if (draft.obstacle !== 'tooManyEvents') checkFigure(page, draft, page.shownRun.position);
+    const later = await make(page, draft);
+    if (later !== 'tooManyEvents') await checkFigure(page, draft, page.shownRun.position, later);
     page.store.close();
   }
   context.diagnostic(JSON.stringify(counts));

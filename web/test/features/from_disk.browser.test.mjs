@@ -42,7 +42,7 @@ test('highwater.html: free play, the console, and a link that opens the same run
     await page.getByRole('log', { name: 'Commands and their output' }).getByText('PartitionCount: 1').waitFor();
 
     await control(page, 'Share').first().click();
-    await page.getByText('This link points to a file on your computer.').waitFor();
+    await page.getByText('This link works only on your computer.').waitFor();
     const link = await page.locator('.share textarea').inputValue();
     assert.ok(link.startsWith(`${files.page}#v1.`), link);
     const digest = await of(page, 'digest');

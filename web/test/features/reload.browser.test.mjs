@@ -131,8 +131,8 @@ for (const [name, body] of [
     await page.keyboard.press('Escape');
     await control(embed, 'Inspect').click();
     await control(embed, 'Share').click();
-    await embed.getByRole('tab', { name: 'Embed' }).click();
-    await embed.getByRole('radio', { name: 'iframe' }).check();
+    await control(embed, 'iframe').click();
+    await embed.getByLabel('Show only the time bar').uncheck();
     await page.keyboard.press('Escape');
     await control(embed, 'Your cluster').click();
     await control(embed, 'Try an example').click();

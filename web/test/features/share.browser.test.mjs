@@ -27,9 +27,12 @@ async function share(page, name) {
     await control(page, 'Share').click();
     await dialog(page).waitFor();
   }
-  const hasOwnTab = ['Link', 'Figure', 'Picture', 'Embed'].includes(name);
-  await tab(page, hasOwnTab ? name : 'More').click();
-  if (!hasOwnTab) await control(dialog(page), name).click();
+  if (name === 'Figure') {
+    await tab(page, name).click();
+    return dialog(page).locator('.figure-rail').waitFor();
+  }
+  await tab(page, ['Story', 'Text', 'Sequence'].includes(name) ? 'More' : 'This moment').click();
+  await control(dialog(page), name).click();
 }
 
 async function copy(page, name) {
@@ -82,13 +85,13 @@ test('a pasted embed shows picture and words without script, and the same moment
   await withPage(site, clipboard, async (page) => {
     await act(page);
     const here = [await of(page, 'position'), await of(page, 'digest')];
-    await share(page, 'Embed');
+    await share(page, 'HTML');
     await dialog(page).locator('highwater-playground .st-row').first().waitFor();
     const inPreview = await dialog(page)
       .locator('highwater-playground')
       .evaluate((element) => element.position);
     assert.equal(inPreview, here[0], 'the preview is at the moment');
-    const markup = await copy(page, 'Copy embed');
+    const markup = await copy(page, 'Copy HTML');
     const body = markup.replace(/^<script[^>]*><\/script>/, '');
 
     const context = await site.browser.newContext({ javaScriptEnabled: false });
@@ -139,8 +142,8 @@ test('the story, the picture, the text and the diagram are those of the run', as
     await share(page, 'Text');
     await dialog(page).getByRole('button', { name: 'The whole run' }).click();
     assert.match(await copy(page, 'Copy text'), /\d+\.\d{3} {2}Broker 3 crashed\./);
-    await dialog(page).getByLabel('To').fill('0');
-    await dialog(page).getByLabel('To').press('Tab');
+    await dialog(page).getByRole('spinbutton', { name: 'To' }).fill('0');
+    await dialog(page).getByRole('spinbutton', { name: 'To' }).press('Tab');
     assert.doesNotMatch(await content(page).inputValue(), /crashed/);
 
     await share(page, 'Sequence');
@@ -149,7 +152,7 @@ test('the story, the picture, the text and the diagram are those of the run', as
   });
 });
 
-test('a moment is saved as PNG and an interval as GIF, which can be stopped; the run stays where it is', async () => {
+test('a moment is saved as PNG and what led to it as GIF, which can be stopped; the run stays put', async () => {
   await withPage(site, desktop, async (page) => {
     await act(page);
     const here = [await of(page, 'position'), await of(page, 'digest')];
@@ -172,9 +175,9 @@ test('a moment is saved as PNG and an interval as GIF, which can be stopped; the
     const darkPaper = [0x15, 0x18, 0x1d, 255];
     assert.deepEqual([png.width, [...png.data.subarray(0, 4)], outside], [2 * width, darkPaper, 0]);
 
-    await control(page, 'Animated GIF …').click();
-    await control(page, 'The whole run').click();
-    await dialog(page).getByLabel('4×').check();
+    await share(page, 'GIF');
+    await dialog(page).getByLabel('The whole run').check();
+    await control(dialog(page), '4×').click();
     let downloads = 0;
     page.on('download', () => downloads++);
     // No frame can be drawn until the test lets it, so the GIF is still being made when Stop is pressed.
@@ -186,9 +189,7 @@ test('a moment is saved as PNG and an interval as GIF, which can be stopped; the
     await dialog(page).getByText('Stopped.').waitFor();
     await page.evaluate(() => delete Image.prototype.onload);
 
-    await dialog(page).getByLabel('From').fill('0.01');
-    await dialog(page).getByRole('spinbutton', { name: 'To' }).fill('0.011');
-    await page.keyboard.press('Tab');
+    await dialog(page).getByLabel('The whole run').uncheck();
     const gif = new GifReader(await saved('Download GIF'));
     const pixels = new Uint8Array(4 * gif.width * gif.height);
     gif.decodeAndBlitFrameRGBA(0, pixels);
@@ -215,10 +216,10 @@ test('by keyboard: tabs by arrows, Escape closes and gives the focus back', asyn
     await control(page, 'Share').focus();
     await page.keyboard.press('Enter');
     await dialog(page).waitFor();
-    await tab(page, 'Link').focus();
+    await tab(page, 'This moment').focus();
     await page.keyboard.press('ArrowRight');
     await page.keyboard.press('ArrowRight');
-    assert.equal(await tab(page, 'Picture').getAttribute('aria-selected'), 'true');
+    assert.equal(await tab(page, 'More').getAttribute('aria-selected'), 'true');
     const before = await of(page, 'position');
     await page.keyboard.press('.');
     assert.equal(await of(page, 'position'), before, 'keys of the page wait while the dialog is open');
@@ -236,7 +237,7 @@ for (const [name, options] of [
 ]) {
   test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
     await withBorrowedPage(site, options, site.firstStory, async (page) => {
-      for (const name of ['Link', 'Figure', 'Embed', 'Story', 'Picture', 'Text', 'Sequence']) {
+      for (const name of ['Link', 'Figure', 'HTML', 'Story', 'Picture', 'GIF', 'Text', 'Sequence']) {
         await share(page, name);
         assert.equal(await seriousViolations(page), '', name);
         const sideways = await dialog(page).evaluate((dialog) =>

@@ -2,7 +2,9 @@
 // Share → Figure, from the stage to a page of the writer's own.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { GifReader } from 'omggif';
 import { control, desktop, runText } from '../browser/controls.mjs';
 import { openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
 
@@ -27,7 +29,7 @@ async function openFigureTab(page) {
   await page.getByRole('tab', { name: 'Figure' }).click();
 }
 
-test('an edited caption reaches the preview and the pasted HTML, and outlives a reload', async (context) => {
+test('an edited caption reaches every output as text, and outlives a reload', async (context) => {
   const { page, problems } = await openPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] });
   context.after(() => page.close());
   /** @type {string[]} */
@@ -51,12 +53,39 @@ test('an edited caption reaches the preview and the pasted HTML, and outlives a 
   await shown(page);
   await openFigureTab(page);
   assert.equal(await headline.inputValue(), typed);
-  await control(page, 'HTML').click();
-  await control(page, 'Copy figure').click();
-  await page.getByText('Copied.').waitFor();
-  const embed = await openEmbed(site, await page.evaluate(() => navigator.clipboard.readText()));
+  await headline.focus();
+  /** @param {string} format */
+  const copy = async (format, name = format) => {
+    await control(page, format).click();
+    await control(page, `Copy ${name}`).click();
+    await page.getByText('Copied.').waitFor();
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+  const link = await copy('Link', 'link');
+  const body = (await copy('HTML')) + (await copy('iframe'));
+  assert.ok((await copy('Markdown')).includes(JSON.stringify(typed)));
+  const drawn = async () => (await page.locator('.share-preview text').allTextContents()).join(' ');
+  assert.match(await copy('Picture', 'SVG'), /&lt;\/script&gt;/);
+  assert.ok((await drawn()).startsWith(typed.replace('\n', ' ')));
+  await page.getByLabel('Ends at').selectOption('1');
+  await control(page, 'GIF').click();
+  await control(page, '4×').click();
+  const [gif] = await Promise.all([page.waitForEvent('download'), control(page, 'Download GIF').click()]);
+  assert.ok(new GifReader(readFileSync(await gif.path())).numFrames() > 2);
+  await page.getByRole('slider', { name: /^Preview/ }).press('Home');
+  assert.ok((await drawn()).startsWith(typed.replace('\n', ' ')));
+
+  const embed = await openEmbed(site, body);
   context.after(() => embed.page.close());
   assert.equal(await embed.page.locator(current).textContent(), typed);
+  assert.equal(await embed.page.frameLocator('iframe').locator(current).textContent(), typed);
+  await embed.page.goto(link);
+  assert.equal(await embed.page.locator(current).textContent(), typed);
+  // The playground explains a link that was cut short.
+  await embed.page.goto(link.slice(0, -20));
+  await embed.page.waitForURL((url) => url.search === '');
+  await embed.page.getByRole('alert').getByText(/link/).first().waitFor();
+
   await control(page, 'Restore the suggestion').click();
   assert.notEqual(await headline.inputValue(), typed);
   assert.deepEqual([...problems, ...embed.problems], []);
@@ -66,5 +95,22 @@ test('an edited caption reaches the preview and the pasted HTML, and outlives a 
   await runText(page, PASTED);
   await openFigureTab(page);
   await control(page, 'Replace the names').click();
-  assert.doesNotMatch(await page.getByLabel('The code to paste').inputValue(), /payroll|^$/);
+  assert.doesNotMatch(await copy('Markdown'), /payroll|^$/);
+});
+
+test('making a figure can be stopped and started again, and needs no worker if that is forbidden', async (context) => {
+  const { page, problems } = await openPage(site, desktop);
+  context.after(() => page.close());
+  await page.goto(site.firstStory);
+  await shown(page);
+  // A worker that never responds stands for a long run.
+  await page.evaluate('void (Worker.prototype.postMessage = () => {})');
+  await openFigureTab(page);
+  await control(page.getByRole('dialog'), 'Stop').click();
+  await page.getByText('Stopped.').waitFor();
+  assert.ok(await control(page, 'Copy link').isDisabled());
+  await page.evaluate('delete window.Worker');
+  await control(page, 'Try again').click();
+  await page.locator('.share-preview .figure-rail').waitFor();
+  assert.deepEqual(problems, []);
 });

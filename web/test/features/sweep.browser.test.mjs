@@ -37,7 +37,7 @@ test('What if moves an act of the run, and its link shows the same sweep', async
   assert.equal(await seriousViolations(page), '');
 
   await control(page, 'Share').click();
-  await page.locator('.share-length').waitFor();
+  await page.getByRole('button', { name: 'Copy link', disabled: false }).waitFor();
   const link = await page.locator('dialog.share textarea').inputValue();
   await page.keyboard.press('Escape');
   await control(page, 'Another change').click();

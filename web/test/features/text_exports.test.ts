@@ -162,7 +162,8 @@ describe('a text that tries to inject markup', () => {
     const markup = embedCode(englishWords, 'html', {
       folder: 'https://example.org/',
       withScript: true,
-      hasMinimalControls: true,
+      controls: 'minimal',
+      height: 640,
       link: '#v1.abc',
       story: '',
       at: '0us',

@@ -121,7 +121,7 @@ test("a story's page opens it in the playground, whose title follows it and whos
   await waitForEngine(page);
   assert.match(await page.title(), /^Factor de replicación 1.* · Highwater$/);
   await control(page, 'Compartir').click();
-  assert.equal(await page.locator('.share-page a').getAttribute('href'), storyPage);
+  assert.equal(await page.locator('.share-page').getAttribute('href'), storyPage);
   await page.keyboard.press('Escape');
   await link(page, 'Jugar').click();
   await page.waitForFunction(() => document.title.startsWith('Highwater: cómo'));

@@ -1,5 +1,5 @@
-// The Share dialog, which is loaded on demand. It offers the run in several formats, each as a text to copy. If the run
-// has names from a cluster that the user has pasted, the dialog first offers to replace them.
+// The Share dialog, which is loaded on demand. Its tab says what is shared, the moment on screen or a figure, and both
+// have the same outputs. If the run has names from a pasted cluster, the dialog first offers to replace them.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { packageUrl } from '../../engine/package_url';
@@ -10,50 +10,44 @@ import { noStorage, tabStorage } from '../../model/saved/tab_storage';
 import type { Store } from '../../model/store/store';
 import { button, choiceButtons, copyText, optionsFromLabels } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
+import { pageLabels } from '../../text/labels/page';
 import { shareLabels } from '../../text/labels/share';
 import { isOnSite, sitePage } from '../../text/site_pages';
-import type { Words } from '../../text/words';
 import style from './dialog.css?inline';
-import { embedTab, rememberedChoices } from './embed_tab';
-import type { FigureFormat } from './figure/code';
+import { captionFields } from './figure/captions';
+import { FigureEditor } from './figure/editor';
 import { FigureEdits } from './figure/edits';
 import figureStyle from './figure/figure.css?inline';
-import { FigureTab } from './figure/tab';
+import { embedOutput, linkOutput } from './live_outputs';
+import { type Choices, initialChoices, note, type Output, rememberChoices } from './output';
 import type { ShownComparison } from './picture/comparison_camera';
 import { PictureFiles } from './picture_files';
-import { type PictureChoices, pictureTab } from './picture_tab';
+import { gifOutput, pictureOutput } from './picture_outputs';
 import { SharedRun } from './shared_run';
-import { checkbox, rangeFields, type TabContent } from './tab_parts';
-import { formatEventLog, formatMermaid } from './text_exports';
+import { textOutput } from './text_exports';
 
-type Tab = keyof ReturnType<typeof shareLabels>['tabs'];
-/** The first four have a tab each, and the others share the tab *More*. */
-type Format = keyof ReturnType<typeof shareLabels>['copyButtons'];
+type Labels = ReturnType<typeof shareLabels>;
+type Tab = keyof Labels['tabs'];
+type Format = keyof Labels['uses'];
 
-const tabOf = (words: Words, format: Format): Tab => (format in shareLabels(words).tabs ? (format as Tab) : 'more');
+/** From this many steps on, playing a figure's story takes long enough to be noticed. */
+const SLOW_FIGURE_STEPS = 20_000;
 
 export class ShareDialog {
+  readonly #labels: Labels;
   readonly #dialog: TabbedDialog<Tab>;
   readonly #files: PictureFiles;
   readonly #figureEdits: FigureEdits;
-  private choices = {
-    format: 'link' as Format,
-    figureFormat: 'markdown' as FigureFormat,
-    embed: rememberedChoices(),
-    picture: { isInterval: false, theme: 'light', speed: 1, from: 0, to: 0 } as PictureChoices,
-    /** The times (µs) that the text and the diagram cover. */
-    range: { from: 0, to: 0 },
-    withRoutineMessages: false,
-    /** The user has agreed to share the pasted names, or the run has none. */
-    areNamesApproved: false,
-  };
-  /** Both are null while the dialog is closed. */
+  readonly #choices = initialChoices();
+  readonly #formats: Record<Tab, Format> = { moment: 'link', figure: 'link', more: 'story' };
+  #tab: Tab = 'moment';
+  /** The user has agreed to share the pasted names, or the run has none. */
+  #areNamesApproved = false;
+  /** Null while the dialog is closed. */
   #shared: SharedRun | null = null;
-  #figure: FigureTab | null = null;
-  /**
-   * The open tab's content, which is made anew when a choice changes. Null while the dialog asks about pasted names.
-   */
-  #content: TabContent | null = null;
+  #editor: FigureEditor | null = null;
+  /** It is made anew when a choice changes. Null while the dialog asks about pasted names. */
+  #output: Output | null = null;
   #status = '';
 
   constructor(
@@ -63,41 +57,39 @@ export class ShareDialog {
     private readonly onLinkCopied: (link: string) => void,
     private readonly comparisonOnScreen: () => ShownComparison | null,
   ) {
+    this.#labels = shareLabels(store.words);
     this.#files = new PictureFiles(store.words, (status) => this.#draw(status));
     this.#figureEdits = new FigureEdits(store.isFullPage ? tabStorage : noStorage);
     this.#dialog = new TabbedDialog(store.words, root, {
-      ...{ name: 'share', labels: shareLabels(store.words), style: style + figureStyle },
-      onTabChange: (tab) => this.#choose({ format: tab === 'more' ? 'story' : tab }),
+      ...{ name: 'share', labels: this.#labels, style: style + figureStyle },
+      onTabChange: (tab) => {
+        this.#tab = tab;
+        this.#choose();
+      },
       onClose: () => store.send({ kind: 'share', open: false }),
-      panel: () => (this.#content ? this.#tabPanel(this.choices.format, this.#content) : this.#pastedNamesPanel()),
+      panel: () => (this.#output ? this.#panel(this.#output) : this.#pastedNamesPanel()),
     });
   }
 
   open(): void {
-    const { shownRun: runOnScreen } = this.store.state;
-    if (runOnScreen === null) return;
+    const { shownRun } = this.store.state;
+    if (shownRun === null) return;
     this.#release();
-    const shared = new SharedRun(this.store, runOnScreen, this.comparisonOnScreen());
+    const shared = new SharedRun(this.store, shownRun, this.comparisonOnScreen());
     this.#shared = shared;
-    this.#figure = new FigureTab(shared, this.#figureEdits, () => this.#choose());
+    this.#files.title = shared.title;
+    this.#areNamesApproved = !this.store.showsPastedNames;
     void makeLink(this.store).then((link) => {
       shared.link = link;
       if (this.#shared === shared) this.#choose();
     });
-    const { captionStart, now, end } = shared.pictureTimes;
-    const theme = isDark(this.element) ? 'dark' : 'light';
-    this.#choose({
-      picture: { ...this.choices.picture, theme, from: captionStart, to: captionStart < now ? now : end },
-      range: { from: shared.textTimes.captionStart, to: shared.textTimes.now },
-      areNamesApproved: !this.store.showsPastedNames,
-    });
+    this.#choose({ isDark: isDark(this.element), from: shared.times.captionStart, to: shared.times.now });
   }
 
   /** Hides the dialog, stops any export in progress, and frees the copy of the run. It can be opened again. */
   close(): void {
     this.#release();
     this.#files.finish();
-    this.#choose();
   }
 
   /** Removes the dialog from the page for good. */
@@ -108,107 +100,137 @@ export class ShareDialog {
 
   #release(): void {
     this.#shared?.free();
-    this.#figure?.stop();
-    this.#shared = this.#figure = null;
+    this.#shared = this.#output = null;
+    this.#editor?.cancel();
+    this.#editor = null;
   }
 
-  /** Applies a change of the choices, if any, and shows the content for them. */
-  #choose(change: Partial<ShareDialog['choices']> = {}): void {
-    this.choices = { ...this.choices, ...change };
-    this.#content = this.#shared && this.choices.areNamesApproved ? this.#makeContent(this.#shared) : null;
+  /** Applies a change of the choices, if any, and shows the output for them. */
+  readonly #choose = (change: Partial<Choices> = {}): void => {
+    const shared = this.#shared;
+    if (shared === null) return;
+    Object.assign(this.#choices, change);
+    if (this.store.isFullPage) rememberChoices(change);
+    // `read` gives nothing if the engine panics.
+    if (this.#areNamesApproved)
+      this.#output = this.store.read(() => this.#makeOutput(shared)) ?? { error: this.#labels.failed };
     this.#draw();
-  }
+  };
 
   #draw(status = ''): void {
     this.#status = status;
-    this.#dialog.draw(this.#shared === null ? null : tabOf(this.store.words, this.choices.format));
+    this.#dialog.draw(this.#shared && this.#tab);
   }
 
-  #makeContent(shared: SharedRun): TabContent {
-    const { words } = shared.store;
-    const { format, figureFormat, embed, picture } = this.choices;
-    const choosePicture = (change: Partial<PictureChoices>) => this.#choose({ picture: { ...picture, ...change } });
-    if (format === 'link') return linkTab(words, pageAddress(words, this.element), shared.link, this.#storyPage());
-    if (format === 'figure' && this.#figure)
-      return this.#figure.content(figureFormat, (figureFormat) => this.#choose({ figureFormat }));
-    if (format === 'embed') return embedTab(shared, embed, (embed) => this.#choose({ embed }));
+  #makeOutput(shared: SharedRun): Output {
+    const form = { words: this.store.words, choices: this.#choices, choose: this.#choose };
+    const format = this.#formats[this.#tab];
     if (format === 'story') return { text: this.store.storyText ?? '' };
-    if (format === 'picture') return pictureTab(shared, picture, choosePicture, this.#files);
-    return this.#textOrDiagramTab(shared);
+    if (format === 'text' || format === 'diagram') return textOutput(form, shared, format);
+    if (this.#tab === 'figure') this.#editor ??= new FigureEditor(shared, this.#figureEdits, this.#choose);
+    const subject = this.#shownEditor?.result ?? shared;
+    if (typeof subject === 'string') return { error: this.#editor?.isBusy ? this.#labels.makingFigure : subject };
+    if (format === 'link') return linkOutput(form, subject, pageAddress(form.words, this.element));
+    if (format === 'picture') return pictureOutput(form, subject, this.#files);
+    return format === 'gif' ? gifOutput(form, subject, this.#files) : embedOutput(form, subject, format);
   }
 
-  /** The address of the site's page about the story on screen, unless the user has changed its run. */
-  #storyPage(): string | null {
-    const { story, shownRun } = this.store.state;
-    const isUnchanged =
-      story?.name && shownRun && !lastUserAct(shownRun.timeline) && this.comparisonOnScreen() === null;
-    return isUnchanged && isOnSite(this.element)
-      ? packageUrl(sitePage(this.store.words, `stories/${story.name}/`))
-      : null;
+  get #shownEditor(): FigureEditor | null {
+    return this.#tab === 'figure' ? this.#editor : null;
   }
 
-  #textOrDiagramTab(shared: SharedRun): TabContent {
-    const { words } = shared.store;
-    const labels = shareLabels(words);
-    const { format, range, withRoutineMessages } = this.choices;
-    const text = shared.exportRange(range.from, range.to, (session, first, last) =>
-      format === 'text'
-        ? formatEventLog(words, shared.title, session.exportText(first, last))
-        : formatMermaid(words, shared.title, session.exportDiagram(first, last, withRoutineMessages)),
-    );
-    const toggleRoutine = () => this.#choose({ withRoutineMessages: !withRoutineMessages });
-    const form = html`<div
-      class="share-choices">${rangeFields(words, range, shared.textTimes, (range) => this.#choose({ range }))}
-      ${format === 'diagram' ? checkbox(labels.includeRoutineTraffic, withRoutineMessages, toggleRoutine) : nothing}
-    </div>`;
-    return { text, error: text === '' && labels.emptyInterval, above: form };
-  }
-
-  #tabPanel(format: Format, { text, error, above, below, layout, buttons }: TabContent): TemplateResult {
-    const { words } = this.store;
-    const labels = shareLabels(words);
-    const selectAll = ({ target }: Event) => (target as HTMLTextAreaElement).select();
-    const textArea = html`<label class="share-content ${format}">
-      <span class="unseen">${labels.contentLabels[format]}</span>
-      <textarea readonly spellcheck="false" rows=${format === 'link' ? 3 : 6} .value=${text}
-        @focus=${selectAll}></textarea></label>`;
-    const content = error ? html`<p>${error}</p>` : textArea;
-    const choose = (format: Format) => this.#choose({ format });
-    const otherFormats = choiceButtons(labels.tabs.more, optionsFromLabels(labels.otherFormats), [format], choose);
-    return html`<div class="share-scroll">${tabOf(words, format) === 'more' ? otherFormats : nothing}
-        <p class="share-about">${labels.introductions[format]}</p>
-        ${layout?.(content) ?? [above, content, below]}
+  #panel(output: Output): TemplateResult {
+    const labels = this.#labels;
+    const { text, error, form, preview } = output;
+    const editor = this.#shownEditor;
+    const format = this.#formats[this.#tab];
+    const formats: [Format, string][] =
+      this.#tab === 'more' ? optionsFromLabels(labels.otherFormats) : optionsFromLabels(labels.formats);
+    const chooseFormat = (format: Format) => {
+      this.#formats[this.#tab] = format;
+      this.#choose();
+    };
+    const textArea = html`<textarea class="share-text ${format}" readonly spellcheck="false" .value=${text}
+      aria-label=${labels.textToCopy}
+      @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea>`;
+    const result = [
+      preview ? html`<div class="share-preview" role="group" aria-label=${labels.preview}>${preview}</div>` : nothing,
+      text === undefined ? nothing : textArea,
+    ];
+    return html`<div class="share-scroll">
+        <div>${this.#notes().map(note)}${editor && captionFields(this.store.words, editor)}</div>
+        <div class="share-output">
+          ${choiceButtons(labels.format, formats, [format], chooseFormat)}${note(output.use || labels.uses[format])}
+          <div class="share-choices">${form}</div>
+          ${error ? html`<p role="status">${error}</p>` : result}
+        </div>
       </div>
-      <div class="share-ways">
-        <button type="button" class="primary" ?disabled=${Boolean(error) || text === ''}
-          @click=${() => this.#copy(text)}>${labels.copyButtons[format]}</button>
-        ${buttons?.()}
+      <div class="share-ways" tabindex="-1">${this.#actions(format, output)}${this.#progress()}
         <span class="share-status" role="status">${this.#status}</span>
-        ${
-          format === 'link' && text !== ''
-            ? html`<span class="quiet share-length">${labels.characterCount({ letters: text.length })}</span>`
-            : nothing
-        }
       </div>`;
   }
 
+  /** What there is to say about the tab's subject. */
+  #notes(): unknown[] {
+    const labels = this.#labels;
+    const isComparison = this.comparisonOnScreen() !== null;
+    if (this.#shownEditor) {
+      const { draft, result } = this.#shownEditor;
+      const isSlow = typeof result !== 'string' && result.figure.steps >= SLOW_FIGURE_STEPS;
+      const about = draft.marks.length === 1 ? labels.playFirst : labels.aboutFigure;
+      return [about, isComparison && labels.withoutComparison, isSlow && labels.slowFigure];
+    }
+    if (this.#tab === 'more') return [];
+    const { words, story, shownRun } = this.store.state;
+    const isUnchanged = story?.name && shownRun && !lastUserAct(shownRun.timeline) && !isComparison;
+    const page = isUnchanged && isOnSite(this.element) && packageUrl(sitePage(words, `stories/${story.name}/`));
+    return [labels.aboutMoment, page && html`${labels.storyPage} <a class="share-page" href=${page}>${page}</a>`];
+  }
+
+  #actions(format: Format, { text, error, downloads = {} }: Output) {
+    const labels = this.#labels;
+    const actions = Object.entries(downloads).map(([format, run]) => ({ label: labels.download({ format }), run }));
+    if (format !== 'gif') actions.push({ label: labels.copyButtons[format], run: () => this.#copy(text ?? '') });
+    const isReady = !error && text !== '' && !this.#files.job && !this.#shownEditor?.isBusy;
+    return actions.map(
+      ({ label, run }, index) => html`<button type="button" class=${index === 0 ? 'primary' : 'quiet-button'}
+        aria-disabled=${!isReady} @click=${() => isReady && run()}>${label}</button>`,
+    );
+  }
+
+  /** The work on a file or a figure with its *Stop* button, or else the button that starts it again. */
+  #progress() {
+    const { encoding, makingFigure, stop, stopped } = shareLabels(this.store.words);
+    const { job } = this.#files;
+    const editor = this.#shownEditor;
+    const vanishingButton = (label: string, action: () => void) =>
+      button(label, () => {
+        this.root.querySelector<HTMLElement>('.share-ways')?.focus();
+        action();
+      });
+    const retry = pageLabels(this.store.words).recoveries['try-again'];
+    if (!job && !editor?.isBusy) return editor?.canRetry ? vanishingButton(retry, () => editor.update()) : nothing;
+    return html`<div class="share-choices share-progress">
+      <progress value=${job?.share ?? nothing} aria-label=${job ? encoding : makingFigure}></progress>
+      ${vanishingButton(stop, () => (job ? this.#files.finish(stopped) : editor?.cancel(stopped)))}</div>`;
+  }
+
   async #copy(text: string): Promise<void> {
-    const labels = shareLabels(this.store.words);
-    const link = this.choices.format === 'link' ? this.#shared?.link : null;
+    const link = this.#tab === 'moment' && this.#formats.moment === 'link' && this.#shared?.link;
     const isCopied = await copyText(text);
-    const textArea = isCopied ? null : this.root.querySelector<HTMLTextAreaElement>('.share-content textarea');
-    textArea?.focus();
-    textArea?.select();
+    if (!isCopied) this.root.querySelector<HTMLElement>('.share-text')?.focus();
     if (link) this.onLinkCopied(link);
-    this.#draw(isCopied ? labels.copied : labels.notCopied);
+    this.#draw(isCopied ? this.#labels.copied : this.#labels.notCopied);
   }
 
   #pastedNamesPanel(): TemplateResult {
     const { warning, offer, replace, keep } = shareLabels(this.store.words);
-    return html`<div class="share-scroll"><p>${warning}</p><p class="share-about">${offer}</p></div>
-      <div class="share-ways">
-        <button type="button" class="primary" @click=${() => this.#replacePastedNames()}>${replace}</button>
-        ${button(keep, () => this.#choose({ areNamesApproved: true }))}
+    const approve = () => {
+      this.#areNamesApproved = true;
+      this.#choose();
+    };
+    return html`<div class="share-scroll"><div><p>${warning}</p>${note(offer)}</div></div>
+      <div class="share-ways">${button(replace, () => this.#replacePastedNames(), 'primary')}${button(keep, approve)}
         <span class="share-status" role="status">${this.#status}</span>
       </div>`;
   }
@@ -218,27 +240,15 @@ export class ShareDialog {
    * return to.
    */
   async #replacePastedNames(): Promise<void> {
-    const { words } = this.store;
     const { store } = this;
     const [text, userActsText = ''] =
       store.read((run) => run.engine.withReplacedNames(run.story, run.session.userActsText())) ?? [];
     if (text === undefined) return;
-    const storyInfo = { name: null, title: shareLabels(words).pastedNamesTitle, summary: '' };
+    const storyInfo = { name: null, title: this.#labels.pastedNamesTitle, summary: '' };
     const error = await store.rerun({ text, userActsText }, storyInfo, 'here');
     if (error === null) this.open();
     else this.#draw(error.message);
   }
-}
-
-/** `fragment` is empty while the link is being made, and null if the link would be too long. */
-function linkTab(words: Words, page: string, fragment: string | null, storyPage: string | null): TabContent {
-  const labels = shareLabels(words);
-  const note = page.startsWith('file:') ? html`<p class="share-about">${labels.localFileNote}</p>` : nothing;
-  const below =
-    storyPage &&
-    html`<p class="share-about share-page">${labels.storyPage}
-    <a href=${storyPage}>${storyPage}</a></p>`;
-  return { text: fragment ? page + fragment : '', error: fragment === null && labels.tooLong, above: note, below };
 }
 
 /**

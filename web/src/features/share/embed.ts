@@ -1,81 +1,88 @@
-// Generates the code that embeds a run in another page: HTML, MDX, Markdown or an iframe. Each includes a still picture
-// as fallback.
+// Generates the code that puts a figure or the playground into another page: Markdown, HTML or an iframe.
 
 import { toBase64 } from '../../link/packed';
 import { shareLabels } from '../../text/labels/share';
 import type { Words } from '../../text/words';
 import { escapeMarkup } from './picture/markup';
 
-export const embedFormats = ['html', 'mdx', 'markdown', 'iframe'] as const;
-export type EmbedFormat = (typeof embedFormats)[number];
+export type EmbedFormat = 'iframe' | 'markdown' | 'html';
 
-export interface Embed {
+export interface EmbedContent {
+  /** The run as story text, the moment in it, and the change that *What if …?* compares the run with. */
+  story: string;
+  at?: string | null;
+  whatIf?: string | null | undefined;
+  /** The playground's fallback, an SVG. A figure's fallback is its story. */
+  picture?: string;
+  description: string;
+  /** Of an iframe, in px. */
+  height: number;
+  /** What a figure reserves for its stage while it loads. */
+  stageHeights?: number[];
+}
+
+export interface Embed extends EmbedContent {
   /** Where the site serves the package's files; it ends with a slash. */
   folder: string;
   /** False where the site loads the script in every page already. */
   withScript: boolean;
-  hasMinimalControls: boolean;
-  /** The URL fragment that leads to the moment. Markdown uses `story`, `at` and `whatIf` instead. */
+  controls: 'figure' | 'minimal' | null;
+  /** The URL fragment that opens it. */
   link: string;
-  /** The run as story text, the moment in it, and the change that *What if …?* compares the run with. */
-  story: string;
-  at: string | null;
-  whatIf?: string | null | undefined;
-  /** An SVG of the moment, and a sentence or two about it. */
-  picture: string;
-  description: string;
 }
 
 export function embedCode(words: Words, format: EmbedFormat, embed: Embed): string {
-  const { folder, withScript, hasMinimalControls, link, story, at, whatIf, picture, description } = embed;
-  const options = attribute('controls', hasMinimalControls && 'minimal') + attribute('lang', words.language?.code);
-  const pageLink = (parameter = '') => {
+  const { folder, withScript, controls, link, story, at, whatIf, picture = '', description, height } = embed;
+  const pageLink = (parameter?: string | null) => {
     const query = [parameter, words.language && `lang=${words.language.code}`].filter(Boolean).join('&');
     return escapeMarkup(`${folder}index.html${query && `?${query}`}${link}`);
   };
+  // Base64 has no character that Markdown or a template would interpret.
+  const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
+  const image = picture && `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
+  if (format === 'iframe') {
+    const src = pageLink(controls === 'minimal' ? 'controls=minimal' : controls);
+    const size = `width="100%" height="${height}" frameborder="0" loading="lazy"`;
+    const fallback = image && `<noscript>${image}</noscript>\n`;
+    return `<iframe src="${src}" title="${escapeText(description)}" ${size}></iframe>\n${fallback}`;
+  }
   // React runs a script that it renders only if the script is `async`.
   const scriptTag = `<script type="module" async src="${escapeMarkup(folder)}highwater-playground.js"></script>\n\n`;
   const script = withScript ? scriptTag : '';
-  // Base64 has no character that Markdown or a template would interpret.
-  const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
-  const image = `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
-  const startTag = `<highwater-playground${attribute('link', link)}${options}>`;
-  const endTag = '</highwater-playground>';
-  switch (format) {
-    case 'html': {
-      // The width is an attribute, because a strict content security policy refuses inline style.
-      const svg = escapeBraces(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role');
-      const paragraph = `<p>${escapeText(description)} <a href="${pageLink()}">${shareLabels(words).playIt}</a></p>`;
-      // The div makes it a block for Markdown converters that do not know the tag.
-      return `${script}<div>\n${startTag}\n${svg}\n${paragraph}\n${endTag}\n</div>\n`;
-    }
-    case 'mdx':
-      return `${script}${startTag}\n  ${image}\n${endTag}\n`;
-    case 'markdown': {
-      // Jekyll reads Markdown inside a tag only with `markdown="1"`.
-      const attributes = `${attribute('at', at)}${attribute('what-if', whatIf)}${options} markdown="1"`;
-      return `${script}<highwater-playground${attributes}>\n\n${codeFence(story)}\n\n${image}\n\n${endTag}\n`;
-    }
-    case 'iframe':
-      return (
-        `<iframe src="${pageLink(hasMinimalControls ? 'controls=minimal' : '')}" ` +
-        `title="${escapeText(description)}" width="100%" height="640" loading="lazy"></iframe>\n` +
-        `<noscript>${image}</noscript>\n`
-      );
+  const options =
+    attribute('controls', controls) +
+    attribute('lang', words.language?.code) +
+    attribute('data-heights', embed.stageHeights?.join(' '));
+  const element = (attributes: string, content: string) =>
+    `<highwater-playground${attributes}>\n${content}\n</highwater-playground>\n`;
+  if (format === 'markdown') {
+    // Jekyll reads Markdown inside a tag only with `markdown="1"`.
+    const attributes = `${attribute('at', at)}${attribute('what-if', whatIf)}${options} markdown="1"`;
+    return script + element(attributes, `\n${codeFence(story)}\n${image && `\n${image}\n`}`);
   }
+  // The width is an attribute, because a strict content security policy refuses inline style.
+  const svg = escapeTemplate(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role');
+  const paragraph = `<p>${escapeText(description)} <a href="${pageLink()}">${shareLabels(words).playIt}</a></p>`;
+  const source = `<pre class="language-highwater">\n${escapeTemplate(story.trim().replace(/[&<>]/g, entity))}\n</pre>`;
+  const code =
+    controls === 'figure'
+      ? element(options, source)
+      : element(attribute('link', link) + options, `${svg}\n${paragraph}`);
+  // The div makes it a block for Markdown converters that do not know the tag.
+  return `${script}<div>\n${code}</div>\n`;
 }
 
 /** An attribute with its leading space, or nothing if it has no value. */
-export const attribute = (name: string, value?: string | false | null) =>
-  value ? ` ${name}="${escapeText(value)}"` : '';
+const attribute = (name: string, value?: string | null) => (value ? ` ${name}="${escapeText(value)}"` : '');
 
-export function codeFence(story: string): string {
+function codeFence(story: string): string {
   let fence = '```';
   while (story.includes(fence)) fence += '`';
   return `${fence}highwater\n${story.trim()}\n${fence}`;
 }
 
-const escapeText = (text: string) => escapeBraces(escapeMarkup(text));
+const entity = (character: string) => `&#${character.charCodeAt(0)};`;
+const escapeText = (text: string) => escapeTemplate(escapeMarkup(text));
 
-/** Braces begin an expression in MDX and in the templates of Jekyll and Hugo. */
-const escapeBraces = (markup: string) => markup.replaceAll('{', '&#123;');
+/** A brace begins an expression in MDX and in the templates of Jekyll and Hugo. A backtick begins code in Markdown. */
+const escapeTemplate = (markup: string) => markup.replace(/[{`]/g, entity);

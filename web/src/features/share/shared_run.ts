@@ -1,6 +1,7 @@
 // The run and the moment that the Share dialog exports. They are read once, because playback is paused while it is
 // open. While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
+import { html, nothing } from 'lit/html.js';
 import type { Place } from '../../engine/view';
 import { atValueOf } from '../../link/address';
 import { placeAtTime } from '../../model/playback/schedule';
@@ -12,28 +13,24 @@ import { pageLabels } from '../../text/labels/page';
 import { shareLabels } from '../../text/labels/share';
 import { storyTitle } from '../../text/page';
 import { captionAsText } from '../../text/playback';
+import type { Subject } from './output';
 import { type Camera, positionBefore, RunCamera } from './picture/camera';
 import { comparisonCamera, type ShownComparison } from './picture/comparison_camera';
+import { captureAnimation, captureStoryboard } from './picture/interval';
 import { commonSizes, renderPicture } from './picture/picture';
 
 /** An embed's picture is scaled to a column of text, so its stage is a narrow one. */
 const EMBED_WIDTH_PX = 680;
+const FRAME_HEIGHT_PX = 640;
 
-/**
- * In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that moment.
- */
-export type RunTimes = Record<'begin' | 'end' | 'now' | 'captionStart', number>;
-
-export class SharedRun {
+export class SharedRun implements Subject {
+  readonly isFigure = false;
   readonly title: string;
-  /** The times that text exports can cover, and those that pictures can. */
-  readonly textTimes: RunTimes;
-  readonly pictureTimes: RunTimes;
-  /** The position and time on screen, for the camera: the object that captures the moments that a picture shows. */
-  readonly place: Place;
-  /** The link's URL fragment. It is empty until the dialog has made it, and null if it would be too long. */
+  /** In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that. */
+  readonly times: Record<'begin' | 'end' | 'now' | 'captionStart', number>;
   link: string | null = '';
-  #camera: Camera | null = null;
+  readonly #place: Place;
+  #madeCamera: Camera | null = null;
 
   constructor(
     readonly store: Store,
@@ -50,55 +47,54 @@ export class SharedRun {
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
-    this.textTimes = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
-    // A comparison has a time line of its own. Otherwise pictures end where the time bar does, though free play is
-    // computed further.
-    this.pictureTimes = comparison
-      ? { begin: 0, end: comparison.compared.end, now: comparison.time, captionStart: 0 }
-      : { ...this.textTimes, end: Math.max(onScreen.end.time, now) };
-    this.place = comparison ? placeAtTime(comparison.time) : { position, time };
+    this.times = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
+    this.#place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
 
-  /**
-   * Returns what `work` makes with the run's camera. A picture that exceeds a limit gives an `error` for the user
-   * instead.
-   */
-  withCamera<T>(work: (camera: Camera) => T): { result?: T; error?: string } {
-    const { words } = this.store;
-    const outcome = this.store.read((run, state) => {
-      this.#camera ??= this.comparison
+  get #camera(): Camera {
+    this.#madeCamera ??= this.store.read((run, state) =>
+      this.comparison
         ? comparisonCamera(this.comparison, state, this.title)
-        : new RunCamera(run.engine, run.fork(), this.title, state);
-      try {
-        return { result: work(this.#camera) };
-      } catch (error) {
-        if (error instanceof RangeError) return { error: error.message };
-        throw error;
-      }
-    });
-    // There is no outcome if the engine has panicked.
-    return outcome ?? { error: shareLabels(words).failed };
-  }
-
-  get isComparison(): boolean {
-    return this.comparison !== null;
+        : new RunCamera(run.engine, run.fork(), this.title, state),
+    );
+    return this.#madeCamera as Camera;
   }
 
   free(): void {
-    if (this.#camera instanceof RunCamera) this.#camera.run.free();
+    if (this.#madeCamera instanceof RunCamera) this.#madeCamera.run.free();
   }
 
-  /**
-   * What an embed of this moment needs: the story's text, the time to open at, and a picture and description as its
-   * fallback.
-   */
-  embedContent() {
+  stills(isWhole: boolean) {
+    const camera = this.#camera;
+    return isWhole ? captureStoryboard(this.store.words, camera, this.#interval(true)) : [camera.shot(this.#place)];
+  }
+
+  animation(speed: number, isWhole: boolean) {
+    return captureAnimation(this.store.words, this.#camera, this.#interval(isWhole), speed);
+  }
+
+  /** The whole run, or what has led to this moment. A comparison has a time line of its own. */
+  #interval(isWhole: boolean) {
+    const { time } = this.#place;
+    const { begin, captionStart } = this.comparison ? { begin: 0, captionStart: 0 } : this.times;
+    // Pictures end where the time bar does, though free play is computed further.
+    const end = this.comparison?.compared.end ?? Math.max(this.onScreen.end.time, time);
+    if (isWhole || captionStart >= time) return this.#camera.interval(begin, end);
+    return { ...this.#camera.interval(captionStart, time), to: this.#place };
+  }
+
+  preview(hasMinimalControls: boolean) {
+    const controls = hasMinimalControls ? 'minimal' : nothing;
+    return this.link && html`<highwater-playground link=${this.link} controls=${controls}></highwater-playground>`;
+  }
+
+  embed() {
     const { words, state, storyText } = this.store;
     const { comparison } = this;
-    const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);
-    const picture = shots ? renderPicture(words, shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg : '';
+    const shots = this.stills(false);
+    const picture = renderPicture(words, shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg;
     const userActsText = this.store.read((run) => run.session.userActsText()) ?? '';
-    const content = { story: withMarkedActs(storyText ?? '', userActsText), picture };
+    const content = { story: withMarkedActs(storyText ?? '', userActsText), picture, height: FRAME_HEIGHT_PX };
     if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
     const { compared, time } = comparison;

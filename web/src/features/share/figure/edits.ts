@@ -1,4 +1,4 @@
-// What a writer has changed in Share → Figure. It outlives the dialog and, on the full page, a reload.
+// What a writer has changed in a figure. It outlives the dialog and, on the full page, a reload.
 
 import type { TabStorage } from '../../../model/saved/tab_storage';
 

@@ -16,7 +16,14 @@ export const FRAME_MS = 80;
 /** The last frame is held, so that viewers can tell where the loop begins. */
 export const LAST_FRAME_MS = 2000;
 
-export type AnimationFrames = ReturnType<typeof captureAnimation>;
+export type AnimationFrames = ReturnType<typeof animationOf>;
+
+/** An animation of `count` frames, with its length in `seconds`. `shotAt` captures one of them. */
+export function animationOf(words: Words, count: number, shotAt: (index: number) => Shot) {
+  const seconds = Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000);
+  if (seconds > MAX_SECONDS) throw new RangeError(shareLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
+  return { seconds, count, shotAt };
+}
 
 export function captureStoryboard(words: Words, camera: Camera, interval: Interval): Shot[] {
   const places = camera.stills(interval, MAX_STILLS);
@@ -24,14 +31,11 @@ export function captureStoryboard(words: Words, camera: Camera, interval: Interv
   return places.map((place) => camera.shot(place));
 }
 
-/** Returns the animation's length in `seconds` and its `count` of frames. `shotAt` captures one of them. */
 export function captureAnimation(words: Words, camera: Camera, { from, to }: Interval, speed: number) {
   const { schedule } = camera.planUpTo(to);
   const startMs = wallMsAt(schedule, from);
   const durationMs = Math.max(0, wallMsAt(schedule, to, 'leaving') - startMs) / speed;
   const count = Math.ceil(durationMs / FRAME_MS) + 1;
-  const seconds = Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000);
-  if (seconds > MAX_SECONDS) throw new RangeError(shareLabels(words).gifTooLong({ seconds, most: MAX_SECONDS }));
   const shotAt = (index: number): Shot => {
     const point = pointAt(schedule, startMs + index * FRAME_MS * speed);
     if (point === undefined || index === count - 1) return camera.shot(to);
@@ -47,5 +51,5 @@ export function captureAnimation(words: Words, camera: Camera, { from, to }: Int
       note: timeLabels(words).shortenedWait({ micros: segment.to.time - segment.from.time, isBackwards }),
     };
   };
-  return { seconds, count, shotAt };
+  return animationOf(words, count, shotAt);
 }

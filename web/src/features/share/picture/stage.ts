@@ -26,6 +26,8 @@ const FONT_SIZE = 16;
 /** In px. At these widths the clients fit beside the brokers, as on a laptop. */
 const PLAIN_STAGE_WIDTH = 1120;
 const FULL_STAGE_WIDTH = 1232;
+/** In px: a column of text. */
+const FIGURE_WIDTH = 740;
 
 export const measureForExport: Measure = (text, fontSize, bold = false) => measureText(text, fontSize, { bold });
 
@@ -42,10 +44,11 @@ function planOf(frame: Frame, leavesRoomForButtons = false) {
 const COMPOSERS = { cluster: overviewComposer, tape: tapeComposer, partition: logsComposer };
 const composerOf = ({ picture = 'partition' }: Frame) => COMPOSERS[picture];
 
-export const stageWidth = (frame: Frame): number =>
-  frame.picture === 'cluster' || needsExtension(frame.board) || planOf(frame).partitions.length > 1
-    ? FULL_STAGE_WIDTH
-    : PLAIN_STAGE_WIDTH;
+export function stageWidth(frame: Frame): number {
+  if (frame.isFigure) return FIGURE_WIDTH;
+  const isFull = frame.picture === 'cluster' || needsExtension(frame.board) || planOf(frame).partitions.length > 1;
+  return isFull ? FULL_STAGE_WIDTH : PLAIN_STAGE_WIDTH;
+}
 
 const fontSizeOf = (frame: Frame, width: number) => (profileOf(frame).fillsHeight ? FONT_SIZE : figureFontSize(width));
 

@@ -1,0 +1,32 @@
+// What *Share › Figure* asks of the engine. A request may replay a run of many minutes, so a worker handles it.
+
+import { recording } from '../../record/recording.mjs';
+import type { Engine, Session } from './engine';
+import { figurePositions, figureViewport } from './figure_positions';
+
+/** The marks of the run; a story without captions for some of them; or the recording of the finished story. */
+export type FigureRequest = { now: number; end: number } | { places: number[] } | { story: string };
+
+/** `reel` is JSON, and `outcome` is the digest that a link to the story's beginning needs. */
+export type RecordedFigure = Record<'reel' | 'outcome', string>;
+
+export function respond(engine: Pick<Engine, 'open' | 'momentKinds'>, run: () => Session, request: FigureRequest) {
+  if ('now' in request) return run().figureMarks(request.now, request.end);
+  if ('places' in request) return run().figureStory(Float64Array.from(request.places));
+  const session = engine.open(request.story);
+  try {
+    const reel = recording(session, figurePositions, (position, partitions) => ({
+      board: session.board(position, figureViewport(partitions)),
+      why: {},
+      lines: [],
+    }));
+    const outcome = session.outcomeDigestAt(session.positionAt(0).position);
+    return { reel: JSON.stringify({ ...reel, kinds: engine.momentKinds() }), outcome };
+  } catch (error) {
+    // The story exceeds the limits of a figure.
+    if (error instanceof RangeError) return null;
+    throw error;
+  } finally {
+    session.free();
+  }
+}

@@ -1,0 +1,5 @@
+// What it takes to start the worker that makes figures. This script loads when the first one is made.
+
+export { serve } from './figure_service';
+export { default as WorkerScript } from './figure_service?worker&inline';
+export { engineModule as module } from './start';

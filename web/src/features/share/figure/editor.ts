@@ -1,0 +1,92 @@
+// Makes a draft's figure again after each change, in a worker. There is one editor for each opening of the dialog.
+
+import { withTimeout } from '../../../engine/download';
+import type { FigureRequest } from '../../../engine/figure_requests';
+import type { RunToReplay } from '../../../engine/figure_service';
+import { RECORDING_LIMITS } from '../../../engine/reel_positions';
+import { WorkerClient } from '../../../engine/worker_client';
+import { shareLabels } from '../../../text/labels/share';
+import type { SharedRun } from '../shared_run';
+import { FigureDraft, type Mark } from './draft';
+import type { FigureEdits } from './edits';
+import { figureLink, SharedFigure } from './shared_figure';
+
+const TYPING_PAUSE_MS = 200;
+
+export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
+  protected load = () => withTimeout("the worker's script", import('../../../engine/figure_worker'));
+  readonly draft: FigureDraft;
+  /** The last figure that was made, or why there is none. It is out of date while the editor `isBusy`. */
+  result: SharedFigure | string = '';
+  /** The id of the caption that the preview and the picture show. */
+  selected: string | null = null;
+  isBusy = true;
+  /** The work was stopped or has failed, so another try may help. */
+  canRetry = false;
+  readonly #run: RunToReplay;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #job: AbortController | null = null;
+
+  constructor(
+    private readonly shared: SharedRun,
+    edits: FigureEdits,
+    readonly redraw: () => void,
+  ) {
+    super();
+    this.draft = new FigureDraft(shared.store, shared.onScreen, edits);
+    this.#run = shared.store.read((run) => ({ story: run.story, ...run.toSaved() })) as RunToReplay;
+    void this.#make();
+  }
+
+  /** Call it after changing the draft at this mark. */
+  update(mark?: Mark): void {
+    if (this.#job) this.#abort();
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.#make(), TYPING_PAUSE_MS);
+    this.isBusy = true;
+    if (mark) this.selected = this.draft.idOf(mark);
+    this.redraw();
+  }
+
+  select(mark: Mark): void {
+    this.selected = this.draft.idOf(mark);
+    if (typeof this.result !== 'string') this.result.showSelected();
+    this.redraw();
+  }
+
+  #abort(): void {
+    this.stop();
+    clearTimeout(this.#timer);
+    this.#job?.abort();
+    this.#job = null;
+  }
+
+  /** Ends the work and the preview. The draft stays as it is. */
+  cancel(reason = ''): void {
+    this.#abort();
+    this.#finish(reason, true);
+  }
+
+  async #make(): Promise<void> {
+    const labels = shareLabels(this.shared.store.words);
+    this.#job = new AbortController();
+    const { signal } = this.#job;
+    const ask = <Response>(request: FigureRequest) =>
+      this.call<Response>(this.#run, request).finally(() => signal.throwIfAborted());
+    try {
+      const figure = await this.draft.make(ask);
+      if (typeof figure === 'string') return this.#finish(labels.figureObstacles(RECORDING_LIMITS)[figure]);
+      const link = await figureLink(figure);
+      if (!signal.aborted) this.#finish(new SharedFigure(this.shared, figure, link, this));
+    } catch (error) {
+      if (!signal.aborted) this.#finish(labels.figureFailed({ detail: (error as Error).message }), true);
+    }
+  }
+
+  #finish(result: SharedFigure | string, canRetry = false): void {
+    if (typeof this.result !== 'string') this.result.end();
+    Object.assign(this, { result, canRetry, isBusy: false });
+    this.#job = null;
+    this.redraw();
+  }
+}

@@ -1,0 +1,120 @@
+// A finished figure, as the subject of the dialog's outputs. All of them come from its one story and its recording.
+
+import { version } from '../../../../../package.json';
+import { hostForReel } from '../../../engine/host';
+import { parseReel } from '../../../engine/reel';
+import { writeLink } from '../../../link/link';
+import { MAX_PACKED_LENGTH } from '../../../link/packed';
+import { ReelRun } from '../../../model/run/reel_run';
+import { initialState } from '../../../model/store/state';
+import { atWidth } from '../../../scene/frame';
+import { clamp } from '../../../scene/geometry';
+import { stageLabels } from '../../../text/labels/stage';
+import { captionAsText } from '../../../text/playback';
+import { MountedFigure } from '../../figures/mounted_figure';
+import { frameAt, type Track, trackOf, trueCaption, valueAt } from '../../figures/track';
+import type { Subject } from '../output';
+import { animationOf, FRAME_MS } from '../picture/interval';
+import type { Shot } from '../picture/picture';
+import { stageHeight } from '../picture/stage';
+import { wrapLines } from '../picture/text';
+import type { SharedRun } from '../shared_run';
+import type { Figure } from './draft';
+
+/** A GIF rests on each caption for about as long as it takes to read, and then glides to the next. */
+const GIF_MS = { perLetter: 35, minRest: 1_500, maxRest: 4_000, glide: 1_500 };
+/** In px: one width for each layout of the stage, as `element/figure_outline.ts` expects them. */
+const COLUMN_WIDTHS = [358, 600, 660, 750];
+/** An iframe has room for its captions at this width. `slider` includes the page's padding. */
+const FRAME_PX = { width: 480, slider: 64, font: 16, line: 21 };
+
+/** Null if it would be too long. */
+export async function figureLink({ story: text, outcome }: Figure): Promise<string | null> {
+  const at = { time: 0, back: 0, caption: null };
+  const { selected, openPartition, idleMessages, diskLayer } = initialState;
+  const view = { selected, openPartition, idleMessages, diskLayer, pace: null };
+  const link = await writeLink({ engine: version, outcome, story: { text }, byHand: '', at, ...view });
+  return link.length <= MAX_PACKED_LENGTH ? link : null;
+}
+
+export class SharedFigure implements Subject {
+  readonly isFigure = true;
+  readonly #host = document.createElement('div');
+  readonly #mounted: MountedFigure;
+  readonly #track: Track;
+
+  constructor(
+    private readonly shared: SharedRun,
+    readonly figure: Figure,
+    readonly link: string | null,
+    private readonly editor: { selected: string | null; redraw(): void },
+  ) {
+    const { words } = shared.store;
+    const host = this.#host;
+    const source = hostForReel(parseReel(figure.reel), [], { requestEngine() {}, requestStory() {} });
+    this.#track = trackOf(words, new ReelRun(source.reel));
+    const ids = this.#track.timeline.captions.map(({ id }) => id);
+    editor.selected = ids.find((id) => id === editor.selected) ?? ids.at(-1) ?? null;
+    host.attachShadow({ mode: 'open' });
+    host.addEventListener('highwater-position', (event) => {
+      if (!host.matches(':focus-within, :hover')) return;
+      editor.selected = (event as CustomEvent).detail.caption;
+      editor.redraw();
+    });
+    const loadStory = async () => ({ source, readText: () => figure.story });
+    this.#mounted = new MountedFigure({ host, words, loadStory, outline: () => null, follow() {}, reportProblem() {} });
+    this.showSelected();
+  }
+
+  showSelected(): void {
+    this.#mounted.send({ kind: 'at', at: this.editor.selected ?? '' });
+  }
+
+  end(): void {
+    this.#mounted.unmount();
+  }
+
+  preview(): HTMLElement {
+    return this.#host;
+  }
+
+  embed() {
+    const { stops, timeline } = this.#track;
+    const { width, slider, font, line } = FRAME_PX;
+    const texts = timeline.captions.map((caption) => captionAsText(this.shared.store.words, caption));
+    const lines = Math.max(...texts.map((text) => wrapLines(text, width, font, { bold: true }).length));
+    const stageHeights = COLUMN_WIDTHS.map((width) =>
+      Math.max(...stops.map((frame) => stageHeight(atWidth(frame, width), width))),
+    );
+    const height = Math.max(...stageHeights) + slider + lines * line;
+    return { story: this.figure.story, description: texts.at(-1) ?? '', height, stageHeights };
+  }
+
+  stills(isWhole: boolean): Shot[] {
+    const selected = valueAt(this.#track, this.editor.selected ?? '') ?? 0;
+    return (isWhole ? [...this.#track.stops.keys()] : [selected]).map((value) => this.#shot(value));
+  }
+
+  animation(speed: number) {
+    const { words } = this.shared.store;
+    const framesFor = (ms: number) => Math.ceil(ms / FRAME_MS / speed);
+    const length = framesFor(GIF_MS.glide);
+    // The slider's value in each frame.
+    const values = this.#track.stops.flatMap(({ caption }, stop) => {
+      const readingMs = GIF_MS.perLetter * (caption ? captionAsText(words, caption).length : 0);
+      const glide = stop === 0 ? [] : Array.from({ length }, (_, index) => stop - 1 + index / length);
+      return [...glide, ...Array(framesFor(clamp(readingMs, GIF_MS.minRest, GIF_MS.maxRest))).fill(stop)];
+    });
+    return animationOf(words, values.length, (index) => this.#shot(values[index]));
+  }
+
+  /** As in the figure, a caption that is no longer true gives way to a note about the next. */
+  #shot(value: number): Shot {
+    const frame = frameAt(this.#track, value);
+    const { words } = frame;
+    const current = trueCaption(this.#track, frame);
+    const next = this.#track.stops[Math.ceil(value)]?.caption;
+    const between = next ? { headline: '', text: stageLabels(words).figureBetween(words.caption(next)) } : null;
+    return { storyTitle: this.shared.title, caption: current ? words.caption(current) : between, panes: [{ frame }] };
+  }
+}

@@ -1,0 +1,59 @@
+// The outputs that readers can play: a link, and the code to embed.
+
+import { html, nothing } from 'lit/html.js';
+import { name as packageName, repository, version } from '../../../../package.json';
+import { isLocalAddress } from '../../engine/package_url';
+import { addressesOf, installCommand } from '../../link/project_addresses.mjs';
+import { collapsible, inputValue } from '../../panel/controls';
+import { shareLabels } from '../../text/labels/share';
+import { type EmbedFormat, embedCode } from './embed';
+import { checkbox, type Form, note, type Output, type Subject } from './output';
+import { normaliseFolder } from './site_folder';
+
+/** `page` is the address of the page that opens links. */
+export function linkOutput({ words }: Form, subject: Subject, page: string): Output {
+  const labels = shareLabels(words);
+  const { link, isFigure } = subject;
+  const address = isFigure ? `${page}${page.includes('?') ? '&' : '?'}figure` : page;
+  return {
+    text: link ? address + link : '',
+    error: link === null && labels.tooLong,
+    use: isLocalAddress(page) && labels.localLink,
+    // The moment is on screen already.
+    preview: isFigure && subject.preview(false),
+  };
+}
+
+export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): Output {
+  const { words, choices, choose } = form;
+  const labels = shareLabels(words);
+  const { link, isFigure } = subject;
+  const isFrame = format === 'iframe';
+  // A site generator loads the script for all its Markdown pages.
+  const withScript = choices.withScript ?? format === 'html';
+  const folder = normaliseFolder(choices.folder);
+  const playgroundControls = choices.bare ? 'minimal' : null;
+  const controls = isFigure ? 'figure' : playgroundControls;
+  const warning = isLocalAddress(folder) ? labels.onlyLocal : folder.includes('//') && !isFrame && labels.otherOrigin;
+  const folderField = html`<label class="share-field">${labels.folder}
+    <input class="input" spellcheck="false" autocapitalize="off" .value=${choices.folder}
+      @input=${(event: Event) => choose({ folder: inputValue(event) })} /></label>${note(warning)}`;
+  const manifest = { name: packageName, version, repository };
+  const install = html`${addressesOf(manifest)?.packedFile ? nothing : labels.buildPackage} ${labels.install}
+    <code>${`${installCommand(manifest)} && npx ${packageName} copy`}</code>`;
+  const hasOwnStory = format === 'markdown' || (isFigure && !isFrame);
+  return {
+    text:
+      link === ''
+        ? ''
+        : embedCode(words, format, { ...subject.embed(), folder, withScript, controls, link: link ?? '' }),
+    error: link === null && !hasOwnStory && labels.tooLong,
+    form: [
+      isFigure ? nothing : checkbox(form, 'bare', labels.minimalControls),
+      isFrame ? nothing : checkbox(form, 'withScript', labels.withScript, withScript),
+      collapsible(labels.firstTime, note(install)),
+      isFrame || withScript ? folderField : nothing,
+    ],
+    preview: subject.preview(choices.bare),
+  };
+}
