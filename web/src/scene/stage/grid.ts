@@ -214,11 +214,12 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const usualStep = Math.max(minStep, Math.min(side + gap, logWidth / (2 + slots), maxStep));
   const shrunkStep = Math.max(minStep, CELL.shrunk * usualStep);
 
-  // Cells shrink further only to show more of a story's log, or the records that the caption names.
+  // Cells shrink further only to show more of a log that takes no sends, or the records that the caption names.
   const wholeStep = logWidth / Math.max(1, count);
   const stepFrom = (offset: number) =>
     (logWidth - (offset > startOffset ? foldWidth : 0)) / Math.max(1, endOffset - offset + slots);
-  const musts = [...(frame.isFreePlay ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
+  const isGrowing = frame.isFreePlay && frame.canAct;
+  const musts = [...(isGrowing ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
     (it) => it >= minStep,
   );
   const roomyStep = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
