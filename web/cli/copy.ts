@@ -7,7 +7,7 @@ import { packageUrl } from '../src/engine/package_url';
 import { isCopy } from './files';
 import { generatorsAbove, publishes } from './generators';
 import { folderFor, notPublished, sitesOfProject } from './public_folder';
-import { scriptAdvice } from './script_advice';
+import { setupAdvice } from './setup_advice';
 
 /**
  * Not copied: the README, of which site generators would make a page, and what a site does not need, such as types and
@@ -32,7 +32,7 @@ export function copy(given: string | undefined): void {
     return;
   }
   if (site === undefined) console.log('No known site generator was found here, so check that your site publishes it.');
-  console.log(scriptAdvice(publisher, path));
+  console.log(`\n${setupAdvice(publisher, path)}`);
 }
 
 function onlyFolder(folders: string[]): string {

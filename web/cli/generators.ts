@@ -6,8 +6,9 @@ import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 
 export interface Generator {
   name: (typeof LAYOUTS)[number]['name'];
-  /** The folder that has the configuration. */
+  /** The folder that has the configuration, and its file. */
   root: string;
+  file: string;
   /** The configuration's text. JavaScript is without its comments. */
   config: string;
   /** The folders whose files are published unchanged. */
@@ -92,7 +93,7 @@ export function generatorsAt(root: string): Generator[] {
     if ('mentions' in layout && !layout.mentions.test(text)) return [];
     const config = /[jt]s$/.test(file) ? text.replace(/(?<=^|\s)(\/\/.*|\/\*[\s\S]*?\*\/)/gm, '') : text;
     const published = layout.published(config).map((folder) => join(root, folder));
-    return [{ name: layout.name, root, config, published, output: join(root, layout.output) }];
+    return [{ name: layout.name, root, file, config, published, output: join(root, layout.output) }];
   });
 }
 

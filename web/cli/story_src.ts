@@ -5,7 +5,7 @@ import { dirname, join, posix } from 'node:path';
 import { unescape as unescapeUrl } from 'node:querystring';
 import { storyAddresses } from '../src/element/story_address';
 import { isFile } from './files';
-import { ancestors, pathBelow } from './generators';
+import { ancestors, generatorsAbove, pathBelow } from './generators';
 import { knownSiteOf, type Site, sitesOf, withoutLeadingFolders } from './site';
 
 /** Stands for an unknown path of the site. An address that climbs out of it is not the site's. */
@@ -14,7 +14,7 @@ const SOME_BASE = '/site/';
 /** Throws if the site serves no file there. `base` is the site's path, if the user gave it. */
 export function resolveStorySrc(src: string, page: string, base?: string): string {
   const sites = sitesOf(page, base);
-  const file = [...sites.flatMap((site) => requestedFiles(src, site)), ...inAttachments(src, page)].find(isFile);
+  const file = [...sites.flatMap((site) => requestedFiles(src, site)), ...inConfiguredFolders(src, page)].find(isFile);
   if (file !== undefined) return file;
 
   const [site] = sites;
@@ -28,7 +28,7 @@ export const isRemoteOrComputed = (address: string): boolean => /^(\w+:)?\/\/|\{
 /** The file that the site serves at an address, or else the first place where it could be. Throws if there is none. */
 export function servedFile(address: string, page: string, base?: string): string {
   const requested = sitesOf(page, base).flatMap((site) => requestedFiles(address, site));
-  const candidates = [...requested, ...inAttachments(address, page)];
+  const candidates = [...requested, ...inConfiguredFolders(address, page)];
   const file = candidates.find(isFile) ?? candidates.find((path) => existsSync(dirname(path))) ?? candidates[0];
   if (file === undefined) throw new Error(`${page}: the address "${address}" is outside the site`);
   return file;
@@ -80,10 +80,19 @@ function requestedFiles(src: string, site: Site): string[] {
   return belowBase.flatMap((path) => site.folders.map((folder) => join(folder, path)));
 }
 
-/** Antora publishes the folder `attachments` as `_attachments`. */
-function inAttachments(src: string, page: string): string[] {
-  const [, name] = unescapeUrl(src).match(/_attachments\/([^?#]*)/) ?? [];
-  return name === undefined ? [] : ancestors(dirname(page)).map((root) => join(root, 'attachments', name));
+/**
+ * Antora publishes the folder `attachments` as `_attachments`, and Sphinx its static folders as `_static`. Astro and
+ * Hugo publish theirs at the site's top, whatever they are called.
+ */
+function inConfiguredFolders(src: string, page: string): string[] {
+  const path = unescapeUrl(src.replace(/[?#].*/, ''));
+  const [, attachment] = path.split('_attachments/');
+  if (attachment) return ancestors(dirname(page)).map((root) => join(root, 'attachments', attachment));
+  return generatorsAbove(dirname(page)).flatMap(({ name, root, published }) => {
+    const within = (paths: string[]) => paths.flatMap((path) => published.map((folder) => join(folder, path)));
+    if (name === 'Sphinx') return within([pathBelow(join(root, '_static'), join(dirname(page), path)) ?? []].flat());
+    return ['Astro', 'Hugo'].includes(name) && path.startsWith('/') ? within(withoutLeadingFolders(path.slice(1))) : [];
+  });
 }
 
 /** Names the right `src` if the site has a file of that name elsewhere, and otherwise where the file belongs. */

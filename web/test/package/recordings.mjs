@@ -99,6 +99,41 @@ for (const { name, config, page, base, address, file } of [
     address: '/recordings/b-1.reel',
     file: 'public/recordings/b-1.reel',
   },
+  {
+    name: 'Sphinx',
+    config: { 'conf.py': 'html_static_path = ["assets"]' },
+    page: 'a/b.md',
+    address: '../_static/recordings/b-1.reel',
+    file: 'assets/recordings/b-1.reel',
+  },
+  {
+    name: 'Hugo',
+    config: { 'hugo.toml': 'baseURL = "https://example.org/handbook/"' },
+    page: 'content/b.md',
+    address: '/handbook/recordings/b-1.reel',
+    file: 'static/recordings/b-1.reel',
+  },
+  {
+    name: 'Quarto',
+    config: { '_quarto.yml': '' },
+    page: 'a/b.qmd',
+    address: '../highwater/recordings/b-1.reel',
+    file: 'highwater/recordings/b-1.reel',
+  },
+  {
+    name: 'Antora',
+    config: { 'playbook.yml': 'ui:' },
+    page: 'modules/ROOT/pages/b.html',
+    address: '_attachments/recordings/b-1.reel',
+    file: 'modules/ROOT/attachments/recordings/b-1.reel',
+  },
+  {
+    name: 'a post of Jekyll',
+    config: { '_config.yml': 'baseurl: ""' },
+    page: '_posts/b.md',
+    address: '/assets/recordings/b-1.reel',
+    file: 'assets/recordings/b-1.reel',
+  },
 ]) {
   test(`record names a recording, and changes nothing else in the page: ${name}`, async () => {
     const text = `\ufeff# Título 🙂\n\n${figure()}\n${element('', 'story="replication_factor_one"')}`.replaceAll(
@@ -127,14 +162,11 @@ test('record takes no name that is in use, and leaves alone what would not use a
     'a.md': [figure(), figure(story, ' recording="a-2.reel"'), element('', 'src="b.story"'), ...unused].join('\n'),
     'a-1.reel': 'mine',
     'b.story': story,
-    'sphinx/conf.py': 'project = "x"',
-    'sphinx/c.md': figure(),
   });
   const { status, stdout } = command(cwd, 'record', '.');
-  assert.deepEqual([status, read(cwd, 'a-1.reel'), read(cwd, 'sphinx/c.md')], [0, 'mine', figure()]);
+  assert.deepEqual([status, read(cwd, 'a-1.reel')], [0, 'mine']);
   assert.deepEqual(read(cwd, 'a.md').match(/(?<=recording=")[^"]+/g), ['a-3.reel', 'a-2.reel', 'b.reel']);
   assert.match(stdout, /^a\.md:\d+: not recorded: .* 40 partitions/m);
-  assert.match(stdout, /^sphinx.c\.md:1: not recorded: cannot tell where Sphinx/m);
 });
 
 test('in MkDocs, the address of a file beside the page is corrected by record and reported by check', async () => {

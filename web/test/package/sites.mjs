@@ -2,7 +2,7 @@
 // Where `copy` puts the playground in each kind of site. package.test.mjs runs these tests.
 
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { generators } from '../docs/generators.mjs';
@@ -21,6 +21,21 @@ test('copy knows the folder that each test site publishes, and asks for one if t
     stderr.match(/\S+highwater/g)?.sort(),
     sites.map(([name, { assets }]) => join(name, assets, 'highwater')).sort(),
   );
+});
+
+test('copy prints the file to edit, all the lines that it lacks, and a command for a preview', () => {
+  const sphinx = command(folderWith({ 'my docs/conf.py': 'html_js_files = ["own.js"]' }), 'copy').stdout;
+  const lines = [
+    'html_static_path = ["_static"]',
+    'html_js_files += [("highwater/highwater-playground.js", {"type": "module"})]',
+    'suppress_warnings = ["misc.highlighting_failure"]',
+  ].join('\n');
+  for (const part of ['my docs/conf.py', lines, "cd 'my docs' && sphinx-build"])
+    assert.ok(sphinx.includes(part), sphinx);
+  assert.match(command(folderWith({ 'conf.py': lines }), 'copy').stdout, /already loads/);
+  const mdBook = command(folderWith({ 'book.toml': '' }), 'copy').stdout;
+  const head = readFileSync('web/test/docs/sites/mdbook/theme/head.hbs', 'utf8');
+  for (const part of ['theme/head.hbs', head, 'mdbook serve']) assert.ok(mdBook.includes(part), mdBook);
 });
 
 test('copy and check say when the site does not publish the copy', async () => {
