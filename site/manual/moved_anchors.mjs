@@ -31,6 +31,9 @@ export const MOVED_ANCHORS = {
     'long-runs': 'tests#long-runs',
     'the-npm-package': 'releases#the-npm-package',
   },
+  'embedding-reference': {
+    'share--embed': 'embedding-reference#share--this-moment',
+  },
   embedding: {
     attributes: 'embedding-reference#attributes',
     properties: 'embedding-reference#properties',
