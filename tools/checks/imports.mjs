@@ -61,6 +61,7 @@ report([
   ...cycles(webImports),
   ...cycles(simulationImports),
   ...cycles(outsideTests(rustImports('view'))),
+  ...cycles(outsideTests(rustImports('explain'))),
   ...cycles(rustImports('fuzzer')),
   ...cycles(rustImports('conformance/real_kafka')),
 ]);

@@ -34,9 +34,9 @@ use view::timeline::subjects::Subjects;
 use self::caption::Caption;
 pub use self::situation::Audience;
 use self::situation::Situation;
-pub use self::suggestion::{Action, Suggestion};
 use crate::Message;
 use crate::stage::caption::add_subjects_of;
+pub use crate::suggestion::{Action, Suggestion};
 
 /// A caption that lasts less than this (µs) is brief.
 const BRIEF_MICROS: i64 = 10_000;

@@ -12,7 +12,6 @@ use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::session::Session;
 use scenario::session::loader::SessionLoader;
-use serde::Serialize;
 use simulation::act::Act;
 use simulation::event::Step;
 use simulation::ground_truth::BatchTruth;
@@ -26,6 +25,7 @@ use view::session::SessionView;
 pub use self::steady::first;
 use super::situation::Situation;
 use crate::Message;
+use crate::suggestion::{Action, Suggestion};
 
 /// A trial gives up after this much model time (µs), which is more than two broker sessions.
 const TRIAL_MICROS: u64 = 20_000_000;
@@ -33,41 +33,6 @@ const TRIAL_MICROS: u64 = 20_000_000;
 const TRIAL_STEPS: usize = 10_000;
 /// A fix is looked for among this many of the worst problems.
 const MAX_TRIED_PROBLEMS: usize = 4;
-
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Suggestion {
-    pub words: Message,
-    pub action: Action,
-    /// Playback stops for it, because the chance passes sooner than one can read.
-    pub pauses: bool,
-}
-
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(tag = "kind", rename_all = "kebab-case")]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SuggestedAction"))]
-pub enum Action {
-    Line {
-        line: String,
-    },
-    /// One record, with the key and value that the user has entered. It moves the choice of acks.
-    Send {
-        partition: String,
-        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
-        acks: &'static str,
-    },
-    /// Send steadily with this value of acks.
-    KeepSending {
-        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
-        acks: &'static str,
-    },
-    /// Start free play from another cluster, given by its index in `scenario::free_play::CLUSTERS`.
-    Cluster {
-        index: u32,
-    },
-    /// Open the list of stories.
-    Stories,
-}
 
 /// Whether a trial has reached what a suggestion promises, given a step and the simulation's state after it.
 type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;

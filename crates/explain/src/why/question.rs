@@ -14,7 +14,7 @@ use view::why::write::WriteFact;
 use view::why::{Concern, Fact, Question};
 
 use super::Records;
-use crate::inspector::Selection;
+use crate::selection::{Selection, replica};
 use crate::{Message, records};
 
 /// A selection that touches many partitions or messages gets questions about at most this many of them.
@@ -78,10 +78,10 @@ fn is_about_trouble(board: &Board, question: &Question) -> bool {
 fn name_at_offset(board: &Board, selection: &Selection) -> Option<String> {
     let Selection::Record { partition, broker, offset } = selection else { return None };
     let record_on = |broker| {
-        let (_, replica) = crate::inspector::replica(board, partition, broker)?;
+        let (_, replica) = replica(board, partition, broker)?;
         replica.records.iter().find(|record| record.offset == *offset)
     };
-    let (partition_view, _) = crate::inspector::replica(board, partition, *broker)?;
+    let (partition_view, _) = replica(board, partition, *broker)?;
     let leader = partition_view.leader;
     leader.and_then(record_on).or_else(|| record_on(*broker))?.name.clone()
 }
@@ -256,7 +256,7 @@ fn about_record(board: &Board, partition: &str, broker: i32, offset: i64, all: &
             all.push(Question::Readable { consumer: consumer.node.clone(), partition: partition.into(), offset });
         }
     }
-    let records = crate::inspector::replica(board, partition, broker).map_or(&[][..], |(_, replica)| &replica.records);
+    let records = replica(board, partition, broker).map_or(&[][..], |(_, replica)| &replica.records);
     if let Some(record) = records.iter().find(|record| record.offset == offset && !record.producer.is_empty()) {
         all.push(Question::Acknowledgement { producer: record.producer.clone(), n: record.n });
         all.push(Question::Loss { producer: record.producer.clone(), n: record.n });
@@ -276,7 +276,7 @@ fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
         all.swap(0, 1);
         all.insert(2, Question::HighWatermark { partition: partition.into(), broker: Some(broker) });
     }
-    if crate::inspector::replica(board, partition, broker).is_some_and(|(_, replica)| replica.backlog.is_some()) {
+    if replica(board, partition, broker).is_some_and(|(_, replica)| replica.backlog.is_some()) {
         all.insert(0, Question::Backlog { partition: partition.into(), broker });
     }
     all.extend(found.into_iter().flat_map(|found| about_throttles(board, found, Some(broker))));

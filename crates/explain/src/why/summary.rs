@@ -11,8 +11,8 @@ use view::session::SessionView;
 use view::why::Question;
 
 use super::Step;
-use crate::narration::{Action, Suggestion};
 use crate::problem::{self, follows_from, in_seconds};
+use crate::suggestion::{Action, Suggestion};
 use crate::{Message, compare, loss};
 
 /// A summary states at most this many problems, apart from those of lost and waiting records.

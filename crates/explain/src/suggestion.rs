@@ -1,0 +1,40 @@
+//! Something that *Try* or *Why* offers to do with one press.
+
+use serde::Serialize;
+
+use crate::Message;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Suggestion {
+    pub words: Message,
+    pub action: Action,
+    /// Playback stops for it, because the chance passes sooner than one can read.
+    pub pauses: bool,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SuggestedAction"))]
+pub enum Action {
+    Line {
+        line: String,
+    },
+    /// One record, with the key and value that the user has entered. It moves the choice of acks.
+    Send {
+        partition: String,
+        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
+        acks: &'static str,
+    },
+    /// Send steadily with this value of acks.
+    KeepSending {
+        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
+        acks: &'static str,
+    },
+    /// Start free play from another cluster, given by its index in `scenario::free_play::CLUSTERS`.
+    Cluster {
+        index: u32,
+    },
+    /// Open the list of stories.
+    Stories,
+}
