@@ -10,6 +10,7 @@ mod capacity;
 mod control;
 mod group;
 pub mod health;
+pub mod isr_exit;
 pub mod message;
 pub mod metric;
 mod outcome;

@@ -1,0 +1,116 @@
+//! When a silent or lagging replica will leave the ISR, if nothing changes.
+//!
+//! There are two ways out. The controller fences a broker whose session has ended, and a leader proposes to remove a
+//! follower that has not caught up for `replica.lag.time.max.ms`. Both are found by periodic checks, so the times here
+//! come from those checks' timers. Source: ReplicationControlManager.maybeFenceStaleBroker, Partition.maybeShrinkIsr.
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::time::{Micros, SimTime};
+use replication::base::timer::Timer;
+use replication::message::Purpose;
+use replication::node::Node;
+use serde::Serialize;
+use simulation::cluster::{Cluster, Slot};
+use simulation::network::{Condition, Path};
+
+use crate::long_wait::LONG_WAIT;
+use crate::process::as_broker;
+use crate::time::{Clock, first_after};
+
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct IsrExit {
+    /// The time of the check that will remove it. None if its removal is waiting for the controller.
+    pub at: Option<i64>,
+}
+
+/// `None` for a replica that is healthy, out of the ISR already, or its last member.
+pub fn isr_exit(cluster: &Cluster, partition: TopicPartition, broker: BrokerId, clock: Clock) -> Option<IsrExit> {
+    let record = cluster.registration(partition).filter(|it| it.isr.len() > 1 && it.isr.contains(&broker))?;
+    let by_lag = record.leader.and_then(|leader| {
+        let removal = lag_removal(cluster, partition, leader, broker)?;
+        // The followers of an isolated leader seem to lag, but it loses its leadership before it can remove them.
+        let leader_fenced_at = fencing(cluster, leader).and_then(Removal::time);
+        leader_fenced_at.is_none_or(|at| removal < Removal::At(at)).then_some(removal)
+    });
+    let first = fencing(cluster, broker).into_iter().chain(by_lag).min()?;
+    Some(IsrExit { at: first.time().map(|at| clock.time(at)) })
+}
+
+/// Ordered by which comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Removal {
+    At(SimTime),
+    AwaitsController,
+}
+
+impl Removal {
+    fn time(self) -> Option<SimTime> {
+        if let Removal::At(at) = self { Some(at) } else { None }
+    }
+}
+
+/// `None` while the broker's heartbeats get through.
+fn fencing(cluster: &Cluster, broker: BrokerId) -> Option<Removal> {
+    let node = NodeId::Broker(broker);
+    let is_stopped = running(cluster, node).is_none();
+    let id = if cluster.quorum.is_some() { cluster.working_controller() } else { cluster.controllers().next() };
+    let Some((to, slot)) = id.map(NodeId::Controller).and_then(|id| Some((id, running(cluster, id)?))) else {
+        return is_stopped.then_some(Removal::AwaitsController);
+    };
+    let (Node::Controller(controller), config) = (slot.node()?, slot.config.controller()) else { return None };
+    let epoch = cluster.metadata()?.brokers.get(&broker)?.broker_epoch;
+    let last_contact = controller.sessions().last_contact(broker, epoch)?;
+    let heartbeats = cluster.network.condition_of(Path { from: node, to, purpose: Some(Purpose::Heartbeat) });
+    // This also finds a broker that has restarted, and cannot register until its old session ends.
+    let is_overdue = last_contact + cluster.slot(node)?.config.broker().heartbeat_interval + LONG_WAIT < cluster.now;
+    if !(is_stopped || is_blocked(&heartbeats) || is_overdue) {
+        return None;
+    }
+    let session_ends = last_contact + config.session_timeout;
+    if config.version.ties_session_to_fencing() {
+        return Some(Removal::At(session_ends));
+    }
+    let next_check = slot.timers.get(&Timer::FenceStaleBroker)?.at;
+    Some(Removal::At(first_after(next_check, config.session_check_interval(), session_ends)))
+}
+
+/// `None` while the follower keeps up, and while its leader is not running.
+fn lag_removal(cluster: &Cluster, partition: TopicPartition, leader: BrokerId, follower: BrokerId) -> Option<Removal> {
+    let slot = running(cluster, NodeId::Broker(leader))?;
+    let process = as_broker(slot)?;
+    let isr = &process.partitions.get(&partition)?.as_leader()?.isr_state;
+    if isr.is_leaving(follower) {
+        return Some(Removal::AwaitsController);
+    }
+    let known = process.remote_replica(partition, follower)?;
+    let (caught_up, max_lag) = (known.last_caught_up?, slot.config.broker().replica_lag_time_max.micros());
+    let period = Micros(max_lag.0 / 2);
+    let patience = Micros((LONG_WAIT.0 + usual_lag(cluster, leader, follower).0).min(period.0));
+    if known.log_end_offset == slot.disk.log(partition)?.log_end_offset() || cluster.now < caught_up + patience {
+        return None;
+    }
+    // A leader makes one proposal at a time, so its checks do nothing while an earlier one is unanswered.
+    if isr.sent().is_some() && caught_up + max_lag < cluster.now {
+        return Some(Removal::AwaitsController);
+    }
+    Some(Removal::At(first_after(slot.timers.get(&Timer::IsrExpiration)?.at, period, caught_up + max_lag)))
+}
+
+/// Under steady load, each fetch shows that the follower was caught up at its previous one. So a slow follower lags by
+/// up to two round trips without ever being removed, and a countdown for it would start again with every fetch.
+fn usual_lag(cluster: &Cluster, leader: BrokerId, follower: BrokerId) -> Micros {
+    let (leader, follower) = (NodeId::Broker(leader), NodeId::Broker(follower));
+    let ways = [(leader, follower), (follower, leader)]
+        .map(|(from, to)| cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Fetch) }));
+    let Some(slot) = running(cluster, follower).filter(|_| !ways.iter().any(is_blocked)) else { return Micros(0) };
+    Micros(2 * (slot.slow_disk.0 + ways.iter().filter_map(|way| way.slow).map(|delay| delay.0).sum::<u64>()))
+}
+
+fn is_blocked(condition: &Condition) -> bool {
+    condition.cut || condition.held
+}
+
+fn running(cluster: &Cluster, node: NodeId) -> Option<&Slot> {
+    cluster.slot(node).filter(|slot| slot.process.is_some() && !slot.paused)
+}
