@@ -74,7 +74,6 @@ problem-stalled = { problem-writes } are{ problem-adverb } { $obstacle ->
     [metadata] waiting for metadata
     [no-leader] waiting for a leader to be elected
     [leader-not-ready] waiting for a working leader
-    [restarted] waiting for a restarted leader, which can't register until its old session expires
     [leader] waiting for the leader
     [former-leader] waiting for the producer to switch to the new leader
     [too-few] waiting for more in-sync replicas
@@ -239,6 +238,21 @@ fault-broken-disk = { fault-nodes }{ fault-also } has a failed disk
 fault-held-back = { fault-nodes-are } being kept from fetching
 fault-bandwidth = { fault-nodes }{ fault-also } has limited bandwidth
 
+## Causes that are not faults, as clauses.
+
+problem-log-recovery = { COUNT($brokers) ->
+    [1] { broker-list } is still recovering its logs
+   *[other] { broker-list } are still recovering their logs
+} after an unclean shutdown
+problem-unregistered = broker { $broker } has restarted and { $has_old_session ->
+    [true] can't register until its old session expires
+   *[false] hasn't registered yet
+}
+problem-saturated = { $limit } is saturated{ $partition ->
+    [none] { "" }
+   *[other] { " " }while a reassignment copies { $partition }
+}
+
 ## Fixes, which follow "Try:" or "To fix this,".
 
 fix-resume = resume { NODE($nodes) }
@@ -262,18 +276,57 @@ fix-repair = repair the disk on { NODE($nodes) }
 fix-release-replicas = let { NODE($nodes) } fetch again
 fix-bandwidth = remove the bandwidth limit on { NODE($nodes) }
 fix-disk-space = give { NODE($nodes) } more disk space
+fix-steps = { JOIN($all, separator: ", then ") }
+fix-stop = stop { NODE($nodes) }
+fix-await-offline = wait for { AND($partitions) } to go offline
+fix-unclean-election = trigger an unclean election to make { AND($all) }
+fix-new-leader = broker { $broker } the leader of { AND($partitions) }
+fix-replace-voter = remove { NODE($node) } from the quorum and add it back with its new disk
+fix-throttle = throttle the reassignment of { AND($partitions) } to { $rate }
+fix-at-a-loss = { $fix }, losing { fix-lost }
 
-## What a trial on a copy of the run has found.
+## What a trial on a copy of the run has found. Unless $exact, a producer may have put more records at risk since.
 
-fix-works = To fix this, { $fix }.
-fix-or-wait = Otherwise, this will resolve on its own in about { DURATION($wait) }.
-fix-wait = This will resolve on its own in about { DURATION($wait) }.
-fix-loses-records = You could { $fix }, but that would lose records. No safer fix was found.
-fix-unclean-election = To get a leader, { $fix ->
+fix-lost = { $exact ->
+    [true] { $lost }
+   *[false] at least { $lost }
+} acknowledged { $lost ->
+    [one] record
+   *[other] records
+}
+fix-when = in about { DURATION($wait) }{ $how ->
     [none] { "" }
-   *[other] first { $fix }. Then{ " " }
-}trigger an unclean election, which loses any records that the new leader doesn't have.
-fix-unknown = No fix was found. Neither waiting nor undoing a fault resolves this within { DURATION($horizon) }.
+   *[other] , after { $how }
+}
+fix-after-log-recovery = log recovery finishes on { broker-list }
+fix-after-controller-election = the quorum elects a new active controller
+fix-after-election = the controller elects { broker-list }
+fix-after-isr-shrink = { COUNT($brokers) ->
+    [1] { broker-list } is dropped from the ISR and the leader carries on without it
+   *[other] { broker-list } are dropped from the ISR and replication carries on without them
+}
+fix-after-catching-up = { COUNT($brokers) ->
+    [1] { broker-list } catches up and joins the ISR
+   *[other] { broker-list } catch up and join the ISR
+}
+fix-works = To fix this, { $fix }.
+fix-or-wait = Otherwise, this will resolve on its own { fix-when }.
+fix-wait = This will resolve on its own { fix-when }.
+fix-waiting-loses-records = If you do nothing, Kafka will recover { fix-when }, but { fix-lost } will be lost.
+fix-loses-records = You could { $fix }, but { fix-lost } would be lost. No safer option was found.
+fix-lost-anyway = However, no way was found to save { fix-lost } that { $lost ->
+    [one] was
+   *[other] were
+} never committed.
+fix-has-every-record = { COUNT($brokers) ->
+    [1] Broker { $brokers } has every acknowledged record that still exists, so the election loses none.
+   *[other] Each new leader has every acknowledged record that still exists in its partition, so the elections lose none.
+}
+fix-keep-down = Keep { broker-list } down until then, because { COUNT($brokers) ->
+    [1] it is
+   *[other] they are
+} missing records and could be elected instead.
+fix-unknown = No fix was found. Neither waiting nor undoing the faults resolved this in a trial.
 fix-prevent-loss = To prevent this kind of loss, use { JOIN($settings, separator: " with ") }.
 fix-prevention-fails = No setting was found that prevents this. The same run loses records even with
     { JOIN($settings, separator: " and ") }.

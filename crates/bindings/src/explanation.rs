@@ -4,6 +4,7 @@
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+use crate::opening::clock;
 use crate::{Session, request, to_js, to_u64};
 
 #[wasm_bindgen]
@@ -47,12 +48,34 @@ impl Session {
         to_js(&request::tagged(question).and_then(|question| explain::why::fix(self.at(position), &question)))
     }
 
+    /// Works on the trials behind `fixAt`, or without a question on those behind `suggestion`, until `performance.now()`
+    /// reaches the deadline. Returns whether they are done, so that the call will be quick. It always makes progress.
+    #[wasm_bindgen(js_name = prepareAdvice)]
+    pub fn prepare_advice(
+        &mut self,
+        position: f64,
+        #[wasm_bindgen(unchecked_param_type = "view.Question | null")] question: JsValue,
+        deadline: f64,
+    ) -> Result<bool, JsValue> {
+        let question = if question.is_null() { None } else { request::tagged(question) };
+        let (view, clock) = (self.at(position), clock()?);
+        loop {
+            let is_done = match &question {
+                Some(question) => explain::why::poll_fix(view, question).is_ready(),
+                None => explain::narration::poll_suggested_fix(view).is_ready(),
+            };
+            if is_done || clock.now() >= deadline {
+                return Ok(is_done);
+            }
+        }
+    }
+
     /// Takes all that was done between two positions for a remedy, and reports what it has led to once the pending
     /// elections and timers have played out on a copy of the run.
     #[wasm_bindgen(js_name = judgeRemedy, unchecked_return_type = "view.RemedyVerdict")]
     pub fn judge_remedy(&mut self, from: f64, to: f64) -> JsValue {
         let session = self.at(to).session();
-        to_js(&view::problem::verdict::since(session, to_u64(from).min(session.history().position())))
+        to_js(&view::remedy::verdict::since(session, to_u64(from).min(session.history().position())))
     }
 
     /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the

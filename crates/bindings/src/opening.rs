@@ -66,6 +66,11 @@ impl Session {
     }
 }
 
+/// From the global object, because a worker and Node have no `window`.
+pub(crate) fn clock() -> Result<Performance, JsValue> {
+    Ok(Reflect::get(&js_sys::global(), &"performance".into())?.unchecked_into())
+}
+
 /// A story or an act that is being played slice by slice.
 #[wasm_bindgen]
 #[derive(Debug)]
@@ -82,8 +87,7 @@ impl Opening {
     /// makes progress. Throws a `StoryError`.
     #[wasm_bindgen(js_name = advanceUntil)]
     pub fn advance_until(&mut self, deadline: f64) -> Result<bool, JsValue> {
-        // From the global object, because a worker and Node have no `window`.
-        let clock: Performance = Reflect::get(&js_sys::global(), &"performance".into())?.unchecked_into();
+        let clock = clock()?;
         loop {
             let is_done = self.advance(WORK_BETWEEN_CLOCK_READINGS)?;
             if is_done || clock.now() >= deadline {

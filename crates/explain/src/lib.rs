@@ -8,6 +8,7 @@ mod message;
 #[macro_use]
 mod label;
 
+mod advice;
 mod amount;
 mod bottleneck;
 #[cfg(feature = "catalog")]

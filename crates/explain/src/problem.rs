@@ -1,18 +1,17 @@
 //! Puts the cluster's problems into words: the effect of each, the faults that cause it, and what undoes those.
 //! `view::problem` finds them.
 
+mod delay;
 mod fault;
 mod loss;
 
-use replication::base::id::TopicPartition;
 use simulation::world::World;
 use view::name;
 use view::problem::fault::Fault;
 use view::problem::wait::Obstacle;
 use view::problem::{Detail, Problem, ProblemKind};
-use view::why::read::waits_for_old_session;
 
-use self::fault::clauses;
+use self::fault::{clauses, listed};
 pub use self::fault::{fix, fix_after, with_whole_racks};
 use crate::Message;
 
@@ -34,11 +33,16 @@ pub fn statement(world: &World, problem: &Problem) -> Message {
 pub fn because(world: &World, problem: &Problem) -> Option<Message> {
     match problem.kind.is_loss() {
         true => loss::how_lost(problem),
-        false => clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ false),
+        false => all_causes(world, problem, MAX_IN_STATEMENT),
     }
 }
 
-/// What causes an outage, as a sentence that refers back to its `effect`. `None` if no fault does.
+fn all_causes(world: &World, problem: &Problem, limit: usize) -> Option<Message> {
+    let faults = clauses(world, &problem.causes, limit, /* capital */ false);
+    listed(faults.into_iter().chain(delay::clauses(world, problem)).take(limit).collect())
+}
+
+/// What causes an outage, as a sentence that refers back to its `effect`. `None` if that is not known.
 pub fn cause(world: &World, problem: &Problem) -> Option<Message> {
     let kind = match problem.kind {
         ProblemKind::Offline => "offline",
@@ -48,13 +52,13 @@ pub fn cause(world: &World, problem: &Problem) -> Option<Message> {
     };
     let only = problem.partitions.first().filter(|_| problem.partitions.len() == 1);
     let partition = only.map(|id| name::partition(world.cluster.metadata(), *id));
-    let because = clauses(world, &problem.causes, MAX_IN_HEADLINE, /* capital */ false)?;
+    let because = all_causes(world, problem, MAX_IN_HEADLINE)?;
     Some(message!("problem-cause", kind, partition, because))
 }
 
 /// A sentence that names these faults. `None` if there are none.
 pub fn causes(world: &World, faults: &[Fault]) -> Option<Message> {
-    Some(message!("problem-faults", faults = clauses(world, faults, MAX_IN_HEADLINE, /* capital */ true)?))
+    Some(message!("problem-faults", faults = listed(clauses(world, faults, MAX_IN_HEADLINE, /* capital */ true))?))
 }
 
 /// Whether a reader who knows `other` has no need to be told of this problem.
@@ -94,9 +98,6 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
                 Obstacle::ProducerPaused => "producer",
                 Obstacle::Metadata => "metadata",
                 Obstacle::NoLeader => "no-leader",
-                Obstacle::LeaderNotReady if problem.causes.is_empty() && has_restarted_leader(world, problem) => {
-                    "restarted"
-                }
                 Obstacle::LeaderNotReady => "leader-not-ready",
                 Obstacle::Leader => "leader",
                 Obstacle::FormerLeader => "former-leader",
@@ -126,14 +127,12 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
         }
         (ProblemKind::Fault, _) if adverb.is_some() => message!("problem-further-faults", faults = because),
         _ => halt(world, problem).unwrap_or_else(|| {
-            message!("problem-faults", faults = clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ true))
+            message!(
+                "problem-faults",
+                faults = listed(clauses(world, &problem.causes, MAX_IN_STATEMENT, /* capital */ true))
+            )
         }),
     }
-}
-
-fn has_restarted_leader(world: &World, problem: &Problem) -> bool {
-    let leader = |id: &TopicPartition| world.cluster.registration(*id)?.leader;
-    problem.partitions.iter().filter_map(leader).any(|leader| waits_for_old_session(world, leader))
 }
 
 fn halt(world: &World, problem: &Problem) -> Option<Message> {

@@ -3,6 +3,7 @@
 mod branches;
 mod cause;
 mod condense;
+mod fix;
 mod question;
 mod relevance;
 mod repeats;
@@ -20,9 +21,9 @@ use view::why::{Cause, Fact, Question};
 use crate::{Message, records};
 
 use condense::condense;
+pub use fix::{Fix, fix, poll_fix};
 pub use question::{SuggestedQuestion, partition_of, questions_about};
 use repeats::Repeats;
-pub use summary::{Fix, fix};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]

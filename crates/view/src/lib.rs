@@ -11,7 +11,8 @@
 //! | --- | --- |
 //! | `process`, `record` | what the subjects below share: the states of processes, and the lookup and names of records |
 //! | `board` | the cluster at one position |
-//! | `problem` | what is wrong there, ranked, and what would fix it |
+//! | `problem` | what is wrong there, ranked |
+//! | `remedy` | what would fix it |
 //! | `action` | what the user can do there, as story lines |
 //! | `event` | what one step changed, and what followed an act |
 //! | `ledger` | what became of each record |
@@ -32,6 +33,7 @@ pub mod number;
 pub mod problem;
 pub mod process;
 pub mod record;
+pub mod remedy;
 pub mod session;
 pub mod steady;
 pub mod story;

@@ -5,12 +5,11 @@
 //! process or a link. Each problem names the faults that cause it. The list depends only on the position, and costs
 //! the engine's steps nothing: what needs the past comes from indexes that are extended as the run goes on.
 
+pub mod delay;
 pub mod fault;
 pub(crate) mod health;
 pub mod loss;
-pub mod remedy;
 pub mod undo;
-pub mod verdict;
 pub mod wait;
 
 use std::sync::Arc;
@@ -133,7 +132,7 @@ impl Problem {
     }
 }
 
-fn add_new<'a, T: Clone + PartialEq + 'a>(known: &mut Vec<T>, added: impl IntoIterator<Item = &'a T>) {
+pub(crate) fn add_new<'a, T: Clone + PartialEq + 'a>(known: &mut Vec<T>, added: impl IntoIterator<Item = &'a T>) {
     for item in added {
         if !known.contains(item) {
             known.push(item.clone());
@@ -289,7 +288,7 @@ impl Reader {
 }
 
 /// Everything but the losses, in no order. This reads only the state, so a trial can use it too.
-fn open_problems(world: &World, faults: &Faults) -> Vec<Problem> {
+pub(crate) fn open_problems(world: &World, faults: &Faults) -> Vec<Problem> {
     let mut list = health::problems(world, faults);
     list.extend(wait::problems(world, faults, LONG_WAIT, None));
     for fault in &faults.all {

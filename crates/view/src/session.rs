@@ -9,6 +9,7 @@ pub mod lesson;
 pub mod tool_output;
 
 use std::sync::Arc;
+use std::task::Poll;
 
 use kafka_tools::TOOLS;
 use replication::base::map::Map;
@@ -48,6 +49,8 @@ use crate::long_wait::WaitPeriod;
 use crate::problem::loss::{Loss, Prevention};
 use crate::problem::{self, Problem, Problems};
 use crate::record::name::Names;
+use crate::remedy::cache::Remedies;
+use crate::remedy::{Goal, Remedy};
 use crate::session::console::Cursor;
 use crate::session::tool_output::{Printed, SHOWN_LINES, ToolPrinter};
 use crate::story::config::{ConfigView, configured_values};
@@ -81,6 +84,7 @@ pub struct SessionView {
     lookups: LookupCache,
     tally_index: TallyIndex,
     problems: problem::Reader,
+    remedies: Remedies,
     consequences: consequence::Reader,
     tool_printer: ToolPrinter,
     /// The partition indexes of the last time line that was requested, and the names that go with them.
@@ -135,6 +139,7 @@ impl SessionView {
             event_cache: Map::new(),
             lookups: LookupCache::default(),
             tally_index: TallyIndex::default(),
+            remedies: Remedies::default(),
             consequences: consequence::Reader::default(),
             tool_printer: ToolPrinter::default(),
             indexes: LaneIndexes::default(),
@@ -387,6 +392,12 @@ impl SessionView {
         self.problems.read(&self.session, &mut self.tally_index)
     }
 
+    /// Runs one more slice of the search for what reaches a goal. The result is `None` if that has run out of budget.
+    pub fn poll_remedy(&mut self, goal: &Goal) -> Poll<Option<Remedy>> {
+        let problems = self.problems();
+        self.remedies.poll(&self.session, &problems.faults, goal)
+    }
+
     /// What happened after a position, up to the current one.
     pub fn consequences(&mut self, after: u64) -> Vec<Consequence> {
         self.consequences.since(self.session.history_mut(), after)
@@ -465,6 +476,7 @@ impl SessionView {
         self.lookups = LookupCache::default();
         self.tally_index = TallyIndex::default();
         self.problems.forget();
+        self.remedies = Remedies::default();
         self.consequences = consequence::Reader::default();
         self.tool_printer.clear_cache();
     }

@@ -35,6 +35,11 @@ pub fn endless_feeds(cluster: &Cluster) -> impl Iterator<Item = &ActiveFeed> {
     cluster.feeds.values().filter(|active| active.feed.is_endless)
 }
 
+/// Whether any application is sending at a rate, endlessly or not.
+pub fn is_sending(cluster: &Cluster) -> bool {
+    cluster.feeds.values().any(|active| active.feed.every.is_some())
+}
+
 pub fn sender(cluster: &Cluster) -> Option<SteadySender> {
     let running = || endless_feeds(cluster).filter_map(|active| Some((active.client, active.feed.every?)));
     let (producer, _) = running().next()?;

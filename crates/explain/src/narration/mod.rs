@@ -26,6 +26,7 @@ mod storage;
 mod suggestion;
 mod txn;
 
+use scenario::slices::until_ready;
 use serde::Serialize;
 use view::problem::fault::Fault;
 use view::session::SessionView;
@@ -34,6 +35,7 @@ use view::timeline::subjects::Subjects;
 use self::caption::Caption;
 pub use self::situation::Audience;
 use self::situation::Situation;
+pub use self::suggestion::poll_suggested_fix;
 use crate::Message;
 use crate::stage::caption::add_subjects_of;
 pub use crate::suggestion::{Action, Suggestion};
@@ -144,10 +146,11 @@ pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     if view.session().attempt().is_some() {
         return None;
     }
+    let fix = until_ready(|| poll_suggested_fix(view));
     // Writing the lines of a suggestion needs the view, which the situation borrows.
     let trials = view.clone();
     match Situation::read(view, Audience::Page) {
-        Some(situation) => suggestion::next(&trials, &situation),
+        Some(situation) => suggestion::next(&trials, &situation, fix),
         None => suggestion::first(&trials),
     }
 }

@@ -185,7 +185,7 @@ impl<'a> Situation<'a> {
 
     /// Whether the caption still has to confirm the act.
     pub fn is_just_after_act(&self) -> bool {
-        self.micros_since_act() < CONFIRMATION_MICROS
+        is_just_after(self.session, self.act)
     }
 
     /// Whether the act names this broker.
@@ -212,6 +212,10 @@ impl<'a> Situation<'a> {
     }
 }
 
+pub fn is_just_after(session: &Session, act: &ExecutedLine) -> bool {
+    session.history().world().cluster.now.0 - act.from.time < CONFIRMATION_MICROS
+}
+
 pub fn broker_of(consequence: &Consequence) -> Option<i32> {
     consequence.process.and_then(NodeId::broker).map(|broker| broker.0)
 }
@@ -224,7 +228,7 @@ pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'
 }
 
 /// The acts so far that this audience is told of.
-fn narrated_acts(session: &Session, audience: Audience) -> NarratedActs<'_> {
+pub fn narrated_acts(session: &Session, audience: Audience) -> NarratedActs<'_> {
     NarratedActs::of(session, audience == Audience::CommandLine || session.captions().is_empty())
 }
 

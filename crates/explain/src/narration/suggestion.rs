@@ -5,6 +5,8 @@
 
 mod steady;
 
+use std::task::Poll;
+
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
 use replication::base::why::Why;
@@ -19,20 +21,18 @@ use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 use view::action::{Action as Request, RecordsToSend};
 use view::board::PartitionView;
-use view::problem::remedy::{self, Remedy};
+use view::problem::{ProblemKind, Problems};
 use view::session::SessionView;
 
 pub use self::steady::first;
-use super::situation::Situation;
-use crate::Message;
+use super::situation::{Audience, Situation, is_just_after, narrated_acts};
 use crate::suggestion::{Action, Suggestion};
+use crate::{Message, advice};
 
 /// A trial gives up after this much model time (µs), which is more than two broker sessions.
 const TRIAL_MICROS: u64 = 20_000_000;
 /// A trial also gives up after this many steps.
 const TRIAL_STEPS: usize = 10_000;
-/// A fix is looked for among this many of the worst problems.
-const MAX_TRIED_PROBLEMS: usize = 4;
 
 /// Whether a trial has reached what a suggestion promises, given a step and the simulation's state after it.
 type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;
@@ -57,9 +57,10 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
 }
 
 /// The first suggestion that applies and works, in order of urgency.
-pub fn next(view: &SessionView, situation: &Situation<'_>) -> Option<Suggestion> {
+pub fn next(view: &SessionView, situation: &Situation<'_>, fix: Option<Suggestion>) -> Option<Suggestion> {
     if let Some(sending) = situation.steady {
-        return steady::next(view, situation, sending);
+        let is_ready = is_calm(situation) && !is_unfolding(situation.session, &situation.problems);
+        return if is_ready { steady::next(view, situation, sending) } else { fix };
     }
     let unhealthy = situation.user_partitions().find(|partition| partition.leader.is_none() || partition.under_min_isr);
     let sent_to = || situation.partition(situation.record.as_ref()?.partition.as_ref()?);
@@ -76,7 +77,7 @@ pub fn next(view: &SessionView, situation: &Situation<'_>) -> Option<Suggestion>
         applies.then(|| suggest_send(view, message!("narration-try-send-all"), partition, "all", &is_refused))?
     };
     provoke_refusal()
-        .or_else(|| fix(situation))
+        .or(fix)
         .or_else(|| commit_transaction(situation, partition))
         .or_else(|| is_calm(situation).then(|| first(view).or_else(|| next_lesson(view, situation, partition, id)))?)
 }
@@ -86,17 +87,21 @@ fn is_calm(situation: &Situation<'_>) -> bool {
     situation.problems.open().next().is_none()
 }
 
-/// Suggests undoing the faults behind the worst problem that this ends without losing records.
-fn fix(situation: &Situation<'_>) -> Option<Suggestion> {
-    let mut with_causes =
-        situation.problems.open().filter(|problem| !problem.causes.is_empty()).take(MAX_TRIED_PROBLEMS);
-    with_causes.find_map(|problem| match remedy::find(situation.session, &situation.problems.faults, problem) {
-        Remedy::Undo { faults, lines, .. } => {
-            let words = crate::problem::fix(situation.world(), &faults);
-            Some(Suggestion { words, action: Action::Line { line: lines }, pauses: false })
-        }
-        _ => None,
-    })
+/// Does one slice of the search for the fix that `suggest` would offer, which is most of its work.
+pub fn poll_suggested_fix(view: &mut SessionView) -> Poll<Option<Suggestion>> {
+    let problems = view.problems();
+    if view.session().attempt().is_some() || is_unfolding(view.session(), &problems) {
+        return Poll::Ready(None);
+    }
+    advice::next(view).map(|next| Some(advice::suggestion(view.session().history().world(), &next?.1)))
+}
+
+/// During steady sending, the user gets to watch what an act does, up to the failover, before anything is suggested.
+fn is_unfolding(session: &Session, problems: &Problems) -> bool {
+    let has_controller = problems.of_kind(ProblemKind::NoController).is_none();
+    let act = narrated_acts(session, Audience::Page).newest_first().next();
+    view::steady::live_sender(session).is_some()
+        && (act.is_some_and(|act| is_just_after(session, act)) || problems.has_unnoticed_failure() && has_controller)
 }
 
 /// Suggests committing the open transaction that holds back the partition's last stable offset (its `holder`).

@@ -31,7 +31,7 @@ fn is_same_state(one: &Fault, other: &Fault) -> bool {
 }
 
 /// At most `limit` clauses. `capital`: they start a sentence.
-pub(super) fn clauses(world: &World, faults: &[Fault], limit: usize, capital: bool) -> Option<Message> {
+pub(super) fn clauses(world: &World, faults: &[Fault], limit: usize, capital: bool) -> Vec<Message> {
     let is_of_servers = |fault: &Fault| fault.nodes[0].client().is_none();
     let faults = joined(faults, |one, other| is_same_state(one, other) && is_of_servers(one) == is_of_servers(other));
     // "Broker 5 is down and isolated" is one clause, and so is "broker 5 has halted after a disk failure".
@@ -56,10 +56,10 @@ pub(super) fn clauses(world: &World, faults: &[Fault], limit: usize, capital: bo
         };
         clause(&world.cluster, fault, wording)
     });
-    listed(each.collect())
+    each.collect()
 }
 
-fn listed(mut others: Vec<Message>) -> Option<Message> {
+pub(super) fn listed(mut others: Vec<Message>) -> Option<Message> {
     let last = others.pop()?;
     Some(message!("problem-clauses", others, last))
 }

@@ -1,31 +1,16 @@
-//! What an answer to "Why?" starts with when the question is about a problem: the cause, and then the fix.
+//! What an answer to "Why?" starts with when the question is about a problem: the problem, and its cause.
 
-use serde::Serialize;
 use simulation::world::World;
-use view::ledger::read::{alternatives, cause};
-use view::problem::fault::Fault;
-use view::problem::loss::{Loss, Prevention};
-use view::problem::remedy::{self, HORIZON, Remedy};
+use view::ledger::read::cause;
 use view::problem::{Problem, ProblemKind};
-use view::session::SessionView;
 use view::why::Question;
 
 use super::Step;
-use crate::problem::{self, follows_from, in_seconds};
-use crate::suggestion::{Action, Suggestion};
-use crate::{Message, compare, loss};
+use crate::problem::{self, follows_from};
+use crate::{Message, loss};
 
 /// A summary states at most this many problems, apart from those of lost and waiting records.
 const MAX_PROBLEMS: usize = 3;
-
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Fix {
-    /// They belong after the first sentence of the answer's summary.
-    pub sentences: Vec<Message>,
-    /// The act that they name, if any.
-    pub suggestion: Option<Suggestion>,
-}
 
 /// The first sentence has the first problem and its cause. `chain` has the steps behind it, and `record` names the record
 /// that the question is about, if any.
@@ -70,7 +55,7 @@ pub(super) fn sentences(
         let cause = match problem.losses().last() {
             _ if statement.arg("because") != Some(&crate::Arg::None) => None,
             Some(lost) => Some(loss::cause(&cause(lost.explanation.cause.clone()))),
-            None if index > 0 || statement.text_arg("obstacle") == Some("restarted") => None,
+            None if index > 0 => None,
             // A back-off is how a client waits, and never why.
             None => chain
                 .last()
@@ -89,65 +74,4 @@ pub(super) fn sentences(
         named.append(&mut problem.causes);
     }
     all
-}
-
-/// What ends the problem that a question is about, at the session's position. It runs trials, and so is not part of the
-/// answer. `None` if the question is about no problem, and in a challenge, which has its own hints.
-pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
-    let behind = view.problems_behind(question);
-    let problem = behind.first().filter(|_| view.session().attempt().is_none())?;
-    let (problems, prevention) = (view.problems(), problem.losses().last().map(|lost| prevention(view, lost)));
-    let (session, world) = (view.session(), view.session().history().world());
-    let suggestion = |faults: &[Fault], line| {
-        let words = problem::fix(world, faults);
-        Some(Suggestion { words, action: Action::Line { line }, pauses: false })
-    };
-    if let Some(prevention) = prevention {
-        let in_force =
-            problems.open().filter(|it| it.kind == ProblemKind::Fault && problem.causes.contains(&it.causes[0]));
-        let undoing = |problem: &Problem| match remedy::find(session, &problems.faults, problem) {
-            Remedy::Undo { faults, lines, .. } => suggestion(&faults, lines),
-            _ => None,
-        };
-        // A loss can't be undone. What can be is the fault behind it, or else an outage that has come with it.
-        let of_fault = Problem::merged(in_force).and_then(|faults| undoing(&faults));
-        let of_fault = of_fault.map(|it| (message!("fix-fault-of-loss", fix = it.words), it));
-        let of_outage = || {
-            let suggestion = undoing(behind.iter().find(|problem| problem.kind.is_outage())?)?;
-            Some((message!("fix-outage", fix = suggestion.words), suggestion))
-        };
-        let (next, suggestion) = of_fault.or_else(of_outage).unzip();
-        return Some(Fix { sentences: [prevention].into_iter().chain(next).collect(), suggestion });
-    }
-    let only = |sentence| Fix { sentences: vec![sentence], suggestion: None };
-    let found = remedy::find(session, &problems.faults, problem);
-    Some(match &found {
-        Remedy::Wait(wait) => only(message!("fix-wait", wait = in_seconds(wait.0))),
-        Remedy::Undo { faults, lines, or_wait } => {
-            let mut sentences = vec![message!("fix-works", fix = problem::fix_after(world, faults, problem))];
-            sentences.extend(or_wait.map(|wait| message!("fix-or-wait", wait = in_seconds(wait.0))));
-            Fix { sentences, suggestion: suggestion(faults, lines.clone()) }
-        }
-        Remedy::OnlyWithLoss(faults) => only(message!("fix-loses-records", fix = problem::fix(world, faults))),
-        Remedy::UncleanElection(faults) => {
-            only(message!("fix-unclean-election", fix = (!faults.is_empty()).then(|| problem::fix(world, faults))))
-        }
-        // Its sentence names the setting to change.
-        Remedy::Unknown if problem.kind == ProblemKind::NoInternalTopic => return None,
-        Remedy::Unknown => only(message!("fix-unknown", horizon = HORIZON.0)),
-    })
-}
-
-/// The settings that prevent a loss. The ledger suggests them, and the run is played again with them.
-fn prevention(view: &mut SessionView, lost: &Loss) -> Message {
-    let words = |settings| Vec::from_iter(alternatives(&[settings]).iter().flatten().map(loss::setting));
-    if !lost.explanation.promised && lost.explanation.kept_with.is_empty() {
-        return loss::remedies(&[], /* promised */ false).title;
-    }
-    match view.prevention(lost, compare::prevention) {
-        Prevention::Untried(settings) if settings.is_empty() => loss::remedies(&[], /* promised */ true).title,
-        Prevention::Works(settings) => message!("fix-prevent-loss", settings = words(settings)),
-        Prevention::Fails(settings) => message!("fix-prevention-fails", settings = words(settings)),
-        Prevention::Untried(settings) => message!("fix-prevention-untried", settings = words(settings)),
-    }
 }

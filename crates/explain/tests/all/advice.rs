@@ -1,3 +1,4 @@
 //! Tests of the advice that *Why* and *Try* give.
 
+mod random_clusters;
 mod verdicts;

@@ -13,7 +13,7 @@ pub enum ProblemKind {
     Offline,
     /// The only controller is not running, or the quorum has no leader that can commit.
     NoController,
-    /// The controller still has a broker that is down as the leader of partitions.
+    /// The controller still has a broker as the leader of partitions that is down, or has restarted since.
     DeadLeader,
     /// A leader rejects a producer's writes, because too few replicas are in sync.
     Rejected,

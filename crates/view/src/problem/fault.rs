@@ -95,7 +95,7 @@ impl Fault {
     }
 
     /// Whether `later` is this fault or a part of it. Healing one link can change how the others are grouped.
-    pub(super) fn lives_on_in(&self, later: &Fault) -> bool {
+    pub(crate) fn lives_on_in(&self, later: &Fault) -> bool {
         let is_cut = |fault: &Fault| matches!(fault.kind, FaultKind::Isolated | FaultKind::Cut);
         let shares_link = || self.nodes.iter().any(|one| self.peers.iter().any(|other| later.has_link(*one, *other)));
         (self.kind == later.kind || is_cut(self) && is_cut(later))
@@ -179,6 +179,11 @@ impl Faults {
         Faults { all, baseline: baseline.clone() }
     }
 
+    /// The faults in a later state of the same run.
+    pub(crate) fn later(&self, world: &World) -> Faults {
+        Faults::in_force(world, &self.baseline)
+    }
+
     pub(super) fn dated(mut self, session: &Session) -> Faults {
         let (history, lines) = (session.history(), session.executed());
         for fault in self.all.iter_mut().filter(|fault| fault.kind > FaultKind::Halted) {
@@ -193,6 +198,20 @@ impl Faults {
     /// The faults of a process itself that can cause a problem.
     pub(super) fn of_process(&self, node: NodeId) -> impl Iterator<Item = &Fault> {
         self.all.iter().filter(move |fault| !fault.is_of_links() && fault.is_on(node) && fault.is_noticeable())
+    }
+
+    /// What made the controller give up on a broker at this time, as far as it is still in force. A cut link to another
+    /// broker never does.
+    pub fn silencing(&self, cluster: &Cluster, broker: BrokerId, at: SimTime) -> Vec<&Fault> {
+        let node = NodeId::Broker(broker);
+        let mut all = Vec::from_iter(self.of_process(node).filter(|fault| fault.kind != FaultKind::HeldBack));
+        let controller = cluster.deciding_controller().map(NodeId::Controller);
+        all.extend(controller.into_iter().flat_map(|to| self.between(cluster, node, to, Purpose::Heartbeat)));
+        all.retain(|fault| fault.since <= at && !fault.is_slowness());
+        // Whatever was done to it after it had gone down made no difference.
+        let down_since = all.iter().find(|fault| fault.kind <= FaultKind::Halted).map(|fault| fault.since);
+        all.retain(|fault| down_since.is_none_or(|since| fault.since <= since));
+        all
     }
 
     /// The faults that hinder one kind of traffic between two processes, in either direction.

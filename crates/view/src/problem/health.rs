@@ -4,6 +4,7 @@
 use replication::base::config::ProcessConfig;
 use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::set::Set;
 use replication::base::sort::sort_by_key;
 use replication::base::time::SimTime;
 use replication::log::metadata_record::PartitionRegistration;
@@ -12,6 +13,7 @@ use simulation::cluster::Cluster;
 use simulation::history::History;
 use simulation::world::World;
 
+use super::delay::is_unregistered;
 use super::fault::{Fault, FaultKind, Faults, gravest, has_controller};
 use super::{Detail, Problem, ProblemKind};
 use crate::board::health::Health;
@@ -33,6 +35,7 @@ pub(super) fn problems(world: &World, faults: &Faults) -> Vec<Problem> {
 pub(crate) fn of_partitions(cluster: &Cluster, faults: &Faults, only: Option<TopicPartition>) -> Vec<Problem> {
     let (Some(image), mut all) = (cluster.metadata(), Vec::<Problem>::new()) else { return Vec::new() };
     let is_down = |broker: &&BrokerId| cluster.node(NodeId::Broker(**broker)).is_none();
+    let restarted = Set::from_iter(cluster.brokers().map(|(id, _)| id).filter(|id| is_unregistered(cluster, *id)));
     let (mut unused, mut config, may_be_blocked) = (None, None, faults.all.iter().any(blocks));
     for (&id, record) in image.partitions.iter().filter(|(id, _)| only.is_none_or(|only| only == **id)) {
         let mut add = |kind, causes: Vec<&Fault>| {
@@ -60,6 +63,8 @@ pub(crate) fn of_partitions(cluster: &Cluster, faults: &Faults, only: Option<Top
         };
         if is_down(&&leader) {
             add(ProblemKind::DeadLeader, ends_of(&leader).collect());
+        } else if restarted.contains(&leader) {
+            add(ProblemKind::DeadLeader, gravest(faults.towards_controller(cluster, leader)));
         } else if record.isr.iter().any(|member| is_down(&member)) {
             add(ProblemKind::DeadFollower, record.isr.iter().flat_map(ends_of).collect());
         } else if may_be_blocked {
@@ -152,7 +157,13 @@ pub(super) fn date(problem: &mut Problem, history: &History) {
         Offline | UnderMinIsr | UnderReplicated => {
             problem.partitions.iter().filter_map(|id| start_in(history, *id, problem.kind)).min()
         }
-        DeadLeader | DeadFollower | Blocked => starts_of_causes.min(),
+        DeadLeader => {
+            let world = history.world();
+            let leaders = problem.partitions.iter().filter_map(|id| world.cluster.registration(*id)?.leader);
+            let last_end = |leader: &BrokerId| world.truth.ends.iter().rfind(|end| end.node == NodeId::Broker(*leader));
+            Set::from_iter(leaders).iter().filter_map(last_end).map(|end| end.at).min()
+        }
+        DeadFollower | Blocked => starts_of_causes.min(),
         // The last of the faults has cost the majority.
         NoController => starts_of_causes.max(),
         // It was never possible to create it.

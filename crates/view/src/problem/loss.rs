@@ -237,7 +237,7 @@ pub fn problem(losses: &[Arc<Loss>], world: &World, faults: &Faults) -> Option<P
     for loss in losses.iter().rev() {
         let Some(broker) = loss.broker().filter(|broker| seen.insert(*broker)) else { continue };
         let (cluster, node) = (&world.cluster, NodeId::Broker(broker));
-        let mut causes = Vec::from_iter(faults.of_process(node).chain(faults.towards_controller(cluster, broker)));
+        let mut causes = faults.silencing(cluster, broker, loss.last_at);
         if loss.newest.append.is_none() {
             causes.extend(faults.between(cluster, NodeId::Client(loss.producer), node, Purpose::Client));
         }

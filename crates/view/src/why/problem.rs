@@ -14,7 +14,7 @@ use crate::long_wait::LONG_WAIT;
 use crate::name;
 use crate::problem::fault::FaultKind;
 use crate::problem::wait::Obstacle;
-use crate::problem::{Detail, Problem, ProblemKind, Problems, health, loss, wait};
+use crate::problem::{Detail, Problem, ProblemKind, Problems, delay, health, loss, wait};
 use crate::steady::earlier_acts;
 
 /// The most relevant comes first. Empty if the question is about something healthy.
@@ -133,6 +133,9 @@ fn find(question: &Question, problems: &Problems, session: &Session) -> Option<V
             let node = NodeId::Broker(BrokerId(*broker));
             let mut all = of_process(node);
             all.retain(|it| it.causes.iter().all(|fault| fault.kind <= FaultKind::Isolated));
+            let is_starting =
+                |it: &Problem| delay::behind(it, cluster).iter().any(|it| it.is_start_of(BrokerId(*broker)));
+            all.extend(problems.open().find(|it| is_starting(it)).cloned());
             all
         }
         Question::Quorum => listed(&|it| it.kind == NoController),

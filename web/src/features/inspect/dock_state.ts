@@ -18,16 +18,13 @@ import { LedgerState } from './ledger_state';
 export interface Explanation {
   question: Question | null;
   answer: Answer | null;
-  /** What would end the problem that the answer is about. Null without one, and until the engine has loaded. */
+  /** What would end the problem that the answer is about. Null without one, and until the engine has found it. */
   fix: Fix | null;
   /** Null without a selection, and until the engine has loaded. */
   inspectorContent: InspectorContent | null;
   /** The metrics of the selected broker or controller. */
   metrics: ExplainedMetric[];
 }
-
-/** A fix is tried on copies of the run, so it is kept for this much model time while its problem stays the same. */
-const FIX_HOLDS_MICROS = 2_000_000;
 
 const NO_EXPLANATION: Explanation = { question: null, answer: null, fix: null, inspectorContent: null, metrics: [] };
 
@@ -38,6 +35,7 @@ export class DockState {
   keyPartition: number | null = null;
   /** Null while its tab is closed. */
   ledger: LedgerState | null = null;
+  #awaitingFix: Question | null = null;
   #followedState = initialState;
   readonly #hasMoved = changeDetector();
   readonly #hasNewEvent = changeDetector();
@@ -73,10 +71,14 @@ export class DockState {
       const explanation = explain(run, state, board, viewport, partition);
       const { question, answer } = explanation;
       const problem = JSON.stringify([question, answer?.summary?.[0]]);
-      let { fix } = this.explanation;
-      if (this.#hasNewProblem(problem, session, timeline.acts.at(-1), Math.floor(board.time / FIX_HOLDS_MICROS)))
-        fix = question && answer?.summary ? (session?.fixAt(position, question) ?? null) : null;
+      // While the fix for the same problem is tried again, the previous one stays.
+      const fix = this.#hasNewProblem(problem, session, timeline.acts.at(-1)) ? null : this.explanation.fix;
       this.explanation = { ...explanation, fix };
+      this.#awaitingFix = answer?.summary ? question : null;
+    }
+    if (session && this.#awaitingFix && this.store.advice.isReady(position, this.#awaitingFix)) {
+      this.explanation = { ...this.explanation, fix: session.fixAt(position, this.#awaitingFix) };
+      this.#awaitingFix = null;
     }
     if (this.#hasNewKey(board, draft.topic, draft.key))
       this.keyPartition = draft.key === '' ? null : (session?.partitionAt(position, draft.topic, draft.key) ?? null);

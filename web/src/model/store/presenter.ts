@@ -54,6 +54,8 @@ export class Presenter {
    */
   viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, maxFields: 8 };
   isClosed = false;
+  /** Whether the suggestion at a position can be read without delaying the frame. The store sets this. */
+  isSuggestionReady = (_position: number) => true;
 
   constructor(
     words: Words,
@@ -178,7 +180,7 @@ export class Presenter {
       menu: run instanceof Run ? this.#menu(run, position) : null,
       nextAction: this.#nextAction(plan, position),
     };
-    this.set({ shownRun: { ...shownRun, suggestion: suggestionAt(run, shownRun) } });
+    this.set({ shownRun: { ...shownRun, suggestion: suggestionAt(run, shownRun, this.isSuggestionReady) } });
     // During playback, screen readers also get the narration of the user's act.
     const { playing, announcement } = this.state;
     if (narratedCaption !== null && playing === 'forwards' && !announcement.startsWith(narratedCaption.headline))

@@ -19,6 +19,7 @@ import type { Words } from '../../text/words';
 import { FREE_PLAY, FREE_PLAY_CLUSTERS, isSendingSteadily } from '../playback/free_play';
 import { adjacentMoment, previousStop } from '../playback/playback_plan';
 import { PAUSED, Player } from '../playback/player';
+import { AdviceRunner } from '../run/advice';
 import type { StoryMetadata } from '../run/branch';
 import { Branches } from '../run/branches';
 import { type AnyRun, ReelRun } from '../run/reel_run';
@@ -49,6 +50,7 @@ const NO_PAGE = { coursePage: null, clusterPage: null, lossSearch: null };
 
 export class Store {
   readonly download: Download;
+  readonly advice: AdviceRunner;
   /** False in an embed, which must not use the storage of the site around it. */
   readonly isFullPage: boolean;
   /** The call during which the engine panicked. */
@@ -79,6 +81,8 @@ export class Store {
     this.#player = new Player(this.#presenter, this.#playFrame, () => this.send({ kind: 'play-past-end' }));
     this.#branches = new Branches(this.#presenter);
     this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
+    this.advice = new AdviceRunner(this.#presenter, withPanicRecovery);
+    this.#presenter.isSuggestionReady = (position) => this.advice.isReady(position, null);
     const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
     this.#stories = new StoryOpener(...parts);
     this.#stories.isFullPage = this.isFullPage = storage !== noStorage;

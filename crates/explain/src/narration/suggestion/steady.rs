@@ -11,11 +11,10 @@ use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
 use simulation::world::World;
 use view::action::Action as Request;
-use view::problem::ProblemKind;
 use view::session::SessionView;
 use view::steady::{SteadySender, starts_stream};
 
-use super::{Action, Suggestion, fix, is_calm, reaches_goal, suggest_line, what_comes_after, world_after};
+use super::{Action, Suggestion, reaches_goal, suggest_line, what_comes_after, world_after};
 use crate::Message;
 use crate::narration::placement::user_partitions;
 use crate::narration::situation::Situation;
@@ -34,16 +33,8 @@ pub fn first(view: &SessionView) -> Option<Suggestion> {
     applies.then(|| suggest_sending(view, message!("narration-try-keep-sending"), "all"))?
 }
 
-/// `None` while the cluster is still reacting to the last act.
+/// The next step of the tour, in a cluster without an open problem.
 pub fn next(view: &SessionView, situation: &Situation<'_>, steady: SteadySender) -> Option<Suggestion> {
-    // The user gets to watch what an act does, up to the failover.
-    let has_controller = situation.problems.of_kind(ProblemKind::NoController).is_none();
-    if situation.is_just_after_act() || situation.problems.has_unnoticed_failure() && has_controller {
-        return None;
-    }
-    if !is_calm(situation) {
-        return fix(situation);
-    }
     let has_lost = !situation.problems.losses.is_empty();
     // Steady sending has had its present acks since the newest of these acts.
     let since_change = situation.acts.newest_first();

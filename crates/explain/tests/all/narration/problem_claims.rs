@@ -34,6 +34,7 @@ impl Checker<'_> {
             number(message, "count");
             self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
         };
+        let has_ended = |broker| self.is_down(broker) || self.has_restarted(broker);
         let holds = match &*message.id {
             "problem-faults" => true,
             "problem-cause" => {
@@ -41,12 +42,12 @@ impl Checker<'_> {
                 let mut meant = image.partitions.iter().filter(|(id, _)| named.is_none_or(|named| named == **id));
                 match &*word(message, "kind")? {
                     "offline" => meant.any(|(_, it)| it.leader.is_none()),
-                    "dead-leader" => meant.any(|(_, it)| it.leader.is_some_and(|leader| self.is_down(leader))),
+                    "dead-leader" => meant.any(|(_, it)| it.leader.is_some_and(has_ended)),
                     _ => waits(0),
                 }
             }
             "problem-offline" => counts(&|it, _| it.leader.is_none())?,
-            "problem-dead-leader" => counts(&|it, _| it.leader.is_some_and(|leader| self.is_down(leader)))?,
+            "problem-dead-leader" => counts(&|it, _| it.leader.is_some_and(has_ended))?,
             "problem-dead-follower" => counts(&|it, _| {
                 it.leader.is_some_and(|it| !self.is_down(it)) && it.isr.iter().any(|it| self.is_down(*it))
             })?,
@@ -100,6 +101,12 @@ impl Checker<'_> {
             _ => Vec::new(),
         };
         Some(Verdict::Is(holds && clauses.into_iter().all(|clause| self.is_in_force(clause) == Some(true))))
+    }
+
+    /// Whether the controller has registered an earlier process of a running broker.
+    fn has_restarted(&self, broker: BrokerId) -> bool {
+        let registered = self.cluster().metadata().unwrap().brokers[&broker].incarnation;
+        !self.is_down(broker) && registered.0 != self.cluster().slot(NodeId::Broker(broker)).unwrap().incarnation
     }
 
     /// The processes in an argument, with the brokers of each rack in it.
@@ -158,6 +165,16 @@ impl Checker<'_> {
             "fault-held-back" => all_have(&|slot| !slot.disk.held_back.is_empty()),
             "fault-bandwidth" => {
                 nodes.iter().all(|it| it.broker().is_some_and(|it| cluster.limits(it) != Default::default()))
+            }
+            "problem-unregistered" => self.has_restarted(BrokerId(number(clause, "broker")? as i32)),
+            "problem-log-recovery" => {
+                self.processes(clause, "brokers").iter().all(|it| cluster.log_recovery(it.broker().unwrap()).is_some())
+            }
+            "problem-saturated" => {
+                let broker = BrokerId(number(nested(clause, "limit").first()?, "broker")? as i32);
+                let moved = word(clause, "partition").and_then(|name| cluster.registration(self.id_of(&name)?));
+                cluster.transfers().iter().any(|it| it.bottleneck.is_some_and(|(limited, _)| limited == broker))
+                    && moved.is_none_or(|record| !record.adding_replicas.is_empty())
             }
             _ => return None,
         })

@@ -1,0 +1,43 @@
+//! Chooses the remedy that *Why* and *Try* offer. Both ask here, so they agree. `view::remedy` finds and tests remedies.
+
+mod words;
+
+use std::task::{Poll, ready};
+
+use view::problem::{Problem, ProblemKind};
+use view::remedy::{Goal, Plan, Remedy};
+use view::session::SessionView;
+use view::why::{Concern, Question};
+
+pub use self::words::{sentences, suggestion};
+
+/// A fix is looked for among this many of the worst problems.
+const MAX_TRIED_PROBLEMS: usize = 4;
+
+/// If the question `is_general`, and not about one broker or partition, the remedy also ends the cluster's other outages
+/// where that is safe. Otherwise the advice would depend on which outage the user happened to ask about. `None` if the
+/// search runs out of budget.
+pub fn for_problem(view: &mut SessionView, problem: &Problem, is_general: bool) -> Poll<Option<Remedy>> {
+    if let Some(goal) = Goal::of_cluster(&view.problems()).filter(|goal| is_general && goal.covers(problem)) {
+        let remedy = ready!(view.poll_remedy(&goal));
+        if remedy.as_ref().is_none_or(Remedy::is_safe) {
+            return Poll::Ready(remedy);
+        }
+    }
+    view.poll_remedy(&Goal::of(problem))
+}
+
+/// The worst problem that can be ended without a loss, and its plan. `None` while the advice is to wait.
+pub fn next(view: &mut SessionView) -> Poll<Option<(ProblemKind, Plan)>> {
+    let mut problems = view.problems_behind(&Question::Problem { about: Concern::Worst, node: None });
+    problems.retain(|it| !it.kind.is_loss() && it.kind != ProblemKind::NoInternalTopic);
+    // A replica that is only catching up needs no help.
+    problems.retain(|it| it.kind.is_outage() || !it.causes.is_empty());
+    for problem in problems.iter().take(MAX_TRIED_PROBLEMS) {
+        let remedy = ready!(for_problem(view, problem, /* is_general */ true));
+        if remedy.as_ref().is_none_or(Remedy::is_safe) {
+            return Poll::Ready(remedy.and_then(|remedy| Some((problem.kind, remedy.plan?))));
+        }
+    }
+    Poll::Ready(None)
+}

@@ -1,0 +1,80 @@
+//! What follows the cause in an answer to "Why?": how to end the problem, or how to prevent the loss.
+
+use std::task::{Poll, ready};
+
+use scenario::slices::until_ready;
+use serde::Serialize;
+use view::ledger::read::alternatives;
+use view::problem::loss::{Loss, Prevention};
+use view::problem::{Problem, ProblemKind};
+use view::remedy::Step;
+use view::session::SessionView;
+use view::why::Question;
+
+use crate::suggestion::Suggestion;
+use crate::{Message, advice, compare, loss};
+
+#[derive(Serialize, Clone, PartialEq, Default, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Fix {
+    /// They belong after the first sentence of the answer's summary.
+    pub sentences: Vec<Message>,
+    /// The act that they name, if any.
+    pub suggestion: Option<Suggestion>,
+}
+
+/// What ends the problem that a question is about, at the session's position. It runs trials, and so is not part of the
+/// answer. `None` if the question is about no problem, if the trials run out of budget, and in a challenge, which has its
+/// own hints.
+pub fn fix(view: &mut SessionView, question: &Question) -> Option<Fix> {
+    until_ready(|| poll_fix(view, question))
+}
+
+/// Does one slice of the work of `fix`.
+pub fn poll_fix(view: &mut SessionView, question: &Question) -> Poll<Option<Fix>> {
+    let behind = view.problems_behind(question);
+    // The sentence about an internal topic names the setting to change.
+    let can_advise = |it: &&Problem| it.kind != ProblemKind::NoInternalTopic && view.session().attempt().is_none();
+    let Some(problem) = behind.first().filter(can_advise) else { return Poll::Ready(None) };
+    if let Some(lost) = problem.losses().last() {
+        let has_outage = behind.iter().any(|it| it.kind.is_outage());
+        let mut fix = ready!(after_loss(view, problem, has_outage)).unwrap_or_default();
+        fix.sentences.insert(0, prevention(view, lost));
+        return Poll::Ready(Some(fix));
+    }
+    let is_general = matches!(question, Question::Problem { .. }) || problem.kind.is_wait();
+    let (remedy, world) = (ready!(advice::for_problem(view, problem, is_general)), view.session().history().world());
+    Poll::Ready(remedy.map(|remedy| Fix {
+        sentences: advice::sentences(world, &remedy, problem),
+        suggestion: remedy.plan.map(|plan| advice::suggestion(world, &plan)),
+    }))
+}
+
+/// A loss can't be undone. What can be is the fault behind it, or else an outage that has come with it.
+fn after_loss(view: &mut SessionView, loss: &Problem, has_outage: bool) -> Poll<Option<Fix>> {
+    let next = if has_outage || !loss.causes.is_empty() { ready!(advice::next(view)) } else { None };
+    Poll::Ready(next.and_then(|(kind, plan)| {
+        let suggestion = advice::suggestion(view.session().history().world(), &plan);
+        let undoes = |fault| plan.steps.iter().any(|step| matches!(step, Step::Undo(all) if all.contains(fault)));
+        let sentence = match !loss.causes.is_empty() && loss.causes.iter().all(undoes) {
+            true => message!("fix-fault-of-loss", fix = suggestion.words),
+            false if has_outage && kind.is_outage() => message!("fix-outage", fix = suggestion.words),
+            false => return None,
+        };
+        Some(Fix { sentences: vec![sentence], suggestion: Some(suggestion) })
+    }))
+}
+
+/// The settings that prevent a loss. The ledger suggests them, and the run is played again with them.
+fn prevention(view: &mut SessionView, lost: &Loss) -> Message {
+    let words = |settings| Vec::from_iter(alternatives(&[settings]).iter().flatten().map(loss::setting));
+    if !lost.explanation.promised && lost.explanation.kept_with.is_empty() {
+        return loss::remedies(&[], /* promised */ false).title;
+    }
+    match view.prevention(lost, compare::prevention) {
+        Prevention::Untried(settings) if settings.is_empty() => loss::remedies(&[], /* promised */ true).title,
+        Prevention::Works(settings) => message!("fix-prevent-loss", settings = words(settings)),
+        Prevention::Fails(settings) => message!("fix-prevention-fails", settings = words(settings)),
+        Prevention::Untried(settings) => message!("fix-prevention-untried", settings = words(settings)),
+    }
+}
