@@ -94,7 +94,6 @@ narration-links-of = to and from { NODE($node) }
 narration-all-links = across the cluster
 narration-cut = You cut the network { $link }.
 narration-cut-text = Neither side is notified. Messages are stuck until the link is restored or the connection closes.
-    Watch what has to wait for them.
 narration-heal = You healed the network { $link }.
 narration-goes-on = Any waiting messages are now delivered.
 narration-slow = { $by ->

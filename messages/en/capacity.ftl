@@ -280,7 +280,6 @@ narration-halted = { COUNT($brokers) ->
    *[other] Brokers { AND($brokers) } have halted because their disks are full.
 }
 narration-halted-text = The records already on disk are intact.
-narration-halted-others = Other replicas store the same records, so disks of the same size may fill up too.
 narration-recovering = Broker { $broker } is recovering its logs.
 narration-recovering-why = It didn't shut down cleanly, so it has to scan { $size } at { $rate } before it can serve
     requests.

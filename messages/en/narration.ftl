@@ -22,18 +22,17 @@ narration-leaderless-why = No available replica is known to have every committed
 narration-single-copies = { $partitions ->
     [one] { SPELLED($partitions) } partition has its only replica on { broker-list }, so no other broker can take it
         over.
-   *[other] { SPELLED($partitions) } partitions have their only replica on { broker-list }, so no other broker can take
-        them over.
+   *[other] { SPELLED($partitions) } partitions{ problem-internal } have their only replica on { broker-list }, so no
+        other broker can take them over.
 }
 narration-awaited = { COUNT($brokers) ->
     [0] The controller is waiting for an eligible replica.
    *[other] The controller is waiting for broker { JOIN($brokers, separator: " or ") }.
 }
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] Broker { $brokers } had them all, but it crashed, so it will be dropped from the eligible leader replicas (ELR)
-        when it returns.
-   *[other] Brokers { AND($brokers) } had them all, but they crashed, so each will be dropped from the eligible leader
-        replicas (ELR) when it returns.
+    [1] Broker { $brokers } crashed, so it will be dropped from the eligible leader replicas (ELR) when it returns.
+   *[other] Brokers { AND($brokers) } crashed, so each will be dropped from the eligible leader replicas (ELR) when it
+        returns.
 } Once the ELR is empty, the last known leader is elected.
 narration-dropped-from-elr = Broker { $broker } is back, but isn't eligible to be leader{ narration-of-partition }.
 narration-dropped-from-elr-why = It didn't shut down cleanly and may have lost records, so it was dropped from the
@@ -222,8 +221,8 @@ narration-still-has-it = The producer still has your record and is retrying.
 
 narration-record-lost = Record { $name } is lost.
 narration-records-lost = { SPELLED($records) } records{ narration-for-partition } are lost.
-narration-lost-differently = They were lost in different ways. The most recent is record { $name }.
-narration-newest-lost = The newest lost record is { $name }.
+narration-lost-because = { CAPITALIZE($because) }.
+narration-lost-differently = They were lost in different ways.
 narration-only-it-had = Only broker { $broker } had it.
 narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.
@@ -252,10 +251,22 @@ narration-departure = { $why ->
     [never-caught-up] because it had never caught up to this leader's log end offset
    *[other] ({ $why })
 }
-narration-change-lost = { $records ->
-    [1] Record { $name } in { $partition } was lost.
-   *[other] { $records } records in { $partition } were lost in the same way. The most recent is record { $name }.
+narration-change-lost = { $is_named ->
+    [true] { $records ->
+        [1] Record { $name } in { $partition } was lost.
+       *[other] { $records } records in { $partition } were lost in the same way. The most recent is record { $name }.
+    }
+   *[false] { $records ->
+        [1] One record in { $partition } was lost.
+       *[other] { $records } records in { $partition } were lost, each in the same way.
+    }
 } { $cause }
+narration-change-duplicated = { narration-misplaced } duplicated.
+narration-change-overtaken = { narration-misplaced } out of order.
+narration-misplaced = { $records ->
+    [one] { narration-lost-count } record in { $partition } is
+   *[other] { narration-lost-count } records in { $partition } are
+}
 narration-change-leaderless = { $why ->
     [none] Broker { $other } lost leadership of { $partitions }. No other replica could be elected.
    *[other] Broker { $other } lost leadership of { $partitions } { narration-departure }. No other replica could
@@ -382,6 +393,15 @@ narration-steady-sync = { $in_sync ->
 narration-steady-unnoticed = The controller hasn't noticed yet.
 narration-steady-leads = Broker { $broker } is now the leader of { $name }.
 narration-steady-new-leaders = { SPELLED($partitions) } partitions have new leaders.
+narration-steady-will-drop = { COUNT($brokers) ->
+    [1] If this lasts, broker { $brokers } will be dropped from the ISR and the leader will carry on without it.
+   *[other] If this lasts, { broker-list } will be dropped from the ISR wherever they lag, and replication will carry
+        on without them.
+}
+narration-steady-dropped-from-isr = { COUNT($brokers) ->
+    [1] Broker { $brokers } was dropped from the ISR.
+   *[other] Brokers { AND($brokers) } were each dropped from an ISR.
+}
 narration-steady-still-waiting = Writes are still waiting.
 narration-steady-partitions = { $partitions ->
     [1] 1 partition

@@ -18,17 +18,23 @@ problem-adverb = { $adverb ->
     [also] { " " }also
    *[none] { "" }
 }
+# The stage may not draw the partitions of internal topics.
+problem-internal = { $internal ->
+    [0] { "" }
+    [1] { " " }(one of them internal)
+   *[other] { " " }({ $internal } of them internal)
+}
 problem-partitions = { $count ->
     [1] { $partition }
-   *[other] { $count } partitions
+   *[other] { $count } partitions{ problem-internal }
 }
 problem-partitions-first = { $count ->
     [1] { $partition }
-   *[other] { SPELLED($count) } partitions
+   *[other] { SPELLED($count) } partitions{ problem-internal }
 }
 problem-offline = { $count ->
     [1] { $partition }{ problem-adverb } has no leader
-   *[other] { SPELLED($count) } partitions{ problem-adverb } have no leader
+   *[other] { SPELLED($count) } partitions{ problem-internal }{ problem-adverb } have no leader
 }{ problem-because }
 problem-dead-leader = { problem-partitions-first }{ problem-adverb } can't serve reads or writes{ $because ->
     [none] { "." }
@@ -52,11 +58,11 @@ problem-no-controller = { $has_no_majority ->
 }
 problem-under-min-isr = { $count ->
     [1] { $partition }{ problem-adverb } has
-   *[other] { SPELLED($count) } partitions{ problem-adverb } have
+   *[other] { SPELLED($count) } partitions{ problem-internal }{ problem-adverb } have
 } fewer in-sync replicas than min.insync.replicas{ problem-because }
 problem-under-replicated = { $count ->
     [1] { $partition } is{ problem-adverb } under-replicated
-   *[other] { SPELLED($count) } partitions are{ problem-adverb } under-replicated
+   *[other] { SPELLED($count) } partitions{ problem-internal } are{ problem-adverb } under-replicated
 }{ problem-because }
 problem-no-internal-topic = { $topic } can't be created because { $setting } is { $replication_factor } and the cluster
     has only { $brokers ->
@@ -128,10 +134,6 @@ problem-more-lost = { $records ->
    *[other] { $records } more records are lost, making { $total } in total.
 }
 problem-lost-in-all = In total, { $records } records are lost.
-problem-lost-earlier = { $records ->
-    [1] One record was lost earlier.
-   *[other] { $records } records were lost earlier.
-}
 problem-them = { $records ->
     [1] it
    *[other] them

@@ -344,9 +344,6 @@ narration-halted = { COUNT($brokers) ->
 }
 # en: 51491fa3
 narration-halted-text = Los registros del disco están intactos.
-# en: 59524ff6
-narration-halted-others = Otras réplicas copian los mismos registros, así que los discos del mismo tamaño también pueden
-    llenarse.
 # en: 7b0813bf
 narration-recovering = El broker { $broker } está recuperando sus logs.
 # en: 890c97d5

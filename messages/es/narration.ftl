@@ -281,8 +281,6 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
 # en: 6d19bed7
 narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
-# en: 18f4ae25
-narration-newest-lost = El más reciente es el registro { $name }.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.
 # en: 9b949ca9

@@ -139,11 +139,6 @@ problem-more-lost = { $records ->
 }
 # en: 652a554b
 problem-lost-in-all = En total se perdieron { $records } registros.
-# en: 56887aae
-problem-lost-earlier = { $records ->
-    [1] Antes se perdió un registro.
-   *[other] Antes se perdieron { $records } registros.
-}
 # en: 898f1f98
 problem-them = { $records ->
     [1] lo

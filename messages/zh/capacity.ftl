@@ -313,8 +313,6 @@ narration-split-controller = { COUNT($brokers) ->
 narration-halted = Broker { AND($brokers) } 终止了：磁盘已满。
 # en: 51491fa3
 narration-halted-text = 磁盘上的记录完好无损。
-# en: 59524ff6
-narration-halted-others = 其他副本会复制同样的记录，因此同样大小的磁盘也可能写满。
 # en: 7b0813bf
 narration-recovering = Broker { $broker } 正在恢复日志。
 # en: 890c97d5

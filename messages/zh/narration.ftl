@@ -266,8 +266,6 @@ narration-lost-count = { $exact ->
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
 # en: 6d19bed7
 narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
-# en: 18f4ae25
-narration-newest-lost = 最新的一条是记录 { $name }。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。
 # en: 9b949ca9

@@ -127,8 +127,6 @@ problem-shares = { JOIN($all, separator: "；") }
 problem-more-lost = 又有 { $records } 条记录丢失，共 { $total } 条。
 # en: 652a554b
 problem-lost-in-all = 共有 { $records } 条记录丢失。
-# en: 56887aae
-problem-lost-earlier = 此前有 { $records } 条记录丢失。
 # en: 898f1f98
 problem-them = { $records ->
     [1] 它

@@ -5,6 +5,8 @@ mod delay;
 mod fault;
 mod loss;
 
+use replication::base::id::TopicPartition;
+use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::name;
 use view::problem::fault::Fault;
@@ -88,10 +90,11 @@ pub fn of_wait(world: &World, problem: &Problem) -> Vec<Message> {
 pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adverb: Option<&str>) -> Message {
     let cluster = &world.cluster;
     let (count, records) = (problem.partitions.len(), problem.records);
+    let internal = count_internal(cluster, &problem.partitions);
     let partition = problem.partitions.first().map(|id| name::partition(cluster.metadata(), *id));
     match (problem.kind, &problem.detail) {
         (_, Detail::Losses(_)) => message!("problem-lost", records, because),
-        (ProblemKind::Rejected, _) => message!("problem-rejected", count, partition, because, adverb),
+        (ProblemKind::Rejected, _) => message!("problem-rejected", count, internal, partition, because, adverb),
         (_, Detail::Wait(wait)) => {
             let is_slow = problem.causes.first().is_some_and(Fault::is_slowness);
             let obstacle = match wait.obstacle {
@@ -110,17 +113,19 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
             };
             // Without an obstacle, the sentence has "still" already.
             let adverb = adverb.filter(|_| wait.obstacle != Obstacle::None);
-            message!("problem-stalled", count, partition, obstacle, because, adverb)
+            message!("problem-stalled", count, internal, partition, obstacle, because, adverb)
         }
         (_, Detail::InternalTopic { topic, setting, replication_factor, brokers }) => {
             message!("problem-no-internal-topic", topic, setting, replication_factor, brokers)
         }
-        (ProblemKind::Offline, _) => message!("problem-offline", count, partition, because, adverb),
-        (ProblemKind::DeadLeader, _) => message!("problem-dead-leader", count, partition, because, adverb),
-        (ProblemKind::DeadFollower, _) => message!("problem-dead-follower", count, partition, because),
-        (ProblemKind::Blocked, _) => message!("problem-blocked", count, partition, because, adverb),
-        (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, partition, because, adverb),
-        (ProblemKind::UnderReplicated, _) => message!("problem-under-replicated", count, partition, because, adverb),
+        (ProblemKind::Offline, _) => message!("problem-offline", count, internal, partition, because, adverb),
+        (ProblemKind::DeadLeader, _) => message!("problem-dead-leader", count, internal, partition, because, adverb),
+        (ProblemKind::DeadFollower, _) => message!("problem-dead-follower", count, internal, partition, because),
+        (ProblemKind::Blocked, _) => message!("problem-blocked", count, internal, partition, because, adverb),
+        (ProblemKind::UnderMinIsr, _) => message!("problem-under-min-isr", count, internal, partition, because, adverb),
+        (ProblemKind::UnderReplicated, _) => {
+            message!("problem-under-replicated", count, internal, partition, because, adverb)
+        }
         (ProblemKind::NoController, _) => {
             let has_no_majority = cluster.voters().len() > 1 && !cluster.has_majority();
             message!("problem-no-controller", has_no_majority, because, adverb)
@@ -133,6 +138,10 @@ pub fn sentence(world: &World, problem: &Problem, because: Option<Message>, adve
             )
         }),
     }
+}
+
+pub fn count_internal(cluster: &Cluster, partitions: &[TopicPartition]) -> usize {
+    partitions.iter().filter(|id| cluster.metadata().is_some_and(|image| !image.is_user_topic(id.topic))).count()
 }
 
 fn halt(world: &World, problem: &Problem) -> Option<Message> {

@@ -24,7 +24,7 @@
 pub mod action;
 pub mod board;
 pub mod event;
-mod internal;
+pub mod internal;
 pub mod json;
 pub mod ledger;
 pub mod long_wait;

@@ -7,7 +7,7 @@
 
 pub mod delay;
 pub mod fault;
-pub(crate) mod health;
+pub mod health;
 pub mod loss;
 pub mod undo;
 pub mod wait;

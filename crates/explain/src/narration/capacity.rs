@@ -22,16 +22,8 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let brokers = Vec::from_iter(halted.map(|broker| broker.id));
     if !brokers.is_empty() {
         let (headline, text) = (message!("narration-halted", brokers), message!("narration-halted-text"));
-        let mut caption = Caption::new(Rank::Halted, headline, text, &[]);
-        caption.text.extend(placement::single_copies(situation, &brokers));
-        let is_shared = |replicas: &[BrokerId]| {
-            let halted = replicas.iter().filter(|it| brokers.contains(&it.0)).count();
-            halted > 0 && halted < replicas.len()
-        };
-        if placement::user_partitions(situation).iter().any(|(_, record)| is_shared(&record.replicas)) {
-            caption.text.push(message!("narration-halted-others"));
-        }
-        return Some(caption);
+        let caption = Caption::new(Rank::Halted, headline, text, &[]);
+        return Some(caption.preceded_by(placement::single_copies(situation, &brokers)));
     }
     let mut started = situation.board.brokers.iter().filter(|it| since_act(Kind::RecoveryBegan, it.id));
     let (broker, recovery) =
@@ -42,8 +34,8 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
 }
 
 /// Adds sentences to the caption: what limits the followers of the first partition with a backlog, and what
-/// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt, a
-/// recovery or a loss. The sentences have no figures that change with every fetch.
+/// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt or a
+/// recovery. The sentences have no figures that change with every fetch.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let can_cause = match situation.command() {
@@ -56,16 +48,16 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         Bandwidth { .. } | Capacity { .. } | VerifyReassignment { .. } | KafkaTool => true,
         _ => false,
     };
-    if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering | Rank::Lost) {
+    if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering) {
         return;
     }
-    caption.text.extend(
-        situation
-            .user_partitions()
-            .map(|partition| backlogs(situation, partition))
-            .find(|all| !all.is_empty())
-            .unwrap_or_default(),
-    );
+    let limits =
+        situation.user_partitions().map(|partition| backlogs(situation, partition)).find(|all| !all.is_empty());
+    // For a broker that is back, they say more than the rule about catching up.
+    if limits.is_some() && caption.rank == Rank::Back {
+        caption.text.clear();
+    }
+    caption.text.extend(limits.unwrap_or_default());
     let latest = |kind| situation.consequences.iter().rfind(|one| one.kind == kind);
     let Some(change) = latest(Kind::FollowerRestarted).or_else(|| latest(Kind::RetentionDeleted)) else { return };
     let (broker, partition) = (broker_of(change), change.partition.map(|id| situation.partition_name(id)));

@@ -5,6 +5,34 @@ use view::timeline::subjects::Subjects;
 
 use crate::{Arg, Message};
 
+/// The text below a headline has at most this many sentences.
+const MAX_SENTENCES: usize = 2;
+/// The messages that take up a whole text, besides the rules and the ledger's causes of a loss. The tests count the
+/// sentences of every caption that they see, and so find one that is missing here.
+const TWO_SENTENCES: [&str; 21] = [
+    "narration-at-risk",
+    "narration-catches-up",
+    "narration-duplicate-why",
+    "narration-duplicated-why",
+    "narration-elected-last-known",
+    "narration-elected-unclean",
+    "narration-elr-crashed",
+    "narration-error",
+    "narration-error-detail",
+    "narration-follower-obstacle",
+    "narration-last-answer",
+    "narration-leader-decides",
+    "narration-logs-part",
+    "narration-nothing-lost",
+    "narration-overtaken-why",
+    "narration-refused-why",
+    "narration-throttle-not-set-why",
+    "narration-waits-for-former-leader",
+    "narration-written-once-why",
+    "why-min-isr-out-of-reach",
+    "why-sequence-not-checked",
+];
+
 /// Ordered from the least to the most important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Rank {
@@ -51,6 +79,7 @@ pub struct Caption {
     pub rank: Rank,
     /// Never empty.
     pub headline: Vec<Message>,
+    /// The most important comes first, because `shorten` keeps only what fits.
     pub text: Vec<Message>,
     /// What the page's picture of the cluster highlights: processes, and signs (details such as the ISR or the high
     /// watermark).
@@ -96,8 +125,30 @@ impl Caption {
         self
     }
 
+    /// Keeps as much of the text as fits. The general rule behind an act gives way to what the act does in this cluster.
+    pub fn shorten(&mut self) {
+        if self.rank <= Rank::Done && self.text.len() > 1 && is_rule(&self.text[0]) {
+            self.text.remove(0);
+        }
+        let mut room = MAX_SENTENCES;
+        self.text.retain(|message| room.checked_sub(sentences_in(message)).inspect(|left| room = *left).is_some());
+    }
+
+    pub fn has_room(&self) -> bool {
+        self.text.iter().map(sentences_in).sum::<usize>() < MAX_SENTENCES
+    }
+
     /// Marks the caption as describing a long wait.
     pub fn waiting(self) -> Caption {
         Caption { waits: true, ..self }
     }
+}
+
+/// A headline's own text, which explains it in general terms, has the headline's id with this suffix.
+fn is_rule(message: &Message) -> bool {
+    message.id.ends_with("-text")
+}
+
+fn sentences_in(message: &Message) -> usize {
+    if is_rule(message) || message.id.starts_with("loss-") || TWO_SENTENCES.contains(&&*message.id) { 2 } else { 1 }
 }

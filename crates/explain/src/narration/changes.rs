@@ -70,7 +70,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
         let (partition, name) =
             (loss.partition.map(|id| situation.partition_name(id)), last_name(situation, &loss.newest));
         let cause = crate::loss::cause(&view::ledger::read::cause(loss.explanation.cause.clone()));
-        message!("narration-change-lost", partition, records, name, cause)
+        message!("narration-change-lost", partition, records, name, is_named = !situation.has_tape(), cause)
     };
     groups.into_iter().rev().map(sentence).collect()
 }

@@ -20,21 +20,21 @@ pub fn sentences(situation: &Situation<'_>) -> Vec<Message> {
     duplicates.chain(late).collect()
 }
 
-/// Adds the first duplicates and the first overtaken records to the headline, and their cause to the text.
+/// Adds the first duplicates and the first overtaken records to the headline, and makes their cause the text.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
-    // The headline of a busy cluster is about the cluster, and has no room for single records.
-    if situation.steady.is_some() {
-        return caption.text.extend(sentences(situation).into_iter().next());
+    // The caption of a busy cluster is about the cluster, and has no room for single records.
+    if situation.has_tape() {
+        return;
     }
     // The caption of the user's own record already says that it is a duplicate, and why.
     let has_duplicate = caption.headline[0].id == "narration-duplicate";
     if let Some(all) = by_partition(situation, Misplaced::is_duplicated).first().filter(|_| !has_duplicate) {
         caption.headline.push(duplicated(situation, all));
-        caption.text.push(cause(situation, all[0], /* is_duplicate */ true));
+        caption.text = vec![cause(situation, all[0], /* is_duplicate */ true)];
     }
     if let Some(all) = by_partition(situation, is_overtaken).first() {
         caption.headline.extend(overtaken(situation, all));
-        caption.text.push(cause(situation, all[0], /* is_duplicate */ false));
+        caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
     }
 }
 
@@ -67,11 +67,18 @@ fn name_of(situation: &Situation<'_>, record: RecordId) -> String {
 fn duplicated(situation: &Situation<'_>, all: &[&Misplaced]) -> Message {
     let ((partition, name, records), exact) =
         (summary(situation, all), finds_all_misplaced(situation.session.history()));
+    if situation.has_tape() {
+        return message!("narration-change-duplicated", partition, records, exact);
+    }
     message!("narration-duplicated", partition, name, records, exact, count = all[0].offsets.len())
 }
 
 fn overtaken(situation: &Situation<'_>, all: &[&Misplaced]) -> Option<Message> {
-    let ((partition, name, _), (later, _)) = (summary(situation, all), all[0].overtaken_by?);
+    let ((partition, name, records), (later, _)) = (summary(situation, all), all[0].overtaken_by?);
+    if situation.has_tape() {
+        let exact = finds_all_misplaced(situation.session.history());
+        return Some(message!("narration-change-overtaken", partition, records, exact));
+    }
     Some(message!("narration-overtaken", partition, name, later = name_of(situation, later)))
 }
 

@@ -3,7 +3,8 @@
 //! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
 //! never from predictions, so the narration is true at any position. The submodules propose captions, each a headline
 //! with a text, and the one with the highest `Rank` is shown. `problems` then sees to it that the worst open
-//! problem is told. `changes` lists everything that happened.
+//! problem is told. A caption is about one event, and its text has two sentences at most. `changes` lists everything that
+//! happened.
 
 pub(crate) mod act;
 mod application;
@@ -11,6 +12,7 @@ mod capacity;
 mod caption;
 mod changes;
 mod group;
+mod loss;
 mod misplaced;
 mod narrated_acts;
 mod pace;
@@ -32,7 +34,7 @@ use view::problem::fault::Fault;
 use view::session::SessionView;
 use view::timeline::subjects::Subjects;
 
-use self::caption::Caption;
+use self::caption::{Caption, Rank};
 pub use self::situation::Audience;
 use self::situation::Situation;
 pub use self::suggestion::poll_suggested_fix;
@@ -97,19 +99,13 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     let urgent = urgent.filter(|_| situation.problems.open().all(|it| it.causes.iter().all(Fault::is_slowness)));
     let is_quick = pace::is_quick(situation, &caption);
     pace::shorten(situation, &mut caption);
-    // Whichever caption was chosen, these may add sentences to it.
-    problems::add_to(&mut caption, situation);
-    rack::add_to(&mut caption, situation);
-    placement::add_to(&mut caption, situation);
-    capacity::add_to(&mut caption, situation);
-    storage::add_to(&mut caption, situation);
-    misplaced::add_to(&mut caption, situation);
-    application::add_to(&mut caption, situation);
-    let (headline, mut text) = (caption.headline, caption.text);
+    add_details(&mut caption, situation);
+    caption.shorten();
     // Steady sending is played in real time.
-    if caption.waits && audience == Audience::Page && situation.steady.is_none() {
-        text.push(message!("narration-wait-shortened"));
+    if caption.waits && caption.has_room() && audience == Audience::Page && situation.steady.is_none() {
+        caption.text.push(message!("narration-wait-shortened"));
     }
+    let (headline, text) = (caption.headline, caption.text);
     for message in headline.iter().chain(&text) {
         add_subjects_of(message, &mut caption.subjects);
     }
@@ -128,6 +124,22 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         is_quick,
         is_queueing: pace::is_queueing(situation),
     })
+}
+
+/// Adds what bears on the caption's event, whichever caption was chosen.
+fn add_details(caption: &mut Caption, situation: &Situation<'_>) {
+    problems::add_to(caption, situation);
+    rack::add_to(caption, situation);
+    if caption.rank == Rank::Lost {
+        return;
+    }
+    placement::add_to(caption, situation);
+    capacity::add_to(caption, situation);
+    if caption.rank != Rank::Steady {
+        storage::add_to(caption, situation);
+        misplaced::add_to(caption, situation);
+        application::add_to(caption, situation);
+    }
 }
 
 /// Whether the page's caption at `later` merges with the one that began at `earlier`. It leaves the session at `later`.
@@ -166,7 +178,7 @@ fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
     };
     let of_cluster = steady::caption(situation);
     if of_cluster.is_none() {
-        consider(record::loss_caption(situation));
+        consider(loss::caption(situation));
     }
     consider(of_cluster);
     consider(capacity::caption(situation));

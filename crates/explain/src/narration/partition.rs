@@ -84,12 +84,16 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
         return Caption::new(Rank::Leaderless, headline, awaited, &[Controller])
             .preceded_by(was_unclean.then(|| message!("narration-dropped-from-elr-why")));
     }
-    let text = if isr.is_empty() && !elr.is_empty() && elr.iter().all(has_crashed) {
-        message!("narration-elr-crashed", brokers = elr)
-    } else {
-        message!("narration-awaited", brokers = awaited)
-    };
-    Caption::new(Rank::Leaderless, message!("narration-leaderless", partition = name), text, &[Controller])
+    let headline = message!("narration-leaderless", partition = name);
+    if isr.is_empty() && !elr.is_empty() && elr.iter().all(has_crashed) {
+        return Caption::new(
+            Rank::Leaderless,
+            headline,
+            message!("narration-elr-crashed", brokers = elr),
+            &[Controller],
+        );
+    }
+    Caption::new(Rank::Leaderless, headline, message!("narration-awaited", brokers = awaited), &[Controller])
         .preceded_by(Some(message!("narration-leaderless-why")))
 }
 

@@ -23,7 +23,8 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         let named = situation.board.brokers.iter().map(|broker| broker.id).filter(|id| situation.names_broker(*id));
         caption.text.extend(single_copies(situation, &Vec::from_iter(named)));
     }
-    caption.text.extend(of_partition(caption, situation));
+    // It is the root cause, so it comes first.
+    caption.text.splice(..0, of_partition(caption, situation));
 }
 
 /// The partitions outside internal topics, with their metadata.
@@ -36,8 +37,11 @@ pub fn user_partitions<'a>(situation: &Situation<'a>) -> Vec<(TopicPartition, &'
 /// A sentence that counts the partitions whose only replica is on one of these brokers, if there are any.
 pub fn single_copies(situation: &Situation<'_>, brokers: &[i32]) -> Option<Message> {
     let is_single = |record: &PartitionRegistration| matches!(record.replicas[..], [only] if brokers.contains(&only.0));
-    let partitions = user_partitions(situation).into_iter().filter(|(_, record)| is_single(record)).count();
-    (partitions > 0).then(|| message!("narration-single-copies", partitions, brokers))
+    let (cluster, unused) = (situation.cluster(), view::internal::unused(situation.cluster()));
+    let mut all = cluster.partitions();
+    all.retain(|id| !unused.contains(id) && cluster.registration(*id).is_some_and(is_single));
+    let (partitions, internal) = (all.len(), crate::problem::count_internal(cluster, &all));
+    (partitions > 0).then(|| message!("narration-single-copies", partitions, internal, brokers))
 }
 
 /// The cause in the placement or the settings of the caption's partition, if that is in trouble or has a minimum that

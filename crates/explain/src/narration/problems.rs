@@ -13,7 +13,7 @@ use view::problem::{Problem, ProblemKind};
 use super::caption::{Caption, Rank};
 use super::situation::Situation;
 use crate::Message;
-use crate::problem::{self, follows_from, in_seconds};
+use crate::problem::{self, in_seconds};
 
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if caption.rank == Rank::Steady {
@@ -21,25 +21,23 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     }
     let (world, problems) = (situation.world(), &situation.problems);
     let gives_way = caption.rank == Rank::Act && !situation.is_just_after_act();
-    let mut untold = Vec::from_iter(problems.outages().filter(|problem| !tells(caption, problem, situation)));
     // The steps of an election tell that no controller is active, but don't sound like an outage. So the next one is added.
     let is_election = caption.rank == Rank::NoController
         && !matches!(&*caption.headline[0].id, "narration-no-majority" | "narration-only-controller-down");
     let first = problems.outages().find(|problem| !is_election || problem.kind != ProblemKind::NoController);
-    let is_worst_untold = first.is_some() && untold.first().copied() == first;
     // A lesser problem is worth the headline if it has an older cause. The caption of a fault is about that fault.
     let has_older_cause = |problem: &&Problem| {
         problem.causes.iter().any(|fault| !fault.is_slowness() && fault.since.0 < situation.act.from.time)
     };
-    let worst = match is_worst_untold {
-        true => Some(untold.remove(0)),
-        false => problems.open().next().filter(|it| gives_way && !it.kind.is_outage()).filter(has_older_cause),
+    let worst = match first.filter(|problem| !tells(caption, problem, situation)) {
+        Some(untold) => Some(untold),
+        None => problems.open().next().filter(|it| gives_way && !it.kind.is_outage()).filter(has_older_cause),
     };
     let loss = problems.loss().filter(|_| caption.rank == Rank::Lost);
     match (worst, loss) {
         (Some(worst), _) if gives_way => {
-            let text = std::mem::replace(&mut caption.headline, headline(situation, worst));
-            *caption = Caption { text, headline: std::mem::take(&mut caption.headline), ..Caption::empty(Rank::Act) };
+            let text = std::mem::take(&mut caption.headline);
+            *caption = Caption { text, headline: headline(situation, worst), ..Caption::empty(Rank::Act) };
         }
         // As in the list, an outage comes before a loss that is no longer news.
         (Some(worst), Some(loss)) if loss.kind == ProblemKind::PastLoss => {
@@ -47,23 +45,9 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
             let text = Vec::from_iter(problem::cause(world, worst));
             *caption = Caption { headline, text, ..Caption::empty(Rank::Lost) };
         }
-        (worst, loss) => {
-            // The caption of a loss counts one partition since the act, and the tally counts everything.
-            let told = situation
-                .lost
-                .iter()
-                .filter(|it| it.partition.map(|id| situation.partition_name(id)) == caption.partition);
-            let total = loss.map(|loss| loss.records).filter(|total| *total > told.map(|it| it.records).sum());
-            caption.text.extend(total.map(|records| message!("problem-lost-in-all", records)));
-            worst.into_iter().for_each(|worst| append(caption, situation, worst));
-        }
+        (Some(worst), None) => append(caption, situation, worst),
+        _ => {}
     }
-    let is_cause_of = |halt: &Problem, worst: &Problem| {
-        halt.kind == ProblemKind::Halted && halt.causes.iter().all(|fault| worst.causes.contains(fault))
-    };
-    let next =
-        untold.into_iter().find(|it| worst.is_none_or(|worst| !follows_from(it, worst) && !is_cause_of(it, worst)));
-    caption.text.extend(next.map(|next| problem::statement(world, next)));
 }
 
 /// Adds an outage to the headline, and its causes to the text unless the act explains it. "Still" keeps an outage that

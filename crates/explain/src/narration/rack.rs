@@ -72,8 +72,8 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     let racks = named_racks(situation);
     let Some(image) = situation.cluster().metadata().filter(|_| !racks.is_empty()) else { return };
     caption.subjects.signs.push(Racks.name());
-    // The caption of steady sending already counts the partitions that are affected.
-    if caption.rank == Rank::Steady {
+    // The caption of steady sending already counts the partitions that are affected, and that of a loss has its cause.
+    if matches!(caption.rank, Rank::Steady | Rank::Lost) {
         return;
     }
     let is_isolated = view::timeline::act::command_name(&situation.act.line) == "isolate";

@@ -1,10 +1,8 @@
-//! What has become of the record that the user sent, and of records that are lost.
+//! What has become of the record that the user sent.
 //!
 //! The act is the last thing that a user or a story did to the cluster. The ledger tells each record's `Fate`, and a
 //! `BatchTruth` is what really happened to a batch, whatever its producer knows. `is_at_risk` means that a crash of the
 //! leader now would lose the user's record.
-
-use std::mem::discriminant;
 
 use replication::base::config::Acks;
 use replication::base::error_code::ErrorCode;
@@ -18,7 +16,6 @@ use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
 use simulation::act::Operation;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
-use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
 use view::board::{LinkState, PartitionView, ProcessState};
@@ -211,60 +208,6 @@ fn offset_of(batch: &BatchTruth, index: u32) -> Option<i64> {
 /// The name of a batch's last record.
 pub fn last_name(situation: &Situation<'_>, batch: &BatchTruth) -> String {
     Names::new(situation.session.history()).of(situation.world().truth.last_record_of(batch))
-}
-
-/// The caption for the records lost since the act, in the partition of the latest loss. `None` if their topic was
-/// deleted, which has its own caption.
-pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
-    let newest = situation.lost.iter().max_by_key(|loss| loss.newest.sent_at)?;
-    let (batch, lost) = (&newest.newest, &newest.explanation);
-    let mut in_partition = situation.lost.iter().filter(|other| other.partition == batch.partition);
-    let records: u32 = in_partition.clone().map(|loss| loss.records).sum();
-    let has_several_causes = in_partition.any(|it| discriminant(&it.explanation.cause) != discriminant(&lost.cause));
-    let ledger = Ledger::new(situation.world(), situation.session.history().track());
-    let mut past_holders = holders(&ledger, batch);
-    past_holders.extend(ledger.removals(batch).iter().map(|removal| removal.broker.0));
-    // A replica that a reassignment has deleted leaves no trace of what it had. So only a broker that is still a
-    // replica is called the only holder.
-    let registration = batch.partition.and_then(|id| ledger.registration(id));
-    let is_only_holder = |broker: BrokerId| {
-        registration.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker.0)
-    };
-    let text = match lost.cause.clone() {
-        Cause::TopicDeleted => return None,
-        Cause::NotCopied { appended_by, .. } if is_only_holder(appended_by) => {
-            message!("narration-only-it-had", broker = appended_by.0)
-        }
-        cause => crate::loss::cause(&view::ledger::read::cause(cause)),
-    };
-    let name = batch.partition.map(|id| situation.partition_name(id));
-    let shown_name = name.as_ref().and_then(|name| situation.name_if_needed(name));
-    let headline = |partition: Option<&str>| match records {
-        1 => message!("narration-record-lost", name = last_name(situation, batch)),
-        _ => message!("narration-records-lost", records, partition),
-    };
-    let partition = name.as_ref().and_then(|name| situation.partition(name));
-    let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
-    let mut caption = match new_leader.filter(|leader| !situation.is_down(*leader)) {
-        Some(broker) => {
-            let elected = message!("narration-elected", partition = shown_name, broker);
-            let mut caption = Caption::new(Rank::Lost, elected, text, &[]);
-            caption.headline.push(headline(None));
-            caption
-        }
-        None => Caption::new(Rank::Lost, headline(shown_name), text, &[]),
-    };
-    // The cause is that of one record.
-    let name_of_newest = last_name(situation, batch);
-    if has_several_causes {
-        caption.text.insert(0, message!("narration-lost-differently", name = name_of_newest));
-    } else if records > 1 {
-        caption.text.insert(0, message!("narration-newest-lost", name = name_of_newest));
-    }
-    if let Some(acks) = batch.acks.filter(|_| lost.promised && batch.append.is_some()) {
-        caption.text.push(message!("narration-never-finds-out", acks = acks_arg(&name::acks(acks))));
-    }
-    Some(Caption { partition: name, ..caption })
 }
 
 /// The progress of the user's record, if sending it is the current act. A stream of records gets no such caption.

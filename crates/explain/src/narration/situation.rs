@@ -188,6 +188,11 @@ impl<'a> Situation<'a> {
         is_just_after(self.session, self.act)
     }
 
+    /// Whether the logs are drawn as tapes, on which the records of a stream have no names.
+    pub fn has_tape(&self) -> bool {
+        view::steady::is_live(self.session)
+    }
+
     /// Whether the act names this broker.
     pub fn names_broker(&self, broker: i32) -> bool {
         self.processes.contains(&BrokerId(broker).to_string())

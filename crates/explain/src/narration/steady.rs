@@ -1,5 +1,5 @@
-//! The caption during steady sending. It tells the state of the cluster from the list of problems, and nothing of single
-//! records.
+//! The caption during steady sending. It is about one thing: a loss, the worst problem, an election or an ISR shrink.
+//! Its headline names the faults that have caused that very thing, and it says nothing of single records.
 //!
 //! The act is the last thing that the user did. This caption follows a send, and the end or start of a broker, at once.
 //! Any other act is first confirmed by its usual caption, which stays if nothing is wrong.
@@ -7,64 +7,77 @@
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::set::Set;
+use replication::base::time::SimTime;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use scenario::language::command::Command;
+use simulation::ground_truth::LossCause;
 use view::board::ProcessState;
-use view::event::consequence::Kind;
+use view::board::isr_exit::isr_exit;
+use view::event::consequence::{Kind, Reason};
 use view::name;
 use view::problem::fault::{Fault, FaultKind};
+use view::problem::health::why_not_fetching;
 use view::problem::wait::Obstacle;
 use view::problem::{Problem, ProblemKind};
 use view::steady::SteadySender;
+use view::time::Clock;
 use view::timeline::act::new_topic;
 
 use super::caption::{Caption, Rank};
 use super::problems::longest_wait;
 use super::situation::Situation;
-use super::{placement, record};
-use crate::Message;
+use super::{loss, placement};
 use crate::message::acks_arg;
-use crate::problem::{self, follows_from, with_whole_racks};
+use crate::problem::{self, with_whole_racks};
+use crate::{Arg, Message};
 
-/// The text states at most this many outages besides that of the headline.
-const MAX_OTHER_OUTAGES: usize = 2;
-
-/// What the headline and the text are made of.
 struct State<'a> {
     situation: &'a Situation<'a>,
     sender: SteadySender,
-    /// The user's partitions that have had an election since the act, with their present leaders.
-    elected: Vec<(TopicPartition, BrokerId)>,
-    /// The problem whose effect the headline has. A broker that is catching up after its return is none.
-    worst: Option<&'a Problem>,
-    /// The lost records, if they belong in the headline.
-    loss: Option<&'a Problem>,
 }
+
+/// A headline and its text.
+type Sentences = (Vec<Message>, Vec<Message>);
 
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     use Command::*;
-    let (sender, problems) = (situation.steady?, &situation.problems);
-    let elected = new_leaders(situation);
-    // Right after a failover from a dead leader, the new leader is the news.
+    let (state, problems) = (State { situation, sender: situation.steady? }, &situation.problems);
+    let (elections, dropped) = (elections(situation), dropped_followers(situation));
+    // Right after Kafka has worked around a fault, that is the news. Nor is it a problem that a broker is catching up.
     let is_news = |problem: &&Problem| match problem.kind.is_outage() {
-        true => elected.is_empty() || !is_aftermath(problem),
+        true => elections.is_empty() && dropped.is_empty() || !is_aftermath(problem),
         false => !problem.causes.is_empty(),
     };
     let worst = problems.open().find(is_news);
     let has_outage = worst.is_some_and(|worst| worst.kind.is_outage());
-    let loss = problems.loss().filter(|it| it.kind == ProblemKind::Lost || !situation.lost.is_empty() && !has_outage);
+    let loss = newest_loss(situation).filter(|_| !has_outage || problems.of_kind(ProblemKind::Lost).is_some());
     let names_broker = situation.board.brokers.iter().any(|broker| situation.names_broker(broker.id));
     let applies = match situation.command() {
         Produce(_) | Rate { .. } => true,
         Start(_) if names_broker => true,
         Crash(_) | Stop(_) | PowerLoss(_) if names_broker => !named_brokers(situation, true).is_empty() || has_outage,
-        _ => !situation.is_just_after_act() && (worst.is_some() || loss.is_some()),
+        _ => !situation.is_just_after_act() && worst.is_some(),
     };
-    let state = applies.then_some(State { situation, sender, elected, worst, loss })?;
-    let headline = state.headline();
-    let text = state.text(&headline);
+    let (headline, text) = match worst {
+        _ if let Some(loss) = loss => state.of_loss(&loss),
+        _ if !applies => return None,
+        Some(worst) if worst.kind <= ProblemKind::DeadFollower => state.of_problem(worst),
+        _ if !elections.is_empty() => state.of_elections(&elections),
+        Some(worst) if worst.kind == ProblemKind::UnderReplicated && !dropped.is_empty() => state.of_dropped(&dropped),
+        Some(worst) => state.of_problem(worst),
+        None => state.of_calm(),
+    };
     (!headline.is_empty()).then(|| Caption { headline, text, ..Caption::empty(Rank::Steady) })
+}
+
+/// The records lost since the act. If faults that are still in force have lost the newest, then only the records that
+/// such faults have lost, because the headline will name them.
+fn newest_loss(situation: &Situation<'_>) -> Option<Problem> {
+    let as_problem = |losses: &[_]| view::problem::loss::problem(losses, situation.world(), &situation.problems.faults);
+    let has_cause = |loss| as_problem(std::slice::from_ref(loss)).is_some_and(|it| !it.causes.is_empty());
+    let is_explained = has_cause(situation.lost.last()?);
+    as_problem(&Vec::from_iter(situation.lost.iter().filter(|loss| has_cause(loss) == is_explained).cloned()))
 }
 
 /// Whether writes wait only because the producer is still on its way from a leader that is down to the next one.
@@ -81,61 +94,136 @@ fn named_brokers(situation: &Situation<'_>, are_down: bool) -> Vec<NodeId> {
 }
 
 impl State<'_> {
-    /// The act if it is recent or all is well, the faults, and what has come of them.
-    fn headline(&self) -> Vec<Message> {
-        let (situation, world) = (self.situation, self.situation.world());
-        let mut headline = Vec::new();
-        if situation.is_just_after_act() || self.worst.is_none() {
-            headline.extend(added_topic(situation).into_iter().chain(self.confirmation()));
-        }
-        let is_halt = self.worst.is_some_and(|worst| worst.kind == ProblemKind::Halted);
-        headline.extend(problem::causes(world, &self.faults()).filter(|_| !is_halt));
-        headline.extend(self.loss.map(|loss| self.lost(loss)));
-        let effect = match (self.worst, &self.elected[..]) {
-            (Some(worst), _) if matches!(worst.kind, ProblemKind::DeadLeader | ProblemKind::DeadFollower) => {
-                Some(message!("narration-steady-unnoticed"))
-            }
-            (Some(worst), _) if worst.kind.is_outage() => Some(problem::effect(world, worst)),
-            _ if self.loss.is_some() => None,
-            (Some(worst), elected) if worst.kind == ProblemKind::UnderMinIsr || elected.is_empty() => {
-                (worst.kind != ProblemKind::Fault).then(|| problem::effect(world, worst))
-            }
-            (_, []) => None,
-            (_, [(id, leader)]) => {
-                Some(message!("narration-steady-leads", broker = leader.0, name = situation.partition_name(*id)))
-            }
-            (_, all) => Some(message!("narration-steady-new-leaders", partitions = all.len())),
-        };
-        headline.extend(effect);
-        let is_worst_told = self.loss.is_some() || self.worst.is_some_and(|worst| worst.kind.is_outage());
-        if !is_worst_told && situation.problems.outages().any(is_aftermath) {
-            headline.push(message!("narration-steady-still-waiting"));
-        }
-        headline
+    fn acks(&self) -> Arg {
+        acks_arg(&name::acks(self.sender.acks))
     }
 
-    fn confirmation(&self) -> Option<Message> {
-        let (situation, SteadySender { rate, acks, .. }) = (self.situation, self.sender);
-        match situation.command() {
-            Command::Start(_) => is_back(situation),
-            Command::Produce(_) | Command::Rate { .. } if self.worst.is_some() || self.loss.is_some() => situation
-                .is_just_after_act()
-                .then(|| message!("narration-steady-acks", acks = acks_arg(&name::acks(acks)))),
-            Command::Produce(_) | Command::Rate { .. } => {
-                let partitions = partitions_sent_to(situation).len() - self.unknown_partitions();
-                Some(message!("narration-steady", rate, partitions))
+    /// The faults, and then what they have caused.
+    fn headline(&self, faults: &[Fault], effect: Option<Message>) -> Vec<Message> {
+        problem::causes(self.situation.world(), faults).into_iter().chain(effect).collect()
+    }
+
+    fn of_loss(&self, lost: &Problem) -> Sentences {
+        // The total is that of the tally.
+        let count = match self.situation.problems.loss().filter(|all| all.records > lost.records) {
+            Some(all) => message!("problem-more-lost", records = lost.records, total = all.records),
+            None => problem::effect(self.situation.world(), lost),
+        };
+        let text = [loss::cause(self.situation, lost)].into_iter().chain(loss::never_finds_out(lost));
+        (self.headline(&lost.causes, Some(count)), text.collect())
+    }
+
+    fn of_elections(&self, elections: &[Election]) -> Sentences {
+        let (situation, problems) = (self.situation, &self.situation.problems);
+        let mut causes = problems.faults.all.clone();
+        causes.retain(|fault| elections.iter().any(|it| it.causes.contains(fault)));
+        // Those without a fault behind them, such as preferred elections, are another event.
+        let elections = Vec::from_iter(elections.iter().filter(|it| it.causes.is_empty() == causes.is_empty()));
+        let effect = match elections[..] {
+            [only] => {
+                message!(
+                    "narration-steady-leads",
+                    broker = only.leader.0,
+                    name = situation.partition_name(only.partition)
+                )
             }
-            _ => None,
+            _ => message!("narration-steady-new-leaders", partitions = elections.len()),
+        };
+        let mut text = Vec::new();
+        if elections.iter().all(|it| situation.cluster().acting_leader(it.partition).is_some()) {
+            text.push(match problems.loss() {
+                None => message!("narration-steady-nothing-lost"),
+                Some(_) => message!("narration-steady-nothing-more-lost"),
+            });
+            let is_crash = matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_));
+            let was_lucky = is_crash && self.sender.acks != Acks::All;
+            text.extend(was_lucky.then(|| message!("narration-steady-luck", acks = self.acks())));
         }
+        self.after_stall(self.headline(&causes, Some(effect)), text)
+    }
+
+    fn of_dropped(&self, dropped: &[(TopicPartition, BrokerId)]) -> Sentences {
+        let (cluster, faults) = (self.situation.cluster(), &self.situation.problems.faults);
+        let mut causes = faults.all.clone();
+        causes.retain(|fault| {
+            dropped.iter().any(|&(id, follower)| {
+                let leader = cluster.registration(id).and_then(|record| record.leader);
+                leader.is_some_and(|leader| why_not_fetching(cluster, faults, id, leader, follower).contains(&fault))
+            })
+        });
+        let brokers = name::numbers(&Set::from_iter(dropped.iter().map(|(_, broker)| *broker)));
+        let headline = self.headline(&causes, Some(message!("narration-steady-dropped-from-isr", brokers)));
+        self.after_stall(headline, vec![message!("narration-writing-goes-on")])
+    }
+
+    /// Adds that writes are still waiting, or else for how long they did.
+    fn after_stall(&self, mut headline: Vec<Message>, mut text: Vec<Message>) -> Sentences {
+        if self.situation.problems.outages().any(is_aftermath) {
+            headline.push(message!("narration-steady-still-waiting"));
+        } else if let Some(wait) = longest_wait(&self.situation.long_waits).filter(|_| text.len() < 2) {
+            text.insert(0, message!("narration-steady-waited", wait));
+        }
+        (headline, self.or_acks(text))
+    }
+
+    fn or_acks(&self, text: Vec<Message>) -> Vec<Message> {
+        if text.is_empty() { vec![message!("narration-waits-for", acks = self.acks())] } else { text }
+    }
+
+    fn of_calm(&self) -> Sentences {
+        let (situation, unknown) = (self.situation, self.unknown_partitions());
+        let partitions = partitions_sent_to(situation).len() - unknown;
+        let headline = self.confirmation(message!("narration-steady", rate = self.sender.rate, partitions));
+        let has_truncated = |id: NodeId| {
+            let mut own = situation.consequences.iter().filter(|it| it.process == Some(id));
+            own.any(|it| matches!(it.reason, Reason::Removed { cause: LossCause::Truncation, .. }))
+        };
+        let text = match named_brokers(situation, /* are_down */ false)[..] {
+            [started] if has_truncated(started) => Some(message!("narration-tail-gone", alone = false)),
+            _ => (unknown > 0).then(|| message!("narration-steady-unknown-partitions", partitions = unknown)),
+        };
+        self.after_stall(headline, Vec::from_iter(text))
+    }
+
+    /// What the act has done. `of_sending` is the sentence for an act that sends.
+    fn confirmation(&self, of_sending: Message) -> Vec<Message> {
+        let last = match self.situation.command() {
+            Command::Start(_) => is_back(self.situation),
+            Command::Produce(_) | Command::Rate { .. } => Some(of_sending),
+            _ => None,
+        };
+        added_topic(self.situation).into_iter().chain(last).collect()
+    }
+
+    fn of_problem(&self, worst: &Problem) -> Sentences {
+        use ProblemKind::*;
+        let (world, mut headline) = (self.situation.world(), Vec::new());
+        if self.situation.is_just_after_act() {
+            headline = self.confirmation(message!("narration-steady-acks", acks = self.acks()));
+        }
+        let effect = match worst.kind {
+            DeadLeader | DeadFollower if !worst.causes.is_empty() => Some(message!("narration-steady-unnoticed")),
+            Fault => None,
+            _ => Some(problem::effect(world, worst)),
+        };
+        headline.extend(self.headline(&self.faults(worst), effect));
+        // The headline names only faults, so any other cause comes first in the text.
+        let mut text = Vec::from_iter(problem::cause(world, worst).filter(|_| worst.causes.is_empty()));
+        text.extend(self.outlook(worst));
+        text.extend(self.effect_on_records(worst));
+        let is_flowing = matches!(worst.kind, UnderReplicated | Fault);
+        let is_draining = !worst.kind.is_outage() && self.situation.problems.outages().any(is_aftermath);
+        if is_flowing || is_draining { self.after_stall(headline, text) } else { (headline, self.or_acks(text)) }
     }
 
     /// The causes of the worst problem. Brokers that are down are named together, and always right after a crash.
-    fn faults(&self) -> Vec<Fault> {
+    fn faults(&self, worst: &Problem) -> Vec<Fault> {
         let problems = &self.situation.problems;
         // A backlog has no cause of its own, and must not hide the faults that are still in force.
-        let has_causes = |problem: &&Problem| !problem.causes.is_empty();
-        let lesser = || self.worst.and(problems.open().find(has_causes));
-        let mut faults = match self.worst.filter(has_causes).or(self.loss).or_else(lesser) {
+        let lesser = problems.open().filter(|_| worst.kind.is_wait());
+        let mut faults = match [worst].into_iter().chain(lesser).find(|problem| !problem.causes.is_empty()) {
+            // Its own sentence names the process.
+            _ if worst.kind == ProblemKind::Halted => return Vec::new(),
             Some(problem) if problem.kind == ProblemKind::Fault => problems.faults.all.clone(),
             problem => problem.map_or_else(Vec::new, |problem| problem.causes.clone()),
         };
@@ -151,87 +239,54 @@ impl State<'_> {
         faults
     }
 
-    /// Its total is that of the tally.
-    fn lost(&self, loss: &Problem) -> Message {
-        match self.situation.lost.iter().map(|loss| loss.records).sum::<u32>() {
-            records if (1..loss.records).contains(&records) => {
-                message!("problem-more-lost", records, total = loss.records)
-            }
-            _ => problem::effect(self.situation.world(), loss),
+    /// That the followers which hold up a problem's partitions are going to leave the ISR, if that ends the problem. The
+    /// stage counts down to it.
+    fn outlook(&self, worst: &Problem) -> Option<Message> {
+        if worst.kind != ProblemKind::Blocked && worst.wait()?.obstacle != Obstacle::Follower {
+            return None;
         }
-    }
-
-    fn text(&self, headline: &[Message]) -> Vec<Message> {
-        let (situation, problems, world) = (self.situation, &self.situation.problems, self.situation.world());
-        let mut text = self.waiting_writes();
-        let is_over = text.is_empty() && problems.outages().next().is_none() && !problems.has_unnoticed_failure();
-        let wait = longest_wait(&situation.long_waits).filter(|_| is_over);
-        text.extend(wait.map(|wait| message!("narration-steady-waited", wait)));
-        let loss = record::loss_caption(situation).filter(|_| self.loss.is_some());
-        text.extend(loss.into_iter().flat_map(|it| it.text).filter(|it| it.id == "narration-never-finds-out"));
-        let have_taken_over = self.elected.iter().all(|(id, _)| situation.cluster().acting_leader(*id).is_some());
-        let is_decided = !problems.has_unnoticed_failure() && problems.of_kind(ProblemKind::Offline).is_none();
-        let past_loss = problems.loss().filter(|_| self.loss.is_none());
-        let mut past_loss = past_loss.map(|loss| message!("problem-lost-earlier", records = loss.records));
-        if !self.elected.is_empty() && have_taken_over && is_decided && situation.lost.is_empty() {
-            text.extend(past_loss.take());
-            text.push(match problems.loss() {
-                None => message!("narration-steady-nothing-lost"),
-                Some(_) => message!("narration-steady-nothing-more-lost"),
-            });
-            if self.sender.acks != Acks::All && matches!(situation.command(), Command::Crash(_) | Command::PowerLoss(_))
-            {
-                text.push(message!("narration-steady-luck", acks = acks_arg(&name::acks(self.sender.acks))));
+        let (cluster, mut brokers) = (self.situation.cluster(), Set::new());
+        let clock = Clock { begin: SimTime(self.situation.session.begin().time) };
+        for &id in &worst.partitions {
+            let (record, mut staying) = (cluster.registration(id)?, 0);
+            for &member in &record.isr {
+                match isr_exit(cluster, id, member, clock) {
+                    None => staying += 1,
+                    Some(exit) if exit.at.is_some() && record.leader != Some(member) => _ = brokers.insert(member),
+                    Some(_) => return None,
+                }
+            }
+            let can_propose = self.situation.problems.faults.towards_controller(cluster, record.leader?).is_empty();
+            if !can_propose || staying < cluster.metadata()?.effective_min_insync_replicas(id) {
+                return None;
             }
         }
-        let under_replicated = problems.of_kind(ProblemKind::UnderReplicated).filter(|_| is_over);
-        text.extend(under_replicated.map(|it| problem::effect(world, it)).filter(|it| !headline.contains(it)));
-        text.extend(past_loss);
-        let partitions = self.unknown_partitions();
-        text.extend((partitions > 0).then(|| message!("narration-steady-unknown-partitions", partitions)));
-        if text.is_empty() {
-            text.push(message!("narration-waits-for", acks = acks_arg(&name::acks(self.sender.acks))));
-        }
-        text
+        (!brokers.is_empty()).then(|| message!("narration-steady-will-drop", brokers = name::numbers(&brokers)))
     }
 
-    /// What keeps writes from being acknowledged or read, apart from what the headline says.
-    fn waiting_writes(&self) -> Vec<Message> {
-        let (problems, mut all) = (&self.situation.problems, Vec::new());
+    /// What a problem of partitions means for the producer and the consumers.
+    fn effect_on_records(&self, worst: &Problem) -> Vec<Message> {
+        use ProblemKind::*;
         // Nobody's records wait for a partition of an internal topic, and *Why* counts only those with waiting records.
         let written_to = Set::from_iter(placement::user_partitions(self.situation).into_iter().map(|(id, _)| id));
-        let count = |kind| {
-            let affected = problems.of_kind(kind).into_iter().flat_map(|problem| &problem.partitions);
-            affected.filter(|id| written_to.contains(*id)).count()
+        let count = |kinds: &[ProblemKind]| {
+            let is_related = |it: &&Problem| *it == worst || it.causes.iter().any(|fault| worst.causes.contains(fault));
+            let problems = self.situation.problems.open().filter(|it| kinds.contains(&it.kind)).filter(is_related);
+            Some(problems.flat_map(|it| &it.partitions).filter(|id| written_to.contains(*id)).count())
+                .filter(|n| *n > 0)
         };
-        let partitions = count(ProblemKind::Offline) + count(ProblemKind::DeadLeader);
-        all.extend((partitions > 0).then(|| message!("narration-steady-wait-for-leader", partitions)));
         let waits_for_all = self.sender.acks == Acks::All;
-        let with_dead_follower = problems.of_kind(ProblemKind::DeadFollower).filter(|_| waits_for_all);
-        let partitions = if waits_for_all { count(ProblemKind::DeadFollower) } else { 0 };
-        all.extend((partitions > 0).then(|| message!("narration-steady-wait-for-copy", partitions)));
-        let partitions = problems.of_kind(ProblemKind::UnderMinIsr).map_or(0, |problem| problem.partitions.len());
-        if partitions > 0 && !waits_for_all && self.situation.min_isr_holds_high_watermark() {
-            all.push(message!("narration-steady-unreadable", partitions));
-        }
-        let is_told = |problem: &Problem| {
-            let waits_for_follower = problem.wait().is_some_and(|wait| wait.obstacle == Obstacle::Follower);
-            let is_dead_follower = |it: &Problem| problem.causes.iter().any(|fault| it.causes.contains(fault));
-            Some(problem) == self.worst
-                || matches!(problem.kind, ProblemKind::DeadLeader)
-                || problems.list.iter().any(|other| follows_from(problem, other))
-                || waits_for_follower && with_dead_follower.is_some_and(is_dead_follower)
-        };
-        let (world, named) = (self.situation.world(), self.faults());
-        let sentence = |problem: &Problem| match problem.causes.iter().all(|fault| named.contains(fault)) {
-            true => problem::effect(world, problem),
-            false => problem::statement(world, problem),
-        };
-        // Waiting records come first: the tally shows them, and so raises the question.
-        let mut others = Vec::from_iter(problems.outages().filter(|problem| !is_told(problem)));
-        replication::base::sort::sort_by_key(&mut others, |problem| !problem.kind.is_wait());
-        all.extend(others.into_iter().take(MAX_OTHER_OUTAGES).map(sentence));
-        all
+        let stops_reads = !waits_for_all && self.situation.min_isr_holds_high_watermark();
+        let all = [
+            count(&[Offline, DeadLeader]).map(|partitions| message!("narration-steady-wait-for-leader", partitions)),
+            count(&[DeadFollower])
+                .filter(|_| waits_for_all)
+                .map(|partitions| message!("narration-steady-wait-for-copy", partitions)),
+            count(&[UnderMinIsr])
+                .filter(|_| stops_reads)
+                .map(|partitions| message!("narration-steady-unreadable", partitions)),
+        ];
+        all.into_iter().flatten().collect()
     }
 
     /// How many partitions were added to a topic after the sending producer last asked about it.
@@ -273,8 +328,35 @@ fn added_topic(situation: &Situation<'_>) -> Option<Message> {
     Some(message!("narration-topic", done = situation.cluster().partition_named(&topic, 0).is_some(), topic))
 }
 
-fn new_leaders(situation: &Situation<'_>) -> Vec<(TopicPartition, BrokerId)> {
-    let is_elected = |id| situation.consequences.iter().any(|it| it.kind == Kind::Elected && it.partition == Some(id));
-    let partitions = placement::user_partitions(situation).into_iter().filter(|(id, _)| is_elected(*id));
-    partitions.filter_map(|(id, record)| Some((id, record.leader?))).collect()
+struct Election {
+    partition: TopicPartition,
+    leader: BrokerId,
+    /// The faults that have cost the previous leader its place, as far as they are still in force.
+    causes: Vec<Fault>,
+}
+
+/// The latest election since the act in each of the user's partitions.
+fn elections(situation: &Situation<'_>) -> Vec<Election> {
+    let latest = |(partition, record): (TopicPartition, &PartitionRegistration)| {
+        let change =
+            situation.consequences.iter().rfind(|it| it.kind == Kind::Elected && it.partition == Some(partition))?;
+        let at = situation.world().truth.partitions.get(&partition)?.leaderships.last()?.at;
+        let deposed = change.other.filter(|_| !matches!(change.reason, Reason::Preferred | Reason::Moved));
+        let causes = deposed.into_iter().flat_map(|broker| {
+            // A controlled shutdown hands over the leadership before the process ends.
+            let at = if change.reason == Reason::ShutsDown { situation.cluster().now } else { at };
+            situation.problems.faults.silencing(situation.cluster(), broker, at)
+        });
+        Some(Election { partition, leader: record.leader?, causes: causes.cloned().collect() })
+    };
+    placement::user_partitions(situation).into_iter().filter_map(latest).collect()
+}
+
+/// The followers that their leaders have removed from the ISR since the act, and that are still out.
+fn dropped_followers(situation: &Situation<'_>) -> Vec<(TopicPartition, BrokerId)> {
+    let lagged =
+        situation.consequences.iter().filter(|it| it.kind == Kind::LeftIsr && matches!(it.reason, Reason::Lagged(_)));
+    let is_out =
+        |(id, broker): &(_, _)| situation.cluster().registration(*id).is_some_and(|it| !it.isr.contains(broker));
+    lagged.filter_map(|it| Some((it.partition?, it.process?.broker()?))).filter(is_out).collect()
 }

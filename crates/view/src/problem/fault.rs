@@ -239,7 +239,7 @@ impl Faults {
     }
 
     /// What keeps a broker from registering, from learning of elections, or from changing an ISR.
-    pub(super) fn towards_controller(&self, cluster: &Cluster, broker: BrokerId) -> Vec<&Fault> {
+    pub fn towards_controller(&self, cluster: &Cluster, broker: BrokerId) -> Vec<&Fault> {
         let mut all = self.of_controllers(cluster);
         if let Some(controller) = cluster.deciding_controller().map(NodeId::Controller) {
             for purpose in [Purpose::Heartbeat, Purpose::Metadata, Purpose::AlterPartition] {

@@ -117,7 +117,7 @@ pub(super) fn why_out_of_sync<'a>(
 }
 
 /// The faults of a follower, and of its link to its leader.
-pub(super) fn why_not_fetching<'a>(
+pub fn why_not_fetching<'a>(
     cluster: &Cluster,
     faults: &'a Faults,
     id: TopicPartition,

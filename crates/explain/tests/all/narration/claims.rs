@@ -18,7 +18,7 @@ use simulation::cluster::{Cluster, End};
 use simulation::txn;
 use simulation::world::World;
 use view::board::Board;
-use view::ledger::{Fate, Ledger, LedgerRow, ProducerResult};
+use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProducerResult};
 use view::name;
 
 use super::application_claims::is_about_an_application;
@@ -101,6 +101,30 @@ pub fn word(message: &Message, name: &str) -> Option<String> {
 
 pub fn number(message: &Message, name: &str) -> Option<i64> {
     word(message, name).and_then(|word| word.parse().ok())
+}
+
+/// Whether a clause about a loss has the cause and the brokers that the ledger has.
+fn is_lost_as_told(clause: &Message, cause: &LossCause) -> bool {
+    use LossCause::*;
+    let has = |name, broker: &i32| words(clause, name).contains(&broker.to_string());
+    match (&*clause.id, cause) {
+        ("problem-not-copied", NotCopied { appended_by, leader, .. })
+        | ("problem-deposed-leader", DeposedLeader { appended_by, leader, .. }) => {
+            has("broker", appended_by) && has("leader", leader)
+        }
+        ("problem-never-appended", NeverAppended { sent_to: Some(broker), .. }) => has("broker", broker),
+        ("problem-leaders-replaced", NeverAppended { sent_to: Some(broker), .. })
+        | (
+            "problem-leaders-replaced",
+            NotCopied { appended_by: broker, .. } | DeposedLeader { appended_by: broker, .. },
+        ) => has("brokers", broker),
+        ("problem-unclean-election", UncleanElection { leader, .. })
+        | ("problem-last-known-leader", LastKnownLeader { leader, .. }) => has("leader", leader),
+        ("problem-unflushed", Unflushed { brokers, .. }) | ("problem-disk-lost", DiskLost { brokers, .. }) => {
+            brokers.iter().all(|broker| has("brokers", broker))
+        }
+        _ => false,
+    }
 }
 
 pub fn headline(narration: &Narration) -> Vec<&Message> {
@@ -607,12 +631,11 @@ impl Checker<'_> {
             "records-lost" => lost_in_partition.len() as i64 == number(message, "records")?,
             "lost-differently" => {
                 let cause = |row: &LedgerRow| explain::loss::cause(&row.loss.as_ref().unwrap().cause);
-                let named = lost_in_partition.iter().find(|row| Some(&row.name) == word(message, "name").as_ref())?;
-                lost_in_partition.iter().any(|row| cause(row) != cause(named) && row.sent_at <= named.sent_at)
+                lost_in_partition.iter().any(|row| cause(row) != cause(lost_in_partition[0]))
             }
-            "newest-lost" => {
-                let named = lost_in_partition.iter().find(|row| Some(&row.name) == word(message, "name").as_ref())?;
-                lost_in_partition.len() > 1 && lost_in_partition.iter().all(|row| row.sent_at <= named.sent_at)
+            "lost-because" => {
+                let Arg::Message(clause) = message.arg("because")? else { return None };
+                lost_in_partition.iter().all(|row| is_lost_as_told(clause, &row.loss.as_ref().unwrap().cause))
             }
             "only-it-had" => lost_in_partition
                 .iter()

@@ -23,7 +23,7 @@ use view::session::SessionView;
 use super::claims::{number, word};
 use super::menus::Dice;
 use super::random_acts::seeds_or;
-use super::{ENGLISH, english};
+use super::{ENGLISH, english, narration_at};
 
 const SECOND: u64 = 1_000_000;
 const LONG_WAIT: u64 = 2 * SECOND;
@@ -277,7 +277,7 @@ fn check(run: &mut BusyRun, act: u64, lost_before: &BTreeSet<RecordId>, findings
         }
     }
     if is_in_trouble {
-        let headline = english(&narrate(&mut run.view, Audience::Page).expect("an act").headline);
+        let headline = english(&narration_at(&mut run.view, run.position).headline);
         expect("headline: never healthy", WORDS_OF_TROUBLE.iter().any(|word| headline.contains(word)), &headline);
     }
 }

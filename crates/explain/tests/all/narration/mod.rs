@@ -27,7 +27,12 @@ pub fn english(messages: &[Message]) -> String {
     Vec::from_iter(messages.iter().map(|message| ENGLISH.format(message))).join(" ")
 }
 
+/// Every caption that a test reads must be short. What a tool or a broker has printed counts as part of one sentence.
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
-    narrate(view, Audience::Page).expect("the user has acted")
+    let narration = narrate(view, Audience::Page).expect("the user has acted");
+    let text = english(&narration.text);
+    let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
+    assert!(unquoted.split(". ").count() <= 2, "more than two sentences: {text}\n{:?}", narration.text);
+    narration
 }

@@ -27,6 +27,7 @@ impl Checker<'_> {
             let own = names.iter().filter(|name| !name.starts_with("__")).count() as i64;
             Some(
                 (own..=names.len() as i64).contains(&number(message, "count")?)
+                    && number(message, "count")? - number(message, "internal")? == own
                     && names.contains(&word(message, "partition")?),
             )
         };
@@ -35,6 +36,10 @@ impl Checker<'_> {
             self.ledger.rows.iter().any(|row| row.told == ProducerResult::Nothing && self.time - row.sent_at >= micros)
         };
         let has_ended = |broker| self.is_down(broker) || self.has_restarted(broker);
+        let internal = image.partitions.keys().filter(|id| !image.is_user_topic(id.topic)).count() as i64;
+        if number(message, "internal") > Some(internal) {
+            return Some(Verdict::Is(false));
+        }
         let holds = match &*message.id {
             "problem-faults" => true,
             "problem-cause" => {

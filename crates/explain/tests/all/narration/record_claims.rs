@@ -43,16 +43,13 @@ impl Checker<'_> {
         let topic = || word(headline(self.narration)[0], "topic");
         Some(Verdict::Is(match short_id(message) {
             "single-copies" => {
-                let (all, brokers) = (self.user_partitions(), brokers_of(message));
-                let single = all.iter().filter(|(_, it)| it.replicas.len() == 1 && brokers.contains(&it.replicas[0]));
-                single.count() as i64 == number(message, "partitions")?
-            }
-            "halted-others" => {
-                let halted = brokers_of(headline(self.narration)[0]);
-                self.user_partitions().iter().any(|(_, it)| {
-                    it.replicas.iter().any(|id| halted.contains(id))
-                        && it.replicas.iter().any(|id| !halted.contains(id))
-                })
+                let is_single =
+                    |replicas: &[BrokerId]| replicas.len() == 1 && brokers_of(message).contains(&replicas[0]);
+                let own = self.user_partitions().iter().filter(|(_, it)| is_single(&it.replicas)).count() as i64;
+                let all =
+                    self.cluster().metadata()?.partitions.values().filter(|it| is_single(&it.replicas)).count() as i64;
+                let told = number(message, "partitions")?;
+                told <= all && told - number(message, "internal")? == own
             }
             "why-only-replica" => *replicas()? == [BrokerId(number(message, "broker")? as i32)],
             "why-min-isr-capped" | "why-min-isr-out-of-reach" => {
@@ -189,7 +186,10 @@ impl Checker<'_> {
             {
                 let is_listed =
                     told.iter().any(|it| short_id(it).starts_with(kind) && word(it, "partition") == partition);
-                let is_in_headline = headline(self.narration).iter().any(|it| short_id(it).starts_with(kind));
+                // The caption of a loss is about nothing else.
+                let is_in_headline = headline(self.narration)
+                    .iter()
+                    .any(|it| short_id(it).starts_with(kind) || it.id.ends_with("-lost"));
                 if exists && !(is_listed && is_in_headline) {
                     return Some(format!("untold: {kind} in {partition:?}"));
                 }
