@@ -197,7 +197,8 @@ why-recovering = Broker { $broker } didn't shut down cleanly, so it has to scan 
     port stays closed and it won't ask to be unfenced.
 why-segments-deleted = { $by_size ->
     [true] { why-last-deletion } because the log exceeded retention.bytes.
-   *[false] { why-last-deletion } because the records were older than retention.ms.
+   *[false] { why-last-deletion } because the records' timestamps were older than retention.ms. By default, the producer
+        sets a record's timestamp, so it can be much earlier than the write.
 }
 why-last-deletion = The most recent deletion was { $ago ->
     [0] just now

@@ -52,3 +52,19 @@ halt-cause = { $why ->
     [registration-timed-out] it couldn't register with a controller within initial.broker.registration.timeout.ms
    *[other] { $why }
 }
+
+## A client in the middle of a sentence. Its name is often an ordinary word, as in: the write from “writer”.
+
+producer-name = { $producer ->
+    [producer] the producer
+   *[other] “{ $producer }”
+}
+consumer-name = { $consumer ->
+    [consumer] the consumer
+   *[other] “{ $consumer }”
+}
+client-name = { $node ->
+    [producer] the producer
+    [consumer] the consumer
+   *[other] “{ $node }”
+}

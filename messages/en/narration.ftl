@@ -228,7 +228,7 @@ narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.
    *[other] The producer reported success (acks={ $acks }) and will never find out.
 }
-narration-sends-failed = Sends from { $producer } have failed with { $error }.
+narration-sends-failed = Sends from { producer-name } have failed with { $error }.
 narration-received-again = { SUBJECT($consumer) } has received some records from { $partition } again.
 narration-skipped = { SUBJECT($consumer) } has skipped records in { $partition }.
 
@@ -304,20 +304,20 @@ narration-change-send-failed = { $is_at_once ->
    *[other] { " " }{ $refusal }
 }
 narration-failed-records = { $partition ->
-    [none] { n-records } sent by { $producer }
-   *[other] { n-records } sent by { $producer } to { $partition }
+    [none] { n-records } sent by { producer-name }
+   *[other] { n-records } sent by { producer-name } to { $partition }
 }
 narration-refused-before = Earlier, broker { $broker } had responded to { n-records } with { error-explained }
-narration-change-produce-refused = Broker { $other } rejected writes from { $node } to { $partitions } with
+narration-change-produce-refused = Broker { $other } rejected writes from { client-name } to { $partitions } with
     { error-explained }
 narration-change-request-refused = A request failed with { error-explained }
-narration-change-call-failed = A call made by { $node } failed with { $error }.
+narration-change-call-failed = A call made by { client-name } failed with { $error }.
 narration-change-left-group = { $why ->
     [not-polling] { SUBJECT($node) } left its group because the application had not called poll() within
         max.poll.interval.ms.
-    [session-expired] The coordinator removed { $node } from its group after receiving no heartbeat within the session
+    [session-expired] The coordinator removed { client-name } from its group after receiving no heartbeat within the session
         timeout.
-    [too-slow] The coordinator removed { $node } from its group because it had not completed its part of a rebalance
+    [too-slow] The coordinator removed { client-name } from its group because it had not completed its part of a rebalance
         within max.poll.interval.ms.
    *[other] { SUBJECT($node) } left its group.
 }

@@ -109,7 +109,7 @@ problem-errors = { COUNT($errors) ->
    *[other] The most recent errors were { AND($errors) }.
 }
 problem-waiting-records = { SUBJECT($node) } has { n-records } waiting.
-problem-waited = Writes from { $producer } waited up to { DURATION($wait) }.
+problem-waited = Writes from { producer-name } waited up to { DURATION($wait) }.
 problem-still-open = Unresolved: { JOIN($all, separator: " ") }
 
 ## Losses. Records that were lost in different ways get a share for each. $state is what was wrong with the broker.

@@ -18,8 +18,8 @@ why-record-not-readable = { SUBJECT($consumer) } can't read { $record } until th
     { $high_watermark }, moves past it.
 why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it can be read.
     { $position ->
-    [none] However, { $consumer } doesn't have a position in the partition yet.
-   *[other] So far, { $consumer } has reached offset { $position }.
+    [none] However, { consumer-name } doesn't have a position in the partition yet.
+   *[other] So far, { consumer-name } has reached offset { $position }.
 }
 why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark of { $high_watermark }, so
     it is committed.
@@ -45,11 +45,13 @@ why-position-came = { $start ->
 why-received-again = { SUBJECT($consumer) } reread { n-records } from { $partition }, starting at offset
     { $first }.{ why-position-came }
 why-received-after-another = { SUBJECT($consumer) } reread { n-records } from { $partition } (starting at offset
-    { $first }) that { $earlier } had already received as a member of the same group.{ why-position-came }
+    { $first }) that “{ $earlier }” had already received as a member of the same group.{ why-position-came }
 why-skipped = { $count ->
     [1] { SUBJECT($consumer) } skipped offset { $first } of { $partition }.
    *[other] { SUBJECT($consumer) } skipped { $count } offsets of { $partition }, starting at offset { $first }.
 }{ why-position-came }
+why-skipped-still-stored = What was skipped is still in the log of { $partition }. To read it, along with everything
+    after it, seek or reset the group's offset to { $first }. To prevent this, set auto.offset.reset=earliest.
 
 ## The result that a producer got, and where its record is
 
@@ -66,7 +68,7 @@ why-told-failed = { why-send-failed } { $ever_sent ->
     [true] The record may have been stored anyway, unless every attempt was rejected before the append.
    *[false] The record never left the client.
 }
-why-send-failed = The send from { $producer } failed { $after ->
+why-send-failed = The send from { producer-name } failed { $after ->
     [0] immediately
    *[other] after { DURATION($after) }
 } with { error-explained }
@@ -141,10 +143,10 @@ why-flushed-nowhere = It hasn't been flushed to disk yet, because Kafka leaves f
 why-flushed-everywhere = Every copy has been flushed to disk.
 why-flushed-on = It has been flushed to disk only on { $flushed }.
 why-lies-nowhere = No replica of { $partition } has a record at offset { $offset }.
-why-never-stored = The record was never appended by a leader. If a copy still exists, only { $producer } has it.
+why-never-stored = The record was never appended by a leader. If a copy still exists, only { producer-name } has it.
 why-not-stored-yet = The record hasn't been appended by a leader yet. It still could be, because a request that contains
     it is in flight.
-why-sender-gone = The { $producer } process that sent the record has exited, so it can't receive the response.
+why-sender-gone = The process of { producer-name } that sent the record has exited, so it can't receive the response.
 
 ## The high watermark
 
@@ -523,8 +525,8 @@ why-producer-has = { $waiting ->
     }
 }
 why-requests-behind = { $requests ->
-    [one] One more request from { $producer } is waiting behind the oldest one,
-   *[other] Another { $requests } requests from { $producer } are waiting behind the oldest one,
+    [one] One more request from { producer-name } is waiting behind the oldest one,
+   *[other] Another { $requests } requests from { producer-name } are waiting behind the oldest one,
 } because broker { $broker } handles the requests on a connection one at a time, in order.
 why-requests-open = { $requests ->
     [one] { SUBJECT($node) } has { $requests } outstanding request.
@@ -575,7 +577,7 @@ why-position-unsettled = { $resets ->
         log.
 }
 why-nothing-waits = { SUBJECT($node) } isn't waiting for anything.
-why-read-failed = A call to poll() on { $consumer } failed for { $partition }, so the application has to choose a new
+why-read-failed = A call to poll() on { consumer-name } failed for { $partition }, so the application has to choose a new
     position.
 why-asks-for-metadata = { SUBJECT($node) } had to refresh its metadata and retry. { $leader ->
     [none] The partition had no leader at the time.
@@ -671,10 +673,10 @@ why-group-nobody-reads = { $members ->
    *[other] The group has { n-members }, but { $partition } isn't assigned to any of them.
 }
 why-group-reads = { $position ->
-    [none] The partition is assigned to { $consumer }.
-   *[other] The partition is assigned to { $consumer }, which is at offset { $position }.
+    [none] The partition is assigned to { consumer-name }.
+   *[other] The partition is assigned to { consumer-name }, which is at offset { $position }.
 }
-why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { $consumer } hasn't released
+why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { consumer-name } hasn't released
     it yet.
 why-group-next-commit = { $due_in ->
     [none] { SUBJECT($consumer) } has enable.auto.commit=false, so it only commits when the application tells it to.
@@ -683,8 +685,8 @@ why-group-next-commit = { $due_in ->
 why-group-nothing-to-commit = { SUBJECT($consumer) } currently has no partitions assigned, so it has no offsets to
     commit.
 why-group-committing = { SUBJECT($consumer) } needs a response from the group coordinator to complete a commit.
-why-group-committed = The last commit from { $consumer } succeeded.
-why-group-commit-failed = The last commit from { $consumer } failed with { $exception }. The underlying error was
+why-group-committed = The last commit from { consumer-name } succeeded.
+why-group-commit-failed = The last commit from { consumer-name } failed with { $exception }. The underlying error was
     { error-explained }
 why-group-is = { $state ->
     [none] Group { $group } isn't currently loaded on any coordinator.
@@ -700,20 +702,20 @@ why-group-last-change = The group last changed { $ago ->
 why-group-initial-delay = The group was empty, so the coordinator will wait another { DURATION($ends_in) } for more
     members to join (group.initial.rebalance.delay.ms).
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] The coordinator is waiting for a { $api } request from { $consumer }.
-   *[other] The coordinator is waiting for { $consumer } to release { AND($to_give_up) }.
+    [0] The coordinator is waiting for a { $api } request from { consumer-name }.
+   *[other] The coordinator is waiting for { consumer-name } to release { AND($to_give_up) }.
 }
-why-group-abandoned = The coordinator still lists an earlier instance of { $consumer } as a member, although that
+why-group-abandoned = The coordinator still lists an earlier instance of { consumer-name } as a member, although that
     instance no longer sends heartbeats.
-why-group-session-ends = The session for { $consumer } will expire in { DURATION($ends_in) }, and its partitions will
+why-group-session-ends = The session for { consumer-name } will expire in { DURATION($ends_in) }, and its partitions will
     then be reassigned to the other members.
 why-group-next-heartbeat = { SUBJECT($consumer) } will send its next heartbeat in { DURATION($due_in) }.
 why-group-not-polling = { $leaves_in ->
-    [none] The application isn't calling poll() on { $consumer }.
-   *[other] The application isn't calling poll() on { $consumer }, so the consumer will leave the group in
+    [none] The application isn't calling poll() on { consumer-name }.
+   *[other] The application isn't calling poll() on { consumer-name }, so the consumer will leave the group in
         { DURATION($leaves_in) } (max.poll.interval.ms).
 }
-why-group-throws = Calls to poll() on { $consumer } throw { $exception }.
+why-group-throws = Calls to poll() on { consumer-name } throw { $exception }.
 why-group-fetches-offsets = { SUBJECT($consumer) } is fetching the group's committed offsets from the coordinator.
 why-group-joining = { SUBJECT($consumer) } is joining its group, and won't read anything until it has joined.
 why-group-spare = { SUBJECT($consumer) } has no partitions assigned. Each partition goes to a single member, and there
@@ -752,9 +754,9 @@ why-txn-hangs = This is a hanging transaction. No coordinator will send a marker
     operator can abort it with kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset
     { $first_offset }.
 why-txn-left-out = { $is_marker ->
-    [true] Offset { $offset } is a transaction marker. Markers are never passed to applications, so { $consumer }
+    [true] Offset { $offset } is a transaction marker. Markers are never passed to applications, so { consumer-name }
         skipped it.
-   *[false] Offset { $offset } belongs to an aborted transaction, so { $consumer } fetched it but filtered it out
+   *[false] Offset { $offset } belongs to an aborted transaction, so { consumer-name } fetched it but filtered it out
         (isolation.level=read_committed).
 }
 why-txn-call-blocks = { SUBJECT($producer) } is blocked in { $method }(), which will time out in { DURATION($ends_in) }
@@ -844,18 +846,18 @@ why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE
 
 why-duplicated = The record was resent after it had already been appended, so the leader of { $partition } has it at
     offsets { AND($offsets) }.
-why-overtaken = The record ended up at offset { $offset } of { $partition }, after { $later }, even though { $producer }
+why-overtaken = The record ended up at offset { $offset } of { $partition }, after { $later }, even though { producer-name }
     sent it first.
 why-in-place = The record appears exactly once in the leader's log of { $partition }, at offset { $offset }, and in the
     order it was sent.
-why-attempt-refused = An attempt by { $producer } failed { $ago ->
+why-attempt-refused = An attempt by { producer-name } failed { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }, when broker { $broker } responded with { error-explained }
 why-attempt-timed-out = An attempt timed out { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-} while waiting for broker { $broker } ({ $setting }), so { $producer } couldn't tell whether the record had been
+} while waiting for broker { $broker } ({ $setting }), so { producer-name } couldn't tell whether the record had been
     written.
 why-attempt-broker-down = Broker { $broker } went down before responding. { SUBJECT($producer) } lost the connection
     { $ago ->
@@ -865,30 +867,32 @@ why-attempt-broker-down = Broker { $broker } went down before responding. { SUBJ
 why-attempt-disconnected = The connection to broker { $broker } dropped { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-}, before the response arrived, so { $producer } couldn't tell whether the record had been written.
-why-not-idempotent = Because { $producer } isn't idempotent, the leader can't tell a retry from a new record. To prevent
+}, before the response arrived, so { producer-name } couldn't tell whether the record had been written.
+why-not-idempotent = Because { producer-name } isn't idempotent, the leader can't tell a retry from a new record. To prevent
     duplicates, set enable.idempotence=true, which requires acks=all.
-why-order-not-kept = Because { $producer } isn't idempotent, the leader appends its batches in whatever order they
+why-order-not-kept = Because { producer-name } isn't idempotent, the leader appends its batches in whatever order they
     arrive, and the producer has max.in.flight.requests.per.connection={ $max_in_flight }. To preserve the order, set
     enable.idempotence=true, which requires acks=all.
 why-idempotence-can-be-fatal = With idempotence enabled, librdkafka raises a fatal error if a leader has lost the last
-    records it acknowledged. The application has to handle that by replacing { $producer } with a new producer.
+    records it acknowledged. The application has to handle that by replacing { producer-name } with a new producer.
 why-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
     That can only happen if the producer epoch has changed, the leader has no state for the producer, or a rule has been
     switched off.
 
 ## Where a write spent its time
 
-why-took = Writing { $record } to { $partition } took { DURATION($total) }, from the call to send() until { $producer }
-    received the result.
-why-spent-in-producer = The record waited { DURATION($micros) } in the producer before being sent.
-why-spent-until-append = { $attempts ->
-    [1] Once sent, the record waited { DURATION($micros) } for the leader to append it.
-   *[other] Once sent, the record waited { DURATION($micros) } for a leader to append it, across { $attempts } attempts.
-}
-why-spent-replicating = After the append, the record waited { DURATION($micros) } to be committed (acks=all).
-why-spent-until-answer = The result took another { DURATION($micros) } to reach the producer.
-why-meanwhile = That was the main delay. Here is a snapshot taken { $after ->
+why-took = Why did it take { DURATION($total) } to write { $record } to { $partition }?
+why-longest-phase = The record spent { DURATION($micros) } { $what }.
+why-other-phase = The record spent another { DURATION($micros) } { $what }.
+why-spent-in-producer = in the producer before it was sent
+why-spent-until-append = waiting for the leader to append it
+why-spent-replicating = waiting to be replicated and committed (acks=all)
+why-spent-until-answer = waiting for a response to reach the producer
+why-awaited-producer-id = The producer had to get a producer ID first.
+why-awaited-metadata = The producer had to fetch the topic's metadata first.
+why-awaited-linger = The producer was waiting for more records to fill the batch (linger.ms).
+why-awaited-followers = The leader was waiting for { broker-list }.
+why-meanwhile = This is how things stood { $after ->
     [0] right
    *[other] { DURATION($after) }
 } after the call to send():

@@ -1,6 +1,6 @@
 //! `highwater explain`: what the page would narrate after each act (a story line that does something to the cluster).
 
-use explain::narration::{Audience, Narration, narrate};
+use explain::narration::{Audience, Narration, changes_since_begin, narrate};
 use explain::{Catalog, Message};
 use replication::base::set::Set;
 use view::board::viewport::Viewport;
@@ -21,10 +21,18 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     let mut view = SessionView::open(&text).map_err(|error| format!("{story}: {}", error.message))?;
     let mut timeline = view.timeline(/* from position */ 0);
     timeline.acts.retain(|act| act.is_incidental.is_none());
-    if timeline.acts.is_empty() {
-        eprintln!("{story} has no action after `begin`, so there is nothing to explain.");
-    }
     let catalog = Catalog::english();
+    let print_changes = |all: &[Message]| all.iter().for_each(|it| outln!("{:12}- {}", "", catalog.format(it)));
+    if timeline.acts.is_empty() {
+        view.seek(timeline.end.position);
+        match &changes_since_begin(&mut view)[..] {
+            [] => eprintln!("{story} has no action after `begin`, so there is nothing to explain."),
+            changes => {
+                outln!("{}  begin", format_time(0));
+                print_changes(changes);
+            }
+        }
+    }
     let format_all =
         |messages: &[Message]| Vec::from_iter(messages.iter().map(|message| catalog.format(message))).join(" ");
     for (index, act) in timeline.acts.iter().enumerate() {
@@ -60,9 +68,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
                 printed = caption;
             }
         }
-        for change in captions.pop().map_or_else(Vec::new, |(_, last)| last.changes) {
-            outln!("{:12}- {}", "", catalog.format(&change));
-        }
+        print_changes(&captions.pop().map_or_else(Vec::new, |(_, last)| last.changes));
     }
     Ok(())
 }

@@ -8,7 +8,7 @@ use view::board::Board;
 use view::board::viewport::Viewport;
 use view::session::SessionView;
 use view::timeline::{Place, TimelinePart};
-use view::why::Question;
+use view::why::{Concern, Question};
 
 use crate::input::read_story;
 use crate::play::parse;
@@ -21,7 +21,7 @@ pub struct Args {
     story: String,
     /// A partition, process or group, such as orders-0, b2 or shop. After a partition, add a broker to select its
     /// replica, an offset to select a record, or both. After a process, add another to select the messages between them
-    /// [default: every high watermark]
+    /// [default: the cluster's problems, and every high watermark]
     #[arg(num_args = 0..=3)]
     subject: Vec<String>,
     /// A caption id, or a time since `begin`, such as 3.2s [default: the end of the story]
@@ -51,12 +51,11 @@ pub fn run(args: &Args) -> Result<(), String> {
     );
 
     let questions: Vec<Question> = match &args.subject[..] {
-        [] => Vec::from_iter(
-            board
-                .partitions
-                .iter()
-                .map(|found| Question::HighWatermark { partition: found.name.clone(), broker: None }),
-        ),
+        [] => {
+            let partitions = board.partitions.iter().map(|found| found.name.clone());
+            let high_watermarks = partitions.map(|partition| Question::HighWatermark { partition, broker: None });
+            [Question::Problem { about: Concern::Worst, node: None }].into_iter().chain(high_watermarks).collect()
+        }
         [name, more_words @ ..] => Vec::from_iter(
             questions_about(&board, &parse_selection(&board, name, more_words)?).into_iter().map(|one| one.question),
         ),

@@ -4,6 +4,7 @@ mod branches;
 mod cause;
 mod condense;
 mod fix;
+mod latency;
 mod question;
 mod relevance;
 mod repeats;
@@ -15,6 +16,7 @@ use simulation::cluster::Cluster;
 use view::problem::Problem;
 use view::record::name::Names;
 use view::session::SessionView;
+use view::why::delivery::DeliveryFact;
 use view::why::read::has_no_event;
 use view::why::{Cause, Fact, Question};
 
@@ -111,12 +113,25 @@ fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain:
         matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. } | Question::Latency { .. });
     let run = Some((&names, &history.world().cluster));
     let records = Records { run, is_past, partition: partition_of(question), own };
-    let (answer, first) = (phrase(question, chain, &records), chain.first().map(|cause| &cause.fact));
+    let (mut answer, first) = (phrase(question, chain, &records), chain.first().map(|cause| &cause.fact));
     let title =
         problems.first().and_then(|problem| question::heading_of_summary(question, problem.kind, first, &records));
     let record = own.map(|_| records.own());
     let summary = summary::sentences(history.world(), question, record.as_ref(), problems, &answer.chain);
+    let rewinds = chain.iter().filter_map(|cause| how_to_read_skipped(&cause.fact, &history.world().cluster));
+    answer.chain.extend(rewinds.take(1).map(|message| Step { message, branches: Vec::new() }));
     Answer { title: title.unwrap_or(answer.title), summary, chain: answer.chain }
+}
+
+/// For records that `auto.offset.reset` has made a consumer skip, and that its leader still has.
+fn how_to_read_skipped(fact: &Fact, cluster: &Cluster) -> Option<Message> {
+    let Fact::Delivery { fact: DeliveryFact::Skipped { partition, first, count, start, .. } } = fact else {
+        return None;
+    };
+    let (_, log) = cluster.leaders_log(view::name::find_partition(cluster.metadata()?, partition)?)?;
+    let is_stored = log.log_start_offset().0 <= *first && first + count <= log.log_end_offset().0;
+    let was_reset = matches!(start.as_deref()?, "nothing-committed" | "out-of-range");
+    (is_stored && was_reset).then(|| message!("why-skipped-still-stored", partition, first))
 }
 
 /// Phrases a chain of causes without a session, and so with offsets in place of names.
@@ -125,6 +140,9 @@ pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
 }
 
 fn phrase(question: &Question, chain: &[Cause], records: &Records<'_>) -> Answer {
+    if let Some(answer) = latency::answer(question, chain, records) {
+        return answer;
+    }
     let title = question::heading(question, chain.first().map(|cause| &cause.fact), records);
     Answer { title, summary: Vec::new(), chain: steps(chain, records) }
 }

@@ -1,7 +1,7 @@
 # Retold from https://github.com/xtdb/xtdb/pull/5452:
 # why does each synchronous send take 5 ms longer since Kafka 4?
 # ask: why log-0 1
-# must: waited 5 ms in the producer before being sent\.\s+That was the main delay
+# must: \?\s+The record spent 5 ms in the producer before it was sent\.
 # must: linger\.ms
 cluster brokers=1
 topic log assignment=1

@@ -1,7 +1,7 @@
 # Retold from https://github.com/confluentinc/librdkafka/issues/4146:
 # why is acks=all so slow with many requests in flight?
 # ask: why perf-0 20
-# must: for the leader to append it\.\s+That was the main delay
+# must: \?\s+The record spent [\d.]+ ms waiting for the leader to append it\.
 # must: handles one request at a time on each connection
 cluster brokers=3
 topic perf assignment=1,2,3

@@ -28,6 +28,7 @@ mod storage;
 mod suggestion;
 mod txn;
 
+use scenario::language::command::Command;
 use scenario::slices::until_ready;
 use serde::Serialize;
 use view::problem::fault::Fault;
@@ -124,6 +125,13 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         is_quick,
         is_queueing: pace::is_queueing(situation),
     })
+}
+
+/// For a story that only waits: the changes since its `begin`, and the problems that are still open.
+pub fn changes_since_begin(view: &mut SessionView) -> Vec<Message> {
+    let begin = view.session().executed().iter().position(|it| matches!(it.line.command, Command::Begin));
+    let situation = begin.map(|index| Situation::after(view, index, Audience::CommandLine));
+    situation.map_or_else(Vec::new, |it| [changes::list(&it), problems::list(&it)].concat())
 }
 
 /// Adds what bears on the caption's event, whichever caption was chosen.

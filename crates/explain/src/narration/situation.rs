@@ -85,6 +85,14 @@ impl<'a> Situation<'a> {
         if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
         }
+        let index = session.executed().element_offset(act)?;
+        Some(Situation::after(view, index, audience))
+    }
+
+    /// Takes the executed line with this index for the act.
+    pub fn after(view: &'a mut SessionView, index: usize, audience: Audience) -> Situation<'a> {
+        let (session, position) = (view.session(), view.session().history().position());
+        let (acts, act) = (narrated_acts(session, audience), &session.executed()[index]);
         let processes = view::timeline::act::processes(act, session.history());
         let record = SentRecord::last_of(view, acts);
         let steady = view::steady::live_sender(session);
@@ -110,9 +118,9 @@ impl<'a> Situation<'a> {
         // The acts are read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         let acts = narrated_acts(session, audience);
-        let act = acts.newest_first().next()?;
+        let act = &session.executed()[index];
         let misplaced = misplaced_since(session.history(), act.from.position);
-        Some(Situation {
+        Situation {
             misplaced,
             session,
             act,
@@ -125,7 +133,7 @@ impl<'a> Situation<'a> {
             record,
             board,
             steady,
-        })
+        }
     }
 
     pub fn world(&self) -> &'a World {

@@ -52,15 +52,22 @@ fn is_about_trouble(board: &Board, question: &Question) -> bool {
         let mut problems = board.problems.iter().filter(|problem| kinds.contains(&problem.kind));
         partition.is_some_and(|partition| problems.any(|problem| problem.partitions.contains(&partition.name)))
     };
+    let waits_as_leader = |id| {
+        let mut dead =
+            board.problems.iter().filter(|it| it.kind == ProblemKind::DeadLeader).flat_map(|it| &it.partitions);
+        dead.any(|name| board.partitions.iter().any(|it| it.name == *name && it.leader == Some(id)))
+    };
     match question {
         Question::Session { broker: id } => broker(id).is_some_and(|it| {
             it.fenced
+                || it.recovery.is_some()
+                || waits_as_leader(it.id)
                 || it.state != ProcessState::Running
                 || board.problems.iter().any(|problem| problem.processes == [&*it.node])
         }),
-        Question::Disk { broker: id } => broker(id).is_some_and(|it| {
-            it.halted.is_some() || it.recovery.is_some() || it.dirs.iter().flatten().any(|dir| dir.is_broken)
-        }),
+        Question::Disk { broker: id } => {
+            broker(id).is_some_and(|it| it.halted.is_some() || it.dirs.iter().flatten().any(|dir| dir.is_broken))
+        }
         Question::Leadership { .. } => is_in(&[ProblemKind::Offline, ProblemKind::DeadLeader]),
         Question::Writes { .. } => is_in(&[ProblemKind::UnderMinIsr]),
         Question::HighWatermark { .. } => {
@@ -171,13 +178,15 @@ fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
                 all.push(Question::Commit { consumer: node.clone() });
                 about_group(group, &mut all);
             }
-            all.push(Question::Delivery { consumer: node.clone() });
+            // This is asked only if records were skipped or repeated, which matters more than anything but a fault.
+            let has_fault = board.problems.iter().any(|problem| problem.processes.contains(node));
+            all.insert(usize::from(has_fault), Question::Delivery { consumer: node.clone() });
             all.push(Question::LastRefusal { node: node.clone() });
         }
         Selection::Group { name } => {
             if let Some(group) = board.groups.iter().flatten().find(|group| group.name == *name) {
-                about_group(group, &mut all);
                 all.push(Question::GroupDelivery { group: name.clone() });
+                about_group(group, &mut all);
             }
         }
         Selection::Connection { .. } => {
@@ -442,6 +451,9 @@ pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Recor
             message!("asked-not-committing", consumer)
         }
         (Q::Session { broker }, Some(F::BrokerIsShuttingDown { .. })) => {
+            message!("ask-controller", node = format!("b{broker}"))
+        }
+        (Q::Disk { broker }, Some(F::Capacity { fact: CapacityFact::Recovering { .. } })) => {
             message!("ask-controller", node = format!("b{broker}"))
         }
         (Q::Disk { broker }, Some(F::Capacity { fact: CapacityFact::PlacesByCount { .. } })) => {

@@ -4,7 +4,7 @@
 use replication::base::config::Acks;
 use replication::base::id::{ClientId, RecordId};
 use replication::base::time::{Micros, SimTime};
-use simulation::ground_truth::{BatchTruth, GroundTruth, appends};
+use simulation::ground_truth::{BatchTruth, GroundTruth};
 use simulation::history::History;
 
 use super::retry::fact;
@@ -57,7 +57,8 @@ fn slowest(truth: &GroundTruth, client: ClientId) -> Option<u32> {
 
 /// The phases that took time, each with its start and end. Together they reach from `called` to `ended`.
 fn phases(called: SimTime, batch: &BatchTruth, ended: SimTime) -> Vec<(Phase, SimTime, SimTime)> {
-    let appended = appends(batch).map(|append| append.at).rfind(|at| *at <= ended);
+    // A retry may be appended again, but from the first append on, the record has been waiting for what comes after it.
+    let appended = batch.append.map(|append| append.at).filter(|at| *at <= ended);
     let committed = batch.committed.map_or(ended, |(at, _)| at);
     let ends = [
         (Phase::InProducer, batch.sent_at.unwrap_or(ended)),
