@@ -1,16 +1,16 @@
 //! An act (something that the story or the user does to the cluster) as a line of the event log. `Line` is the act's
-//! parsed line in the story language.
+//! parsed line in the story language. The narration shares its phrases for links and settings.
 
 use replication::base::config::ConfigResource;
 use replication::message::Request;
-use replication::message::admin::ElectionType;
+use replication::message::admin::{AlterConfigsRequest, ElectionType};
 use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
+use scenario::language::value::{LinksName, purpose_name};
 use simulation::act::DirectoryAct;
 use view::timeline::act::{command_name, main_command};
 
-use crate::narration::act::{altered_settings, configured_settings, device, link};
-use crate::{Message, ToArg, amount};
+use crate::{Arg, Message, ToArg, amount};
 
 /// Whether the act's immediate effect is logged as an event, such as "Broker 1 crashed", so that the act needs no line.
 pub fn has_own_event(line: &Line) -> bool {
@@ -109,4 +109,60 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
         }
         _ => acted,
     }
+}
+
+/// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
+/// and `name` turns some of those into an argument that the sentence prints as, say, "brokers 1 and 2".
+pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
+    Some(match view::timeline::act::links(main_command(line))? {
+        LinksName::One(link) => {
+            let mut ends = [Vec::from_iter(processes.first().cloned()), Vec::from_iter(processes.last().cloned())];
+            if let Command::Each(commands) = &line.command {
+                ends = ends_of_all(commands);
+            }
+            let (from, to, purpose) = (name(&ends[0]), name(&ends[1]), link.purpose.map(purpose_name));
+            message!("narration-link", from, to, both_ways = link.both_ways, purpose)
+        }
+        LinksName::Of(_) => message!("narration-links-of", node = name(processes)),
+        LinksName::All => message!("narration-all-links"),
+    })
+}
+
+/// The senders and the receivers of the connections in `commands`. A story line that names a rack becomes one command
+/// for each connection.
+fn ends_of_all(commands: &[Command]) -> [Vec<String>; 2] {
+    let mut ends = [Vec::new(), Vec::new()];
+    for links in commands.iter().filter_map(view::timeline::act::links) {
+        let LinksName::One(link) = links else { continue };
+        for (names, name) in ends.iter_mut().zip([link.from.to_string(), link.to.to_string()]) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+    }
+    ends
+}
+
+/// What a `bandwidth` line limits, as a variant of `narration-device`.
+pub fn device(network: bool, disk: bool) -> &'static str {
+    match (network, disk) {
+        (true, true) => "both",
+        (true, false) => "network",
+        (false, _) => "disk",
+    }
+}
+
+/// A phrase for each setting that a request to the controller changes.
+pub fn altered_settings(request: &AlterConfigsRequest) -> Vec<Message> {
+    request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default())).collect()
+}
+
+/// A phrase for each setting of a `configure` line.
+pub fn configured_settings(settings: &[(String, String)]) -> Vec<Message> {
+    settings.iter().map(|(name, value)| setting(name, value)).collect()
+}
+
+/// The phrase for one changed setting. An empty value means its default.
+fn setting(name: &str, value: &str) -> Message {
+    message!("narration-setting", name, value, is_default = value.is_empty())
 }

@@ -7,12 +7,11 @@ use replication::base::set::Set;
 use replication::message::admin::{AlterConfigsRequest, ElectionType};
 use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
-use scenario::language::command::{AdminRequest, Command, Line};
+use scenario::language::command::{AdminRequest, Command};
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
 use scenario::language::txn::TxnCommand;
-use scenario::language::value::{LinksName, purpose_name};
 use simulation::act::DirectoryAct;
 use simulation::act::{Act, Operation};
 use simulation::observe::MomentKind;
@@ -23,7 +22,7 @@ use super::caption::{Caption, Rank};
 use super::partition::under_min_isr_sentence;
 use super::situation::{Situation, last_operation};
 use super::{placement, rack};
-use crate::event::act::on_directory;
+use crate::event::act::{altered_settings, configured_settings, device, link, on_directory};
 use crate::message::acks_arg;
 use crate::{Arg, Message, Subject, ToArg, amount};
 
@@ -227,47 +226,6 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     })
 }
 
-/// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
-/// and `name` turns some of those into an argument that the sentence prints as, say, "brokers 1 and 2".
-pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
-    Some(match view::timeline::act::links(view::timeline::act::main_command(line))? {
-        LinksName::One(link) => {
-            let mut ends = [Vec::from_iter(processes.first().cloned()), Vec::from_iter(processes.last().cloned())];
-            if let Command::Each(commands) = &line.command {
-                ends = ends_of_all(commands);
-            }
-            let (from, to, purpose) = (name(&ends[0]), name(&ends[1]), link.purpose.map(purpose_name));
-            message!("narration-link", from, to, both_ways = link.both_ways, purpose)
-        }
-        LinksName::Of(_) => message!("narration-links-of", node = name(processes)),
-        LinksName::All => message!("narration-all-links"),
-    })
-}
-
-/// The senders and the receivers of the connections in `commands`. A story line that names a rack becomes one command
-/// for each connection.
-fn ends_of_all(commands: &[Command]) -> [Vec<String>; 2] {
-    let mut ends = [Vec::new(), Vec::new()];
-    for links in commands.iter().filter_map(view::timeline::act::links) {
-        let LinksName::One(link) = links else { continue };
-        for (names, name) in ends.iter_mut().zip([link.from.to_string(), link.to.to_string()]) {
-            if !names.contains(&name) {
-                names.push(name);
-            }
-        }
-    }
-    ends
-}
-
-/// What a `bandwidth` line limits, as a variant of `narration-device`.
-pub fn device(network: bool, disk: bool) -> &'static str {
-    match (network, disk) {
-        (true, true) => "both",
-        (true, false) => "network",
-        (false, _) => "disk",
-    }
-}
-
 fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let link = link(&situation.act.line, &situation.processes, &|ends| {
         rack::with_racks(situation, ends, /* starts_sentence */ false).to_arg()
@@ -457,21 +415,6 @@ fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
         (message!("narration-not-moved", name, brokers), message!("narration-not-moved-text"))
     };
     Caption::new(Rank::Done, headline, text, &[])
-}
-
-/// A phrase for each setting that a request to the controller changes.
-pub fn altered_settings(request: &AlterConfigsRequest) -> Vec<Message> {
-    request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default())).collect()
-}
-
-/// A phrase for each setting of a `configure` line.
-pub fn configured_settings(settings: &[(String, String)]) -> Vec<Message> {
-    settings.iter().map(|(name, value)| setting(name, value)).collect()
-}
-
-/// The phrase for one changed setting. An empty value means its default.
-fn setting(name: &str, value: &str) -> Message {
-    message!("narration-setting", name, value, is_default = value.is_empty())
 }
 
 /// The caption of any act that the other `of_` functions do not cover.

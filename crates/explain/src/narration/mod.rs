@@ -6,7 +6,7 @@
 //! problem is told. A caption is about one event, and its text has two sentences at most. `changes` lists everything that
 //! happened.
 
-pub(crate) mod act;
+mod act;
 mod application;
 mod capacity;
 mod caption;
