@@ -239,10 +239,12 @@ fn every_label_that_the_engine_names_exists_and_gets_its_arguments() {
         find_calls(source.parse().unwrap(), "label", &mut calls);
     }
     assert!(calls.len() > 100);
+    let mut catalogs = BTreeMap::new();
     for (label, arguments) in calls {
         let (file, id) = label.split_once('.').unwrap();
-        let catalog = parse_catalog(&[read(&format!("messages/en/page/{file}.ftl"))]);
-        let mut found = problems(&catalog, &[(id.into(), arguments)]);
+        let parse = || parse_catalog(&[read(&format!("messages/en/page/{file}.ftl"))]);
+        let catalog = catalogs.entry(file.to_string()).or_insert_with(parse);
+        let mut found = problems(catalog, &[(id.into(), arguments)]);
         found.retain(|problem| !problem.ends_with("is unused"));
         assert_eq!(found, [""; 0], "in {file}.ftl");
     }

@@ -57,6 +57,8 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
                 caption.position,
                 &Viewport { open_partitions: timeline.partitions.clone(), ..Viewport::default() },
             );
+            // Many selections offer the same questions.
+            let mut asked = Vec::new();
             for selection in selections(&board) {
                 let inspected = inspect(&board, &selection);
                 let inspection = inspected.inspection.unwrap_or_else(|| panic!("{}: {selection:?}", story.name));
@@ -69,9 +71,13 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
                     sentences.push(field.meaning);
                 }
                 for suggested in inspected.questions {
-                    let answer = ask(&mut session, &suggested.question);
-                    sentences.extend([suggested.title, answer.title]);
-                    flatten(answer.chain, &mut sentences);
+                    sentences.push(suggested.title);
+                    if !asked.contains(&suggested.question) {
+                        let answer = ask(&mut session, &suggested.question);
+                        sentences.push(answer.title);
+                        flatten(answer.chain, &mut sentences);
+                        asked.push(suggested.question);
+                    }
                 }
             }
         }

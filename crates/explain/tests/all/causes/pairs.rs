@@ -92,10 +92,11 @@ fn sentences(view: &mut SessionView) -> BTreeSet<(String, String)> {
     let board = view.board(view.session().history().end(), &viewport);
     let caption = narrate(view, Audience::CommandLine);
     let mut messages: Vec<Message> = caption.map_or(Vec::new(), |it| [it.headline, it.text, it.changes].concat());
-    for question in questions(&board) {
+    let all = questions(&board);
+    for (_, question) in all.iter().enumerate().filter(|(index, question)| !all[..*index].contains(question)) {
         // Condensing drops some steps, and adds others that link a chain to its question.
-        flatten(ask_uncondensed(view, &question).chain, &mut messages);
-        flatten(ask(view, &question).chain, &mut messages);
+        flatten(ask_uncondensed(view, question).chain, &mut messages);
+        flatten(ask(view, question).chain, &mut messages);
     }
     let mut said = BTreeSet::new();
     while let Some(message) = messages.pop() {

@@ -300,8 +300,8 @@ fn a_rack_is_named_as_a_whole_and_a_split_by_its_sides() {
     user().acts("isolate rack=b", 0).assert_last_caption("You isolated rack b.");
     user().acts("cut rack=a-b3", 0).assert_last_caption("You cut the network between rack a and broker 3.");
     user().acts("split rack=a rack=b,c1", 0).assert_last_caption(
-        "You split the network, with rack a on one side and rack b and controller 1 on the other. | No traffic gets through \
-         between the two sides. A process that isn't on either side can still reach both. Brokers 1 and 2 can't reach controller 1",
+        "You split the network, with rack a on one side and rack b and controller 1 on the other. | Brokers 1 and 2 \
+         can't reach controller 1",
     );
 }
 

@@ -1,18 +1,24 @@
 //! What the headline, *Why* and *Try* make of the cluster's problems in free play. Leaders follow from the assignments,
 //! and times from Kafka's defaults: a session ends after 9 s, and a follower may lag for 30 s.
 
+use std::task::Poll;
+
 use explain::compare::what_if;
+use explain::narration::poll_suggested_fix;
 use explain::stage::described_board;
-use explain::why::{ask, fix};
+use explain::why::{ask, fix, poll_fix};
 use scenario::free_play::CLUSTERS;
 use view::action::{Action as Request, Target};
 use view::board::viewport::Viewport;
 use view::board::{Board, ProblemKind};
+use view::remedy::Goal;
 use view::why::{Concern, Question};
 
 use super::completeness::BusyRun;
 use super::user::User;
 use super::{ENGLISH, english};
+
+const WORST: Question = Question::Problem { about: Concern::Worst, node: None };
 
 impl User {
     fn board(&mut self) -> Board {
@@ -181,22 +187,108 @@ fn the_caption_has_the_figures_of_the_stage_and_the_time_line() {
     user.keeps_sending(Some("all"), 2).acts("crash rack=b", 18);
     let partitions = user.board().partitions.iter().filter(|partition| partition.under_replicated).count();
     let seconds = (user.view.timeline(0).steady.unwrap().waits[0].longest + 500_000) / 1_000_000;
-    let text = format!("Writes waited up to {seconds} s. Nothing was lost. Seven partitions are under-replicated.");
-    // Six partitions of `orders`, and one of `__consumer_offsets`.
+    let text = format!("| Writes waited up to {seconds} s. Nothing was lost.");
     assert!(partitions == 7 && user.captions.last().unwrap().ends_with(&text), "{text} {:#?}", user.captions);
+    // The stage draws the six partitions of `orders`, but not the one of `__consumer_offsets`.
+    let why = user.asks(&WORST);
+    assert!(why.starts_with("Seven partitions (one of them internal) are under-replicated"), "{why}");
 }
 
 #[test]
-fn a_past_loss_stays_in_the_caption_below_a_new_outage() {
+fn a_past_loss_is_left_out_of_the_caption_of_a_new_outage() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("1"), 1).acts("isolate b1", 12).acts("heal b1", 3).acts("crash b2", 1);
-    let lost = user.board().tally.unwrap().lost;
     user.assert_last_caption("Broker 2 is down. The controller hasn't noticed yet. |");
-    assert!(
-        user.captions.last().unwrap().ends_with(&format!("{lost} records were lost earlier.")),
-        "{:#?}",
-        user.captions
-    );
+    assert!(user.board().tally.unwrap().lost > 0 && !user.captions.concat().contains("lost"), "{:#?}", user.captions);
+}
+
+#[test]
+fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
+    // The slow links make sure that the leader alone has some records.
+    let crash = |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
+    for (first, seconds, second, cause) in [
+        (crash("b1", "b3"), 11, "isolate b2".into(), "Broker 1 is down. "),
+        (crash("b1", "b3"), 6, "cut b2-b3".into(), "Broker 1 is down. "),
+        ("cut b1-b2".into(), 5, crash("b3", "b1"), "Broker 3 is down. "),
+        ("cut b1-b2".into(), 5, "stop b3".to_string(), "Broker 3 is down. "),
+    ] {
+        let mut user = User::of(CLUSTERS[1]);
+        let mut captions = user.keeps_sending(Some("1"), 1).acts(&first, seconds).captions.clone();
+        captions.append(&mut user.acts(&second, 16 - seconds).captions);
+        let headlines = captions.iter().filter_map(|caption| caption.split(" | ").next());
+        let outcomes = Vec::from_iter(headlines.filter(|it| it.contains(" lost") || it.contains("is now the leader")));
+        assert!(outcomes.iter().any(|it| it.starts_with(cause)), "{second}: {captions:#?}");
+        assert!(outcomes.iter().all(|it| !it.contains("isolated") && !it.contains("link")), "{second}: {captions:#?}");
+    }
+}
+
+#[test]
+fn the_caption_of_a_loss_on_a_tape_is_about_nothing_else_and_names_no_record() {
+    let mut user = User::new();
+    user.keeps_sending(Some("1"), 3).acts("crash b1", 15).assert_last_caption("Broker 1 is down.");
+    let text = "lost. | Broker 1 crashed before the new leader, broker 2, had replicated them. The producer reported success \
+                (acks=1) and will never find out.";
+    assert!(user.captions.last().unwrap().ends_with(text), "{:#?}", user.captions);
+    let said = [user.changes(), user.captions].concat().concat();
+    assert!(!said.split("ecord ").any(|rest| rest.chars().nth(1).is_some_and(|it| it.is_ascii_digit())), "{said}");
+}
+
+#[test]
+fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
+    let mut user = User::new();
+    let caption = user.keeps_sending(Some("all"), 1).acts("cut b1-b3", 10).captions.pop().unwrap();
+    assert!(caption.ends_with("broker 3 will be dropped from the ISR and the leader will carry on without it."), "{caption}");
+    let why = user.presses_why();
+    assert!(why.contains("heal the link. Otherwise") && why.contains("after broker 3 is dropped from the ISR"), "{why}");
+    user.position = user.view.extend_by(40_000_000).end.position;
+    let headline = english(&user.narration().headline);
+    assert_eq!(headline, "The link between brokers 1 and 3 is cut. Broker 3 was dropped from the ISR.");
+
+    // Without both followers, the leader can't carry on.
+    let mut user = User::new();
+    user.keeps_sending(Some("all"), 1).acts("cut b1-b2\ncut b1-b3", 10);
+    assert!(!user.captions.concat().contains("carry on") && !user.presses_why().contains("on its own"));
+}
+
+#[test]
+fn why_and_try_offer_the_same_fix_for_two_outages() {
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("all"), 1).acts("cut b1-b2\ncut b1-b3", 1).acts("crash c1", 4);
+    for about in [Concern::Worst, Concern::Records, Concern::Stall] {
+        let offered = fix(&mut user.view.clone(), &Question::Problem { about, node: None }).unwrap().suggestion;
+        assert_eq!(offered, Some(user.suggestion()), "{about:?}");
+    }
+    assert_eq!(user.takes_suggestion("reconnect broker 1, and start controller 1 again", 8).board().problems, []);
+}
+
+#[test]
+fn a_fix_is_found_in_slices_and_only_once_while_the_problems_stay_the_same() {
+    let mut user = User::of(CLUSTERS[2]);
+    user.keeps_sending(Some("all"), 1).acts("crash b1", 14).acts("cut b4-b6", 5);
+    let slices = (1..).find(|_| poll_fix(&mut user.view, &WORST).is_ready()).unwrap();
+    // A slice has about 200 steps, and the page takes about 300,000 steps a second.
+    assert!((100..1500).contains(&slices), "{slices}");
+    let later = user.view.extend_by(1_000_000).end.position;
+    user.view.seek(later);
+    assert!(matches!(poll_fix(&mut user.view, &WORST), Poll::Ready(Some(_))));
+    assert!(matches!(poll_suggested_fix(&mut user.view), Poll::Ready(Some(_))));
+}
+
+/// `HIGHWATER_SEEDS=100` runs more seeds.
+#[test]
+fn no_search_runs_out_of_budget_in_a_starting_cluster() {
+    // These seeds have the largest one.
+    for seed in super::random_acts::seeds_or(2).map(|seed| 4 * seed + 1) {
+        let mut run = BusyRun::new(seed);
+        for _ in 0..4 {
+            run.act_at_random();
+            run.wait(6_000_000);
+        }
+        let Some(goal) = Goal::of_cluster(&run.view.problems()) else { continue };
+        let slices = (1..).find(|_| run.view.poll_remedy(&goal).is_ready()).unwrap();
+        println!("seed {seed}: {slices} slices");
+        assert_ne!(run.view.poll_remedy(&goal), Poll::Ready(None), "{:?}", run.lines);
+    }
 }
 
 #[test]
@@ -253,7 +345,7 @@ fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
     user.keeps_sending(Some("all"), 1).acts("crash b2", 8).acts("lose-disk b1", 7).acts("lose-disk b3", 2);
     let why = user.acts("start b1 b2 b3", 15).asks(&Question::Leadership { partition: "orders-0".into() });
     assert!(
-        why.starts_with("orders-0 has no leader.") && why.contains("trigger an unclean election, which loses"),
+        why.starts_with("orders-0 has no leader.") && why.contains("trigger an unclean election to make broker 2 the leader"),
         "{why}"
     );
 }
@@ -262,7 +354,7 @@ fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
 fn a_restarted_leader_is_blamed_and_not_the_back_off() {
     let mut user = User::of(CLUSTERS[1]);
     let why = user.keeps_sending(Some("1"), 1).acts("crash b1\nstart b1", 4).presses_why();
-    assert!(why.contains("a restarted leader, which can't register until its old session expires. This will"), "{why}");
+    assert!(why.contains("broker 1 has restarted and can't register until its old session expires. This will"), "{why}");
 }
 
 #[test]

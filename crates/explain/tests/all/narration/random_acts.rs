@@ -295,7 +295,7 @@ fn check_act(
         let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);
         let world = view.session().history().world();
-        let lost_now = lost_records(view);
+        let lost_now = lost_among(&ledger.rows, view);
         let printed =
             view.session().acts().filter(|act| act.from.position == from).last().and_then(|act| act.printed.as_ref());
         let is_new = |row: &&LedgerRow| {
@@ -356,6 +356,10 @@ fn check_act(
 /// The producer and number of each record that the ledger (the account of every record sent) calls lost. A record is
 /// left out if the leader in the controller's metadata has it, or if retention deleted it after its commit.
 fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
+    lost_among(&view.ledger(0).rows, view)
+}
+
+fn lost_among(rows: &[LedgerRow], view: &SessionView) -> BTreeSet<(String, u32)> {
     let world = view.session().history().world();
     let is_kept = |row: &LedgerRow| {
         let id = view::name::find_partition(world.cluster.metadata()?, row.partition.as_ref()?)?;
@@ -364,8 +368,8 @@ fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
         let start = world.truth.partitions.get(&id)?.deleted_below.0;
         Some(is_held || row.committed_at.is_some() && row.places.iter().any(|place| place.offset < start))
     };
-    let rows = view.ledger(0).rows.into_iter().filter(|row| row.fate == Fate::Lost && is_kept(row) != Some(true));
-    rows.map(|row| (row.producer, row.n)).collect()
+    let rows = rows.iter().filter(|row| row.fate == Fate::Lost && is_kept(row) != Some(true));
+    rows.map(|row| (row.producer.clone(), row.n)).collect()
 }
 
 /// Follows a suggestion as the page would, and looks for what its words promise.
@@ -410,7 +414,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
         "try-commit" => {
             simulation::txn::describe(cluster, "writer").is_some_and(|it| it.metadata.state.name() == "CompleteCommit")
         }
-        // What remains is a fix. Some fault must be gone, and waiting instead must lose no fewer records.
+        // What remains is a fix. Some fault or offline partition must be gone, and waiting instead must lose no fewer records.
         _ => {
             waiting.undo_to(position);
             let waited = waiting.extend_by(21_000_000).end.position;
@@ -418,7 +422,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
             // Two faults of one process that began at the same instant look alike.
             let count = |all: &[ProblemView], fault: &ProblemView| all.iter().filter(|it| *it == fault).count();
             let is_gone = |fault: &ProblemView| {
-                matches!(fault.kind, ProblemKind::Fault | ProblemKind::Halted)
+                matches!(fault.kind, ProblemKind::Fault | ProblemKind::Halted | ProblemKind::Offline)
                     && count(&problems, fault) < count(&before.problems, fault)
             };
             before.problems.iter().any(is_gone) && lost_records(&view).len() <= lost_records(&waiting).len()

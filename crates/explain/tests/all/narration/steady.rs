@@ -28,7 +28,7 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
         "Broker 1 is down. The controller hasn't noticed yet. | Writes to 1 partition are waiting for a leader. With \
          acks=all, writes to 2 partitions are waiting for a follower that is down."
     );
-    assert!(user.captions.last().unwrap().ends_with("Nothing was lost. Three partitions are under-replicated."));
+    assert!(user.captions.last().unwrap().ends_with("Nothing was lost."));
     assert_eq!(user.view.ledger(0).counts.lost, 0);
 
     // No partition answers until the session has ended.
@@ -61,7 +61,7 @@ fn a_rack_goes_down_and_nothing_is_lost() {
     let mut user = User::of(CLUSTERS[2]);
     user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("take rack a down", 25);
     user.assert_last_caption("Rack a is down. Two partitions have new leaders.");
-    assert!(user.captions.last().unwrap().contains("Nothing was lost. Seven partitions are under-replicated."));
+    assert!(user.captions.last().unwrap().ends_with("Nothing was lost."));
     user.acts("crash rack=b", 14).assert_last_caption("Rack a and rack b are down.");
     // Nothing is rejected yet: the requests that the leaders have appended must time out first.
     let words = "Writes to 6 partitions are waiting for more in-sync replicas.";
