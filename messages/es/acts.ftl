@@ -115,8 +115,8 @@ narration-links-of = desde y hacia { NODE($node) }
 narration-all-links = en todas partes
 # en: c01771bc
 narration-cut = Cortaste la red { $link }.
-# en: 9ddfe8bb
-narration-cut-text = No se avisa a nadie. Lo enviado espera hasta que se repare el corte o se cierre la conexión. Mira quién tiene que esperarlo.
+# en: f2297521
+narration-cut-text = No se avisa a nadie. Lo enviado espera hasta que se repare el corte o se cierre la conexión.
 # en: 81fb651d
 narration-heal = Reparaste la red { $link }.
 # en: 85309203

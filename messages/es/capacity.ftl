@@ -245,10 +245,10 @@ why-limit-per-partition = retention.bytes ({ $limit }) cuenta para cada partici�
     particiones de { $topic } en el broker { $broker } conserven { $total } en total.
 # en: 67a4a108
 why-recovering = El broker { $broker } no se apagó limpiamente, así que revisa { $total } de sus logs antes de atender a nadie. Faltan { $left }, lo que lleva { DURATION($ends_in) } a los { $rate } de su disco. Hasta entonces su puerto está cerrado, y no pide ser readmitido.
-# en: a6d1061f
+# en: 5af981a3
 why-segments-deleted = { $by_size ->
     [true] { why-last-deletion }, porque el log superaba retention.bytes.
-   *[false] { why-last-deletion }, porque los registros eran más antiguos que retention.ms.
+   *[false] { why-last-deletion }, porque las marcas de tiempo eran más antiguas que retention.ms. Por defecto las pone el productor, así que pueden ser muy anteriores a la escritura.
 }
 # en: e593835e
 why-last-deletion = La última vez, hace { DURATION($ago) }, la retención borró en el broker { $broker } { $bytes } de { $partition }, hasta el offset { $log_start_offset }

@@ -61,3 +61,19 @@ halt-cause = { $why ->
     [registration-timed-out] no pudo registrarse en un controlador dentro de initial.broker.registration.timeout.ms
    *[other] { $why }
 }
+# en: 64ae8248
+producer-name = { $producer ->
+    [producer] «producer»
+   *[other] «{ $producer }»
+}
+# en: 60c4c010
+consumer-name = { $consumer ->
+    [consumer] «consumer»
+   *[other] «{ $consumer }»
+}
+# en: 9736d501
+client-name = { $node ->
+    [producer] «producer»
+    [consumer] «consumer»
+   *[other] «{ $node }»
+}

@@ -20,11 +20,11 @@ narration-error-detail = { $error }: { $detail }
 narration-leaderless = { narration-for-partition }Nadie lidera. No se puede escribir ni leer.
 # en: 87fcf0c6
 narration-leaderless-why = De ninguna copia disponible se sabe que tenga todos los registros a salvo.
-# en: 34791aa3
+# en: ad8ef066
 narration-single-copies = { $partitions ->
     [one] { $partitions } partición tiene su única réplica en { broker-list }, así que ningún otro broker puede
         liderarla.
-   *[other] { $partitions } particiones tienen su única réplica en { broker-list }, así que ningún otro broker puede
+   *[other] { $partitions } particiones{ problem-internal } tienen su única réplica en { broker-list }, así que ningún otro broker puede
         liderarlas.
 }
 # en: ffa40714
@@ -32,10 +32,10 @@ narration-awaited = { COUNT($brokers) ->
     [0] El controlador espera a una copia que pueda liderar.
    *[other] El controlador espera al broker { JOIN($brokers, separator: " o ") }.
 }
-# en: 431511c6
+# en: 525948e1
 narration-elr-crashed = { COUNT($brokers) ->
-    [1] El broker { $brokers } los tenía todos, pero cayó: saldrá de las réplicas elegibles (ELR) cuando vuelva.
-   *[other] Los brokers { AND($brokers) } los tenían todos, pero cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
+    [1] El broker { $brokers } cayó: saldrá de las réplicas elegibles (ELR) cuando vuelva.
+   *[other] Los brokers { AND($brokers) } cayeron: cada uno saldrá de las réplicas elegibles (ELR) cuando vuelva.
 } Si no queda ninguna, se elige al último líder.
 # en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }El broker { $broker } volvió, pero no puede liderar.
@@ -279,8 +279,8 @@ narration-lost-count = { $exact ->
 }
 # en: a7acfc37
 narration-records-lost = { narration-for-partition }Se perdieron { $records } registros.
-# en: 6d19bed7
-narration-lost-differently = Se perdieron de distintas maneras. El más reciente es el registro { $name }.
+# en: 2dee7cfb
+narration-lost-differently = Se perdieron de distintas maneras.
 # en: 87ae2fbd
 narration-only-it-had = Solo lo tenía el broker { $broker }.
 # en: 9b949ca9
@@ -288,8 +288,8 @@ narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
-# en: 0ade89c1
-narration-sends-failed = Han fallado envíos de { $producer } con { $error }.
+# en: c2bfad9a
+narration-sends-failed = Han fallado envíos de { producer-name } con { $error }.
 # en: 1546df62
 narration-received-again = { $consumer } ha recibido de nuevo registros de { $partition }.
 # en: 2dc49fde
@@ -313,12 +313,14 @@ narration-departure = { $why ->
     [never-caught-up] no había alcanzado ni una vez el final del log de este líder
    *[other] { $why }
 }
-# en: fbde6b1e
+# en: 4a0c8244
 narration-change-lost = { $records ->
-    [1] Se perdió el registro { $name } de { $partition }.
-   *[other] Se perdieron { $records } registros de { $partition }, todos del mismo modo. El más reciente es el
-        registro { $name }.
-} { $cause }
+    [1] Se perdió un registro de { $partition }
+   *[other] Se perdieron { $records } registros de { $partition }, todos del mismo modo
+}{ $is_named ->
+    [true] { " " }(el más reciente: { $name })
+   *[false] { "" }
+}. { $cause }
 # en: 179c4c8f
 narration-change-leaderless = { $why ->
     [none] El broker { $other } dejó de liderar { $partitions }. No se pudo elegir otra réplica.
@@ -359,25 +361,25 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { " " }{ $refusal }
 }
-# en: 82a8f5cb
+# en: 7c9851a1
 narration-failed-records = { $partition ->
-    [none] { n-records } de { $producer }
-   *[other] { n-records } de { $producer } para { $partition }
+    [none] { n-records } de { producer-name }
+   *[other] { n-records } de { producer-name } para { $partition }
 }
 # en: 8be8d79e
 narration-refused-before = Antes, el broker { $broker } había respondido a { n-records } con { error-explained }
-# en: e2e77be0
-narration-change-produce-refused = El broker { $other } rechazó registros de { $node } para { $partitions } con { error-explained }
+# en: 74bf50db
+narration-change-produce-refused = El broker { $other } rechazó registros de { client-name } para { $partitions } con { error-explained }
 # en: c493a656
 narration-change-request-refused = Se respondió a una petición con { error-explained }
-# en: b3687128
-narration-change-call-failed = Una llamada de { $node } falló con { $error }.
-# en: 7ed23352
+# en: b3b871de
+narration-change-call-failed = Una llamada de { client-name } falló con { $error }.
+# en: 460689c5
 narration-change-left-group = { $why ->
-    [not-polling] { $node } salió de su grupo: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
-    [session-expired] El coordinador sacó a { $node } de su grupo: no recibió ningún latido suyo en toda una sesión.
-    [too-slow] El coordinador sacó a { $node } de su grupo: no hizo su parte de un rebalanceo dentro de max.poll.interval.ms.
-   *[other] { $node } salió de su grupo.
+    [not-polling] { SUBJECT($node) } salió de su grupo: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
+    [session-expired] El coordinador sacó a { client-name } de su grupo: no recibió ningún latido suyo en toda una sesión.
+    [too-slow] El coordinador sacó a { client-name } de su grupo: no hizo su parte de un rebalanceo dentro de max.poll.interval.ms.
+   *[other] { SUBJECT($node) } salió de su grupo.
 }
 # en: 97666970
 narration-change-txn-timed-out = El broker { $other } abortó la transacción de { $why }: estuvo abierta más de
@@ -500,3 +502,24 @@ narration-will-send-once = Con acks=0 el productor lo envía una sola vez, y no 
 narration-steady-acks = El productor envía con acks={ $acks }.
 # en: 51eab33d
 narration-steady-unreadable = Los registros nuevos de { narration-steady-partitions } no se pueden leer: hay muy pocas réplicas sincronizadas.
+# en: 2b6ab8ee
+narration-lost-because = { CAPITALIZE($because) }.
+# en: 8c07988d
+narration-misplaced = En { $partition } hay { narration-lost-count } { $records ->
+    [one] registro
+   *[other] registros
+}
+# en: 1ddd1d68
+narration-change-duplicated = { narration-misplaced } por duplicado.
+# en: 272cefa3
+narration-change-overtaken = { narration-misplaced } fuera de orden.
+# en: 6ec7ff2f
+narration-steady-will-drop = Si esto dura, { broker-list } { COUNT($brokers) ->
+    [1] saldrá del ISR y el líder seguirá sin él.
+   *[other] saldrán del ISR donde se atrasen y la replicación seguirá sin ellos.
+}
+# en: 4939de49
+narration-steady-dropped-from-isr = { COUNT($brokers) ->
+    [1] El broker { $brokers } salió del ISR.
+   *[other] Los brokers { AND($brokers) } salieron cada uno de un ISR.
+}

@@ -18,20 +18,20 @@ problem-adverb = { $adverb ->
     [also] { " " }también
    *[none] { "" }
 }
-# en: 33dc6580
+# en: 839ea361
 problem-partitions = { $count ->
     [1] { $partition }
-   *[other] { $count } particiones
+   *[other] { $count } particiones{ problem-internal }
 }
-# en: 625aa727
+# en: a3fbcadf
 problem-partitions-first = { $count ->
     [1] { $partition }
-   *[other] { $count } particiones
+   *[other] { $count } particiones{ problem-internal }
 }
-# en: 32555cc5
+# en: d7803a67
 problem-offline = { $count ->
     [1] { $partition } no tiene líder
-   *[other] { $count } particiones no tienen líder
+   *[other] { $count } particiones{ problem-internal } no tienen líder
 }{ problem-because }
 # en: 8b2f0b90
 problem-dead-leader = No se puede escribir ni leer en { problem-partitions } hasta que el controlador sustituya a un líder caído{ $because ->
@@ -53,15 +53,15 @@ problem-no-controller = { $has_no_majority ->
     [none] { "." }
    *[other] : { $because }.
 }
-# en: 1d4940de
+# en: f292458f
 problem-under-min-isr = { $count ->
     [1] { $partition } tiene
-   *[other] { $count } particiones tienen
+   *[other] { $count } particiones{ problem-internal } tienen
 } menos réplicas sincronizadas que min.insync.replicas{ problem-because }
-# en: 4a922c4c
+# en: 8725aebd
 problem-under-replicated = { $count ->
     [1] { $partition } está subreplicada
-   *[other] { $count } particiones están subreplicadas
+   *[other] { $count } particiones{ problem-internal } están subreplicadas
 }{ problem-because }
 # en: 2c51ed13
 problem-no-internal-topic = { $topic } no se puede crear: { $setting } es { $replication_factor }, pero el clúster solo tiene
@@ -76,13 +76,12 @@ problem-writes = { $count ->
 }
 # en: 21ff5194
 problem-rejected = { problem-writes } se rechazan, porque hay muy pocas réplicas sincronizadas{ problem-because }
-# en: 92d97bc6
+# en: c0a196c2
 problem-stalled = { problem-writes } { $obstacle ->
     [producer] esperan en el productor
     [metadata] esperan metadatos
     [no-leader] esperan, porque no hay líder
     [leader-not-ready] esperan a un líder que funcione
-    [restarted] esperan a un líder que se ha reiniciado y no puede registrarse hasta que termine su sesión anterior
     [leader] esperan al líder
     [former-leader] esperan a que el productor cambie al nuevo líder
     [too-few] esperan a que haya más réplicas sincronizadas
@@ -113,8 +112,8 @@ problem-errors = { COUNT($errors) ->
 }
 # en: b017d216
 problem-waiting-records = { CAPITAL_NODE($node) } tiene { n-records } en espera.
-# en: 09565097
-problem-waited = Las escrituras de { $producer } esperaron hasta { DURATION($wait) }.
+# en: b2b91b03
+problem-waited = Las escrituras de { producer-name } esperaron hasta { DURATION($wait) }.
 # en: 8cc69858
 problem-still-open = Sigue sin resolver: { JOIN($all, separator: " ") }
 # en: 10cfde40
@@ -304,19 +303,16 @@ fix-bandwidth = restaurar el ancho de banda en { NODE($nodes) }
 fix-disk-space = ampliar el espacio de disco en { NODE($nodes) }
 # en: b76abdb1
 fix-works = Para arreglarlo, hay que { $fix }.
-# en: c3f8d415
-fix-or-wait = Si no, se resolverá solo en aproximadamente { DURATION($wait) }.
-# en: b0b082dc
-fix-wait = Se resolverá solo en aproximadamente { DURATION($wait) }.
-# en: 7cbafb60
-fix-loses-records = Podrías { $fix }, pero así se pierden registros, y no se encontró una solución más segura.
-# en: 15b198ae
-fix-unclean-election = Para tener un líder, hay que { $fix ->
-    [none] { "" }
-   *[other] { $fix }, y después{ " " }
-}forzar una elección no limpia, que pierde lo que le falte al nuevo líder.
-# en: 4fc46b6e
-fix-unknown = No se encontró solución: ni esperar ni deshacer un fallo lo resuelve en { DURATION($horizon) }.
+# en: 5bfe0863
+fix-or-wait = Si no, se resolverá solo { fix-when }.
+# en: 0b71862e
+fix-wait = Se resolverá solo { fix-when }.
+# en: a2880099
+fix-loses-records = Podrías { $fix }, pero perderías { fix-lost }. No se encontró una opción más segura.
+# en: de55dca5
+fix-unclean-election = forzar una elección no limpia para que { AND($all) }
+# en: 4d62e906
+fix-unknown = No se encontró una solución. En una prueba, no bastó con esperar ni con deshacer los fallos.
 # en: cc175ad3
 fix-prevent-loss = Para evitar una pérdida así, usa { JOIN($settings, separator: " con ") }.
 # en: 75cc9be9
@@ -343,3 +339,81 @@ asked-blocked = ¿Por qué no se pueden confirmar registros?
 asked-no-controller = ¿Por qué no hay controlador activo?
 # en: cd0f3466
 asked-under-replicated = ¿Por qué hay réplicas sin sincronizar?
+# en: d392b072
+problem-internal = { $internal ->
+    [0] { "" }
+    [1] { " " }(una de ellas interna)
+   *[other] { " " }({ $internal } de ellas internas)
+}
+# en: c48997e7
+problem-log-recovery = { broker-list } { COUNT($brokers) ->
+    [1] sigue
+   *[other] siguen
+} recuperando sus logs tras un apagado no limpio
+# en: b87d0789
+problem-unregistered = el broker { $broker } se reinició y { $has_old_session ->
+    [true] no puede registrarse hasta que termine su sesión anterior
+   *[false] aún no se ha registrado
+}
+# en: 5c289227
+problem-saturated = { $limit } está al límite{ $partition ->
+    [none] { "" }
+   *[other] { " " }mientras una reasignación copia { $partition }
+}
+# en: 0dbaefbd
+fix-steps = { JOIN($all, separator: ", luego ") }
+# en: 8b6213fc
+fix-stop = detener { NODE($nodes) }
+# en: b9ec3bd3
+fix-await-offline = esperar a que no haya líder en { AND($partitions) }
+# en: 13ebb34a
+fix-new-leader = el broker { $broker } lidere { AND($partitions) }
+# en: 4e18a1e8
+fix-replace-voter = quitar { NODE($node) } del quórum y volver a añadirlo con su disco nuevo
+# en: 3b8875f5
+fix-throttle = limitar la reasignación de { AND($partitions) } a { $rate }
+# en: b6cddd64
+fix-at-a-loss = { $fix }, perdiendo { fix-lost }
+# en: e46427dc
+fix-lost = { $exact ->
+    [true] { $lost }
+   *[false] al menos { $lost }
+} { $lost ->
+    [one] registro
+   *[other] registros
+} con ack
+# en: ed530bec
+fix-when = en aproximadamente { DURATION($wait) }{ $how ->
+    [none] { "" }
+   *[other] , cuando { $how }
+}
+# en: a61e2e7a
+fix-after-log-recovery = termine la recuperación del log en { broker-list }
+# en: 232f1041
+fix-after-controller-election = el quórum elija un nuevo controlador activo
+# en: 07960bcc
+fix-after-election = el controlador decida que el liderazgo recae en { broker-list }
+# en: d8fd5a14
+fix-after-isr-shrink = { broker-list } { COUNT($brokers) ->
+    [1] salga del ISR y el líder siga sin él
+   *[other] salgan del ISR y la replicación siga sin ellos
+}
+# en: 59c2eda0
+fix-after-catching-up = { broker-list } { COUNT($brokers) ->
+    [1] se ponga al día y entre
+   *[other] se pongan al día y entren
+} en el ISR
+# en: 6e4f51ee
+fix-waiting-loses-records = Si no haces nada, Kafka se recuperará { fix-when }, pero perderás { fix-lost }.
+# en: af007266
+fix-lost-anyway = Sin embargo, no se encontró forma de salvar { fix-lost } y sin confirmar.
+# en: 87bd9357
+fix-has-every-record = { COUNT($brokers) ->
+    [1] El broker { $brokers }
+   *[other] En su partición, cada nuevo líder
+} tiene todos los registros con ack que aún existen, así que no se pierde ninguno.
+# en: c27a8cfa
+fix-keep-down = No inicies { broker-list } hasta entonces, porque { COUNT($brokers) ->
+    [1] le faltan registros y podría ser elegido.
+   *[other] les faltan registros y podrían ser elegidos.
+}

@@ -1,7 +1,7 @@
 # en: 1073b120
 ask-record = ¿Está confirmado { $record }, y por qué?
-# en: 5e0f05d6
-ask-readable = ¿Puede { $consumer } leer { $record }, y por qué?
+# en: e7481c3d
+ask-readable = ¿Puede { consumer-name } leer { $record }, y por qué?
 # en: 19339871
 ask-acknowledgement = ¿Qué se le dijo a su productor, y por qué?
 # en: 3ea7048f
@@ -10,10 +10,10 @@ ask-loss = ¿Se perdió, o dónde está guardado?
 ask-duplicate = ¿Por qué está este registro más de una vez en el log?
 # en: d9befe00
 ask-order = ¿Por qué está este registro fuera de orden?
-# en: e115da7e
-ask-latency = ¿En qué se fue el tiempo de esta escritura?
-# en: bec68454
-ask-slowest-write = ¿En qué se fue el tiempo de la escritura reciente más lenta de { $producer }?
+# en: fc2416e7
+ask-latency = ¿Cuánto tardó esta escritura, y por qué?
+# en: 64d067fc
+ask-slowest-write = ¿Qué retrasó la escritura reciente más lenta de { producer-name }?
 # en: 2ad37d10
 ask-writes = ¿Acepta escrituras { $partition }, y por qué?
 # en: 709f8715
@@ -49,16 +49,16 @@ ask-last-stable-offset = { $partition ->
 ask-lag = ¿Tiene lag el grupo { $group } en { $partition }, y por qué?
 # en: 614bada5
 ask-rebalance = ¿Se está rebalanceando el grupo { $group }, y por qué?
-# en: ea3b5487
-ask-commit = ¿Qué fue del último commit de { $consumer }?
-# en: b5c5dca8
-ask-transaction = ¿Qué espera la transacción de { $producer }?
+# en: 57e8cbcc
+ask-commit = ¿Qué fue del último commit de { consumer-name }?
+# en: f9a9688c
+ask-transaction = ¿Qué espera la transacción de { producer-name }?
 # en: a8ff064f
 ask-parked = ¿Por qué espera esta petición?
 # en: 447f0600
 ask-message = ¿Dónde está este mensaje, y qué lo retrasa?
-# en: 6938e25c
-ask-client = ¿Qué espera { $node }?
+# en: 196e5837
+ask-client = ¿Qué espera { client-name }?
 # en: c3204144
 ask-session = ¿Está excluido el broker { $broker }, y por qué?
 # en: 1985afae
@@ -71,8 +71,8 @@ ask-controller = ¿Qué hace { NODE($node) }, y por qué?
 ask-refusal = ¿Por qué se rechazó?
 # en: 33ce44e6
 ask-last-refusal = ¿Por qué se rechazó la última petición que envió { NODE($node) }?
-# en: 6fa5def3
-ask-delivery = ¿Qué registros recibió dos veces o se saltó { $consumer }, y por qué?
+# en: ef99f895
+ask-delivery = ¿Qué registros recibió dos veces o se saltó { consumer-name }, y por qué?
 # en: 21a195fb
 ask-group-delivery = ¿Qué registros recibió dos veces o se saltó el grupo { $group }, y por qué?
 # en: 3b696d33
@@ -83,10 +83,10 @@ asked-not-committed = ¿Por qué no está confirmado { $record }?
 asked-whether-committed = ¿Está confirmado { $record }?
 # en: 766ceedb
 asked-where-offset = ¿Dónde está { $record }?
-# en: fb550564
-asked-has-read = ¿Leyó { $consumer } el offset { $offset }?
-# en: f3891537
-asked-may-read = ¿Puede { $consumer } leer { $record }?
+# en: 45ed1124
+asked-has-read = ¿Leyó { consumer-name } el offset { $offset }?
+# en: 0b2ed933
+asked-may-read = ¿Puede { consumer-name } leer { $record }?
 # en: 7fb2f4ba
 asked-not-told = ¿Por qué el productor aún no tiene resultado para { $record }?
 # en: a05808b7
@@ -147,5 +147,7 @@ asked-what-is-wrong = ¿Qué le pasa al broker { $broker }?
 asked-metadata-behind = ¿Por qué va atrasado el broker { $broker } en los metadatos?
 # en: d1f64128
 asked-no-metadata = ¿Por qué el broker { $broker } no obtiene metadatos?
-# en: 06db6bc4
-asked-not-committing = ¿Por qué { $consumer } no confirma offsets?
+# en: 55afac58
+asked-not-committing = ¿Por qué { consumer-name } no confirma offsets?
+# en: 7b39e115
+asked-slowest-write = ¿Por qué tardó { DURATION($total) } la escritura reciente más lenta de { producer-name }?

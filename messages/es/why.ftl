@@ -12,10 +12,10 @@ why-record-not-stable = { $consumer } usa isolation.level=read_committed, así q
 why-record-undecided = Ningún broker hace de líder de { $partition }, así que no se sabe si { $record } está confirmado, y nadie puede leerlo.
 # en: 67d378a9
 why-record-not-readable = { $consumer } no puede leer { $record }: no está bajo el high watermark, { $high_watermark }.
-# en: 04fcad0a
+# en: ae730b44
 why-record-readable = { CAPITALIZE($record) } está bajo el high watermark, { $high_watermark }: se puede leer. { $position ->
-    [none] { $consumer } aún no tiene posición.
-   *[other] { $consumer } está en { $position }.
+    [none] { consumer-name } aún no tiene posición.
+   *[other] { consumer-name } está en { $position }.
 }
 # en: 0e8e1ed0
 why-record-committed-at-leader = { CAPITALIZE($record) } está por debajo del high watermark del líder,
@@ -42,7 +42,7 @@ why-position-came = { $start ->
 }
 # en: ab42b5db
 why-received-again = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }.{ why-position-came }
-# en: 41238cf9
+# en: 526955e3
 why-received-after-another = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }, después de { $earlier }, del mismo grupo.{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
@@ -62,8 +62,8 @@ why-told-failed = { why-send-failed } { $ever_sent ->
     [true] Puede que el registro se haya guardado de todos modos, salvo que todos los intentos se rechazaran antes de añadirlo.
    *[false] El registro nunca salió del cliente.
 }
-# en: a9e694e5
-why-send-failed = El envío de { $producer } falló tras { DURATION($after) } con { error-explained }
+# en: f45095c4
+why-send-failed = El envío de { producer-name } falló tras { DURATION($after) } con { error-explained }
 # en: 75a2e7c8
 why-gave-up = { $producer } se rindió al llegar al límite que fija { $setting }.
 # en: 36b0b4ea
@@ -135,12 +135,12 @@ why-flushed-everywhere = Todas las copias están volcadas a disco.
 why-flushed-on = Está volcado a disco en { $flushed }.
 # en: df9b43fd
 why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
-# en: 46670158
-why-never-stored = Ningún líder lo escribió. Solo { $producer } puede tener aún una copia.
+# en: f38d4b08
+why-never-stored = Ningún líder lo escribió. Solo { producer-name } puede tener aún una copia.
 # en: debefb64
 why-not-stored-yet = Ningún líder lo ha escrito hasta ahora. Una petición que lo lleva sigue en camino, así que aún puede escribirse.
-# en: 783579e2
-why-sender-gone = El proceso de { $producer } que lo envió terminó, así que no queda nadie para recibir la respuesta.
+# en: 732ae016
+why-sender-gone = El proceso de { producer-name } que lo envió terminó, así que no queda nadie para recibir la respuesta.
 # en: 52590475
 why-high-watermark-is-smallest = El high watermark es la menor posición, según la conoce el líder, entre los que cuenta ({ $brokers }): { $positions }.
 # en: 89521484
@@ -451,10 +451,10 @@ why-producer-has = { $waiting ->
        *[other] { $producer } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
     }
 }
-# en: 4ad325bb
+# en: 9e79365e
 why-requests-behind = { $requests ->
-    [one] Otra petición de { $producer } espera detrás de la más antigua.
-   *[other] Otras { $requests } peticiones de { $producer } esperan detrás de la más antigua.
+    [one] Otra petición de { producer-name } espera detrás de la más antigua.
+   *[other] Otras { $requests } peticiones de { producer-name } esperan detrás de la más antigua.
 } El broker { $broker } responde a las peticiones de una conexión de una en una, en orden.
 # en: cd1578de
 why-requests-open = { $requests ->
@@ -514,8 +514,8 @@ why-position-unsettled = { $resets ->
 }
 # en: 02138bc2
 why-nothing-waits = { $node } no espera nada.
-# en: b73581ef
-why-read-failed = poll() de { $consumer } falló para { $partition }: su aplicación debe elegir otra posición.
+# en: 8eaf52a8
+why-read-failed = poll() de { consumer-name } falló para { $partition }: su aplicación debe elegir otra posición.
 # en: e55a5e3d
 why-asks-for-metadata = { $node } pide metadatos y reintenta. { $leader ->
     [none] En ese momento no había líder.
@@ -598,13 +598,13 @@ why-group-nobody-reads = { $members ->
     [0] El grupo no tiene miembros, así que nadie lee { $partition }.
    *[other] El grupo tiene { n-members }, y { $partition } no está asignada a nadie.
 }
-# en: c1e86021
+# en: 6c6b102f
 why-group-reads = { $position ->
-    [none] Está asignada a { $consumer }.
-   *[other] Está asignada a { $consumer }, cuya posición es { $position }.
+    [none] Está asignada a { consumer-name }.
+   *[other] Está asignada a { consumer-name }, cuya posición es { $position }.
 }
-# en: 1babca0c
-why-group-not-given-up = El coordinador no tiene { $partition } asignada a ningún miembro. { $consumer } aún no la ha cedido.
+# en: a242fe78
+why-group-not-given-up = El coordinador no tiene { $partition } asignada a ningún miembro. { consumer-name } aún no la ha cedido.
 # en: 86d6afb8
 why-group-next-commit = { $due_in ->
     [none] { $consumer } solo hace commit cuando lo pide su aplicación (enable.auto.commit=false).
@@ -614,10 +614,10 @@ why-group-next-commit = { $due_in ->
 why-group-nothing-to-commit = { $consumer } no tiene ahora ninguna partición, así que no tiene posiciones para un commit.
 # en: c82d05eb
 why-group-committing = { $consumer } necesita la respuesta de su coordinador para el commit.
-# en: c4f090e5
-why-group-committed = El último commit de { $consumer } funcionó.
-# en: 6b06f27b
-why-group-commit-failed = El último commit de { $consumer } falló con { $exception }. { error-explained }
+# en: 1675d066
+why-group-committed = El último commit de { consumer-name } funcionó.
+# en: 415b5d67
+why-group-commit-failed = El último commit de { consumer-name } falló con { $exception }. { error-explained }
 # en: f222448d
 why-group-is = { $state ->
     [none] Ningún coordinador conoce ahora el grupo { $group }.
@@ -627,24 +627,24 @@ why-group-is = { $state ->
 why-group-last-change = Su último cambio fue hace { DURATION($ago) }: { rebalance-cause }.
 # en: bdc2e1e5
 why-group-initial-delay = Estaba vacío, así que el coordinador espera { DURATION($ends_in) } más a otros miembros (group.initial.rebalance.delay.ms).
-# en: 96893cbd
+# en: 961c4742
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] El coordinador espera un { $api } de { $consumer }.
-   *[other] El coordinador espera a que { $consumer } ceda { AND($to_give_up) }.
+    [0] El coordinador espera un { $api } de { consumer-name }.
+   *[other] El coordinador espera a que { consumer-name } ceda { AND($to_give_up) }.
 }
-# en: 8fe5eb21
-why-group-abandoned = El coordinador aún cuenta una membresía anterior de { $consumer }, por la que nadie envía latidos.
-# en: c2c66b33
-why-group-session-ends = La sesión de { $consumer } acaba en { DURATION($ends_in) }. Entonces sus particiones pasarán a los demás miembros.
+# en: 514e04cc
+why-group-abandoned = El coordinador aún cuenta una membresía anterior de { consumer-name }, por la que nadie envía latidos.
+# en: 2f8d5a0d
+why-group-session-ends = La sesión de { consumer-name } acaba en { DURATION($ends_in) }. Entonces sus particiones pasarán a los demás miembros.
 # en: 4d2fbaa1
 why-group-next-heartbeat = { $consumer } enviará su próximo latido en { DURATION($due_in) }.
-# en: ce98855e
+# en: fb81fabe
 why-group-not-polling = { $leaves_in ->
-    [none] La aplicación de { $consumer } no llama a poll().
-   *[other] La aplicación de { $consumer } no llama a poll(). Saldrá del grupo en { DURATION($leaves_in) } (max.poll.interval.ms).
+    [none] La aplicación de { consumer-name } no llama a poll().
+   *[other] La aplicación de { consumer-name } no llama a poll(). Saldrá del grupo en { DURATION($leaves_in) } (max.poll.interval.ms).
 }
-# en: b10bd640
-why-group-throws = poll() de { $consumer } lanza { $exception }.
+# en: 8ee3a70c
+why-group-throws = poll() de { consumer-name } lanza { $exception }.
 # en: a3742943
 why-group-fetches-offsets = { $consumer } pide a su coordinador los offsets confirmados.
 # en: 3f8d7fac
@@ -682,10 +682,10 @@ why-txn-marker-pending = { $commits ->
 why-txn-marker-not-replicated = Su marcador está en el log del líder, y contará cuando el high watermark lo pase.
 # en: d03e8cb9
 why-txn-hangs = Está colgada: ningún coordinador enviará un marcador, así que ningún plazo la termina. Un operador sí puede: kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }.
-# en: 55005e1a
+# en: 6e112ac0
 why-txn-left-out = { $is_marker ->
-    [true] El offset { $offset } es el marcador de una transacción. { $consumer } lo saltó; las aplicaciones nunca reciben marcadores.
-   *[false] El offset { $offset } es de una transacción abortada. { $consumer } lo recibió y lo omitió (isolation.level=read_committed).
+    [true] El offset { $offset } es el marcador de una transacción. { consumer-name } lo saltó; las aplicaciones nunca reciben marcadores.
+   *[false] El offset { $offset } es de una transacción abortada. { consumer-name } lo recibió y lo omitió (isolation.level=read_committed).
 }
 # en: 26dd6d38
 why-txn-call-blocks = { $producer } está bloqueado en { $method }(), como mucho { DURATION($ends_in) } más (max.block.ms).
@@ -773,52 +773,52 @@ why-quorum-knows-old-leader = { CAPITAL_NODE($node) } aún cree que { NODE($lead
 # en: bf09e5c0
 why-duplicated = El log del líder de { $partition } lo tiene en los offsets { AND($offsets) }: se reenvió cuando ya
     estaba escrito.
-# en: fa39260f
-why-overtaken = Está en el offset { $offset } de { $partition }, y lo precede { $later }, que { $producer } envió
+# en: 3e687079
+why-overtaken = Está en el offset { $offset } de { $partition }, y lo precede { $later }, que { producer-name } envió
     después.
 # en: 0470e08c
 why-in-place = El log del líder de { $partition } lo tiene una vez, en el offset { $offset }, en el orden en que se
     envió.
-# en: 651e55a2
-why-attempt-refused = Hace { DURATION($ago) }, { $producer } recibió por él un error del broker { $broker }.
+# en: 721ccc57
+why-attempt-refused = Hace { DURATION($ago) }, { producer-name } recibió por él un error del broker { $broker }.
     { error-explained }
-# en: 71807834
-why-attempt-timed-out = Hace { DURATION($ago) }, { $producer } dejó de esperar al broker { $broker }
+# en: 71ce172a
+why-attempt-timed-out = Hace { DURATION($ago) }, { producer-name } dejó de esperar al broker { $broker }
     ({ $setting }). No podía saber si el registro se había escrito.
 # en: 7d5f55d9
 why-attempt-broker-down = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker }, que había
     caído, antes de recibir respuesta. No podía saber si el registro se había escrito.
-# en: db87ed2d
-why-attempt-disconnected = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker } antes de
+# en: bc66b0d5
+why-attempt-disconnected = Hace { DURATION($ago) }, { producer-name } perdió la conexión con el broker { $broker } antes de
     recibir respuesta. No podía saber si el registro se había escrito.
-# en: 1351dd03
-why-not-idempotent = { $producer } no es idempotente, así que un líder no distingue un reintento de un registro nuevo.
+# en: 0de8e7a9
+why-not-idempotent = { producer-name } no es idempotente, así que un líder no distingue un reintento de un registro nuevo.
     enable.idempotence=true, que requiere acks=all, lo evita.
-# en: 7219af16
-why-order-not-kept = { $producer } no es idempotente, así que un líder escribe sus lotes según llegan, y tiene
+# en: 3d9d5b1c
+why-order-not-kept = { producer-name } no es idempotente, así que un líder escribe sus lotes según llegan, y tiene
     max.in.flight.requests.per.connection={ $max_in_flight }. enable.idempotence=true, que requiere acks=all, mantiene
     el orden.
-# en: 5f77a413
-why-idempotence-can-be-fatal = Con ese ajuste, la aplicación de { $producer } debe atender un error fatal creando un productor nuevo:
+# en: 6dbc3492
+why-idempotence-can-be-fatal = Con ese ajuste, la aplicación de { producer-name } debe atender un error fatal creando un productor nuevo:
     librdkafka se detiene para siempre si un líder perdió los últimos registros que recibieron el ack.
 # en: c7eea670
 why-sequence-not-checked = { $producer } es idempotente, pero el número de secuencia no detuvo el lote. Eso requiere una
     nueva época de productor, un líder sin el estado de ese productor o una regla desactivada.
-# en: af2c4fbc
-why-took = { $producer } tuvo el resultado para { $record } en { $partition } { DURATION($total) } después de send().
-# en: aafd5ef2
-why-spent-in-producer = Pasó { DURATION($micros) } en el productor, sin enviar.
-# en: ef51831c
-why-spent-until-append = { $attempts ->
-    [1] Pasó { DURATION($micros) } enviado, pero aún sin escribir por un líder.
-   *[other] Pasó { DURATION($micros) } en { $attempts } intentos de escritura.
-}
-# en: c2c8515f
-why-spent-replicating = Se escribió, y esperó { DURATION($micros) } a ser confirmado (acks=all).
-# en: 445ebb6c
-why-spent-until-answer = A partir de ahí, el resultado tardó { DURATION($micros) }.
-# en: 2136063a
-why-meanwhile = Es la parte más larga. Este era el estado { DURATION($after) } después de send():
+# en: b9be8504
+why-took = ¿Por qué se tardó { DURATION($total) } en escribir { $record } en { $partition }?
+# en: 78f98d97
+why-spent-in-producer = en el productor antes de enviarse
+# en: 6b19bbd2
+why-spent-until-append = esperando a que el líder lo añadiera
+# en: ef6e8bab
+why-spent-replicating = esperando a ser replicado y confirmado (acks=all)
+# en: 8154d48e
+why-spent-until-answer = esperando a que llegara una respuesta al productor
+# en: 50c99c24
+why-meanwhile = Esta era la situación { $after ->
+    [0] justo
+   *[other] { DURATION($after) }
+} después de llamar a send():
 # en: 0f1e2726
 why-writes-accepted = El broker { $broker } acepta escrituras en { $partition }: su ISR ({ $isr }) tiene { n-members },
     y acks=all necesita { $min_insync_replicas }.
@@ -878,3 +878,17 @@ why-session-ends-at-once = Si no llega ningún latido del broker { $broker }, su
 # en: a50f8691
 why-being-written = { CAPITAL_NODE($node) } recibió los registros y los está escribiendo, durante { DURATION($ends_in) } más. Su
     disco es lento: cada escritura tarda { DURATION($by) } más.
+# en: d38ce240
+why-longest-phase = El registro pasó { DURATION($micros) } { $what }.
+# en: 2abfccd5
+why-other-phase = Además, el registro pasó { DURATION($micros) } { $what }.
+# en: 17ca7f05
+why-awaited-producer-id = El productor tuvo que obtener antes un ID de productor.
+# en: 15add8cd
+why-awaited-metadata = El productor tuvo que obtener antes los metadatos.
+# en: d857db4b
+why-awaited-linger = El productor esperaba más registros para llenar el lote (linger.ms).
+# en: 327a546f
+why-awaited-followers = El líder esperaba la replicación en { broker-list }.
+# en: 0d6b81a6
+why-skipped-still-stored = Lo que se saltó sigue en el log de { $partition }. Para leerlo, junto con todo lo posterior, mueve la posición o el offset del grupo a { $first }. Para evitarlo, usa auto.offset.reset=earliest.

@@ -100,8 +100,8 @@ narration-links-of = { NODE($node) } 与外界之间
 narration-all-links = 所有节点之间
 # en: c01771bc
 narration-cut = 你切断了 { $link }的网络。
-# en: 9ddfe8bb
-narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。看看谁不得不等它。
+# en: f2297521
+narration-cut-text = 没有谁得到通知。发出的消息会一直等待，直到网络修复或连接关闭。
 # en: 81fb651d
 narration-heal = 你修复了 { $link }的网络。
 # en: 85309203

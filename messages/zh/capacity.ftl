@@ -226,10 +226,10 @@ why-kept-until-check = 这超过了 retention.bytes（{ $limit }），但保留�
 why-limit-per-partition = retention.bytes（{ $limit }）按分区计算，因此 Broker { $broker } 上 { $topic } 的 { $partitions } 个分区合计可保留 { $total }。
 # en: 67a4a108
 why-recovering = Broker { $broker } 没有正常关闭，所以要先扫描 { $total } 日志才提供服务。还剩 { $left }，按磁盘的 { $rate } 需要 { DURATION($ends_in) }。在此之前它的端口关着，也不会请求解除隔离。
-# en: a6d1061f
+# en: 5af981a3
 why-segments-deleted = { $by_size ->
     [true] { why-last-deletion }，因为日志超过了 retention.bytes。
-   *[false] { why-last-deletion }，因为记录的存在时间超过了 retention.ms。
+   *[false] { why-last-deletion }，因为记录的时间戳已超过 retention.ms。时间戳默认由生产者设置，可能远早于写入时间。
 }
 # en: e593835e
 why-last-deletion = Broker { $broker } 上的保留策略最近一次在 { DURATION($ago) } 前删除了 { $partition } 中偏移量 { $log_start_offset } 之前的 { $bytes }

@@ -43,3 +43,19 @@ halt-cause = { $why ->
     [registration-timed-out] 它未能在 initial.broker.registration.timeout.ms 内向控制器注册
    *[other] { $why }
 }
+# en: 64ae8248
+producer-name = { $producer ->
+    [producer] 生产者
+   *[other] “{ $producer }”
+}
+# en: 60c4c010
+consumer-name = { $consumer ->
+    [consumer] 消费者
+   *[other] “{ $consumer }”
+}
+# en: 9736d501
+client-name = { $node ->
+    [producer] 生产者
+    [consumer] 消费者
+   *[other] “{ $node }”
+}

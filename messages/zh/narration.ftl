@@ -20,15 +20,15 @@ narration-error-detail = { $error }：{ $detail }
 narration-leaderless = { narration-for-partition }没有 Leader。既不能写，也不能读。
 # en: 87fcf0c6
 narration-leaderless-why = 可用的副本中，没有哪个确知拥有全部安全的记录。
-# en: 34791aa3
-narration-single-copies = 有 { $partitions } 个分区唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
+# en: ad8ef066
+narration-single-copies = 有 { $partitions } 个分区{ problem-internal }唯一的副本在 { broker-list } 上，因此没有其他 Broker 能担任其 Leader。
 # en: ffa40714
 narration-awaited = { COUNT($brokers) ->
     [0] 控制器在等待一个可以当选的副本。
    *[other] 控制器在等待 Broker { JOIN($brokers, separator: " 或 ") }。
 }
-# en: 431511c6
-narration-elr-crashed = Broker { AND($brokers) } 曾拥有全部记录，但崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
+# en: 525948e1
+narration-elr-crashed = Broker { AND($brokers) } 崩溃了：回来时会退出有资格当选的副本集合（ELR）。ELR 空了以后，最后一任 Leader 当选。
 # en: 5638f859
 narration-dropped-from-elr = { narration-of-partition }Broker { $broker } 回来了，但不能当选。
 # en: d6e34eda
@@ -264,8 +264,8 @@ narration-lost-count = { $exact ->
 }
 # en: a7acfc37
 narration-records-lost = { narration-for-partition }{ $records } 条记录丢失了。
-# en: 6d19bed7
-narration-lost-differently = 它们丢失的方式不同。最新的一条是记录 { $name }。
+# en: 2dee7cfb
+narration-lost-differently = 它们丢失的原因各不相同。
 # en: 87ae2fbd
 narration-only-it-had = 只有 Broker { $broker } 有过它。
 # en: 9b949ca9
@@ -273,8 +273,8 @@ narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
-# en: 0ade89c1
-narration-sends-failed = { $producer } 有发送因 { $error } 而失败。
+# en: c2bfad9a
+narration-sends-failed = { producer-name } 有发送因 { $error } 而失败。
 # en: 1546df62
 narration-received-again = { $consumer } 再次收到了 { $partition } 的一些记录。
 # en: 2dc49fde
@@ -298,11 +298,11 @@ narration-departure = { $why ->
     [never-caught-up] 它一次也没有追上这个 Leader 的日志末端
    *[other] { $why }
 }
-# en: fbde6b1e
-narration-change-lost = { $records ->
-    [1] { $partition } 的记录 { $name } 丢失了。
-   *[other] { $partition } 有 { $records } 条记录丢失，原因都相同。最新的一条是记录 { $name }。
-}{ $cause }
+# en: 4a0c8244
+narration-change-lost = { $partition } 有 { $records } 条记录丢失{ $is_named ->
+    [true] （最新的一条是记录 { $name }）
+   *[false] { "" }
+}。{ $cause }
 # en: 179c4c8f
 narration-change-leaderless = { $why ->
     [none] Broker { $other } 不再是 { $partitions } 的 Leader。没有其他副本可以当选。
@@ -343,25 +343,25 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { $refusal }
 }
-# en: 82a8f5cb
+# en: 7c9851a1
 narration-failed-records = { $partition ->
-    [none] { $producer } 的 { n-records }
-   *[other] { $producer } 发往 { $partition } 的 { n-records }
+    [none] { producer-name } 的 { n-records }
+   *[other] { producer-name } 发往 { $partition } 的 { n-records }
 }
 # en: 8be8d79e
 narration-refused-before = 在此之前，Broker { $broker } 曾对 { n-records }返回错误。{ error-explained }
-# en: e2e77be0
-narration-change-produce-refused = Broker { $other } 拒绝了 { $node } 发往 { $partitions } 的记录。{ error-explained }
+# en: 74bf50db
+narration-change-produce-refused = Broker { $other } 拒绝了 { client-name } 发往 { $partitions } 的记录。{ error-explained }
 # en: c493a656
 narration-change-request-refused = 一个请求得到了错误响应。{ error-explained }
-# en: b3687128
-narration-change-call-failed = { $node } 的一次调用因 { $error } 失败。
-# en: 7ed23352
+# en: b3b871de
+narration-change-call-failed = { client-name } 的一次调用因 { $error } 失败。
+# en: 460689c5
 narration-change-left-group = { $why ->
-    [not-polling] { $node } 退出了消费组：它的应用超过 max.poll.interval.ms 没有调用 poll()。
-    [session-expired] 协调器把 { $node } 移出了消费组：整个会话期间都没有收到它的心跳。
-    [too-slow] 协调器把 { $node } 移出了消费组：它没有在 max.poll.interval.ms 内完成重平衡中自己的部分。
-   *[other] { $node } 退出了消费组。
+    [not-polling] { SUBJECT($node) } 退出了消费组：它的应用超过 max.poll.interval.ms 没有调用 poll()。
+    [session-expired] 协调器把 { client-name } 移出了消费组：整个会话期间都没有收到它的心跳。
+    [too-slow] 协调器把 { client-name } 移出了消费组：它没有在 max.poll.interval.ms 内完成重平衡中自己的部分。
+   *[other] { SUBJECT($node) } 退出了消费组。
 }
 # en: 97666970
 narration-change-txn-timed-out = Broker { $other } 中止了 { $why } 的事务：它的打开时间超过了 transaction.timeout.ms。
@@ -474,3 +474,15 @@ narration-will-send-once = 使用 acks=0，生产者只发送一次，即使没�
 narration-steady-acks = 生产者使用 acks={ $acks } 发送。
 # en: 51eab33d
 narration-steady-unreadable = { narration-steady-partitions }的新记录无法读取：同步副本太少。
+# en: 2b6ab8ee
+narration-lost-because = { $because }。
+# en: 8c07988d
+narration-misplaced = { $partition } 中有 { narration-lost-count } 条记录
+# en: 1ddd1d68
+narration-change-duplicated = { narration-misplaced }重复。
+# en: 272cefa3
+narration-change-overtaken = { narration-misplaced }乱序。
+# en: 6ec7ff2f
+narration-steady-will-drop = 如果持续下去，Broker { AND($brokers) } 会被移出 ISR，Leader 将不再等待。
+# en: 4939de49
+narration-steady-dropped-from-isr = Broker { AND($brokers) } 已被移出 ISR。

@@ -18,20 +18,20 @@ problem-adverb = { $adverb ->
     [also] 也
    *[none] { "" }
 }
-# en: 33dc6580
+# en: 839ea361
 problem-partitions = { $count ->
     [1] { $partition }
-   *[other] { $count } 个分区
+   *[other] { $count } 个分区{ problem-internal }
 }
-# en: 625aa727
+# en: a3fbcadf
 problem-partitions-first = { $count ->
     [1] { $partition }
-   *[other] { $count } 个分区
+   *[other] { $count } 个分区{ problem-internal }
 }
-# en: 32555cc5
+# en: d7803a67
 problem-offline = { $count ->
     [1] { $partition } 没有 Leader
-   *[other] { $count } 个分区没有 Leader
+   *[other] { $count } 个分区{ problem-internal }没有 Leader
 }{ problem-because }
 # en: 8b2f0b90
 problem-dead-leader = 在控制器替换宕机的 Leader 之前，无法读写 { problem-partitions }{ $because ->
@@ -53,15 +53,15 @@ problem-no-controller = { $has_no_majority ->
     [none] 。
    *[other] ：{ $because }。
 }
-# en: 1d4940de
+# en: f292458f
 problem-under-min-isr = { $count ->
     [1] { $partition } 的
-   *[other] { $count } 个分区的
+   *[other] { $count } 个分区{ problem-internal }的
 }同步副本少于 min.insync.replicas{ problem-because }
-# en: 4a922c4c
+# en: 8725aebd
 problem-under-replicated = { $count ->
     [1] { $partition } 副本不足
-   *[other] { $count } 个分区副本不足
+   *[other] { $count } 个分区{ problem-internal }副本不足
 }{ problem-because }
 # en: 2c51ed13
 problem-no-internal-topic = 无法创建 { $topic }：{ $setting } 是 { $replication_factor }，但集群只有 { $brokers } 个 Broker。
@@ -73,13 +73,12 @@ problem-writes = { $count ->
 }
 # en: 21ff5194
 problem-rejected = { problem-writes }被拒绝，因为同步副本太少{ problem-because }
-# en: 92d97bc6
+# en: c0a196c2
 problem-stalled = { problem-writes }{ $obstacle ->
     [producer] 在生产者中等待
     [metadata] 在等待元数据
     [no-leader] 在等待，因为没有 Leader
     [leader-not-ready] 在等待能正常工作的 Leader
-    [restarted] 在等待一个已重启的 Leader，它要等旧会话结束后才能注册
     [leader] 在等待 Leader
     [former-leader] 在等待生产者切换到新 Leader
     [too-few] 在等待更多的同步副本
@@ -110,8 +109,8 @@ problem-errors = { COUNT($errors) ->
 }
 # en: b017d216
 problem-waiting-records = { CAPITAL_NODE($node) } 有 { n-records }在等待。
-# en: 09565097
-problem-waited = { $producer } 的写入最多等待了 { DURATION($wait) }。
+# en: b2b91b03
+problem-waited = { producer-name } 的写入最多等待了 { DURATION($wait) }。
 # en: 8cc69858
 problem-still-open = 尚未解决：{ JOIN($all, separator: "") }
 # en: 10cfde40
@@ -280,19 +279,16 @@ fix-bandwidth = 恢复 { NODE($nodes) } 的带宽
 fix-disk-space = 给 { NODE($nodes) } 增加磁盘空间
 # en: b76abdb1
 fix-works = 解决办法：{ $fix }。
-# en: c3f8d415
-fix-or-wait = 否则，它会在大约 { DURATION($wait) } 后自行恢复。
-# en: b0b082dc
-fix-wait = 它会在大约 { DURATION($wait) } 后自行恢复。
-# en: 7cbafb60
-fix-loses-records = 可以{ $fix }，但这会丢失记录，而且没有找到更安全的办法。
-# en: 15b198ae
-fix-unclean-election = 要选出 Leader，请{ $fix ->
-    [none] { "" }
-   *[other] { $fix }，然后
-}触发 Unclean 选举；新 Leader 缺少的记录会丢失。
-# en: 4fc46b6e
-fix-unknown = 没有找到解决办法：无论等待还是撤销某个故障，都不能在 { DURATION($horizon) } 内解决。
+# en: 5bfe0863
+fix-or-wait = 否则，它会{ fix-when }。
+# en: 0b71862e
+fix-wait = 它会{ fix-when }。
+# en: a2880099
+fix-loses-records = 可以{ $fix }，但会丢失 { fix-lost }。没有找到更安全的办法。
+# en: de55dca5
+fix-unclean-election = 触发 Unclean 选举，让 { JOIN($all, separator: "，") }
+# en: 4d62e906
+fix-unknown = 没有找到解决办法。试运行中，等待和撤销故障都没能解决问题。
 # en: cc175ad3
 fix-prevent-loss = 要避免这样的丢失，请使用 { JOIN($settings, separator: " 加 ") }。
 # en: 75cc9be9
@@ -319,3 +315,62 @@ asked-blocked = 为什么记录无法提交？
 asked-no-controller = 为什么没有活跃控制器？
 # en: cd0f3466
 asked-under-replicated = 为什么副本不同步？
+# en: d392b072
+problem-internal = { $internal ->
+    [0] { "" }
+   *[other] （其中 { $internal } 个是内部分区）
+}
+# en: c48997e7
+problem-log-recovery = { broker-list } 在非正常关闭后仍在恢复日志
+# en: b87d0789
+problem-unregistered = Broker { $broker } 已重启，{ $has_old_session ->
+    [true] 要等旧会话结束后才能注册
+   *[false] 但尚未注册
+}
+# en: 5c289227
+problem-saturated = { $limit }已饱和{ $partition ->
+    [none] { "" }
+   *[other] ，同时有重分配正在复制 { $partition }
+}
+# en: 0dbaefbd
+fix-steps = { JOIN($all, separator: "，然后") }
+# en: 8b6213fc
+fix-stop = 停止 { NODE($nodes) }
+# en: b9ec3bd3
+fix-await-offline = 等到 { AND($partitions) } 没有 Leader
+# en: 13ebb34a
+fix-new-leader = Broker { $broker } 成为 { AND($partitions) } 的 Leader
+# en: 4e18a1e8
+fix-replace-voter = 把{ NODE($node) } 移出仲裁组，再用新磁盘重新加入
+# en: 3b8875f5
+fix-throttle = 把 { AND($partitions) } 的重分配限流到 { $rate }
+# en: b6cddd64
+fix-at-a-loss = { $fix }（会丢失 { fix-lost }）
+# en: e46427dc
+fix-lost = { $exact ->
+    [true] { $lost } 条
+   *[false] { $lost } 条或更多
+}已确认的记录
+# en: ed530bec
+fix-when = 在大约 { DURATION($wait) } 后自行恢复{ $how ->
+    [none] { "" }
+   *[other] （{ $how }）
+}
+# en: a61e2e7a
+fix-after-log-recovery = { broker-list } 完成日志恢复
+# en: 232f1041
+fix-after-controller-election = 仲裁组选出新的活跃控制器
+# en: 07960bcc
+fix-after-election = 控制器选出 { broker-list }
+# en: d8fd5a14
+fix-after-isr-shrink = { broker-list } 被移出 ISR，Leader 不再等待
+# en: 59c2eda0
+fix-after-catching-up = { broker-list } 追上并加入 ISR
+# en: 6e4f51ee
+fix-waiting-loses-records = 如果不采取措施，Kafka 会{ fix-when }，但会丢失 { fix-lost }。
+# en: af007266
+fix-lost-anyway = 不过，有 { fix-lost }从未提交，没有找到保住它们的办法。
+# en: 87bd9357
+fix-has-every-record = 新 Leader（Broker { AND($brokers) }）拥有其分区现存的全部已确认记录，所以选举不会丢失这些记录。
+# en: c27a8cfa
+fix-keep-down = 在此之前不要启动 { broker-list }，否则缺少记录的副本可能当选。

@@ -12,10 +12,10 @@ why-record-not-stable = { $consumer } 使用 isolation.level=read_committed，�
 why-record-undecided = 没有 Broker 担任 { $partition } 的 Leader，所以不知道{ $record } 是否已提交，也没有谁能读到它。
 # en: 67d378a9
 why-record-not-readable = { $consumer } 不能读取{ $record }：它不低于高水位 { $high_watermark }。
-# en: 04fcad0a
+# en: ae730b44
 why-record-readable = { $record } 低于高水位 { $high_watermark }：可以读取。{ $position ->
-    [none] { $consumer } 还没有消费位置。
-   *[other] { $consumer } 位于 { $position }。
+    [none] { consumer-name } 还没有消费位置。
+   *[other] { consumer-name } 位于 { $position }。
 }
 # en: 0e8e1ed0
 why-record-committed-at-leader = { $record } 低于 Leader 的高水位 { $high_watermark }，因此已提交。
@@ -40,7 +40,7 @@ why-position-came = { $start ->
 }
 # en: ab42b5db
 why-received-again = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }。{ why-position-came }
-# en: 41238cf9
+# en: 526955e3
 why-received-after-another = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }，同组的 { $earlier } 已经收到过。{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
@@ -60,8 +60,8 @@ why-told-failed = { why-send-failed }{ $ever_sent ->
     [true] 记录仍可能已被存储，除非每次尝试都在追加之前被拒绝。
    *[false] 记录从未离开客户端。
 }
-# en: a9e694e5
-why-send-failed = { $producer } 的发送在 { DURATION($after) } 后失败：{ error-explained }
+# en: f45095c4
+why-send-failed = { producer-name } 的发送在 { DURATION($after) } 后失败：{ error-explained }
 # en: 75a2e7c8
 why-gave-up = { $producer } 在达到 { $setting } 设定的上限时放弃了。
 # en: 36b0b4ea
@@ -127,12 +127,12 @@ why-flushed-everywhere = 每个副本都已刷盘。
 why-flushed-on = 它已在 { $flushed } 上刷盘。
 # en: df9b43fd
 why-lies-nowhere = 没有哪个副本的日志包含 { $partition } 的偏移量 { $offset }。
-# en: 46670158
-why-never-stored = 从没有 Leader 写入过它。只有 { $producer } 可能还留着一份。
+# en: f38d4b08
+why-never-stored = 从没有 Leader 写入过它。只有 { producer-name } 可能还留着一份。
 # en: debefb64
 why-not-stored-yet = 到目前为止还没有 Leader 写入它。携带它的请求仍在途中，所以它仍可能被写入。
-# en: 783579e2
-why-sender-gone = 发送它的 { $producer } 进程已经退出，所以没有谁来接收响应。
+# en: 732ae016
+why-sender-gone = 发送它的 { producer-name } 进程已经退出，所以没有谁来接收响应。
 # en: 52590475
 why-high-watermark-is-smallest = 高水位是 Leader 计入的副本（{ $brokers }）中它所知的最小位置：{ $positions }。
 # en: 89521484
@@ -433,8 +433,8 @@ why-producer-has = { $waiting ->
        *[other] { $producer } 有 { $waiting }在等待，{ $in_flight }已发出但没有响应。
     }
 }
-# en: 4ad325bb
-why-requests-behind = { $producer } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
+# en: 9e79365e
+why-requests-behind = { producer-name } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
 # en: cd1578de
 why-requests-open = { $node } 有 { $requests } 个请求尚未得到响应。
 # en: 7c02875e
@@ -484,8 +484,8 @@ why-position-unsettled = { $resets ->
 }
 # en: 02138bc2
 why-nothing-waits = { $node } 没有在等待任何事。
-# en: b73581ef
-why-read-failed = { $consumer } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
+# en: 8eaf52a8
+why-read-failed = { consumer-name } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
 # en: e55a5e3d
 why-asks-for-metadata = { $node } 请求元数据后重试。{ $leader ->
     [none] 当时没有 Leader。
@@ -563,13 +563,13 @@ why-group-nobody-reads = { $members ->
     [0] 消费组没有成员，所以没有谁读取 { $partition }。
    *[other] 消费组有 { n-members }，{ $partition } 没有分配给其中任何一个。
 }
-# en: c1e86021
+# en: 6c6b102f
 why-group-reads = { $position ->
-    [none] 它分配给了 { $consumer }。
-   *[other] 它分配给了 { $consumer }，其消费位置是 { $position }。
+    [none] 它分配给了 { consumer-name }。
+   *[other] 它分配给了 { consumer-name }，其消费位置是 { $position }。
 }
-# en: 1babca0c
-why-group-not-given-up = 协调器没有把 { $partition } 分配给任何成员。{ $consumer } 还没有放弃它。
+# en: a242fe78
+why-group-not-given-up = 协调器没有把 { $partition } 分配给任何成员。{ consumer-name } 还没有放弃它。
 # en: 86d6afb8
 why-group-next-commit = { $due_in ->
     [none] { $consumer } 只在应用要求时才提交（enable.auto.commit=false）。
@@ -579,10 +579,10 @@ why-group-next-commit = { $due_in ->
 why-group-nothing-to-commit = { $consumer } 现在没有分区，所以没有可提交的消费位置。
 # en: c82d05eb
 why-group-committing = { $consumer } 需要协调器的响应才能完成提交。
-# en: c4f090e5
-why-group-committed = { $consumer } 的上一次提交成功了。
-# en: 6b06f27b
-why-group-commit-failed = { $consumer } 的上一次提交因 { $exception } 失败。{ error-explained }
+# en: 1675d066
+why-group-committed = { consumer-name } 的上一次提交成功了。
+# en: 415b5d67
+why-group-commit-failed = { consumer-name } 的上一次提交因 { $exception } 失败。{ error-explained }
 # en: f222448d
 why-group-is = { $state ->
     [none] 目前没有协调器知道消费组 { $group }。
@@ -592,24 +592,24 @@ why-group-is = { $state ->
 why-group-last-change = 它的上一次变化在 { DURATION($ago) } 前：{ rebalance-cause }。
 # en: bdc2e1e5
 why-group-initial-delay = 它原来是空的，所以协调器会再等 { DURATION($ends_in) }，以便更多成员加入（group.initial.rebalance.delay.ms）。
-# en: 96893cbd
+# en: 961c4742
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] 协调器在等待 { $consumer } 的 { $api }。
-   *[other] 协调器在等待 { $consumer } 放弃 { AND($to_give_up) }。
+    [0] 协调器在等待 { consumer-name } 的 { $api }。
+   *[other] 协调器在等待 { consumer-name } 放弃 { AND($to_give_up) }。
 }
-# en: 8fe5eb21
-why-group-abandoned = 协调器仍计入 { $consumer } 之前的一个成员身份，而已经没有谁为它发送心跳。
-# en: c2c66b33
-why-group-session-ends = { $consumer } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
+# en: 514e04cc
+why-group-abandoned = 协调器仍计入 { consumer-name } 之前的一个成员身份，而已经没有谁为它发送心跳。
+# en: 2f8d5a0d
+why-group-session-ends = { consumer-name } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
 # en: 4d2fbaa1
 why-group-next-heartbeat = { $consumer } 将在 { DURATION($due_in) } 后发送下一次心跳。
-# en: ce98855e
+# en: fb81fabe
 why-group-not-polling = { $leaves_in ->
-    [none] { $consumer } 的应用没有调用 poll()。
-   *[other] { $consumer } 的应用没有调用 poll()。它将在 { DURATION($leaves_in) } 后退出消费组（max.poll.interval.ms）。
+    [none] { consumer-name } 的应用没有调用 poll()。
+   *[other] { consumer-name } 的应用没有调用 poll()。它将在 { DURATION($leaves_in) } 后退出消费组（max.poll.interval.ms）。
 }
-# en: b10bd640
-why-group-throws = { $consumer } 的 poll() 抛出 { $exception }。
+# en: 8ee3a70c
+why-group-throws = { consumer-name } 的 poll() 抛出 { $exception }。
 # en: a3742943
 why-group-fetches-offsets = { $consumer } 正在向协调器询问已提交偏移量。
 # en: 3f8d7fac
@@ -647,10 +647,10 @@ why-txn-marker-pending = { $commits ->
 why-txn-marker-not-replicated = 它的事务标记已在 Leader 的日志里，高水位越过后才生效。
 # en: d03e8cb9
 why-txn-hangs = 它悬挂了：没有协调器会发送事务标记，所以超时也不会结束它。运维人员可以结束它：kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }。
-# en: 55005e1a
+# en: 6e112ac0
 why-txn-left-out = { $is_marker ->
-    [true] 偏移量 { $offset } 是事务标记。{ $consumer } 跳过了它；应用永远不会收到标记。
-   *[false] 偏移量 { $offset } 属于已中止的事务。{ $consumer } 拉取了它，但略过了（isolation.level=read_committed）。
+    [true] 偏移量 { $offset } 是事务标记。{ consumer-name } 跳过了它；应用永远不会收到标记。
+   *[false] 偏移量 { $offset } 属于已中止的事务。{ consumer-name } 拉取了它，但略过了（isolation.level=read_committed）。
 }
 # en: 26dd6d38
 why-txn-call-blocks = { $producer } 阻塞在 { $method }() 中，最多再等 { DURATION($ends_in) }（max.block.ms）。
@@ -722,41 +722,41 @@ why-quorum-answer-waits = { CAPITAL_NODE($node) } 要等元数据日志提交到
 why-quorum-knows-old-leader = { CAPITAL_NODE($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。
 # en: bf09e5c0
 why-duplicated = { $partition } 的 Leader 日志在偏移量 { AND($offsets) } 处都有它：它在写入之后又被重新发送。
-# en: fa39260f
-why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { $producer } 更晚发送的{ $later }之后。
+# en: 3e687079
+why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { producer-name } 更晚发送的{ $later }之后。
 # en: 0470e08c
 why-in-place = { $partition } 的 Leader 日志中只有一份，位于偏移量 { $offset }，顺序与发送时一致。
-# en: 651e55a2
-why-attempt-refused = { DURATION($ago) } 前，{ $producer } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
-# en: 71807834
-why-attempt-timed-out = { DURATION($ago) } 前，{ $producer } 放弃了对 Broker { $broker } 的等待（{ $setting }）。它无法知道记录是否已写入。
+# en: 721ccc57
+why-attempt-refused = { DURATION($ago) } 前，{ producer-name } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
+# en: 71ce172a
+why-attempt-timed-out = { DURATION($ago) } 前，{ producer-name } 放弃了对 Broker { $broker } 的等待（{ $setting }）。它无法知道记录是否已写入。
 # en: 7d5f55d9
 why-attempt-broker-down = { DURATION($ago) } 前，Broker { $broker } 宕机，{ $producer } 在收到响应前与它断开了连接。它无法知道记录是否已写入。
-# en: db87ed2d
-why-attempt-disconnected = { DURATION($ago) } 前，{ $producer } 在收到响应前与 Broker { $broker } 断开了连接。它无法知道记录是否已写入。
-# en: 1351dd03
-why-not-idempotent = { $producer } 不是幂等的，因此 Leader 无法区分重试和新记录。enable.idempotence=true（需要 acks=all）可以避免这种情况。
-# en: 7219af16
-why-order-not-kept = { $producer } 不是幂等的，因此 Leader 按到达顺序写入它的批次，而它的 max.in.flight.requests.per.connection={ $max_in_flight }。enable.idempotence=true（需要 acks=all）可以保持顺序。
-# en: 5f77a413
-why-idempotence-can-be-fatal = 使用该设置后，{ $producer } 的应用必须处理致命错误，即创建新的生产者：如果 Leader 丢失了它最后已确认的记录，librdkafka 会永久停止。
+# en: bc66b0d5
+why-attempt-disconnected = { DURATION($ago) } 前，{ producer-name } 在收到响应前与 Broker { $broker } 断开了连接。它无法知道记录是否已写入。
+# en: 0de8e7a9
+why-not-idempotent = { producer-name } 不是幂等的，因此 Leader 无法区分重试和新记录。enable.idempotence=true（需要 acks=all）可以避免这种情况。
+# en: 3d9d5b1c
+why-order-not-kept = { producer-name } 不是幂等的，因此 Leader 按到达顺序写入它的批次，而它的 max.in.flight.requests.per.connection={ $max_in_flight }。enable.idempotence=true（需要 acks=all）可以保持顺序。
+# en: 6dbc3492
+why-idempotence-can-be-fatal = 使用该设置后，{ producer-name } 的应用必须处理致命错误，即创建新的生产者：如果 Leader 丢失了它最后已确认的记录，librdkafka 会永久停止。
 # en: c7eea670
 why-sequence-not-checked = { $producer } 是幂等的，但序列号没有拦住这个批次。这需要出现新的生产者 epoch、Leader 缺少该生产者的状态，或某条规则被关闭。
-# en: af2c4fbc
-why-took = { $producer } 在 send() 之后 { DURATION($total) } 得到了 { $partition } 中{ $record }的结果。
-# en: aafd5ef2
-why-spent-in-producer = 它在生产者中等待了 { DURATION($micros) }，尚未发出。
-# en: ef51831c
-why-spent-until-append = { $attempts ->
-    [1] 它发出后，有 { DURATION($micros) } 尚未被 Leader 写入。
-   *[other] 它在 { $attempts } 次写入尝试中用了 { DURATION($micros) }。
-}
-# en: c2c8515f
-why-spent-replicating = 它写入后等待提交用了 { DURATION($micros) }（acks=all）。
-# en: 445ebb6c
-why-spent-until-answer = 此后又过了 { DURATION($micros) } 才得到结果。
-# en: 2136063a
-why-meanwhile = 这是最长的一段。send() 之后 { DURATION($after) } 时的状态如下：
+# en: b9be8504
+why-took = 为什么把{ $record } 写入 { $partition } 用了 { DURATION($total) }？
+# en: 78f98d97
+why-spent-in-producer = 在生产者中等待发送
+# en: 6b19bbd2
+why-spent-until-append = 等待 Leader 追加
+# en: ef6e8bab
+why-spent-replicating = 等待复制和提交（acks=all）
+# en: 8154d48e
+why-spent-until-answer = 等待响应到达生产者
+# en: 50c99c24
+why-meanwhile = 调用 send() { $after ->
+    [0] 之后
+   *[other] { DURATION($after) } 后
+}的情况如下：
 # en: 0f1e2726
 why-writes-accepted = Broker { $broker } 接受对 { $partition } 的写入：其 ISR（{ $isr }）有 { n-members }，acks=all 需要 { $min_insync_replicas } 个。
 # en: 1730de09
@@ -803,3 +803,17 @@ why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3
 why-session-ends-at-once = 如果收不到 Broker { $broker } 的心跳，它的会话将在 { DURATION($ends_in) } 后结束。控制器随即隔离它，并把它移出所在的 ISR。
 # en: a50f8691
 why-being-written = { CAPITAL_NODE($node) } 已收到记录，正在写入，还需要 { DURATION($ends_in) }。它的磁盘很慢：每次追加要多花 { DURATION($by) }。
+# en: d38ce240
+why-longest-phase = 这条记录用了 { DURATION($micros) } { $what }。
+# en: 2abfccd5
+why-other-phase = 它还用了 { DURATION($micros) } { $what }。
+# en: 17ca7f05
+why-awaited-producer-id = 生产者必须先获取生产者 ID。
+# en: 15add8cd
+why-awaited-metadata = 生产者必须先获取元数据。
+# en: d857db4b
+why-awaited-linger = 生产者在等待更多记录来填满批次（linger.ms）。
+# en: 327a546f
+why-awaited-followers = Leader 在等待 { broker-list }。
+# en: 0d6b81a6
+why-skipped-still-stored = 跳过的记录仍在 { $partition } 的日志中。要读取它们及其后的全部记录，请把消费位置重置到 { $first }。要避免这种情况，请设置 auto.offset.reset=earliest。
