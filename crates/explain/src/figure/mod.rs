@@ -6,6 +6,7 @@
 
 mod claims;
 mod marks;
+mod producers;
 mod standing;
 mod tidy;
 mod voice;

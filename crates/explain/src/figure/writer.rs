@@ -14,8 +14,8 @@ use simulation::history::{History, Position};
 use view::session::SessionView;
 
 use super::claims::claims;
+use super::producers::{PRODUCERS, Producers};
 use super::standing::Standing;
-use super::tidy::{PRODUCERS, Producers};
 use super::voice::{narration_at, user_partitions};
 use super::{FigureStory, set_up_length};
 

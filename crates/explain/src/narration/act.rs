@@ -4,7 +4,7 @@
 
 use replication::base::config::ConfigResource;
 use replication::base::set::Set;
-use replication::message::admin::{AlterConfigsRequest, ElectionType};
+use replication::message::admin::ElectionType;
 use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
 use scenario::language::command::{AdminRequest, Command};

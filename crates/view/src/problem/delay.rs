@@ -1,10 +1,10 @@
 //! The causes of a problem that are not faults: work that takes a broker time, and that nobody can undo.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
-use scenario::facts::state;
 use simulation::bandwidth::TransferStatus;
 use simulation::cluster::Cluster;
 
+use super::health::is_unregistered;
 use super::wait::Obstacle;
 use super::{Problem, ProblemKind, add_new};
 use crate::board::Bottleneck;
@@ -54,11 +54,6 @@ pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
         }
     }
     all
-}
-
-/// Whether a broker's process is running, but the controller hasn't accepted its registration.
-pub(super) fn is_unregistered(cluster: &Cluster, broker: BrokerId) -> bool {
-    state(cluster, NodeId::Broker(broker)) == "starting"
 }
 
 /// What limits the records that are on their way to this replica: from the leader, or for the leader from a producer.

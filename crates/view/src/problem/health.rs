@@ -9,11 +9,11 @@ use replication::base::sort::sort_by_key;
 use replication::base::time::SimTime;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Purpose;
+use scenario::facts::state;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 use simulation::world::World;
 
-use super::delay::is_unregistered;
 use super::fault::{Fault, FaultKind, Faults, gravest, has_controller};
 use super::{Detail, Problem, ProblemKind};
 use crate::board::health::Health;
@@ -184,4 +184,9 @@ fn start_in(history: &History, id: TopicPartition, kind: ProblemKind) -> Option<
     let so_far = points[..points.partition_point(|point| point.position <= history.position())].iter().rev();
     let is_offline = kind == ProblemKind::Offline;
     Some(so_far.take_while(|it| it.leader.is_none() == is_offline && (is_offline || it.isr.len() < needed)).last()?.at)
+}
+
+/// Whether a broker's process is running, but the controller hasn't accepted its registration.
+pub(super) fn is_unregistered(cluster: &Cluster, broker: BrokerId) -> bool {
+    state(cluster, NodeId::Broker(broker)) == "starting"
 }

@@ -205,7 +205,8 @@ fn a_past_loss_is_left_out_of_the_caption_of_a_new_outage() {
 #[test]
 fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
     // The slow links make sure that the leader alone has some records.
-    let crash = |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
+    let crash =
+        |leader, other| format!("slow {leader}-b2 by=900ms\nslow {leader}-{other} by=900ms\nrun 2s\ncrash {leader}");
     for (first, seconds, second, cause) in [
         (crash("b1", "b3"), 11, "isolate b2".into(), "Broker 1 is down. "),
         (crash("b1", "b3"), 6, "cut b2-b3".into(), "Broker 1 is down. "),
@@ -237,9 +238,15 @@ fn the_caption_of_a_loss_on_a_tape_is_about_nothing_else_and_names_no_record() {
 fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
     let mut user = User::new();
     let caption = user.keeps_sending(Some("all"), 1).acts("cut b1-b3", 10).captions.pop().unwrap();
-    assert!(caption.ends_with("broker 3 will be dropped from the ISR and the leader will carry on without it."), "{caption}");
+    assert!(
+        caption.ends_with("broker 3 will be dropped from the ISR and the leader will carry on without it."),
+        "{caption}"
+    );
     let why = user.presses_why();
-    assert!(why.contains("heal the link. Otherwise") && why.contains("after broker 3 is dropped from the ISR"), "{why}");
+    assert!(
+        why.contains("heal the link. Otherwise") && why.contains("after broker 3 is dropped from the ISR"),
+        "{why}"
+    );
     user.position = user.view.extend_by(40_000_000).end.position;
     let headline = english(&user.narration().headline);
     assert_eq!(headline, "The link between brokers 1 and 3 is cut. Broker 3 was dropped from the ISR.");
@@ -345,7 +352,8 @@ fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
     user.keeps_sending(Some("all"), 1).acts("crash b2", 8).acts("lose-disk b1", 7).acts("lose-disk b3", 2);
     let why = user.acts("start b1 b2 b3", 15).asks(&Question::Leadership { partition: "orders-0".into() });
     assert!(
-        why.starts_with("orders-0 has no leader.") && why.contains("trigger an unclean election to make broker 2 the leader"),
+        why.starts_with("orders-0 has no leader.")
+            && why.contains("trigger an unclean election to make broker 2 the leader"),
         "{why}"
     );
 }
@@ -354,7 +362,10 @@ fn why_names_an_unclean_election_where_starting_the_brokers_elects_nobody() {
 fn a_restarted_leader_is_blamed_and_not_the_back_off() {
     let mut user = User::of(CLUSTERS[1]);
     let why = user.keeps_sending(Some("1"), 1).acts("crash b1\nstart b1", 4).presses_why();
-    assert!(why.contains("broker 1 has restarted and can't register until its old session expires. This will"), "{why}");
+    assert!(
+        why.contains("broker 1 has restarted and can't register until its old session expires. This will"),
+        "{why}"
+    );
 }
 
 #[test]
