@@ -19,8 +19,9 @@ use view::event::consequence::Kind;
 use view::name;
 
 use super::caption::{Caption, Rank};
+use super::narrated_acts::last_operation;
 use super::partition::under_min_isr_sentence;
-use super::situation::{Situation, last_operation};
+use super::situation::Situation;
 use super::{placement, rack};
 use crate::event::act::{altered_settings, configured_settings, device, link, on_directory};
 use crate::message::acks_arg;

@@ -3,6 +3,7 @@
 
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
+use simulation::act::{Act, Operation};
 use view::timeline::incidental::is_incidental;
 
 /// The acts between the story's `begin` and a position.
@@ -34,4 +35,11 @@ impl<'a> NarratedActs<'a> {
         let is_act = move |index: &usize| self.lines[*index].line.group.acts() && !is_incidental(self.lines, *index);
         (self.first..self.end).rev().filter(is_act).map(move |index| &self.lines[index])
     }
+}
+
+/// The last operation of an act, up to the current position.
+pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'a Operation> {
+    let history = session.history();
+    let choices = history.choices().range(act.from.position..act.to.position.min(history.position()));
+    choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
 }

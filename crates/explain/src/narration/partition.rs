@@ -16,6 +16,7 @@ use view::event::consequence::{Kind, Reason};
 use view::why::read::waits_for_old_session;
 
 use super::caption::{Caption, Rank};
+use super::lag::lagged;
 use super::record;
 use super::situation::{Situation, broker_of};
 use crate::Message;
@@ -149,21 +150,6 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
 pub fn under_min_isr_sentence(situation: &Situation<'_>, partition: &PartitionView) -> Message {
     let holds_high_watermark = situation.min_isr_holds_high_watermark();
     message!("narration-too-few", needed = partition.effective_min_insync_replicas, holds_high_watermark)
-}
-
-/// A sentence about the followers that their leader has taken out of the ISR since the act, and that are still out.
-pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
-    let (mut brokers, mut limit) = (Vec::new(), 0);
-    for departure in situation.since(Kind::LeftIsr, partition) {
-        if let (Reason::Lagged(micros), Some(broker)) = (&departure.reason, broker_of(departure))
-            && !partition.isr.contains(&broker)
-            && !brokers.contains(&broker)
-        {
-            brokers.push(broker);
-            limit = *micros;
-        }
-    }
-    (!brokers.is_empty()).then(|| message!("narration-lagged", brokers, limit))
 }
 
 /// The caption for ISR changes under an unchanged leader. `targeted` are the replicas on the brokers that the act

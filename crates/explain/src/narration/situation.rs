@@ -12,7 +12,6 @@ use replication::base::sort::sort_by_key;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
-use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
 use simulation::world::World;
 use view::board::viewport::Viewport;
@@ -27,7 +26,7 @@ use view::session::SessionView;
 use view::steady::SteadySender;
 
 use super::narrated_acts::NarratedActs;
-use super::record::SentRecord;
+use super::sent_record::SentRecord;
 
 /// How many partitions `relevant_partitions` picks by each of its three criteria.
 const PARTITIONS_PER_CRITERION: usize = 4;
@@ -231,13 +230,6 @@ pub fn is_just_after(session: &Session, act: &ExecutedLine) -> bool {
 
 pub fn broker_of(consequence: &Consequence) -> Option<i32> {
     consequence.process.and_then(NodeId::broker).map(|broker| broker.0)
-}
-
-/// The last operation of an act, up to the current position.
-pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'a Operation> {
-    let history = session.history();
-    let choices = history.choices().range(act.from.position..act.to.position.min(history.position()));
-    choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
 }
 
 /// The acts so far that this audience is told of.

@@ -1,0 +1,121 @@
+//! Finds the last record that the user sent, and reads its state. `record` turns that into a caption.
+
+use replication::base::config::Acks;
+use replication::base::id::{NodeId, RecordId};
+use replication::message::application::Command as ClientCommand;
+use scenario::language::command::Command;
+use scenario::language::value::LinksName;
+use simulation::act::Operation;
+use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
+use simulation::ledger::{self, Fate, Ledger};
+use view::name;
+use view::record::name::Names;
+use view::session::SessionView;
+
+use super::narrated_acts::{NarratedActs, last_operation};
+
+/// The state of the last record that the user sent.
+pub struct SentRecord {
+    pub id: RecordId,
+    pub name: String,
+    pub producer: String,
+    pub acks: Acks,
+    pub fate: Fate,
+    pub topic: String,
+    /// `None` until the producer has chosen one.
+    pub partition: Option<String>,
+    /// `None` until it has been sent.
+    pub batch: Option<BatchTruth>,
+    /// Where a leader appended it last.
+    pub offset: Option<i64>,
+    /// The brokers that have it on disk.
+    pub holders: Vec<i32>,
+    /// How often the leader's log has it.
+    pub copies_at_leader: usize,
+    /// The user had the broker's response dropped, and the producer sent it again without its being appended again.
+    pub is_resent: bool,
+    /// It is the newest of a stream of records.
+    pub is_streamed: bool,
+}
+
+impl SentRecord {
+    /// The last record of the last `produce` among `acts`. `None` if that act has not handed a record to its producer
+    /// yet.
+    pub fn last_of(view: &SessionView, acts: NarratedActs<'_>) -> Option<SentRecord> {
+        let history = view.session().history();
+        // Every `produce` but the current act has sent something, so the search can skip the acts after the last send.
+        let up_to_last_send = acts.before(history.newest_send()? + 1);
+        let mut candidates = acts.newest_first().take(1).chain(up_to_last_send.newest_first());
+        let (act, produce) = candidates.find_map(|act| match &act.line.command {
+            Command::Produce(produce) => Some((act, produce)),
+            _ => None,
+        })?;
+        let (world, cluster) = (history.world(), &history.world().cluster);
+        let (id, key) = match last_operation(view.session(), act)? {
+            Operation::Command { command: ClientCommand::Send { records, .. }, .. } => {
+                records.last().map(|record| (record.id, record.payload.key_of(record.id)))?
+            }
+            // A stream of records, which the producer is given at a fixed rate.
+            Operation::Feed { client, .. } => {
+                let newest = world.truth.senders.get(client)?.records.len().checked_sub(1)?;
+                (RecordId { producer: *client, n: newest as u32 }, None)
+            }
+            _ => return None,
+        };
+        let (record, batch) = world.truth.record(id)?;
+        // The producer's newest record may still be one from an earlier act.
+        if record.sent_at.0 < act.from.time {
+            return None;
+        }
+        let batch = batch.map(std::borrow::Cow::into_owned);
+        let ledger = Ledger::new(world, history.track());
+        let producer = name::node(cluster, NodeId::Client(id.producer));
+        // The `lose` line that drops the response is one of the last two acts, at the same instant as the `produce`.
+        let is_answer_lost = acts.newest_first().take(2).any(|other| {
+            matches!(&other.line.command, Command::Lose(LinksName::One(link)) if !link.both_ways)
+                && other.from.time == act.from.time
+                && view::timeline::act::processes(other, history).last() == Some(&producer)
+        });
+        let topic = &produce.topic;
+        let expected_partition = || {
+            let has_one_partition = cluster.partition_named(topic, 1).is_none();
+            let index = produce
+                .partition
+                .or(has_one_partition.then_some(0))
+                .or_else(|| view.partition_for(topic, key.as_deref()?))?;
+            cluster.partition_named(topic, index)
+        };
+        let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(expected_partition);
+        Some(SentRecord {
+            id,
+            name: Names::new(history).of(id),
+            producer,
+            acks: ledger::acks(world, id.producer, batch.as_ref())?,
+            fate: batch.as_ref().map_or_else(|| ledger.fate_outside_a_batch(id.producer), |batch| ledger.fate(batch)),
+            topic: topic.to_string(),
+            partition: partition.map(|id| name::partition(cluster.metadata(), id)),
+            offset: batch.as_ref().and_then(|batch| offset_of(batch, record.index_in_batch)),
+            holders: batch.as_ref().map_or_else(Vec::new, |batch| holders(&ledger, batch)),
+            copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.appends_at_leader(batch).count()),
+            is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.repeated_appends.is_empty())
+                && is_answer_lost,
+            is_streamed: produce.every.is_some(),
+            batch,
+        })
+    }
+
+    /// How the send ended for the producer. `None` while it has not ended.
+    pub fn result(&self) -> Option<ProducerResult> {
+        Some(self.batch.as_ref()?.result?.outcome)
+    }
+}
+
+/// The brokers that have the batch on disk.
+fn holders(ledger: &Ledger<'_>, batch: &BatchTruth) -> Vec<i32> {
+    ledger.holders(batch).map(|(broker, ..)| broker.0).collect()
+}
+
+/// Where a leader last appended the record at this index of the batch.
+fn offset_of(batch: &BatchTruth, index: u32) -> Option<i64> {
+    appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(index))
+}
