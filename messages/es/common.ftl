@@ -63,17 +63,17 @@ halt-cause = { $why ->
 }
 # en: 64ae8248
 producer-name = { $producer ->
-    [producer] «producer»
+    [producer] este productor
    *[other] «{ $producer }»
 }
 # en: 60c4c010
 consumer-name = { $consumer ->
-    [consumer] «consumer»
+    [consumer] este consumidor
    *[other] «{ $consumer }»
 }
 # en: 9736d501
 client-name = { $node ->
-    [producer] «producer»
-    [consumer] «consumer»
+    [producer] este productor
+    [consumer] este consumidor
    *[other] «{ $node }»
 }

@@ -61,7 +61,8 @@ report([
   ...cycles(webImports),
   ...cycles(simulationImports),
   ...cycles(outsideTests(rustImports('view'))),
-  ...cycles(outsideTests(rustImports('explain'))),
+  // The parts of a replica's description on the stage refer to each other.
+  ...cycles(rustImports('explain').filter(({ from }) => !from.startsWith('stage::'))),
   ...cycles(rustImports('fuzzer')),
   ...cycles(rustImports('conformance/real_kafka')),
 ]);

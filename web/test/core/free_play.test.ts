@@ -214,9 +214,10 @@ it('plays a second record in about 2 s, and the first slowly', () => {
 });
 
 /** Presses the suggestion whenever there is one, and calls `check` in each frame, until `isDone`. */
-function followSuggestions(store: Store, isDone: (words: string) => boolean, check: (run: ShownRun) => void): string[] {
+async function followSuggestions(store: Store, isDone: (words: string) => boolean, check: (run: ShownRun) => void) {
   const followed: string[] = [];
   for (const start = elapsedMs(); elapsedMs() - start < 300_000; playFor(FRAME_MS)) {
+    while (store.advice.isSearching) await new Promise((resolve) => setTimeout(resolve));
     const run = store.state.shownRun as ShownRun;
     check(run);
     if (run.suggestion === null) continue;
@@ -231,7 +232,7 @@ function followSuggestions(store: Store, isDone: (words: string) => boolean, che
 
 it('along the suggestions, the choice of acks, the arrow and the caption agree with the engine', {
   timeout: 240_000,
-}, () => {
+}, async () => {
   const { store } = openFreePlay();
   const arrowsChecked = new Set<string>();
   const check = (run: ShownRun) => {
@@ -264,7 +265,7 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
   };
   store.send({ kind: 'send-record', partition: 'orders-0' });
   const startOneOf = (ids: string) => expect.stringMatching(new RegExp(`^start broker [${ids}] again$`));
-  expect(followSuggestions(store, (words) => words === 'a story', check)).toEqual([
+  expect(await followSuggestions(store, (words) => words === 'a story', check)).toEqual([
     ...['crash the leader', 'start broker 1 again'],
     ...['risk a record with acks=1', 'crash the leader now', 'start broker 2 again'],
     ...['crash the followers', 'send with acks=all', startOneOf('23'), startOneOf('23')],

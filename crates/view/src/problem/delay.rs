@@ -13,7 +13,7 @@ use crate::board::backlog::{Follower, transfer_bottleneck};
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Delay {
     LogRecovery(BrokerId),
-    /// The controller still counts on the process that this broker had before its restart.
+    /// A leader has restarted, and the controller still counts on its previous process.
     Registration(BrokerId),
     /// A network or disk is at its limit. `moved` is a partition whose reassignment shares it.
     Saturation {
@@ -46,7 +46,7 @@ pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
             } else if !problem.causes.is_empty() {
                 None
             } else if is_unregistered(cluster, broker) {
-                (record.leader.is_some() && record.isr.contains(&broker)).then_some(Delay::Registration(broker))
+                (record.leader == Some(broker)).then_some(Delay::Registration(broker))
             } else {
                 saturation(cluster, id, broker)
             };

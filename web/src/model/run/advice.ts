@@ -1,5 +1,5 @@
-// The engine tries each fix on copies of the run before *Why* or *Try* offers it, which takes longer than a frame. So the
-// trials run in slices between frames. The engine keeps their results until the problems change.
+// The engine tries each fix on copies of the run before *Why* or *Try* offers it, which takes longer than a frame. So
+// the trials run in slices between frames. The engine keeps their results until the problems change.
 
 import type { Question } from '../../engine/view';
 import type { Presenter } from '../store/presenter';
@@ -16,9 +16,13 @@ export class AdviceRunner {
     private readonly withPanicRecovery: (work: () => void) => void,
   ) {}
 
+  get isSearching(): boolean {
+    return this.#wanted !== undefined;
+  }
+
   /**
-   * Whether the engine can answer at once with the fix for a question, or for null with its suggestion. If not, the state
-   * is refreshed when it can, and everyone who is still waiting asks again.
+   * Whether the engine can answer at once with the fix for a question, or for null with its suggestion. If not, the
+   * state is refreshed when it can, and everyone who is still waiting asks again.
    */
   isReady(position: number, question: Question | null): boolean {
     if (this.presenter.liveRun?.session.prepareAdvice(position, question, 0) ?? true) return true;
@@ -27,7 +31,7 @@ export class AdviceRunner {
   }
 
   #continueWith(question: Question | null): void {
-    if (this.#wanted === undefined) inNextTask(() => this.withPanicRecovery(() => this.#runSlice()));
+    if (!this.isSearching) inNextTask(() => this.withPanicRecovery(() => this.#runSlice()));
     this.#wanted = question;
   }
 
@@ -36,7 +40,8 @@ export class AdviceRunner {
     const question = this.#wanted ?? null;
     this.#wanted = undefined;
     if (isClosed || liveRun === null || shownRun === null) return;
-    if (liveRun.session.prepareAdvice(shownRun.position, question, performance.now() + SLICE_MS)) this.presenter.refresh();
+    if (liveRun.session.prepareAdvice(shownRun.position, question, performance.now() + SLICE_MS))
+      this.presenter.refresh();
     else this.#continueWith(question);
   }
 }

@@ -61,7 +61,11 @@ const cache = new WeakMap<object, { momentCount: number; second: number; suggest
  * What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about
  * to happen. Steady sending never comes to rest, so there the engine is asked each second until it has one.
  */
-export function suggestionAt(run: AnyRun, shownRun: Omit<ShownRun, 'suggestion'>, isReady: (position: number) => boolean): Suggestion | null {
+export function suggestionAt(
+  run: AnyRun,
+  shownRun: Omit<ShownRun, 'suggestion'>,
+  isReady: (position: number) => boolean,
+): Suggestion | null {
   const { isFreePlay, narration, nextAction, timeline, position, time, board } = shownRun;
   if (!isFreePlay || run.session === null) return narration?.urgent ?? null;
   const isSteady = isSendingSteadily(board);
