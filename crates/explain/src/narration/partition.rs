@@ -13,6 +13,7 @@ use simulation::cluster::End;
 use simulation::ground_truth::LossCause;
 use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
 use view::event::consequence::{Kind, Reason};
+use view::problem::health::is_unregistered;
 use view::why::read::waits_for_old_session;
 
 use super::caption::{Caption, Rank};
@@ -213,8 +214,9 @@ fn restarted_replica(
     if situation.is_down(broker) || replica.storage.as_ref().is_some_and(|it| it.failed_dir.is_some()) {
         return None;
     }
-    if replica.role == ReplicaRole::Offline {
-        let has_old_session = waits_for_old_session(situation.world(), BrokerId(broker));
+    // A restarted broker takes up its old roles before it can register, but serves nobody until it has.
+    let has_old_session = waits_for_old_session(situation.world(), BrokerId(broker));
+    if replica.role == ReplicaRole::Offline || is_unregistered(situation.cluster(), BrokerId(broker)) {
         let (headline, text) = (message!("narration-back", broker), message!("narration-registers", has_old_session));
         return Some(Caption::new(Rank::Back, headline, text, &[Controller]));
     }

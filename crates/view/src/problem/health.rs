@@ -187,6 +187,6 @@ fn start_in(history: &History, id: TopicPartition, kind: ProblemKind) -> Option<
 }
 
 /// Whether a broker's process is running, but the controller hasn't accepted its registration.
-pub(super) fn is_unregistered(cluster: &Cluster, broker: BrokerId) -> bool {
+pub fn is_unregistered(cluster: &Cluster, broker: BrokerId) -> bool {
     state(cluster, NodeId::Broker(broker)) == "starting"
 }

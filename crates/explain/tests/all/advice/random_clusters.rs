@@ -193,7 +193,7 @@ fn play(seed: u64, counts: &mut BTreeMap<&'static str, usize>, failures: &mut Fi
             count(if lines.is_empty() { "Why: says to wait" } else { "Why: also says that waiting works" });
             forbid("waiting loses more than Why says", futures.lost("", lines) > announced(said), said);
         } else if lines.is_empty() {
-            println!("no advice in seed {seed} for {question:?}: {}", english(said));
+            println!("no advice in seed {seed} for {question:?}: {}\n{story}", english(said));
         }
     }
 }

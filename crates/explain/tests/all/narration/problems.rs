@@ -211,7 +211,8 @@ fn a_loss_or_an_election_is_paired_only_with_its_own_cause() {
         (crash("b1", "b3"), 11, "isolate b2".into(), "Broker 1 is down. "),
         (crash("b1", "b3"), 6, "cut b2-b3".into(), "Broker 1 is down. "),
         ("cut b1-b2".into(), 5, crash("b3", "b1"), "Broker 3 is down. "),
-        ("cut b1-b2".into(), 5, "stop b3".to_string(), "Broker 3 is down. "),
+        // At this rate the followers have every record, so there is an election but no loss.
+        ("cut b1-b2".into(), 5, "rate producer-acks-1 1\nrun 1900ms\ncrash b3".to_string(), "Broker 3 is down. "),
     ] {
         let mut user = User::of(CLUSTERS[1]);
         let mut captions = user.keeps_sending(Some("1"), 1).acts(&first, seconds).captions.clone();
