@@ -70,6 +70,10 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
 /// A sentence for each limit that holds back followers of a partition. It names all of them, so that it stays the same
 /// while they take turns.
 fn backlogs(situation: &Situation<'_>, partition: &PartitionView) -> Vec<Message> {
+    // A restarted leader has its role before it serves fetches.
+    if situation.partition_id(partition).and_then(|id| situation.cluster().acting_leader(id)).is_none() {
+        return Vec::new();
+    }
     // The limit and whether they fall further behind, with the followers.
     let mut groups: Vec<((Bottleneck, bool), Vec<i32>)> = Vec::new();
     for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
