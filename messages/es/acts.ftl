@@ -281,8 +281,8 @@ narration-moved = Las réplicas de { $name } están ahora en { broker-list }.
 narration-moved-text = El traslado terminó. La primera es el líder preferido.
 # en: a97618d0
 narration-not-moved = Las réplicas de { $name } ya estaban en { broker-list }.
-# en: de9c3c19
-narration-not-moved-text = No se trasladó nada.
+# en: 5897eb23
+narration-nothing-moved = No se trasladó nada.
 # en: 7a0d00a8
 narration-log-dirs-ignored = Los log_dirs del plan no están modelados: aquí cada broker tiene un solo disco.
 # en: 47484e78

@@ -260,8 +260,8 @@ narration-moved = { $name } 的副本现在位于 { broker-list }。
 narration-moved-text = 迁移已完成。其中第一个是首选 Leader。
 # en: a97618d0
 narration-not-moved = { $name } 的副本原本就在 { broker-list } 上。
-# en: de9c3c19
-narration-not-moved-text = 没有迁移任何内容。
+# en: 5897eb23
+narration-nothing-moved = 没有迁移任何内容。
 # en: 7a0d00a8
 narration-log-dirs-ignored = 计划中的 log_dirs 未被建模：这里每个 Broker 只有一块磁盘。
 # en: 47484e78

@@ -1,7 +1,7 @@
 # The answer is later than request.timeout.ms, so a producer without idempotence sends the record again.
 # ask: why app
 # must: timed out .* while waiting for broker 1 \(request\.timeout\.ms\)
-# must: app isn't idempotent
+# must: “app” isn't idempotent
 cluster brokers=1
 topic orders assignment=1
 producer app enable.idempotence=false request.timeout.ms=1000

@@ -1,9 +1,9 @@
 # From confluent-kafka-python issue 630. The group is empty, although its consumer still holds the partition.
 # ask: why g
 # must: hasn't assigned t-0 to any member
-# must-not: The partition is assigned to a
+# must-not: The partition is assigned to “a”
 # ask: explain
-# must: removed a from its group after receiving no heartbeat
+# must: removed “a” from its group after receiving no heartbeat
 # must: a left its group because the application had not called poll
 cluster brokers=3 offsets.topic.num.partitions=1
 topic t partitions=1 replication-factor=3

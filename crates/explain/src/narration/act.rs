@@ -413,7 +413,7 @@ fn moved(situation: &Situation<'_>, name: &str, brokers: &[i32]) -> Caption {
     } else if moves_directory(situation) {
         (message!("narration-same-brokers", name, brokers), message!("narration-directory-moved"))
     } else {
-        (message!("narration-not-moved", name, brokers), message!("narration-not-moved-text"))
+        (message!("narration-not-moved", name, brokers), message!("narration-nothing-moved"))
     };
     Caption::new(Rank::Done, headline, text, &[])
 }

@@ -34,7 +34,9 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     }
     if let Some(all) = by_partition(situation, is_overtaken).first() {
         caption.headline.extend(overtaken(situation, all));
-        caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
+        if !situation.misplaced.iter().any(Misplaced::is_duplicated) {
+            caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
+        }
     }
 }
 

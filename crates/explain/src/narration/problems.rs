@@ -62,7 +62,7 @@ fn append(caption: &mut Caption, situation: &Situation<'_>, worst: &Problem) {
         caption.text.retain(|sentence| sentence.id != "narration-writing-goes-on");
     }
     let is_explained = worst.causes.iter().all(is_of_act);
-    if worst.kind != ProblemKind::Halted && (!is_explained || caption.text.is_empty()) {
+    if worst.kind != ProblemKind::Halted && (!is_explained && caption.has_room() || caption.text.is_empty()) {
         caption.text.extend(problem::cause(world, worst));
     }
 }

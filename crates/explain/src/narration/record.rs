@@ -120,7 +120,11 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
         let is_elected = !situation.since(Kind::Elected, partition).is_empty();
         let (leader, name) = (partition.leader.filter(|_| is_elected), situation.name_if_needed(&partition.name));
         let elected = leader.map(|broker| message!("narration-elected", partition = name, broker));
-        caption = caption.preceded_by(lagged(situation, partition)).preceded_by(elected);
+        for event in [lagged(situation, partition), elected] {
+            if caption.has_room() {
+                caption = caption.preceded_by(event);
+            }
+        }
         caption.partition = Some(partition.name.clone());
     }
     Some(caption)

@@ -26,7 +26,8 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that no `of_` method checks.
-const GENERAL_SENTENCES: [&str; 12] = [
+const GENERAL_SENTENCES: [&str; 13] = [
+    "nothing-moved",
     "wait-shortened",
     "leaderless-why",
     "dropped-from-elr-why",
