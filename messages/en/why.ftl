@@ -40,6 +40,8 @@ why-position-came = { $start ->
     [beyond-truncation] { " " }The consumer didn't notice that the log had been truncated below its position and
         refilled with other records.
     [earlier-topic] { " " }The consumer had kept its position from a deleted topic with the same name.
+    [shorter-topic] { " " }The consumer had kept its position from a deleted topic with the same name. It took the shorter
+        log for a truncation and moved to its end, as it does unless auto.offset.reset=none.
    *[other] { "" }
 }
 why-received-again = { SUBJECT($consumer) } reread { n-records } from { $partition }, starting at offset

@@ -29,7 +29,7 @@ why-consumer-has-read = { $consumer } leyó el offset { $offset }. Su posición 
 why-consumer-passed-over = { $consumer } no leyó el offset { $offset } ni lo leerá: su posición es { $position }, más allá.
 # en: 04cc3daa
 why-not-assigned = { $consumer } no lee { $partition }: no la tiene asignada.
-# en: 9f347cf1
+# en: eb4be614
 why-position-came = { $start ->
     [chosen] { " " }Su aplicación había elegido dónde empezar.
     [saved] { " " }No había guardado una posición posterior desde la que seguir.
@@ -38,6 +38,7 @@ why-position-came = { $start ->
     [out-of-range] { " " }Su posición no estaba en el log del líder, así que auto.offset.reset eligió otra.
     [beyond-truncation] { " " }El log se había recortado por debajo de su posición sin que lo notara, y allí se escribieron otros registros.
     [earlier-topic] { " " }Había conservado su posición del topic borrado con ese nombre.
+    [shorter-topic] { " " }Había conservado su posición del topic borrado con ese nombre. Tomó el log más corto por un truncamiento y fue a su final, como hace salvo con auto.offset.reset=none.
    *[other] { "" }
 }
 # en: ab42b5db

@@ -27,7 +27,7 @@ why-consumer-has-read = { $consumer } 已读取偏移量 { $offset }。它的消
 why-consumer-passed-over = { $consumer } 没有读取偏移量 { $offset }，以后也不会：它的消费位置是 { $position }，已在其后。
 # en: 04cc3daa
 why-not-assigned = { $consumer } 不读取 { $partition }：该分区没有分配给它。
-# en: 9f347cf1
+# en: eb4be614
 why-position-came = { $start ->
     [chosen] 起始位置是它的应用选择的。
     [saved] 它没有保存更靠后的位置可供恢复。
@@ -36,6 +36,7 @@ why-position-came = { $start ->
     [out-of-range] 它的位置不在 Leader 的日志中，所以由 auto.offset.reset 选择了新位置。
     [beyond-truncation] 日志曾在它未察觉时被截断到它的位置之前，那里又写入了别的记录。
     [earlier-topic] 它沿用了在已删除的同名主题中的位置。
+    [shorter-topic] 它沿用了在已删除的同名主题中的位置，把较短的日志当作截断并移到了日志末尾。除非设置 auto.offset.reset=none，否则都会如此。
    *[other] { "" }
 }
 # en: ab42b5db

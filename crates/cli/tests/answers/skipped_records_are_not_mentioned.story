@@ -1,4 +1,4 @@
-# A topic is deleted and recreated. The consumer resets to the end of the new log, and never receives its first records.
+# A topic is deleted and recreated. The consumer moves to the end of the new log, and never receives its first records.
 # Expected: both say how many records were skipped, and name auto.offset.reset.
 # ask: explain
 # must: skipped 2 offsets.*auto\.offset\.reset

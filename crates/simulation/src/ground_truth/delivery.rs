@@ -103,6 +103,8 @@ pub enum Start {
     BeyondTruncation,
     /// It kept its position in a deleted topic of the same name.
     EarlierTopic,
+    /// Likewise, but the new log was shorter. It took that for a truncation, and moved to where the epoch ends.
+    ShorterTopic,
 }
 
 /// The consumer whose step is being recorded.
@@ -162,9 +164,19 @@ impl Deliveries {
         passed
     }
 
-    /// A consumer has brought `position` to a partition that its application has never read, and begins at `from`.
-    fn note_first_read(&mut self, reader: &Reader<'_>, id: TopicPartition, position: Offset, from: Offset) {
+    /// A consumer that had `position` goes on at `from`. If its application has never read this partition, that position
+    /// may be from a deleted topic, and it skips all that the new one has below `from`.
+    fn note_first_read(
+        &mut self,
+        reader: &Reader<'_>,
+        id: TopicPartition,
+        (position, from): (Offset, Offset),
+        start: Start,
+    ) {
         let application = reader.application();
+        if from == Offset::ZERO || self.frontiers.contains_key(&(application.clone(), id)) {
+            return;
+        }
         for ((owner, earlier), frontier) in self.frontiers.iter() {
             let goes_on = (owner, earlier.partition, frontier.offset) == (&application, id.partition, position)
                 && frontier.readers.contains(&reader.id)
@@ -177,7 +189,7 @@ impl Deliveries {
                     kind: Irregularity::Skipped,
                     first: Offset::ZERO,
                     count: from.0,
-                    start: Some(if from == position { Start::EarlierTopic } else { Start::OutOfRange }),
+                    start: Some(start),
                     when: *reader.when,
                 };
                 self.kept_positions.push((earlier.topic, skipped));
@@ -195,8 +207,8 @@ impl Deliveries {
     ) -> Option<Frontier> {
         let key = (reader.application(), id);
         let before = self.frontiers.get(&key).and_then(|it| Some((it.epoch?, it.offset, it.moved_in_step)));
-        if before.is_none() && from > Offset::ZERO && !self.frontiers.contains_key(&key) {
-            self.note_first_read(reader, id, from, from);
+        if before.is_none() {
+            self.note_first_read(reader, id, (from, from), Start::EarlierTopic);
         }
         let passed = self.advance(reader, id, (from, next), from);
         let Some(last) = last else { return passed };
@@ -272,11 +284,12 @@ impl GroundTruth {
                     deliveries.note_start(reader, partition, offset.map_or(Start::NothingCommitted, Start::Committed));
                 }
             }
+            &Effect::Explain(Why::PositionTruncated { partition, position: from, end_offset: to, .. }) => {
+                deliveries.note_first_read(reader, partition, (from, to), Start::ShorterTopic);
+            }
             &Effect::Explain(Why::PositionReset { partition, from, to }) => {
-                // The position may be that of a deleted topic. A reset to the end then skips all of the new one.
-                let is_unread = !deliveries.frontiers.contains_key(&(reader.application(), partition));
-                if is_unread && Offset::ZERO < to && to < from {
-                    deliveries.note_first_read(reader, partition, from, to);
+                if to < from {
+                    deliveries.note_first_read(reader, partition, (from, to), Start::OutOfRange);
                 }
                 deliveries.note_start(reader, partition, Start::OutOfRange);
                 deliveries.advance(reader, partition, (to, to), from.min(to));

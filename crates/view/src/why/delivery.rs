@@ -60,6 +60,7 @@ fn fact(cluster: &Cluster, delivery: &IrregularDelivery) -> DeliveryFact {
         Start::OutOfRange => "out-of-range",
         Start::BeyondTruncation => "beyond-truncation",
         Start::EarlierTopic => "earlier-topic",
+        Start::ShorterTopic => "shorter-topic",
     });
     let start = start.map(String::from);
     match delivery.kind {
