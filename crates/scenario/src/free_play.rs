@@ -17,6 +17,15 @@ const RESTARTED_CAPTION: &str = include_str!("../free_play/restarted_caption.txt
 pub const TOPIC: &str = "orders";
 pub const CONSUMER: &str = "consumer";
 const BROKERS: i32 = 3;
+/// One for each value of acks. To the user they are all the first, which is the default of a `produce` line.
+pub const PRODUCERS: [&str; 3] = ["producer", "producer-acks-1", "producer-acks-0"];
+
+/// Leaves only the first of `PRODUCERS` in a list of processes that has them all.
+pub fn merge_producers(names: &mut Vec<String>) {
+    if PRODUCERS.iter().all(|producer| names.iter().any(|name| name == producer)) {
+        names.retain(|name| !PRODUCERS[1..].contains(&name.as_str()));
+    }
+}
 
 /// Free play is recognised by the id of its first caption, which survives links and changed settings.
 pub fn is_free_play(session: &Session) -> bool {

@@ -1,7 +1,6 @@
 //! Rewrites the lines of free play for a figure that needs only one of its three producers.
 
-/// Free play has one for each value of acks. The first is the default of a `produce` line.
-pub const PRODUCERS: [&str; 3] = ["producer", "producer-acks-1", "producer-acks-0"];
+use scenario::free_play::PRODUCERS;
 
 /// The one producer that stays, under the name `producer`. `None` if the figure needs several.
 pub struct Producers(Option<&'static str>);

@@ -4,6 +4,7 @@
 //! readable to the most precise, and keeps the first that arrives.
 
 use kafka_tools::TOOLS;
+use scenario::free_play::PRODUCERS;
 use scenario::language::command::{Command, Group, seed_of};
 use scenario::language::declared::Declarations;
 use scenario::language::line;
@@ -14,7 +15,7 @@ use simulation::history::{History, Position};
 use view::session::SessionView;
 
 use super::claims::claims;
-use super::producers::{PRODUCERS, Producers};
+use super::producers::Producers;
 use super::standing::Standing;
 use super::voice::{narration_at, user_partitions};
 use super::{FigureStory, set_up_length};

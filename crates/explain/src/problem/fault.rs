@@ -175,6 +175,8 @@ pub fn with_whole_racks(cluster: &Cluster, processes: &[NodeId], starts_sentence
             all.push(message!("narration-rack", rack, capital = starts_sentence && all.is_empty()).to_arg());
         }
     }
-    all.extend(others.iter().map(|node| name::node(cluster, *node).to_arg()));
+    let mut names = Vec::from_iter(others.iter().map(|node| name::node(cluster, *node)));
+    scenario::free_play::merge_producers(&mut names);
+    all.extend(names.iter().map(|name| name.to_arg()));
     all
 }

@@ -1,7 +1,7 @@
 //! The notes on a broker as a whole: what is wrong with its process, its session and its connections.
 
 use replication::base::id::BrokerId;
-use scenario::free_play::MAX_USUAL_DELAY;
+use scenario::free_play::{MAX_USUAL_DELAY, merge_producers};
 use serde::Serialize;
 use simulation::cluster::Cluster;
 use view::board::{Board, BrokerView, LinkState, LinkView, ProcessState};
@@ -118,13 +118,15 @@ fn link_notes(broker: &BrokerView, faulty: &[&LinkView]) -> Vec<Note> {
         let links = Vec::from_iter(faulty.iter().copied().filter(is_own));
         let mut peers = Vec::new();
         for end in links.iter().flat_map(|link| [&link.from, &link.to]) {
-            if !matches!(Subject::process(end), Subject::Broker { .. }) && !peers.contains(&process(end)) {
-                peers.push(process(end));
+            if !matches!(Subject::process(end), Subject::Broker { .. }) && !peers.contains(end) {
+                peers.push(end.clone());
             }
         }
         if peers.is_empty() || broker.state == ProcessState::Down {
             continue;
         }
+        merge_producers(&mut peers);
+        let peers = Vec::from_iter(peers.iter().map(|peer| process(peer)));
         let is_one_way = state == LinkState::Cut && links.iter().all(|link| link.from == broker.node);
         let long = label!("stage.links", key = if is_one_way { verbatim("cutOneWay") } else { key_of(&state) }, peers);
         let mut note = Note::fault(long.clone()).or(label!("stage.linksBriefly", key = key_of(&state)));

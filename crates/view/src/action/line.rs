@@ -11,7 +11,8 @@ use serde::{Deserialize, Serialize};
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct LineTemplate {
     pub command: String,
-    /// Pairs of an argument's name and its value. A repeated argument has a pair for each value.
+    /// Pairs of an argument's name and its value. A repeated argument has a pair for each value. A command takes
+    /// only one connection, so several of those give a line each.
     pub fixed_values: Vec<(String, String)>,
 }
 
@@ -23,6 +24,9 @@ pub fn line(template: &LineTemplate, entered: &[(String, String)]) -> Option<Str
 }
 
 pub fn write(spec: &Spec, fixed: &[(String, String)], entered: &[(String, String)]) -> String {
+    if fixed.len() > 1 && fixed.iter().all(|(name, _)| name == "connection") {
+        return super::join(fixed.chunks(1).map(|one| write(spec, one, entered)), "\n");
+    }
     let values_of = |name: &str, is_repeated: bool| -> Vec<&str> {
         let mut values = Vec::from_iter(fixed.iter().filter(|(of, _)| of == name).map(|(_, value)| value.as_str()));
         match entered.iter().find(|(of, _)| values.is_empty() && of == name) {

@@ -3,6 +3,8 @@
 //! A menu has one section for each subject. A replica, for example, has those of its broker, its partition and its
 //! topic.
 
+use replication::base::id::NodeId;
+use scenario::free_play::{PRODUCERS, merge_producers};
 use scenario::language::menu::MenuTarget;
 use scenario::language::registry::COMMANDS;
 use scenario::language::spec::{Presence, Spec};
@@ -12,8 +14,9 @@ use serde::{Deserialize, Serialize};
 use super::condition::{applies, process_state};
 use super::form::{Arguments, FormFieldView, arguments, fields, initial_values};
 use super::line::{LineTemplate, write};
-use super::{Context, Subject, clients, plain_board, undo};
+use super::{Context, Subject, clients, plain_board, sending, undo};
 use crate::board::Control;
+use crate::name;
 use crate::problem::fault::Faults;
 use crate::time::Clock;
 
@@ -150,6 +153,7 @@ pub fn menu(session: &Session, clock: Clock, target: &Target, faults: &Faults) -
     let context = Context { session, board: &board };
     let mut sections = match target {
         Target::Several { nodes } => vec![section_for_several(context, nodes)],
+        Target::Connection(connection) => vec![section_for_connection(context, connection)],
         _ => subjects(context, target).into_iter().map(|(kind, name)| section(context, kind, name)).collect(),
     };
     let (node, world) = (target.node().filter(|node| process_state(&board, node).is_some()), session.history().world());
@@ -185,6 +189,14 @@ impl Target {
 }
 
 impl Connection {
+    /// The same connection of another of free play's producers. `None` if neither end is one of those.
+    fn of_producer(&self, producer: &str) -> Option<Connection> {
+        let mut other = self.clone();
+        let end = other.to.iter_mut().chain([&mut other.from]).find(|end| PRODUCERS.contains(&end.as_str()))?;
+        *end = producer.into();
+        Some(other)
+    }
+
     /// As a story line names it: `b1-b2`, `b1>b2`, `b1>b2:fetch`, or `b1` for all its connections.
     fn name(&self) -> String {
         let Connection { from, to: Some(to), direction, traffic } = self else { return self.from.clone() };
@@ -223,8 +235,7 @@ fn subjects(context: Context<'_>, target: &Target) -> Vec<(MenuTarget, String)> 
         Target::Producer { node } => process(MenuTarget::Producer, node),
         Target::Consumer { node } => process(MenuTarget::Consumer, node),
         Target::Group { name } => vec![(MenuTarget::Group, name.clone())],
-        Target::Connection(connection) => vec![(MenuTarget::Connection, connection.name())],
-        Target::Several { .. } | Target::Message | Target::Parked => Vec::new(),
+        Target::Connection(_) | Target::Several { .. } | Target::Message | Target::Parked => Vec::new(),
     }
 }
 
@@ -237,6 +248,9 @@ fn peers(context: Context<'_>, node: &String) -> Vec<String> {
         peers.extend(clients);
     }
     peers.retain(|peer| peer != node);
+    if context.is_free_play() {
+        merge_producers(&mut peers);
+    }
     peers
 }
 
@@ -245,6 +259,26 @@ fn section(context: Context<'_>, kind: MenuTarget, name: String) -> MenuSection 
     let offered = COMMANDS.iter().filter(|spec| applies(context.board, spec, subject));
     let entries = offered.flat_map(|spec| entries(context, spec, subject)).collect();
     MenuSection { kind: kind.name(), name, entries }
+}
+
+/// The stage draws free play's producers as one. So a lasting change applies to the connections of all of them, and a
+/// command about the messages in flight to that of the producer in use.
+fn section_for_connection(context: Context<'_>, connection: &Connection) -> MenuSection {
+    let mut section = section(context, MenuTarget::Connection, connection.name());
+    let mut producers = context.producer_names();
+    producers.retain(|name| PRODUCERS.contains(&name.as_str()));
+    let in_use = sending::current_producer(context).map(|id| name::node(context.cluster(), NodeId::Client(id)));
+    for entry in section.entries.iter_mut().filter(|_| context.is_free_play()) {
+        let is_lasting = ["cut", "heal", "slow", "hold", "release"].contains(&entry.template.command.as_str());
+        let affected = producers.iter().filter(|name| is_lasting || in_use.as_ref() == Some(name));
+        let connections = affected.filter_map(|producer| connection.of_producer(producer));
+        let fixed_values = Vec::from_iter(connections.map(|it| ("connection".to_string(), it.name())));
+        if !fixed_values.is_empty() {
+            entry.template.fixed_values = fixed_values;
+            entry.line = super::line(&entry.template, &initial_values(&entry.fields)).unwrap_or_default();
+        }
+    }
+    section
 }
 
 /// Usually one entry, but one for each value if a required choice is all that is left to fill in.

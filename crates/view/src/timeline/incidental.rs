@@ -3,7 +3,9 @@
 //! Links and *What if …?* keep a run only as story text, so such a line is recognised by the lines that run at the same
 //! instant.
 
-use scenario::free_play::MAX_USUAL_DELAY;
+use std::mem::discriminant;
+
+use scenario::free_play::{MAX_USUAL_DELAY, PRODUCERS};
 use scenario::language::command::Command;
 use scenario::language::value::{LinksName, NodeName};
 use scenario::runner::ExecutedLine;
@@ -18,7 +20,15 @@ pub fn is_incidental(lines: &[ExecutedLine], index: usize) -> bool {
     let mut after = lines[index + 1..].iter().take_while(is_simultaneous).map(|it| main_command(&it.line));
     let sends = |command: &Command| matches!(command, Produce(_) | Rate { every: Some(_), .. });
     let is_one_client = |names: &[NodeName]| matches!(names, [NodeName::Client(_)]);
+    let is_stand_in =
+        |end: &&NodeName| matches!(end, NodeName::Client(name) if PRODUCERS[1..].contains(&name.as_str()));
+    let repeats_for_stand_in = |command: &Command| {
+        links(command).is_some_and(|it| ends(it).iter().any(is_stand_in))
+            && before.clone().next().is_some_and(|earlier| discriminant(earlier) == discriminant(command))
+    };
     match main_command(&lines[index].line) {
+        // What is done to a link of free play's producer is repeated for those with other acks.
+        command if repeats_for_stand_in(command) && is_free_play(lines) => true,
         // A new process is slowed down like the others, and a healed link gets its usual delay again.
         Slow { links, by } if *by <= MAX_USUAL_DELAY => {
             before.find(|it| !matches!(it, Slow { .. })).is_some_and(|it| match it {
