@@ -5,6 +5,7 @@
 //! `begin` line of the story (the scenario as text), which ends its set-up. A partition is *open* if the page shows its
 //! records. An *act* is something done to the cluster by the story or the user.
 
+pub mod ack_time;
 pub mod backlog;
 mod capacity;
 mod control;
@@ -130,6 +131,10 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub tapes: Option<tape::Tapes>,
+    /// For acks=1 and acks=all, once they have been used. Empty unless the viewport asks for records.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<ack_time::AckTime>>", optional))]
+    pub ack_times: Vec<ack_time::AckTime>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -485,6 +490,10 @@ pub struct RecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub mark: Option<RecordMark>,
+    /// The tally counts it as at risk.
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub is_at_risk: bool,
     #[serde(skip)]
     #[cfg_attr(test, ts(skip))]
     pub(crate) id: RecordId,
@@ -566,6 +575,14 @@ pub struct ConsumerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub read: Option<Vec<ReadView>>,
+    /// How many offsets it has passed without reading them, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub skipped: Option<i64>,
+    /// How many records it has read that it or its group had read before, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub repeated: Option<i64>,
     /// Absent while the process is running.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -30,6 +30,7 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::action::{self, Action, MenuView, Target};
 use crate::board::Board;
+use crate::board::ack_time::ack_times;
 use crate::board::metric::{MetricView, metrics};
 use crate::board::read::{add_capacity, add_deleted_partitions, add_racks, add_splits, board, remove_closed_clients};
 use crate::board::record_status::annotate;
@@ -208,6 +209,7 @@ impl SessionView {
             }
             annotate(&mut board, self.session.history(), self.clock, &viewport.brief_producers);
             problems.count_losses(&mut board, &world.cluster);
+            board.ack_times = ack_times(world, self.clock);
             board.sends = named_sends(&board.producers);
         }
         board

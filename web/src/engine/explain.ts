@@ -407,7 +407,11 @@ busyPartitions: Array<string>, brokers: Array<BrokerNotes>,
 /**
  * Those whose logs the viewport asks for.
  */
-partitions: Array<PartitionNotes>, clients: Array<ClientCard>, groups: Array<GroupCard>, 
+partitions: Array<PartitionNotes>, 
+/**
+ * The ISR of each of the board's tapes, in their order.
+ */
+tapeIsrs?: Array<Isr>, clients: Array<ClientCard>, groups: Array<GroupCard>, 
 /**
  * The controllers of a quorum.
  */
@@ -637,6 +641,10 @@ backlog: Array<Note>, recordSize?: Note, internals: Array<Note>, };
 
 export type RecordRun = { from: number, look: Look, 
 /**
+ * The tally counts them as at risk. Where acks is known to the reader, that replaces `look`.
+ */
+isAtRisk?: boolean, 
+/**
  * `lost` or `diverging`, if the leader's log lacks them. Where forecasts are shown, it replaces `look`.
  */
 doom?: Look, 
@@ -673,7 +681,11 @@ export type ClientKind = "producer" | "raw" | "consumer";
 
 export type Destination = { partition: string, broker: number | null, isOfSetUp: boolean, };
 
-export type ListedRecord = { name: string, look: Look, epoch: number | null, 
+export type ListedRecord = { name: string, look: Look, 
+/**
+ * The tally counts it as at risk. Where acks is known to the reader, that replaces `look`.
+ */
+isAtRisk?: boolean, epoch: number | null, 
 /**
  * What became of it, and when it is listed. The wordings are empty for a record that was simply read.
  */

@@ -77,7 +77,11 @@ tallyWithoutForecasts?: Tally,
 /**
  * Present if the viewport asks for records, and the page may draw this cluster's logs as tapes.
  */
-tapes?: Tapes, };
+tapes?: Tapes, 
+/**
+ * For acks=1 and acks=all, once they have been used. Empty unless the viewport asks for records.
+ */
+ackTimes?: Array<AckTime>, };
 
 export type ProblemView = { kind: ProblemKind, 
 /**
@@ -873,7 +877,15 @@ lost: number,
 /**
  * Kafka's name of the error with which a broker has last answered one of the records after `log_end`.
  */
-refusal?: string, };
+refusal?: string, 
+/**
+ * The ISR is large enough now, but won't be once the replicas with an `isr_exit` have left it.
+ */
+willBeUnderMinIsr?: boolean, 
+/**
+ * The name of the last record of `runs`, if that is the single record which the user has sent last.
+ */
+lastName?: string, };
 
 export type Rise = { position: number, time: number, records: number, };
 
@@ -889,7 +901,11 @@ isRepeat?: boolean,
 /**
  * Of the leader that appended them.
  */
-epoch: number | null, };
+epoch: number | null, 
+/**
+ * The ledger has them as lost. `state` is then what they were before.
+ */
+isLost?: boolean, };
 
 export type RecordState = "safe" | "waiting" | "atRisk" | "failed";
 
@@ -913,7 +929,51 @@ source: number | null,
 /**
  * A story keeps it from fetching.
  */
-isHeldBack?: boolean, };
+isHeldBack?: boolean, 
+/**
+ * Present if it has diverged, or lacks committed records.
+ */
+own?: LogEnd, 
+/**
+ * Present for 4 s after it has truncated its log.
+ */
+truncation?: TapeTruncation, isrExit?: IsrExit, 
+/**
+ * Like `Tape::last_name`, for the last record of this log.
+ */
+lastName?: string, };
+
+export type LogEnd = { 
+/**
+ * The offset that stood at the line when it left the tape.
+ */
+line: number, 
+/**
+ * The offset of the first record of `runs`.
+ */
+start: number, runs: Array<TapeRun>, };
+
+export type TapeTruncation = { position: number, time: number, 
+/**
+ * The records that it has removed.
+ */
+tail: LogEnd, };
+
+export type IsrExit = { 
+/**
+ * The time of the check that will remove it. None if its removal is waiting for the controller.
+ */
+at: number | null, };
+
+export type AckTime = { acks: '1' | 'all', 
+/**
+ * In µs, of its last 15 acknowledged records. Of two middle values it is the larger.
+ */
+median: number | null, 
+/**
+ * When its oldest record without a result was sent, once that has waited for 2 s.
+ */
+waitingSince: number | null, };
 
 export type ProducerTally = { safe: number, atRisk: number, lost: number, };
 
@@ -981,6 +1041,14 @@ export type ConsumerView = { node: string, isolation: string, partitions: Array<
  * For each open partition, in the order read: its newest records and older ones that are marked.
  */
 read?: Array<ReadView>, 
+/**
+ * How many offsets it has passed without reading them, if any.
+ */
+skipped?: number, 
+/**
+ * How many records it has read that it or its group had read before, if any.
+ */
+repeated?: number, 
 /**
  * Absent while the process is running.
  */
@@ -1770,7 +1838,8 @@ replacedBy: Array<string>, };
 
 export type LineTemplate = { command: string, 
 /**
- * Pairs of an argument's name and its value. A repeated argument has a pair for each value.
+ * Pairs of an argument's name and its value. A repeated argument has a pair for each value. A command takes
+ * only one connection, so several of those give a line each.
  */
 fixedValues: Array<[string, string]>, };
 

@@ -63,6 +63,10 @@ pub struct Destination {
 pub struct ListedRecord {
     pub name: String,
     pub look: Look,
+    /// The tally counts it as at risk. Where acks is known to the reader, that replaces `look`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_at_risk: bool,
     pub epoch: Option<i32>,
     /// What became of it, and when it is listed. The wordings are empty for a record that was simply read.
     pub result: Note,
@@ -175,6 +179,7 @@ fn sent_record(record: &SentRecordView) -> ListedRecord {
     ListedRecord {
         name: record.name.clone(),
         look,
+        is_at_risk: record.is_at_risk && look != Look::Anomalous,
         epoch: record.epoch,
         result: Note::new(result_look, 0, wording),
         error: record.error.clone().or(refusal.map(String::from)),

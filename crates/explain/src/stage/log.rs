@@ -11,10 +11,15 @@ use crate::label::{Wording, joined, key_of, verbatim};
 
 /// The state of the records from an offset up to that of the next run.
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RecordRun {
     pub from: i64,
     pub look: Look,
+    /// The tally counts them as at risk. Where acks is known to the reader, that replaces `look`.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_at_risk: bool,
     /// `lost` or `diverging`, if the leader's log lacks them. Where forecasts are shown, it replaces `look`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -60,8 +65,10 @@ pub(super) fn runs(replica: Replica<'_>) -> Vec<RecordRun> {
     let mut runs: Vec<RecordRun> = Vec::new();
     for record in &replica.view.records {
         let (look, doom, label) = (look(replica, record), doom(replica, record), cell_label(replica.view, record));
-        if runs.last().is_none_or(|last| (last.look, last.doom, &last.label) != (look, doom, &label)) {
-            runs.push(RecordRun { from: record.offset, look, doom, label });
+        let is_at_risk = record.is_at_risk && matches!(look, Look::Committed | Look::Uncommitted | Look::Dormant);
+        if runs.last().is_none_or(|it| (it.look, it.is_at_risk, it.doom, &it.label) != (look, is_at_risk, doom, &label))
+        {
+            runs.push(RecordRun { from: record.offset, look, is_at_risk, doom, label });
         }
     }
     runs

@@ -57,6 +57,10 @@ pub struct Stage {
     pub brokers: Vec<BrokerNotes>,
     /// Those whose logs the viewport asks for.
     pub partitions: Vec<PartitionNotes>,
+    /// The ISR of each of the board's tapes, in their order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(test, ts(as = "Option<Vec<Isr>>", optional))]
+    pub tape_isrs: Vec<Isr>,
     pub clients: Vec<ClientCard>,
     pub groups: Vec<GroupCard>,
     /// The controllers of a quorum.
@@ -79,10 +83,13 @@ fn describe(view: &SessionView, board: &Board, viewport: &Viewport) -> Stage {
     let cluster = &view.session().history().world().cluster;
     let is_busy = |it: &&PartitionView| board.topics.is_empty() && it.replicas.iter().any(|it| it.log_end_offset > 0);
     let open = board.partitions.iter().filter(|partition| viewport.open_partitions.contains(&partition.name));
+    let tapes = board.tapes.iter().flat_map(|tapes| &tapes.partitions);
+    let with_tapes = tapes.filter_map(|tape| board.partitions.iter().find(|it| it.name == tape.partition));
     Stage {
         busy_partitions: board.partitions.iter().filter(is_busy).map(|partition| partition.name.clone()).collect(),
         brokers: board.brokers.iter().map(|broker| broker::describe(cluster, board, broker)).collect(),
         partitions: open.map(|partition| partition::describe(cluster, board, partition)).collect(),
+        tape_isrs: with_tapes.map(partition::isr).collect(),
         clients: client::cards(view.session(), board),
         groups: board.groups.iter().flatten().map(|group| group::card(board, group)).collect(),
         voters: quorum::voters(board),

@@ -138,7 +138,7 @@ fn lags(board: &Board, partition: &PartitionView) -> Vec<Lag> {
         .collect()
 }
 
-fn isr(partition: &PartitionView) -> Isr {
+pub(super) fn isr(partition: &PartitionView) -> Isr {
     let mut brokers = partition.assigned.clone();
     let rank = |broker: &i32| match (partition.isr.contains(broker), partition.elr.contains(broker)) {
         (true, _) => 0,

@@ -36,6 +36,7 @@ use replication::partition::{Leader, Partition, Role};
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::{Cluster, Slot};
 use simulation::ground_truth::GroundTruth;
+use simulation::ground_truth::delivery::Irregularity;
 use simulation::network::{Condition, Path};
 
 pub use self::capacity::{add_capacity, disk, has_halted};
@@ -72,7 +73,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         stalled_count: None,
         topics,
         producers: reader.producers(truth),
-        consumers: reader.consumers(),
+        consumers: reader.consumers(truth),
         messages: messages(cluster, clock, viewport, &reader.visible),
         parked: reader.parked(),
         links: reader.links(),
@@ -92,6 +93,7 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
         sends: Vec::new(),
         tally: None,
         tapes: None,
+        ack_times: Vec::new(),
         tally_without_forecasts: None,
     };
     if cluster.has_groups() {
@@ -415,6 +417,7 @@ impl BoardReader<'_> {
             diverges: diverges_at.is_some_and(|first| offset >= first),
             name: None,
             mark: None,
+            is_at_risk: false,
             size: record.payload.value_size(),
             cleaned: batch.cleaning_at(Offset(offset)).map(|why| why.name()),
             id: record.id,
@@ -478,7 +481,7 @@ impl BoardReader<'_> {
         views
     }
 
-    fn consumers(&self) -> Vec<ConsumerView> {
+    fn consumers(&self, truth: &GroundTruth) -> Vec<ConsumerView> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
             let ProcessConfig::Consumer(config) = &slot.config.process else { continue };
@@ -494,6 +497,10 @@ impl BoardReader<'_> {
                     });
                 }
             }
+            let count = |is_skip: bool| {
+                let own = truth.deliveries.irregular.iter().filter(|it| Some(it.consumer) == id.client());
+                own.filter(|it| (it.kind == Irregularity::Skipped) == is_skip).map(|it| it.count).reduce(|a, b| a + b)
+            };
             views.push(ConsumerView {
                 node: name::node(self.cluster, *id),
                 isolation: match config.isolation {
@@ -502,6 +509,8 @@ impl BoardReader<'_> {
                 },
                 partitions,
                 read: None,
+                skipped: count(true),
+                repeated: count(false),
                 state: client_state(slot),
             });
         }

@@ -62,6 +62,10 @@ pub struct SentRecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub safety: Option<Safety>,
+    /// The tally counts it as at risk.
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub is_at_risk: bool,
     /// `open`, `committed` or `aborted`, by the markers in the leader's log. Absent outside transactions.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

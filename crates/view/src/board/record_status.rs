@@ -88,15 +88,19 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock, brief_produc
             }
             continue;
         }
+        partition.committed = outcome::committed(world, &reader.ledger, id);
+        // Most records are committed and on a follower too, and need not be looked up.
+        let followers = partition.replicas.iter().filter(|it| partition.leader.is_some() && !it.is_recorded_leader);
+        let safe_below = followers.map(|it| it.diverges_at.unwrap_or(it.log_end_offset)).max().min(partition.committed);
         for replica in &mut partition.replicas {
             let Some(log) = cluster.log(BrokerId(replica.broker), id) else { continue };
             replica.cut = reader.truncated_records(BrokerId(replica.broker), id, log);
             for record in &mut replica.records {
                 record.name = reader.names.with_key(record.id, record.key.as_deref());
                 record.mark = reader.mark_in(log, record.id, record.diverges || partition.leader.is_none());
+                record.is_at_risk = Some(record.offset) >= safe_below && reader.is_at_risk(record.id);
             }
         }
-        partition.committed = outcome::committed(world, &reader.ledger, id);
         partition.refused = outcome::latest_refusal(world, &reader.names, id, &partition.replicas);
         let lost = lost_records(&world.truth, &lost, id);
         let view =
@@ -187,6 +191,10 @@ impl<'a> StatusReader<'a> {
         let batch = self.world.truth.record(id)?.1?;
         let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
         if is_lost { Some(RecordMark::Lost) } else { self.retry_mark(log, &batch) }
+    }
+
+    fn is_at_risk(&self, id: RecordId) -> bool {
+        self.world.truth.record(id).and_then(|(_, batch)| batch).is_some_and(|it| tally::is_at_risk(&self.ledger, &it))
     }
 
     /// The mark of a batch in its producer's list.
@@ -289,6 +297,7 @@ impl<'a> StatusReader<'a> {
                 attempts: batch.map_or(0, |batch| batch.attempts),
                 mark: batch.and_then(|batch| self.mark(batch)),
                 safety: batch.and_then(|batch| outcome::safety(&self.ledger, batch)),
+                is_at_risk: self.is_at_risk(id),
                 transaction: batch.and_then(|batch| self.ledger.transaction(batch)).map(|outcome| outcome.name()),
                 partition: batch
                     .and_then(|batch| batch.partition)

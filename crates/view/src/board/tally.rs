@@ -186,6 +186,13 @@ fn series_of(ledger: &Ledger<'_>, batch: &BatchTruth) -> Option<(TopicPartition,
     (is_final && is_outcome_known).then_some((partition, append.epoch, transaction == Some(Outcome::Aborted)))
 }
 
+/// Whether a batch's records are among `RecordStates::at_risk`.
+pub(super) fn is_at_risk(ledger: &Ledger<'_>, batch: &BatchTruth) -> bool {
+    let mut tally = Tally::default();
+    Standing::of(ledger, batch).add(1, &mut tally);
+    tally.states.at_risk > 0
+}
+
 impl Standing {
     fn of(ledger: &Ledger<'_>, batch: &BatchTruth) -> Standing {
         let transaction = ledger.transaction(batch);

@@ -6,12 +6,15 @@
 mod log;
 mod pending;
 mod read;
+mod replica;
 mod stall;
 
 use serde::Serialize;
 
+pub(super) use self::pending::held_batches;
 pub(crate) use self::read::add_tapes;
 pub(crate) use self::stall::add_stalls;
+use super::isr_exit::IsrExit;
 
 /// The tapes of a cluster that is small enough to show them all.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -50,6 +53,14 @@ pub struct Tape {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub refusal: Option<&'static str>,
+    /// The ISR is large enough now, but won't be once the replicas with an `isr_exit` have left it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub will_be_under_min_isr: bool,
+    /// The name of the last record of `runs`, if that is the single record which the user has sent last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub last_name: Option<String>,
 }
 
 /// A step that has committed records.
@@ -76,6 +87,18 @@ pub struct TapeRun {
     pub is_repeat: bool,
     /// Of the leader that appended them.
     pub epoch: Option<i32>,
+    /// The ledger has them as lost. `state` is then what they were before.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(test, ts(as = "Option<bool>", optional))]
+    pub is_lost: bool,
+}
+
+impl TapeRun {
+    /// Records that the leader's log does not have.
+    fn off_the_log(records: i64, state: RecordState) -> TapeRun {
+        let is_acknowledged_early = state == RecordState::AtRisk;
+        TapeRun { records, state, is_acknowledged_early, is_repeat: false, epoch: None, is_lost: false }
+    }
 }
 
 /// See `RecordStates`, which counts them.
@@ -89,7 +112,7 @@ pub enum RecordState {
     Failed,
 }
 
-#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Serialize, Clone, PartialEq, Eq, Debug, Default)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TapeReplica {
@@ -106,4 +129,39 @@ pub struct TapeReplica {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(test, ts(as = "Option<bool>", optional))]
     pub is_held_back: bool,
+    /// Present if it has diverged, or lacks committed records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub own: Option<LogEnd>,
+    /// Present for 4 s after it has truncated its log.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub truncation: Option<TapeTruncation>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub isr_exit: Option<IsrExit>,
+    /// Like `Tape::last_name`, for the last record of this log.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub last_name: Option<String>,
+}
+
+/// The last records of a log that no longer moves with the tape.
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LogEnd {
+    /// The offset that stood at the line when it left the tape.
+    pub line: i64,
+    /// The offset of the first record of `runs`.
+    pub start: i64,
+    pub runs: Vec<TapeRun>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct TapeTruncation {
+    pub position: u64,
+    pub time: i64,
+    /// The records that it has removed.
+    pub tail: LogEnd,
 }

@@ -195,3 +195,42 @@ fn only_a_small_cluster_of_plain_logs_has_tapes() {
         assert_eq!(board.tapes.map(|tapes| tapes.is_busy), expected, "{story}");
     }
 }
+
+/// With Kafka's defaults, a session ends 9 s after the last heartbeat, which is at most 2 s old, and is checked every
+/// 1.125 s. A follower may lag for 30 s, which is checked every 15 s.
+#[test]
+fn a_follower_leaves_the_isr_when_its_countdown_ends() {
+    for (fault, seconds) in [("crash b3", 7..11), ("isolate b3", 7..11), ("cut b1-b3", 29..46)] {
+        let mut view = busy("all", &format!("{fault}\nrun {}s", seconds.end));
+        let mut board_at = |time| {
+            let position = view.position_at(time).position;
+            view.board(position, &Viewport::default())
+        };
+        let exits = Vec::from_iter(tapes(&board_at(6_500_000))[0].replicas.iter().map(|it| it.isr_exit?.at));
+        let [None, None, Some(at)] = exits[..] else { panic!("{fault}: {exits:?}") };
+        assert!(seconds.contains(&(at / 1_000_000 - 4)), "{fault}: {at}");
+        assert_eq!([at - 1, at + 50_000].map(|time| board_at(time).partitions[0].isr.len()), [3, 2], "{fault}");
+    }
+}
+
+#[test]
+fn a_countdown_is_only_for_a_replica_that_will_leave() {
+    let exits = |lines| {
+        let board = last_board(&mut busy("1", lines));
+        let tape = &tapes(&board)[0];
+        let exits = tape.replicas.iter().filter_map(|it| Some((it.broker, it.isr_exit?.at.is_some())));
+        (Vec::from_iter(exits), tape.will_be_under_min_isr)
+    };
+    assert_eq!(exits("slow b1-b3 by=1500ms\nrun 8s"), (vec![], false));
+    assert_eq!(exits("isolate b1\nrun 5s"), (vec![(1, true)], false));
+    assert_eq!(exits("cut b1-b2\ncut b1-b3\nrun 5s"), (vec![(2, true), (3, true)], true));
+    // Only the controller can change an ISR.
+    assert_eq!(exits("crash c1\ncut b1-b3\nrun 46s"), (vec![(3, false)], false));
+}
+
+#[test]
+fn acks_1_takes_one_round_trip_and_acks_all_also_one_to_the_followers() {
+    let [one, all] = ["1", "all"].map(|acks| last_board(&mut busy(acks, "")).ack_times[0].median.unwrap());
+    assert!((160_000..180_000).contains(&one) && all > 160_000 + 360_000, "{one} {all}");
+    assert_eq!(last_board(&mut busy("0", "")).ack_times, []);
+}

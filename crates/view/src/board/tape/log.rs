@@ -17,6 +17,8 @@ const SEARCHED_BATCHES: usize = 256;
 pub(super) struct LeaderLog<'a> {
     ledger: &'a Ledger<'a>,
     pub broker: BrokerId,
+    /// No leader acts, so this is the log of another replica: see `stand_in`.
+    pub is_stand_in: bool,
     pub log: &'a Log,
     /// See `Tape::line`.
     pub line: Offset,
@@ -39,8 +41,9 @@ impl<'a> LeaderLog<'a> {
         let broker = acting.as_ref().map(|(broker, _)| *broker).or_else(|| stand_in(ledger, partition, truth))?;
         let log = ledger.world.cluster.log(broker, partition)?;
         let highest = truth.true_high_watermark.min(log.log_end_offset());
+        let is_stand_in = acting.is_none();
         let high_watermark = acting.map_or(highest, |(_, leader)| leader.high_watermark);
-        let mut found = LeaderLog { ledger, broker, log, line: high_watermark, high_watermark };
+        let mut found = LeaderLog { ledger, broker, is_stand_in, log, line: high_watermark, high_watermark };
         // A new leader has yet to learn that its predecessor committed some more. After a loss of committed records,
         // others have their offsets, so each batch is asked.
         for batch in log.batches_from(high_watermark).take_while(|batch| batch.next_offset() <= highest) {

@@ -5,6 +5,7 @@ use replication::base::id::TopicPartition;
 use replication::base::map::Map;
 use replication::client::producer::batch::ProducerBatch;
 use replication::node::Node;
+use simulation::cluster::Slot;
 use simulation::ground_truth::appends;
 use simulation::world::World;
 
@@ -19,7 +20,7 @@ pub(super) struct Pending {
 /// For each of these partitions that has any.
 pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) -> Map<TopicPartition, Pending> {
     let mut all = Map::<TopicPartition, Pending>::new();
-    for batch in held_batches(world) {
+    for batch in world.cluster.slots.values().flat_map(|slot| held_batches(slot)) {
         let (Some(leader), Some(first)) = (logs.get(&batch.partition), batch.records().first()) else { continue };
         let Some((_, truth)) = world.truth.record(first.id) else { continue };
         let is_at = |offset| leader.log.batch_at(offset).is_some_and(|stored| stored.records[0].id == first.id);
@@ -33,13 +34,10 @@ pub(super) fn pending(world: &World, logs: &Map<TopicPartition, LeaderLog<'_>>) 
     all
 }
 
-/// The batches that are in flight or in an accumulator.
-fn held_batches(world: &World) -> impl Iterator<Item = &ProducerBatch> {
-    let producers = world.cluster.slots.values().filter_map(|slot| match slot.node()? {
-        Node::Producer(producer) => Some(producer),
-        _ => None,
-    });
-    producers.flat_map(|producer| {
+/// The batches that a process has in flight or in its accumulator, if it is a producer.
+pub(crate) fn held_batches(slot: &Slot) -> impl Iterator<Item = &ProducerBatch> {
+    let producer = if let Some(Node::Producer(producer)) = slot.node() { Some(producer) } else { None };
+    producer.into_iter().flat_map(|producer| {
         let queued = producer.accumulator().queues().values().flat_map(|queue| &queue.batches);
         producer.in_flight().flat_map(|(_, _, batches)| batches).chain(queued).filter(|batch| !batch.is_done)
     })

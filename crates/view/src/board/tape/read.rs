@@ -1,24 +1,25 @@
 //! Decides whether a board has tapes, and reads them.
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
+use replication::log::log::Log;
 use replication::log::record_batch::RecordBatch;
-use replication::partition::Role;
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
 use simulation::ground_truth::{Append, appends};
 use simulation::ledger::{Fate, Ledger};
+use simulation::world::World;
 
 use super::log::LeaderLog;
 use super::pending::{Pending, pending};
 use super::{RecordState, Rise, Tape, TapeReplica, TapeRun, Tapes};
-use crate::board::read::diverges_at;
 use crate::board::tally::OffTheLog;
 use crate::board::{Board, PartitionView};
-use crate::process::as_broker;
+use crate::record::name::Names;
+use crate::steady;
 use crate::time::Clock;
 
 /// The most brokers, and the most partitions, that the page draws as tapes.
@@ -26,7 +27,7 @@ const MAX_SIZE: usize = 8;
 /// The page has lettered columns for this many partitions.
 const LETTERED_COLUMNS: usize = 3;
 /// The records whose state is read, before and after the line. The widest tape shows fewer.
-const REACH: (i64, i64) = (48, 128);
+pub(super) const REACH: (i64, i64) = (48, 128);
 const RISES: usize = 12;
 /// A line that sends at least this many records, ten or more a second, makes the logs busy.
 const BUSY_RECORDS: i64 = 100;
@@ -50,17 +51,13 @@ pub(crate) fn add_tapes(board: &mut Board, session: &Session, off_log: &Map<Topi
             logs.insert(id, log);
         }
     }
-    let pending = pending(world, &logs);
+    let (pending, named) = (pending(world, &logs), named_record(session));
     let tape = |view: &PartitionView| {
         let id = id_of(view)?;
         let Some(leader) = logs.get(&id) else { return Some(blank_tape(view)) };
         let (pending, off_log) = (pending.get(&id).copied(), off_log.get(&id).copied());
-        Some(TapeReader { ledger: &ledger, id, leader }.tape(
-            view,
-            pending.unwrap_or_default(),
-            off_log.unwrap_or_default(),
-            clock,
-        ))
+        let reader = TapeReader { ledger: &ledger, id, leader, clock, named: named.as_ref() };
+        Some(reader.tape(view, pending.unwrap_or_default(), off_log.unwrap_or_default()))
     };
     board.tapes = Some(Tapes { is_busy, partitions: user_partitions(board).filter_map(tape).collect() });
 }
@@ -98,35 +95,50 @@ fn may_outgrow_columns(session: &Session) -> bool {
 
 /// That of a partition whose logs no broker has yet, or has any more.
 fn blank_tape(view: &PartitionView) -> Tape {
-    let replica = |&broker| TapeReplica { broker, end: 0, diverged: 0, lost: 0, source: None, is_held_back: false };
+    let replica = |&broker| TapeReplica { broker, ..TapeReplica::default() };
     Tape { partition: view.name.clone(), replicas: view.assigned.iter().map(replica).collect(), ..Tape::default() }
 }
 
-struct TapeReader<'a> {
-    ledger: &'a Ledger<'a>,
-    id: TopicPartition,
-    leader: &'a LeaderLog<'a>,
+/// The record that the captions follow, and its name: the user's last, unless records have been streamed since.
+fn named_record(session: &Session) -> Option<(RecordId, String)> {
+    let history = session.history();
+    let World { cluster, truth } = history.world();
+    let is_send = |act: &&ExecutedLine| matches!(act.line.command, Command::Produce(_) | Command::Rate { .. });
+    let act = steady::earlier_acts(session).take_while(|act| act.is_user_action).find(is_send)?;
+    let Command::Produce(produce) = &act.line.command else { return None };
+    let producer = cluster.client_named(&produce.from.name)?;
+    let id = RecordId { producer, n: truth.senders.get(&producer)?.records.len().checked_sub(1)? as u32 };
+    (produce.every.is_none() && steady::sender(cluster).is_none()).then(|| (id, Names::new(history).of(id)))
+}
+
+pub(super) struct TapeReader<'a> {
+    pub ledger: &'a Ledger<'a>,
+    pub id: TopicPartition,
+    pub leader: &'a LeaderLog<'a>,
+    pub clock: Clock,
+    named: Option<&'a (RecordId, String)>,
 }
 
 impl TapeReader<'_> {
-    fn tape(&self, view: &PartitionView, pending: Pending, off_log: OffTheLog, clock: Clock) -> Tape {
+    fn tape(&self, view: &PartitionView, pending: Pending, off_log: OffTheLog) -> Tape {
         let LeaderLog { log, line, high_watermark, broker: leader, .. } = *self.leader;
         let replicas = Vec::from_iter(view.assigned.iter().map(|broker| self.replica(BrokerId(*broker))));
         let copied = replicas.iter().filter(|it| it.broker != leader.0).map(|it| it.end).max().unwrap_or(0);
         let start = (line + -REACH.0).max(log.log_start_offset());
         let mut runs = self.runs(start, Offset(copied));
         // With acks=0 a record counts as acknowledged once it is sent.
-        for (records, state) in [(off_log.at_risk.into(), RecordState::AtRisk), (pending.records, RecordState::Waiting)]
-        {
-            let is_acknowledged_early = state == RecordState::AtRisk;
-            push(&mut runs, TapeRun { records, state, is_acknowledged_early, is_repeat: false, epoch: None });
-        }
+        push(&mut runs, TapeRun::off_the_log(off_log.at_risk.into(), RecordState::AtRisk));
+        push(&mut runs, TapeRun::off_the_log(pending.records, RecordState::Waiting));
+        let has_pending = pending.records > 0 || off_log.at_risk > 0;
+        let staying = view.isr.len() - replicas.iter().filter(|it| it.isr_exit.is_some()).count();
         let commits = self.leader.commits(RISES).into_iter();
         Tape {
             partition: view.name.clone(),
             line: line.0,
             high_watermark: high_watermark.0,
-            rises: commits.map(|it| Rise { position: it.step, time: clock.time(it.at), records: it.records }).collect(),
+            rises: commits
+                .map(|it| Rise { position: it.step, time: self.clock.time(it.at), records: it.records })
+                .collect(),
             start: start.0,
             log_end: log.log_end_offset().0,
             copied,
@@ -134,25 +146,23 @@ impl TapeReader<'_> {
             replicas,
             lost: off_log.lost,
             refusal: pending.refusal,
+            will_be_under_min_isr: !view.under_min_isr
+                && staying < view.isr.len().min(view.effective_min_insync_replicas as usize),
+            last_name: if has_pending { self.name_of_pending() } else { self.name_of_last(log) },
         }
     }
 
-    fn replica(&self, broker: BrokerId) -> TapeReplica {
-        let cluster = &self.ledger.world.cluster;
-        let slot = cluster.slot(NodeId::Broker(broker));
-        let hosted = slot.and_then(as_broker).and_then(|it| it.partitions.get(&self.id));
-        let is_held_back = slot.is_some_and(|slot| slot.disk.held_back.contains(&self.id));
-        let source = hosted.and_then(|hosted| match &hosted.role {
-            Role::Follower(follower) => follower.leader.map(|leader| leader.0),
-            Role::Leader(_) => None,
-        });
-        let mut replica = TapeReplica { broker: broker.0, end: 0, diverged: 0, lost: 0, source, is_held_back };
-        let Some(log) = cluster.log(broker, self.id) else { return replica };
-        let end = diverges_at(log, self.leader.log).unwrap_or(log.log_end_offset());
-        (replica.end, replica.diverged) = (end.0, log.log_end_offset().0 - end.0);
-        let tail = log.batches_from(end).filter_map(|batch| self.leader.truth_of(batch));
-        replica.lost = tail.filter(|batch| self.ledger.fate(batch) == Fate::Lost).map(|batch| batch.records).sum();
-        replica
+    /// The name of a log's last record, if it is the one that the captions follow.
+    pub(super) fn name_of_last(&self, log: &Log) -> Option<String> {
+        let (id, name) = self.named?;
+        (log.batch_at(log.log_end_offset() + -1)?.records.last()?.id == *id).then(|| name.clone())
+    }
+
+    /// The name of that record while it is on its way to this partition's leader.
+    fn name_of_pending(&self) -> Option<String> {
+        let (id, name) = self.named?;
+        let batch = self.ledger.world.truth.record(*id)?.1?;
+        (batch.partition == Some(self.id) && self.ledger.fate(&batch) == Fate::Waiting).then(|| name.clone())
     }
 
     /// The leader's records from `start` on. The middle of a long backlog is not read, and joins the run before it.
@@ -173,7 +183,7 @@ impl TapeReader<'_> {
         runs
     }
 
-    fn run_of(&self, batch: &RecordBatch, copied: Offset) -> TapeRun {
+    pub(super) fn run_of(&self, batch: &RecordBatch, copied: Offset) -> TapeRun {
         let truth = self.leader.truth_of(batch);
         let truth = truth.as_deref();
         let acknowledged = truth.filter(|it| self.ledger.is_acknowledged(it)).and_then(|it| it.result);
@@ -194,11 +204,12 @@ impl TapeReader<'_> {
             is_acknowledged_early: acknowledged.is_some_and(|it| committed.is_none_or(|(_, step)| it.step < step)),
             is_repeat: truth.is_some_and(|it| !it.repeated_appends.is_empty() && appends(it).any(is_earlier_copy)),
             epoch: Some(batch.leader_epoch.0),
+            is_lost: self.leader.is_stand_in && truth.is_some_and(|it| self.ledger.fate(it) == Fate::Lost),
         }
     }
 }
 
-fn push(runs: &mut Vec<TapeRun>, run: TapeRun) {
+pub(super) fn push(runs: &mut Vec<TapeRun>, run: TapeRun) {
     match runs.last_mut() {
         _ if run.records <= 0 => {}
         Some(last) if TapeRun { records: run.records, ..*last } == run => last.records += run.records,

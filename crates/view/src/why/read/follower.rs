@@ -16,6 +16,7 @@ use replication::message::{Connection, Purpose};
 use simulation::cluster::Slot;
 
 use super::{Chain, ChainExt, WhyContext, maybe, one};
+use crate::time::first_after;
 use crate::why::capacity::CapacityFact;
 use crate::why::{Cause, Fact};
 
@@ -206,15 +207,6 @@ impl WhyContext<'_> {
         let next = slot.timers.get(&Timer::IsrExpiration)?.at;
         Some((lag_ends, first_after(next, Micros(max_lag.0 / 2), lag_ends)))
     }
-}
-
-/// The first time after `time` of a periodic check that is next due at `next`.
-fn first_after(next: SimTime, period: Micros, time: SimTime) -> SimTime {
-    let overdue_micros = time.since(next).0;
-    if next > time {
-        return next;
-    }
-    next + Micros((overdue_micros / period.0.max(1) + 1) * period.0)
 }
 
 pub(super) fn fetch_connection(follower: BrokerId, leader: BrokerId) -> Connection {
