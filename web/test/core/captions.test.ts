@@ -32,17 +32,16 @@ describe('free play', () => {
     expect(Math.min(...durations), String([...shownMs])).toBeGreaterThanOrEqual(2000);
   });
 
-  it('suggests a failover, a loss and a refusal, and Start over undoes it all', async () => {
+  it('suggests a failover, steady sending and a loss, and Start over undoes it all', async () => {
     const page = await openFreePlay({ reducedMotion: false });
     await sendRecord(page);
     for (const [suggestion, told] of [
       ['crash the leader', 'Broker 2 is now the leader.'],
       ['start broker 1 again', 'Broker 1 is back in sync.'],
-      ['risk a record with acks=1', 'Only broker 2 has record E.'],
-      ['crash the leader now', 'Broker 1 is now the leader. Record E is lost.'],
-      ['start broker 2 again', 'Broker 2 has truncated the records no other broker had.'],
-      ['crash the followers', 'Brokers 2 and 3 are no longer in sync.'],
-      ['send with acks=all', 'The write was rejected because too few replicas are in sync.'],
+      ['keep sending with acks=all', 'The producer is sending'],
+      ['switch to acks=1', 'The producer is sending'],
+      ['crash the leader now', 'records are lost.'],
+      ['start broker 2 again', 'Broker 2 is back'],
     ] as const) {
       await page.until(() => page.buttons('.caption').includes(`Try: ${suggestion}`));
       await page.press(`Try: ${suggestion}`);

@@ -96,20 +96,19 @@ test('the lists of Internals are in their tab, and stay beside what is selected 
     assert.equal(await page.locator('.side .st-internals [role=button][tabindex="0"]').count(), 1);
   }));
 
-test('a suggested loss moves the choice of acks, is named on the time line, and shows no internal name', () =>
+test('a suggested loss is named on the time line, and shows no internal name', () =>
   inFreePlay(async (page) => {
     await control(page, 'Send a record').click();
-    for (const what of [
-      'crash the leader',
-      'start broker 1 again',
-      'risk a record with acks=1',
-      'crash the leader now',
-    ]) {
+    for (const what of ['crash the leader', 'start broker 1 again', 'crash the leader now']) {
+      if (what === 'crash the leader now') {
+        await playUntil(page, control(page, 'Try: keep sending with acks=all'));
+        await page.getByRole('radio', { name: /acks=1/ }).check();
+        await control(page, 'Send a record').click();
+      }
       await playUntil(page, control(page, `Try: ${what}`));
       await control(page, `Try: ${what}`).click();
     }
     await playUntil(page, headline(page, 'Record E is lost.'));
-    assert.ok(await page.getByRole('radio', { name: /acks=1/ }).isChecked());
     const shown = await names(page).allTextContents();
     for (const name of ['D sent', 'broker 1 crashed', 'E sent, lost'])
       assert.ok(shown.includes(name), `${name} in ${shown}`);

@@ -267,14 +267,13 @@ it('along the suggestions, the choice of acks, the arrow and the caption agree w
   const startOneOf = (ids: string) => expect.stringMatching(new RegExp(`^start broker [${ids}] again$`));
   expect(await followSuggestions(store, (words) => words === 'a story', check)).toEqual([
     ...['crash the leader', 'start broker 1 again'],
-    ...['risk a record with acks=1', 'crash the leader now', 'start broker 2 again'],
-    ...['crash the followers', 'send with acks=all', startOneOf('23'), startOneOf('23')],
+    ...['keep sending with acks=all', 'switch to acks=1', 'crash the leader now', 'start broker 2 again'],
     ...['a busy cluster', 'keep sending with acks=all', 'crash broker 1', 'start broker 1 again'],
     ...['switch to acks=1', 'crash a leader', startOneOf('23')],
     ...['six brokers in three racks', 'keep sending with acks=all', 'take rack a down'],
     ...['start rack a again', 'switch to acks=1', 'crash a leader', startOneOf('1-6')],
   ]);
-  expect([...arrowsChecked].sort()).toEqual(['single 1', 'single all', 'steady 1', 'steady all']);
+  expect([...arrowsChecked].sort()).toEqual(['single all', 'steady 1', 'steady all']);
 });
 
 it('sends steadily in real time, with the acks that is chosen, and undoes each press', () => {

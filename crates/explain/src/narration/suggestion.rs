@@ -1,6 +1,6 @@
 //! What is worth trying next in free play, where the user acts without a story to follow: the fix of the worst open
-//! problem, or else the next step of the *tour*. The tour shows a failover, a lost record and a refusal, and then leads on
-//! to the busier clusters (`steady`). Each suggestion has a trial: it is run on a clone of the world, and offered only if
+//! problem, or else the next step of the *tour*. The tour shows one record and a failover, and then leads on to
+//! steady sending and a loss (`steady`). Each suggestion has a trial: it is run on a clone of the world, and offered only if
 //! it reaches its goal there.
 
 mod steady;
@@ -119,8 +119,8 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
     })?
 }
 
-/// Suggests the first of these that the user has not seen yet: a send, a failover, a lost record, an ISR of one. After
-/// those it points to the next cluster, or to the stories.
+/// Suggests the first of these that the user has not seen yet: a send, a failover, steady sending, and if that is
+/// switched off again, a lost record and an ISR of one. After those it points to the next cluster, or to the stories.
 fn next_lesson(
     view: &SessionView,
     situation: &Situation<'_>,
@@ -142,6 +142,7 @@ fn next_lesson(
         found =
             suggest_line(situation, message!("narration-try-crash", name), format!("crash {leader}"), &has_failed_over);
     }
+    found = found.or_else(|| steady::start(view));
     if found.is_none() && situation.problems.losses.is_empty() {
         let is_at_risk = |world: &World, _: &Step, record| {
             let is_acknowledged =

@@ -1,10 +1,11 @@
-//! The suggestions for a cluster with several partitions. Followed one after another, they start steady sending, crash a
-//! leader under acks=all and then under acks=1, and take a rack down.
+//! The suggestions that lead through steady sending. Followed one after another, they start it, crash a leader under
+//! acks=all unless the user has seen a failover, crash one under acks=1, and take a rack down.
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
+use scenario::runner::ExecutedLine;
 use simulation::act::Act;
 use simulation::event::Step;
 use simulation::ground_truth::BatchTruth;
@@ -23,24 +24,28 @@ use crate::narration::situation::Situation;
 const SEARCHED_STEPS: usize = 400;
 const SEARCHED_BATCHES: usize = 8;
 
-/// Suggests steady sending, if free play has several partitions and the user has not tried it.
+/// Free play with several partitions begins with steady sending.
 pub fn first(view: &SessionView) -> Option<Suggestion> {
-    let session = view.session();
-    let (image, position) = (session.history().world().cluster.metadata()?, session.history().position());
+    let image = view.session().history().world().cluster.metadata()?;
     let is_users = |id: &&TopicPartition| image.is_user_topic(id.topic);
-    let has_tried = session.acts().any(|act| act.from.position < position && starts_stream(act));
-    let applies = is_free_play(session) && !has_tried && image.partitions.keys().filter(is_users).count() > 1;
-    applies.then(|| suggest_sending(view, message!("narration-try-keep-sending"), "all"))?
+    (image.partitions.keys().filter(is_users).count() > 1).then(|| start(view))?
+}
+
+/// Suggests steady sending in free play, if the user has not tried it.
+pub fn start(view: &SessionView) -> Option<Suggestion> {
+    let session = view.session();
+    let has_tried = session.acts().any(|act| act.from.position < session.history().position() && starts_stream(act));
+    (is_free_play(session) && !has_tried)
+        .then(|| suggest_sending(view, message!("narration-try-keep-sending"), "all"))?
 }
 
 /// The next step of the tour, in a cluster without an open problem.
 pub fn next(view: &SessionView, situation: &Situation<'_>, steady: SteadySender) -> Option<Suggestion> {
     let has_lost = !situation.problems.losses.is_empty();
-    // Steady sending has had its present acks since the newest of these acts.
-    let since_change = situation.acts.newest_first();
-    let mut since_change =
-        since_change.take_while(|act| !starts_stream(act) && !matches!(act.line.command, Command::Rate { .. }));
-    let has_crashed = since_change.any(|act| matches!(act.line.command, Command::Crash(_)));
+    // After a loss, the crash is repeated with acks=all, so only one since the last change of acks counts.
+    let changes_acks = |act: &ExecutedLine| starts_stream(act) || matches!(act.line.command, Command::Rate { .. });
+    let mut recent = situation.acts.newest_first().take_while(|act| !(has_lost && changes_acks(act)));
+    let has_crashed = recent.any(|act| matches!(act.line.command, Command::Crash(_)));
     let rack = situation.board.racks.iter().flatten().next();
     let has_lost_rack = situation.acts.newest_first().any(|act| view::timeline::act::names_rack(&act.line));
     match (steady.acks, rack) {
@@ -92,27 +97,35 @@ fn crash(situation: &Situation<'_>, words: Message, target: &str, brokers: &[Bro
     suggest_line(situation, words, format!("crash {target}"), &has_failed_over)
 }
 
-/// Suggests crashing a leader at the next moment at which it alone has a record that was reported as written. The line
-/// waits for that moment, so the page asks for it anew when the user presses the button.
+/// Suggests crashing a leader just before a follower next copies its acknowledged records, when the most are at stake.
+/// The line waits for that moment, so the page asks for it anew when the user presses the button.
 fn crash_with_loss(situation: &Situation<'_>, steady: SteadySender) -> Option<Suggestion> {
     let track = situation.session.history().track();
-    let only_at_leader = |world: &World| -> Option<(BrokerId, BatchTruth)> {
-        let (ledger, batches) = (Ledger::new(world, track), &world.truth.senders.get(&steady.producer)?.batches);
-        batches.range(batches.len().saturating_sub(SEARCHED_BATCHES)..batches.len()).find_map(|batch| {
-            let holders = Vec::from_iter(ledger.holders(&batch).map(|(broker, ..)| broker));
-            let &[holder] = &holders[..] else { return None };
-            ledger.is_acknowledged(&batch).then(|| (holder, batch.into_owned()))
-        })
+    let only_holder = |ledger: &Ledger<'_>, batch: &BatchTruth| {
+        let holders = Vec::from_iter(ledger.holders(batch).map(|(broker, ..)| broker));
+        (holders.len() == 1 && ledger.is_acknowledged(batch)).then(|| holders[0])
     };
     let mut world = situation.world().clone();
     let (leader, batch) = (0..SEARCHED_STEPS).find_map(|_| {
         world.act(&Act::Due);
-        only_at_leader(&world)
+        let (ledger, batches) = (Ledger::new(&world, track), &world.truth.senders.get(&steady.producer)?.batches);
+        let mut newest = batches.range(batches.len().saturating_sub(SEARCHED_BATCHES)..batches.len());
+        newest.find_map(|batch| Some((only_holder(&ledger, &batch)?, batch.into_owned())))
     })?;
+    let found_at = world.cluster.now.0;
+    let copied_at = (0..SEARCHED_STEPS).find_map(|_| {
+        world.act(&Act::Due);
+        only_holder(&Ledger::new(&world, track), &batch).is_none().then_some(world.cluster.now.0)
+    });
+    let crash_at = copied_at.map_or(found_at, |at| found_at.max(at - 1));
     let is_lost = |world: &World, _: &Step| {
         let has_leader = batch.partition.is_some_and(|id| world.cluster.acting_leader(id).is_some());
         has_leader && Ledger::new(world, track).fate(&batch) == Fate::Lost
     };
-    let line = format!("run to {}us\ncrash {leader}", world.cluster.now.0 - situation.session.begin().time);
-    suggest_line(situation, message!("narration-try-crash-a-leader"), line, &is_lost)
+    let line = format!("run to {}us\ncrash {leader}", crash_at - situation.session.begin().time);
+    let words = match user_partitions(situation).len() {
+        1 => message!("narration-try-crash-now"),
+        _ => message!("narration-try-crash-a-leader"),
+    };
+    suggest_line(situation, words, line, &is_lost)
 }

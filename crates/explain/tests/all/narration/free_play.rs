@@ -32,6 +32,8 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
         "Broker 1 is back as a follower. | Broker 2 is the leader. A follower rejoins the ISR once its fetches show it has caught up.",
         "Broker 1 is back in sync. | Broker 2 is still the leader.",
     ]);
+    // The tour goes on with single records if steady sending is switched off again.
+    user.takes_suggestion("keep sending with acks=all", 0).keeps_sending(None, 3);
     user.takes_suggestion("risk a record with acks=1", 5).assert_last_caption(
         "Only broker 2 has record E. | With acks=1, the producer is done. If this broker crashes now, the record is lost.",
     );
@@ -45,7 +47,7 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
             .iter()
             .any(|caption| caption.starts_with("Broker 2 has truncated the records no other broker had."))
     );
-    assert!(user.changes().contains(&"Broker 2 truncated offset 4 from orders-0 to match the leader's log.".into()));
+    assert!(user.changes().contains(&"Broker 2 truncated offset 5 from orders-0 to match the leader's log.".into()));
     user.takes_suggestion("crash the followers", 12)
         .assert_last_caption("Brokers 2 and 3 are no longer in sync. | With fewer than 2 replicas");
     user.takes_suggestion("send with acks=all", 3)

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use explain::compare::what_if;
 use explain::narration::{Action, suggest};
 use scenario::free_play::CLUSTERS;
-use view::action::Action as Request;
+use view::action::{Action as Request, Connection, Target};
 use view::board::StepperAction;
 use view::board::viewport::Viewport;
 
@@ -45,6 +45,36 @@ fn the_suggestions_show_the_same_crash_with_acks_all_and_with_acks_1() {
     assert!(lost > 0 && caption.contains(&told) && caption.contains("will never find out"), "{lost}: {caption}");
     let words = ENGLISH.format(&user.suggestion().words);
     assert_eq!(user.takes_suggestion(&words, 6).suggestion().action, Action::Cluster { index: 2 });
+}
+
+#[test]
+fn seven_presses_show_both_latencies_a_loss_and_its_truncation() {
+    let mut user = User::new();
+    user.sends("0", "all", 3).takes_suggestion("crash the leader", 12).takes_suggestion("start broker 1 again", 5);
+    user.takes_suggestion("keep sending with acks=all", 4).takes_suggestion("switch to acks=1", 4);
+    user.takes_suggestion("crash the leader now", 14).takes_suggestion("start broker 2 again", 4);
+    let board = user.view.board(user.position, &Viewport::default());
+    assert_eq!(board.ack_times.iter().filter_map(|it| it.median).count(), 2);
+    let truncation = board.tapes.unwrap().partitions[0].replicas[1].truncation.clone().unwrap();
+    assert!(truncation.tail.runs.iter().any(|run| run.is_lost && run.records > 1), "{truncation:?}");
+}
+
+#[test]
+fn a_menu_lists_one_producer_and_cutting_its_link_stops_the_writes_whatever_acks_is() {
+    let mut user = User::new();
+    user.keeps_sending(Some("1"), 1);
+    assert_eq!(user.view.menu(&Target::Broker { id: 1 }).peers, ["b2", "b3", "c1", "producer", "consumer"]);
+    let link = Connection { from: "b1".into(), to: Some("producer".into()), direction: None, traffic: None };
+    let entries = user.view.menu(&Target::Connection(link)).sections.remove(0).entries;
+    let line_of = |command| &entries.iter().find(|entry| entry.template.command == command).unwrap().line;
+    let log_end =
+        |user: &mut User| user.view.board(user.position, &Viewport::default()).partitions[0].replicas[0].log_end_offset;
+    let before = log_end(user.acts(line_of("cut"), 4));
+    assert!(user.captions.iter().all(|caption| !caption.contains("producer-acks")), "{:#?}", user.captions);
+    for acks in ["0", "all", "1"] {
+        assert_eq!(log_end(user.keeps_sending(Some(acks), 1)), before, "acks={acks}");
+    }
+    assert!(log_end(user.acts(line_of("heal"), 2)) > before);
 }
 
 /// Broker 4 leads orders-1 and the group's `__consumer_offsets-0`, and follows orders-2 and orders-5.
