@@ -27,7 +27,7 @@ export function caption(state: StateWithRun, isMinimal: boolean, send: Send): Te
   const isStoryOver = !isLive(shownRun) && shownRun.nextAction !== 'step';
   const offersWhatIf = !isMinimal && (isStoryOver || shownRun.narration !== null);
   const change = hasLostWithWeakAcks(shownRun) ? 'acks=all' : null;
-  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: null } });
+  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change, time: 'fault' } });
   const whatIf = change === null ? labels.whatIf : labels.whatIfAcksAll;
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">

@@ -4,6 +4,7 @@ import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { hostWithoutRestart } from '../../src/engine/engine';
 import { Comparer } from '../../src/features/compare/comparer';
 import { changeList, comparisonView } from '../../src/features/compare/templates';
+import { FREE_PLAY } from '../../src/model/playback/free_play';
 import type { Send } from '../../src/model/store/intent';
 import { Store } from '../../src/model/store/store';
 import { englishWords } from '../../src/text/words';
@@ -53,6 +54,23 @@ it('plays both runs, leaves the original where it is, and keeps the paused time 
   expect(store.state).toMatchObject({ whatIf: { time }, playing: null });
   expect(store.state.shownRun).toBe(shownRun);
 });
+
+it.each([false, true])(
+  'opens just before the fault that lost records, unless motion is reduced: %s',
+  (reducedMotion) => {
+    store = new Store(englishWords, hostWithoutRestart(startEngine()), () => {});
+    const stream = 'produce orders key=a{n} rate=15 endless=true from=producer-acks-1';
+    store.open({ text: `${FREE_PLAY}crash b3\nrun 12s\nstart b3\nrun 5s\n${stream}\nrun 5s\nisolate b1\nrun 1s` });
+    store.set({ reducedMotion });
+    store.send({ kind: 'what-if', whatIf: { change: 'acks=all', time: 'fault' } });
+    comparer = new Comparer(store);
+    const { time, playing, compared } = comparer.shown ?? expect.fail('nothing is compared');
+    expect(playing).toBe(reducedMotion ? null : 'forwards');
+    // The leader is isolated at 25 s.
+    expect(time).toBeCloseTo(reducedMotion ? compared.end : 23_000_000, -5);
+    expect(store.state.whatIf?.time).toBe(time);
+  },
+);
 
 it('frees its runs when it is closed, and when another story opens', () => {
   for (const intent of [{ kind: 'what-if', whatIf: null }, { kind: 'free-play' }] as const) {

@@ -95,7 +95,14 @@ export class Comparer implements Driver {
     this.#source = { timeline, change: request.change, time };
     this.shown = compared && { compared, time: 0, playing: null, partition: compared.report.partition };
     presenter.set({ whatIf: request });
-    if (compared) this.#seek(request.time === 'shown' ? time : (request.time ?? compared.end));
+    if (this.shown === null) return;
+    const { end } = this.shown.compared;
+    if (request.time !== 'fault') this.#seek(request.time === 'shown' ? time : (request.time ?? end));
+    else if (presenter.state.reducedMotion) this.#seek(end);
+    else {
+      this.#seek(this.shown.compared.timeBeforeFault());
+      this.#play(this.shown, 'forwards');
+    }
   }
 
   #seek(time: number): void {

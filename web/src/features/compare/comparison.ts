@@ -6,11 +6,11 @@ import type { Engine } from '../../engine/engine';
 import type { WhatIfReport } from '../../engine/explain';
 import type { Moment, Timeline } from '../../engine/timeline';
 import type { Board } from '../../engine/view';
-import type { Viewport } from '../../engine/viewport';
+import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { FREE_PLAY_PRODUCERS, freePlaySchedule } from '../../model/playback/free_play';
 import { ALWAYS_SHOWN_WEIGHT, groupMoments, MIN_STOP_WEIGHT } from '../../model/playback/grouping';
 import { eventSchedule } from '../../model/playback/pacing';
-import { type PlaybackSchedule, placeAtTime, wallMsAt } from '../../model/playback/schedule';
+import { type PlaybackSchedule, placeAtTime, pointAt, wallMsAt } from '../../model/playback/schedule';
 import { eventsNeeded } from '../../model/run/recent_events';
 import { Run } from '../../model/run/run';
 
@@ -29,6 +29,11 @@ export function usedProducersFilter({ acts }: Timeline): (board: Board) => Board
     return filtered;
   };
 }
+
+/** A loss shows at the election, which follows its fault within a broker's session and the controller's next check. */
+const FAILOVER_MICROS = 12_000_000;
+/** In playback time: long enough to see how the two runs differ while all is well. */
+const LEAD_IN_MS = 2000;
 
 export class Comparison {
   /** The run as it was, and the changed one. */
@@ -101,6 +106,20 @@ export class Comparison {
       caption: null,
       narration: null,
     };
+  }
+
+  /** Shortly before the fault that led to the original run's first loss. 0 if there is none. */
+  timeBeforeFault(): number {
+    const [run] = this.runs;
+    const { problems = [] } = run.board(run.timeline.end.position, emptyViewport);
+    const lostAt = Math.min(
+      ...problems.flatMap(({ kind, since }) => (kind === 'lost' || kind === 'past-loss' ? since : [])),
+    );
+    const faults = run.timeline.acts.filter(
+      ({ moment, time, isIncidental }) => moment?.kind === 'change' && !isIncidental && time <= lostAt,
+    );
+    const fault = faults.find(({ time }) => time >= lostAt - FAILOVER_MICROS) ?? faults.at(-1);
+    return pointAt(this.schedule, this.wallMsAtTime(fault?.time ?? 0) - LEAD_IN_MS)?.time ?? 0;
   }
 
   /** The time of the next or the previous stop. */

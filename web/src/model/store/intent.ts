@@ -147,8 +147,9 @@ export interface WhatIfRequest {
   change: string | null;
   /**
    * The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs.
+   * 'fault' plays them from just before the fault, or with reduced motion shows their end.
    */
-  time: number | 'shown' | null;
+  time: number | 'shown' | 'fault' | null;
 }
 
 export type Send = (intent: Intent) => void;
