@@ -9,24 +9,25 @@ tapes =
         of the line is waiting.
     .atRisk = At risk: acknowledged, but not yet committed or stored on only one broker, as happens with acks=1. Free
         play slows the network down. A real cluster has the same window of risk, but it is much shorter.
-    .lost = Lost: a new leader took over without these records. The count stays next to the partition’s name.
-    .line = The high watermark. Records cross it once every in-sync replica has them. The line runs through only those
-        replicas and the top row.
+    .lost = Lost: a new leader took over without these records. They stay in the row of the broker that has them until
+        it truncates them. The count next to the partition’s name stays for good.
+    .line = The high watermark. Records cross it once every in-sync replica has them. The water and the line cover only
+        the top row and the replicas in the ISR, so a replica without them is out of the ISR.
+    .behind = This replica has fallen behind or diverged, so its row has stopped and shows the end of its own log.
+    .countdown = This replica is still in the ISR, and will be removed when the countdown ends.
     .told = The top row is the producer’s view. It shows every record sent, including those still waiting for a
         response.
     .stalled = Stalled: records have been waiting 2 s to be written or committed, or the leader is rejecting them. The
         line, its offset and the partition’s name change colour, and a pause sign appears after the offset.
-    .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. Narrow
-        columns omit the plus sign.
-    .behind = How many records this replica is behind its leader. The end of its log is off screen.
-    .toCut = How many of this replica’s records the leader doesn’t have. The replica will truncate them on its next
-        fetch.
+    .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box
+        counts lost records. Narrow columns omit the plus sign.
     .leader = The partition’s leader. It is also outlined.
     .arrow = A follower fetching from the leader. A dot is a response carrying records. A dashed arrow means the link is
         blocked or slow.
 meanings =
     .safe = A committed record, labelled with its key or a letter. The ruler above shows its offset.
     .unsafe = Stored here, but not committed yet.
+    .atRisk = At risk: acknowledged, but not yet committed or stored on only one broker.
     .lost = A lost record.
     .diverging = The leader doesn’t have this record, so it will be truncated.
     .water = Committed records sit in the water, which reaches up to the high watermark. Consumers can’t read past it.
@@ -49,8 +50,8 @@ meanings =
         fetches for the outlined partition. Select a tile to see its logs.
 # Marks that explain themselves when they are pointed at, and are not in the legend.
 marks =
-    .chip = A record this client has sent or read. It is blue if committed, outlined if not yet committed, and red if
-        lost or rejected.
+    .chip = A record this client has sent or read. It is blue if committed, outlined if not yet committed, amber if at
+        risk, and red if lost or rejected.
     .offset = An offset, which is a record’s position in its partition’s log.
     .ownWatermark = This follower’s own high watermark. It gets the latest value with its next fetch.
     .stable = The last stable offset. A read_committed consumer stops here.

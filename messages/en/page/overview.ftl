@@ -50,11 +50,25 @@ watermark = high watermark
 whyStalled = Why is it stalled?
 whyLost = Why the loss?
 lost = ✕ { $count } lost
-toCut = { $count } diverged
+holdsLost = lost records on its disk: { $count }
+truncated = truncated { $count }
+    .short = truncated
+truncatedLost = { $count ->
+    [1] truncated { $count } lost record
+   *[other] truncated { $count } lost records
+}
+    .short = truncated { $count }
+    .shorter = truncated
+leavesIsr = leaves the ISR in { $seconds } s
+    .short = out in { $seconds } s
+    .shorter = { $seconds }s
+awaitsController = stays in the ISR until the controller responds
+    .short = awaits controller
+    .shorter = …
+willReject = The ISR is about to be too small: acks=all writes will be rejected.
+    .short = acks=all writes will be rejected.
 
 allInSync = all replicas in sync
 hasRead = has read { $count }
 lag = lag { $count }
-scale = This network is slowed down. A real one has the same window of risk, but much shorter.
-    .short = This network is slowed down. The real window of risk is much shorter.
 description = { $partition }: high watermark { $highWatermark }, { $waiting } waiting, { $atRisk } at risk, { $lost } lost.

@@ -174,6 +174,17 @@ addTopic = + topic
 addBroker = + broker
 loseAnswer = Lose the response
 loseAnswerHint = Sends a record and drops the leader’s response on its way back
+skipped = skipped { $count }
+readAgain = read { $count } again
+
+# The time beside each choice of acks has room for about seven letters.
+noWait = no wait
+inSeconds = { $seconds } s
+waitingFor = { $seconds } s…
+oldestWaiting = The oldest record has been waiting for { $seconds } s.
+medianAckTime = Median time from send to acknowledgement: { DURATION($micros) }.
+scale = This network is slowed down. Real waits and the real window of risk are much shorter.
+    .short = Slowed network: real times are much shorter.
 waitFor = and wait for
 acks =
     .none = nobody

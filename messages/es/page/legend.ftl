@@ -1,10 +1,13 @@
 # en: 25347b30
 title = Leyenda
-# en: 7d52cd9b
+# en: efd89955
 meanings =
     .safe = Un registro confirmado. Su nombre es su clave o una letra, y la regla de arriba da su offset.
     .unsafe = Guardado aquí, pero aún sin confirmar.
-    .lost = Un registro perdido.
+    .atRisk = En riesgo: el productor tiene su confirmación, pero aún no ha pasado el high watermark o está en un solo
+        broker.
+    .lost = Perdidos: un nuevo líder tomó el relevo sin estos registros. Siguen en la fila del broker que los tiene
+        hasta que los trunca. La cuenta junto al nombre de la partición permanece.
     .diverging = El líder no lo tiene, así que se truncará.
     .water = Los registros confirmados están en el agua, hasta el high watermark. Los consumidores se detienen ahí.
     .fetch = El lugar del próximo registro. Un seguidor pide desde aquí, y su fetch espera en el líder hasta que haya un registro.
@@ -18,9 +21,10 @@ meanings =
     .hole = Un hueco: este log tiene registros posteriores, pero ninguno en este offset.
     .tile = En el clúster entero, una réplica de la partición 0. El líder está relleno y tiene la estrella. Un punto ámbar indica que está subreplicada, ‖ que está atascada, y el rojo sólido que no tiene líder. Las flechas muestran los fetch de la partición enmarcada. Pulsa una casilla para ver sus logs.
     .disk = Un disco con sus réplicas, lleno hasta donde está en uso. Una cruz indica que ha fallado o está lleno.
-# en: 919b6768
+# en: 59a65549
 marks =
-    .chip = Un registro que este cliente envió o leyó. Azul es confirmado, con contorno aún no, y rojo es perdido o rechazado.
+    .chip = Un registro que este cliente ha enviado o leído. Es azul si ha pasado el high watermark, solo un contorno si
+        aún no, ámbar si está en riesgo, y rojo si se perdió o fue rechazado.
     .offset = Un offset: el lugar de un registro en el log de su partición.
     .ownWatermark = El high watermark hasta donde sabe este seguidor. Se entera con su próximo fetch.
     .stable = El último offset estable. Un consumidor con read_committed se detiene aquí.
@@ -30,17 +34,20 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente.
     .faultyArrow = Este camino está cortado o ralentizado, o lleva a un broker caído.
-# en: 990a8a0a
+# en: e84b80f2
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.
     .atRisk = En riesgo: con ack, pero aún sin confirmar o en un solo broker, como ocurre con acks=1. El modo libre ralentiza la red. Un clúster real tiene la misma ventana de riesgo, pero mucho más corta.
     .lost = Perdido: un nuevo líder tomó el relevo sin estos registros. El recuento queda junto al nombre de la partición.
-    .line = El high watermark. Los registros lo pasan cuando los tienen todas las réplicas sincronizadas. Solo cruza esas réplicas y la fila superior.
+    .line = El high watermark. Los registros lo cruzan cuando todas las réplicas sincronizadas los tienen. El agua y la
+        línea solo cubren la fila superior y las réplicas del ISR, así que una réplica sin ellas está fuera del ISR.
+    .behind = Esta réplica se ha retrasado o ha divergido, así que su fila se ha detenido y muestra el final de su
+        propio log.
+    .countdown = Esta réplica sigue en el ISR, y saldrá cuando termine la cuenta atrás.
     .told = La fila superior es lo que ve el productor: todos los registros que ha enviado, incluidos los que aún no tienen respuesta.
     .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y un signo de pausa sigue al número.
-    .overflow = Cuántos registros más no caben. El recuadro es ámbar si la mayoría está en riesgo. Una columna estrecha omite el signo más.
-    .behind = Cuántos registros va esta réplica por detrás de su líder. Su log termina fuera de la vista.
-    .toCut = Cuántos registros de la réplica no tiene el líder. La réplica los trunca en su próximo fetch.
+    .overflow = Cuántos registros más no caben. La caja es ámbar si la mayoría está en riesgo. Una caja roja cuenta
+        registros perdidos. Las columnas estrechas omiten el signo más.
     .leader = El líder de la partición, que además tiene un contorno.
     .arrow = Un seguidor hace fetch al líder, y un punto es una respuesta con registros. Una flecha discontinua no logra pasar, o está ralentizada.

@@ -62,17 +62,35 @@ whyStalled = ¿Por qué se frenó?
 whyLost = ¿Por qué la pérdida?
 # en: 4459ee96
 lost = ✕ { $count } perd.
-# en: 9e4d4e62
-toCut = { $count } de más
+# en: 6788670b
+holdsLost = registros perdidos en su disco: { $count }
+# en: abe85b02
+truncated = truncó { $count }
+    .short = truncó
+# en: 1d9c9582
+truncatedLost = { $count ->
+    [1] truncó { $count } registro perdido
+   *[other] truncó { $count } registros perdidos
+}
+    .short = truncó { $count }
+    .shorter = truncó
+# en: a10294de
+leavesIsr = sale del ISR en { $seconds } s
+    .short = sale en { $seconds } s
+    .shorter = { $seconds }s
+# en: ef713032
+awaitsController = sigue en el ISR hasta que responda el controlador
+    .short = falta el controlador
+    .shorter = …
+# en: 5f66d32a
+willReject = El ISR va a quedarse corto: se rechazarán las escrituras con acks=all.
+    .short = Se rechazarán escrituras con acks=all.
 # en: 727a07a9
 allInSync = todas sincronizadas
 # en: 3ce0759c
 hasRead = leyó { $count }
 # en: 1a3bec10
 lag = lag { $count }
-# en: 3144baba
-scale = Esta red está ralentizada. Una real tiene la misma ventana de riesgo, mucho más corta.
-    .short = Red ralentizada. La ventana de riesgo real es mucho más corta.
 # en: 293fe411
 description = { $partition }: high watermark { $highWatermark }, { $waiting } en espera, { $atRisk } en riesgo, perdidos: { $lost }.
 # en: 514639f6

@@ -218,6 +218,23 @@ addBroker = + broker
 loseAnswer = Perder respuesta
 # en: a3a641fe
 loseAnswerHint = Envía un registro y pierde la respuesta del líder en el camino de vuelta
+# en: 5972ab6b
+skipped = se saltó { $count }
+# en: 5ad91481
+readAgain = releyó { $count }
+# en: 032b7df6
+noWait = al vuelo
+# en: 780f198e
+inSeconds = { $seconds } s
+# en: c8ed7b6c
+waitingFor = { $seconds } s…
+# en: f34e4862
+oldestWaiting = El registro más antiguo lleva { $seconds } s esperando.
+# en: dd66f4ff
+medianAckTime = Mediana del tiempo entre el envío y la confirmación: { DURATION($micros) }.
+# en: e82527fe
+scale = Esta red está ralentizada. Las esperas y la ventana de riesgo reales son mucho más cortas.
+    .short = Red ralentizada: lo real es mucho más rápido.
 # en: ce6eb227
 waitFor = y esperar a
 # en: 7f4688aa

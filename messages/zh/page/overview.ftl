@@ -59,17 +59,32 @@ whyStalled = 为什么停滞？
 whyLost = 为什么丢失？
 # en: 4459ee96
 lost = ✕ { $count } 丢失
-# en: 9e4d4e62
-toCut = { $count } 待截断
+# en: 6788670b
+holdsLost = 其磁盘上已丢失的记录：{ $count } 条
+# en: abe85b02
+truncated = 已截断 { $count } 条
+    .short = 已截断
+# en: 1d9c9582
+truncatedLost = 已截断 { $count } 条丢失的记录
+    .short = 截断 { $count }
+    .shorter = 已截断
+# en: a10294de
+leavesIsr = { $seconds } 秒后移出 ISR
+    .short = { $seconds } 秒后移出
+    .shorter = { $seconds }s
+# en: ef713032
+awaitsController = 控制器响应之前仍留在 ISR 中
+    .short = 等待控制器
+    .shorter = …
+# en: 5f66d32a
+willReject = ISR 即将不足：acks=all 的写入将被拒绝。
+    .short = acks=all 的写入将被拒绝。
 # en: 727a07a9
 allInSync = 所有副本已同步
 # en: 3ce0759c
 hasRead = 已读 { $count }
 # en: 1a3bec10
 lag = 滞后 { $count }
-# en: 3144baba
-scale = 这里的网络被放慢了。真实网络也有同样的风险窗口，只是短得多。
-    .short = 网络被放慢了。真实的风险窗口短得多。
 # en: 293fe411
 description = { $partition }：高水位 { $highWatermark }，{ $waiting } 条等待中，{ $atRisk } 条有风险，{ $lost } 条丢失。
 # en: 514639f6

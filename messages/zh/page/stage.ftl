@@ -214,6 +214,23 @@ addBroker = + Broker
 loseAnswer = 丢掉响应
 # en: a3a641fe
 loseAnswerHint = 发送一条记录，并让 Leader 的响应在返回途中丢失
+# en: 5972ab6b
+skipped = 跳过 { $count } 条
+# en: 5ad91481
+readAgain = 重复读取 { $count } 条
+# en: 032b7df6
+noWait = 不等待
+# en: 780f198e
+inSeconds = { $seconds } 秒
+# en: c8ed7b6c
+waitingFor = { $seconds } 秒…
+# en: f34e4862
+oldestWaiting = 最早的记录已等待 { $seconds } 秒。
+# en: dd66f4ff
+medianAckTime = 从发送到确认的时间中位数：{ DURATION($micros) }。
+# en: e82527fe
+scale = 这里的网络被放慢了。真实的等待时间和风险窗口都短得多。
+    .short = 网络被放慢了，真实耗时短得多。
 # en: ce6eb227
 waitFor = 并等待
 # en: 7f4688aa

@@ -1,7 +1,7 @@
 // The legend of the stage. Its samples have the stage's own looks.
 
 import { html, render, svg, type TemplateResult } from 'lit/html.js';
-import { type MarkLook, markPath } from '../scene/tape/marks';
+import { type MarkLook, markPath } from '../scene/marks';
 import { legendLabels } from '../text/labels/legend';
 import type { Words } from '../text/words';
 import type { BoxLook, PathLook } from '../tokens/looks';
@@ -27,13 +27,13 @@ const TAPE_SAMPLES: Record<keyof ReturnType<typeof legendLabels>['tapes'], unkno
   safe: drawing(marks('safeMark', 2, 13, 24)),
   waiting: drawing(marks('waitingMark', 2, 13, 24)),
   atRisk: drawing(marks('atRiskMark', 2, 13, 24)),
-  lost: tag('lostCount', '✕3'),
-  line: drawing(marks('safeMark', 5), ['fetchWire', 'M17 0V34'], marks('waitingMark', 21)),
+  lost: drawing(marks('lostMark', 2, 13, 24)),
+  line: drawing(['water', 'M0 0H17V34H0Z'], marks('safeMark', 5), ['fetchWire', 'M17 0V34'], marks('waitingMark', 21)),
+  behind: drawing(['break', 'M2 2l3 5l-3 5l3 5l-3 5l3 5l-3 5'], marks('dormantMark', 13, 24)),
+  countdown: tag('countdown', '7 s'),
   told: drawing(marks('safeMark', 2), marks('atRiskMark', 13), marks('waitingMark', 24)),
   stalled: drawing(['faultStroke', 'M10 0V34M22 12v10M28 12v10']),
   overflow: tag('waitingCount', '+23'),
-  behind: tag('lag', '−59'),
-  toCut: tag('waitingCount', '≠3'),
   leader: '★',
   arrow: drawing(['tapeFetchWire', 'M4 29H28V6H6m5-5l-5 5l5 5'], ['disc', 'M24 18a4 4 0 1 0 8 0a4 4 0 1 0-8 0Z']),
 };
@@ -42,6 +42,7 @@ const TAPE_SAMPLES: Record<keyof ReturnType<typeof legendLabels>['tapes'], unkno
 const SAMPLES: Record<keyof ReturnType<typeof legendLabels>['meanings'], unknown> = {
   safe: sample('committed', 'C'),
   unsafe: sample('uncommitted', 'D'),
+  atRisk: sample('atRisk', 'D'),
   lost: sample('lost', 'D'),
   diverging: sample('diverging', 'D'),
   water: sample('water'),

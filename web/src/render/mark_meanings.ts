@@ -16,7 +16,7 @@ function meaningsBySelector(words: Words): [string, string][] {
     ['.st-lost', tapes.lost],
     ['.st-stalled', tapes.stalled],
     ['.st-told', tapes.told],
-    ['.st-diverged-tail', tapes.toCut],
+    ['.st-record.look-atRisk', meanings.atRisk],
     ['.st-record.look-committed', meanings.safe],
     ['.st-record.look-uncommitted', meanings.unsafe],
     ['.st-record.look-lost', meanings.lost],

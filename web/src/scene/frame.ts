@@ -10,7 +10,7 @@ import type { ShownRun, State } from '../model/store/state';
 import type { Acks } from '../model/subjects/draft';
 import { type Entity, sameEntity } from '../model/subjects/entity';
 import type { LessonStage } from '../model/subjects/moves';
-import { fixedPictureOf, type Picture } from '../model/subjects/picture';
+import { fixedPictureOf, MAX_STAGE_PARTITIONS, type Picture } from '../model/subjects/picture';
 import { profileOf } from './profile';
 import { countdownSeconds } from './timer';
 
@@ -65,6 +65,10 @@ export function frameOf(state: State, shownRun: ShownRun, canAct = true): Frame 
 const TAPES = { onAnyStage: 6, header: 92, column: 44 };
 /** In px. On a narrower stage, three lettered columns have no room for their fetch arrows. */
 const MIN_WIDTH_FOR_THREE_LOGS = 560;
+
+/** Whether free play draws this many partitions as lettered logs, until records are sent steadily. */
+export const hasRoomForLogs = (count: number, width: number): boolean =>
+  count <= MAX_STAGE_PARTITIONS - Number(width < MIN_WIDTH_FOR_THREE_LOGS);
 
 /** The frame with the picture that a stage of this width can show. */
 export function atWidth(frame: Frame, width: number): Frame {

@@ -7,11 +7,15 @@ import { clamp } from './geometry';
 export const remainingShare = ({ since, until }: Countdown, time: number): number =>
   until <= since ? 0 : clamp((until - time) / (until - since), 0, 1);
 
-export const secondsLeft = ({ until }: Countdown, time: number): number => Math.max(0, Math.ceil((until - time) / 1e6));
+export const secondsLeft = ({ until }: Pick<Countdown, 'until'>, time: number): number =>
+  Math.max(0, Math.ceil((until - time) / 1e6));
 
 /** The whole seconds that all countdowns of a board show at a time. */
-export function countdownSeconds({ stage }: DescribedBoard, time: number): number[] {
+export function countdownSeconds({ stage, tapes }: DescribedBoard, time: number): number[] {
   const ofBrokers = stage?.brokers.flatMap(({ status }) => status) ?? [];
   const ofReplicas = stage?.partitions.flatMap(({ replicas }) => replicas.flatMap(({ lag }) => lag)) ?? [];
-  return [...ofBrokers, ...ofReplicas].flatMap(({ countdown }) => (countdown ? secondsLeft(countdown, time) : []));
+  const ofTapes =
+    tapes?.partitions.flatMap(({ replicas }) => replicas.flatMap(({ isrExit }) => isrExit?.at ?? [])) ?? [];
+  const ofNotes = [...ofBrokers, ...ofReplicas].flatMap(({ countdown }) => countdown?.until ?? []);
+  return [...ofNotes, ...ofTapes].map((until) => secondsLeft({ until }, time));
 }

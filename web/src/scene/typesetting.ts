@@ -86,3 +86,7 @@ export function shorten(name: string, fits: Fits): string {
 
 /** A record's key without the control characters that would reverse or break the text around it. */
 export const printable = (key: string): string => key.replace(/[\p{Cc}\p{Bidi_Control}]/gu, '\ufffd');
+
+/** A number in full, and then as short as it gets. */
+export const numerals = (count: number): string[] =>
+  count < 1000 ? [`${count}`] : [`${count}`, `${Math.floor(count / 1000)}k`];

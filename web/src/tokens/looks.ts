@@ -1,5 +1,5 @@
 // How the shapes of the stage look. The page turns these tables into CSS, and an exported picture into SVG attributes.
-// Blue is data, amber a fault, and red a loss or a refusal.
+// Blue is data, amber a fault or a record at risk, and red a loss or a refusal.
 
 /**
  * A colour is the name of a token, such as `ink`, or a mix such as `accent 14% card`. `data` is the colour of a
@@ -52,6 +52,7 @@ export const boxLooks = {
 
   committed: { ...record, fill: 'data', stroke: 'data', colour: 'on-epoch' },
   uncommitted: { ...record, fill: 'card', stroke: 'data', colour: 'data' },
+  atRisk: { ...record, fill: AT_RISK, stroke: AT_RISK, colour: 'on-amber' },
   unsent: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet' },
   dormant: { ...record, fill: 'hatch', stroke: 'hatch', colour: 'quiet' },
   aborted: { ...record, fill: 'card', stroke: 'wire', colour: 'quiet', struck: true },
@@ -83,6 +84,8 @@ export const boxLooks = {
   atRiskCount: { fill: AT_RISK, colour: 'on-amber', bold: true },
   lostCount: { fill: 'error', colour: 'paper', bold: true },
   lag: { fill: 'card', colour: 'warning', bold: true },
+  lossLabel: { fill: 'card', colour: 'error', bold: true },
+  countdown: { fill: 'card', stroke: 'warning', colour: 'warning', bold: true },
   lagWhileDown: { fill: 'raised', colour: 'quiet' },
 
   inSync: { fill: 'ink', stroke: 'ink', colour: 'paper', bold: true },
@@ -121,6 +124,8 @@ export const pathLooks = {
   errorDisc: { fill: 'error' },
   onDisc: { stroke: 'paper', strokeWidth: 2 },
 
+  water: boxLooks.water,
+  break: { stroke: 'quiet', strokeWidth: 1.5 },
   safeMark: { fill: 'data' },
   waitingMark: { fill: 'card', stroke: 'quiet 75% card', strokeWidth: 1.2 },
   atRiskMark: { fill: AT_RISK },

@@ -44,7 +44,7 @@ for (const [device, options, use] of [
       const middle = [box.x + box.width / 2, box.y + box.height / 2];
       await (options.hasTouch ? page.touchscreen.tap(...middle) : page.mouse.move(...middle));
       await playFor(page, 1000);
-      assert.match(await page.locator('.hw-tip:visible').textContent(), /^All records in the run\./);
+      assert.match(await page.locator('.hw-tip:visible').textContent(), /^Safe: acknowledged, committed/);
       await press('the leader acks=1', 'radio');
       await see('The next record will be sent with acks=1.');
       assert.match(await captionText(), /only for the leader to write the record/);

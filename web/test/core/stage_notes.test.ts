@@ -152,7 +152,7 @@ describe('a long log', () => {
     expect(names).toEqual(expect.arrayContaining(['m0', 'm79']));
     const folded = partsOf(leader, 'fold').map(({ attributes }) => Number(attributes?.['data-omitted']));
     expect(names.length + folded.reduce((a, b) => a + b)).toBe(200);
-    const firstUncommitted = partsOf(leader, 'record').find(({ look }) => look === 'uncommitted');
+    const firstUncommitted = partsOf(leader, 'record').find(({ look }) => look === 'atRisk');
     const [line] = partsOf(drawn.shapes, 'watermark');
     expect(Math.abs((firstUncommitted?.rect.x ?? 0) - (line?.rect.x ?? 99))).toBeLessThan(8);
   });

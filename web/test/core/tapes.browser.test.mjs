@@ -67,7 +67,7 @@ test('on the site, a phone has the switch in one place, and three racks with the
   assert.ok(await isInViewport(page.getByRole('button', { name: /^Crash: broker/ })));
   const tally = await page.locator('.st-tally').boundingBox();
   const form = await page.locator('.st-sender').boundingBox();
-  assert.ok(tally && form && tally.y + tally.height <= form.y + 1, 'the send button does not cover the tally');
+  assert.ok(tally && form && form.y + form.height <= tally.y + 1, 'the send button does not cover the tally');
   await control(page, /^rack b/).tap();
   await menu(page)
     .getByRole('button', { name: /^Crash/ })
@@ -83,7 +83,15 @@ test('a split is healed from the corner, and a connection is cut at its arrow wh
   await control(page, 'Heal').click();
   await page.locator('.st-split').waitFor({ state: 'detached' });
 
-  await page.locator('.st-lines .path-target').first().dispatchEvent('click');
+  // The arrows of a column share a trunk, which is the right edge of their box.
+  const trunk = await page
+    .locator('.st-arrows path')
+    .first()
+    .evaluate((path) => {
+      const { right, top } = path.getBoundingClientRect();
+      return { x: right - 1, y: top + 20 };
+    });
+  await page.mouse.click(trunk.x, trunk.y);
   await playFor(page, 1000);
   await control(page, /^Cut/).click();
   assert.match(await of(page, 'text'), /^cut b\d-b\d/m);

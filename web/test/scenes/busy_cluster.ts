@@ -9,13 +9,16 @@ export interface BusyCluster {
   story: string;
   isReplicated: boolean;
   fault: [string, string];
+  /** It begins while the first fault lasts, and stays. */
+  secondFault: string;
 }
 
 export const startingClusters: BusyCluster[] = FREE_PLAY_CLUSTERS.map((story, index) => ({
   name: `starting cluster ${index + 1}`,
   story,
   isReplicated: true,
-  fault: ['crash b1', 'start b1'],
+  fault: index === 0 ? ['isolate b1', 'heal b1'] : ['crash b1', 'start b1'],
+  secondFault: index === 0 ? 'pause b3' : 'cut b2-b3',
 }));
 
 export function randomBusyCluster(seed: number): BusyCluster {
@@ -31,10 +34,11 @@ export function randomBusyCluster(seed: number): BusyCluster {
     brokers.slice(one).map((other) => `slow b${one}-b${other} by=${100 + below(90)}ms`),
   );
   const story = [
-    `cluster brokers=${count} seed=${seed}${racks}`,
+    `cluster brokers=${count} seed=${seed}${racks} replica.lag.time.max.ms=${oneOf([6000, 30000])}`,
     ...topics.map(
       ([name, size]) =>
-        `topic ${name} partitions=${size} replication-factor=${replicas} min.insync.replicas=${Math.min(2, replicas)}`,
+        `topic ${name} unclean.leader.election.enable=${seed % 3 === 0} ` +
+        `partitions=${size} replication-factor=${replicas} min.insync.replicas=${Math.min(2, replicas)}`,
     ),
     // Free play's producers and consumer, and their first records.
     ...FREE_PLAY.split('\n').filter((line) => /^(produce|consume|settle|run 6s|slow [pc])/.test(line)),
@@ -52,5 +56,12 @@ export function randomBusyCluster(seed: number): BusyCluster {
     ['crash b1 b2', 'start b1 b2'],
     [`slow ${broker} by=${oneOf([400, 700, 1500])}ms`, `heal ${broker}`],
   ];
-  return { name: `random cluster ${seed}`, story, isReplicated: replicas > 1, fault: oneOf(faults) };
+  const secondFaults = [`isolate b${oneOf(brokers)}`, `cut b1-b${count}`, `cut b${oneOf(brokers)}-c1`, 'crash c1'];
+  return {
+    name: `random cluster ${seed}`,
+    story,
+    isReplicated: replicas > 1,
+    fault: oneOf(faults),
+    secondFault: oneOf(secondFaults),
+  };
 }

@@ -1,5 +1,5 @@
-// The tapes of busy clusters, played as on the page and looked at every 100 ms: with acks=all, with acks=1, through a
-// fault and its repair. `HIGHWATER_TAPES` is a number of seeds, or a range such as `17-17`. With it, every cluster is
+// The tapes of busy clusters, played as on the page and looked at every 100 ms: with acks=all, with acks=1, through two
+// faults and a repair. `HIGHWATER_TAPES` is a number of seeds, or a range such as `17-17`. With it, every cluster is
 // drawn on every screen.
 
 import { expect, it } from 'vitest';
@@ -12,8 +12,9 @@ import { allShapes, type Shape } from '../../src/scene/shape';
 import { runFrame } from '../fixtures/animation_frames';
 import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cluster';
 import { illegibleParts } from './legibility';
-import { nameOf, newStore, type Picture, picturesOn, type Screen, shownRunOf } from './picture';
+import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
 import screens from './screens.json';
+import { countdownWatcher, wrongIsr, wrongLosses, wrongPrices } from './trade_off';
 
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const range = `${import.meta.env.HIGHWATER_TAPES ?? 1}`.split('-').map(Number);
@@ -29,7 +30,7 @@ const FLICKER_FRAMES = 5;
 /** Every so many frames, the picture is also paused. */
 const PAUSE_EVERY = 10;
 const STILL_PARTS = ['guide', 'tape', 'row', 'tally'];
-const LABEL_PARTS = ['overflow', 'behind', 'lost-tail', 'diverged-tail', 'lost', 'stalled', 'result', 'state', 'why'];
+const LABEL_PARTS = ['overflow', 'behind', 'countdown', 'just-truncated', 'lost', 'stalled', 'result', 'state', 'why'];
 
 const flattened = new WeakMap<readonly Shape[], Shape[]>();
 function partsOf(shapes: readonly Shape[], ...parts: string[]): Shape[] {
@@ -136,7 +137,7 @@ function missingControls({ frame: { board }, shapes, screen }: Picture, mustBeIn
   ];
 }
 
-function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonly Screen[]): string[] {
+function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, rooms: readonly Screen[]): string[] {
   const store = newStore();
   store.open({ text: story });
   const requestViewport = () => store.setViewport(stageViewport(frameNow(store), 4, false));
@@ -149,6 +150,9 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
   let frameCount = 0;
 
   const play = (ms: number, check: (picture: Picture) => string[] = () => []) => {
+    // As after a press, playback starts again on the schedule that includes the last act.
+    store.send({ kind: 'play', direction: 'forwards' });
+    const wrongCountdowns = countdownWatcher(() => seenLooks.add('countdown'));
     for (const end = frameCount + ms / FRAME_MS; frameCount < end; ) {
       if (store.state.playing === null) store.send({ kind: 'play', direction: 'forwards' });
       runFrame(FRAME_MS);
@@ -167,12 +171,22 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
           if (absence > 0 && absence <= FLICKER_FRAMES) report(picture, [`${label} flickers`]);
           lastSeen.set(label, frameCount);
         }
-        for (const { paths = [] } of partsOf(shapes, 'told-marks')) for (const { look } of paths) seenLooks.add(look);
-        report(picture, check(picture));
+        for (const { paths = [] } of partsOf(shapes, 'told-marks', 'falling-marks'))
+          for (const { look } of paths) seenLooks.add(look);
+        report(picture, [...check(picture), ...wrongCountdowns(picture)]);
       }
-      if (frameCount % PAUSE_EVERY === 0)
-        for (const picture of picturesNow(store, rooms, false))
-          report(picture, [...illegibleParts(picture), ...wrongSums(picture, isReplicated), ...wrongStalls(picture)]);
+      if (frameCount % PAUSE_EVERY !== 0) continue;
+      const ledger =
+        store.read(({ session }) => session.ledgerAt(shownRunOf(store).position, 10_000).ledger.rows) ?? [];
+      for (const picture of picturesNow(store, rooms, false))
+        report(picture, [
+          ...illegibleParts(picture),
+          ...wrongSums(picture, isReplicated),
+          ...wrongStalls(picture),
+          ...wrongLosses(picture, ledger),
+          ...wrongIsr(picture),
+          ...wrongPrices(picture, ledger),
+        ]);
     }
   };
 
@@ -190,10 +204,15 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
   requestViewport();
   play(2500);
   expect(store.act(fault[0])).toBeNull();
-  play(11_500);
+  play(2000);
+  expect(store.act(secondFault)).toBeNull();
+  play(10_500);
   expect(store.act(fault[1])).toBeNull();
   play(2500);
   if (geometries.size > 0) expect([...seenLooks]).toEqual(expect.arrayContaining(['waitingMark', 'atRiskMark']));
+  // An isolated leader with acks=1 is sure to be fenced, to lose records, and to truncate them.
+  if (name === startingClusters[0]?.name)
+    expect([...seenLooks]).toEqual(expect.arrayContaining(['countdown', 'lostMark']));
 
   store.send({ kind: 'pause' });
   const drawn = () => JSON.stringify(picturesNow(store, rooms, false).map(({ shapes }) => shapes));
@@ -209,4 +228,40 @@ function watch({ story, fault, isReplicated, name }: BusyCluster, rooms: readonl
 it.each(clusters.map((cluster, index) => ({ ...cluster, index })))('$name', { timeout: 240_000 }, (cluster) => {
   const rooms = isLongRun ? screens : screens.filter((_, index) => index === cluster.index % screens.length);
   expect(watch(cluster, rooms), cluster.story).toEqual([]);
+});
+
+it.each(startingClusters)('turning on Keep sending moves no control in $name', ({ story }) => {
+  const store = newStore();
+  store.open({ text: story });
+  const places = () =>
+    picturesOf(store).map((picture) => ({
+      where: nameOf(picture),
+      form: picture.scene.form?.rect,
+      buttons: partsOf(picture.shapes, 'verb', 'others', 'add', 'settings', 'tally')
+        .map(({ part, rect: { x, y } }) => `${part} ${Math.round(x)} ${Math.round(y)}`)
+        .sort(),
+    }));
+  const before = places();
+  store.send({ kind: 'keep-sending', isOn: true });
+  for (let frame = 0; frame < 20; frame += 1) runFrame(FRAME_MS);
+  expect(pictureOf(store.state)).toBe('tape');
+  expect(places()).toEqual(before);
+  store.close();
+});
+
+it('a single record has its name on a tape, and is amber among lettered cells while it is at risk', () => {
+  const store = newStore();
+  store.open({ text: startingClusters[0]?.story ?? '' });
+  const partsAfter = (lines: string, part: string) => {
+    expect(store.act(lines)).toBeNull();
+    return partsOf(picturesOf(store)[0]?.shapes ?? [], part);
+  };
+  const cells = partsAfter('produce orders x from=producer-acks-1\nrun 200ms', 'record');
+  expect(cells.flatMap(({ look, text }) => (look === 'atRisk' ? text : []))).toEqual(['x']);
+  expect(partsAfter('produce orders key=a{n} rate=15 endless=true\nrun 1s\nrate producer 0\nrun 3s', 'name')).toEqual(
+    [],
+  );
+  const names = partsAfter('produce orders y\nrun 200ms', 'name');
+  expect(names.map(({ key, text }) => `${key} ${text}`)).toEqual(['told ◂ y', '1 ◂ y']);
+  store.close();
 });

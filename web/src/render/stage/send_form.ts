@@ -7,6 +7,7 @@ import { isSendingSteadily } from '../../model/playback/free_play';
 import type { Send } from '../../model/store/intent';
 import type { Acks } from '../../model/subjects/draft';
 import { buttonHeight } from '../../scene/stage/layout';
+import { priceOf } from '../../scene/stage/price';
 import type { StageScene } from '../../scene/stage/scene';
 import { offersSteadySending, sendsByKey } from '../../scene/stage/selection';
 import { acksNames } from '../../text/board';
@@ -20,11 +21,17 @@ export function sendForm({ plan, form, plan: { frame }, layout }: StageScene, se
   if (form === null) return nothing;
   const { rect, partition } = form;
   const height = buttonHeight(layout.em);
-  const choice = (acks: Acks) => html`<label>
-    <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)}
-      @change=${() => send({ kind: 'draft', change: { acks } })} />
-    <b>${labels.acks[acksNames[acks]]}</b> <span>${boardLabels(words).acks({ acks })}</span>
-  </label>`;
+  const choice = (acks: Acks) => {
+    const price = priceOf(frame, acks);
+    // The time keeps changing, so it describes the choice and is no part of its name.
+    return html`<label>
+      <input type="radio" name="stage-acks" aria-describedby="stage-price-${acks}" .checked=${live(acks === frame.acks)}
+        @change=${() => send({ kind: 'draft', change: { acks } })} />
+      <b>${labels.acks[acksNames[acks]]}</b> <span>${boardLabels(words).acks({ acks })}</span>
+      <i class="st-price" aria-hidden="true" title=${price?.description ?? nothing} ?data-stalled=${price?.isStalled}
+        >${price?.text ?? nothing}</i>
+    </label><i id="stage-price-${acks}" hidden>${price?.description}</i>`;
+  };
   const byKey = sendsByKey(frame) && { byKey: true };
   const isOn = frame.queuedSending ?? isSendingSteadily(frame.board);
   const keepSending = html`<button type="button" class="st-keep-sending" role="switch" aria-checked=${isOn}

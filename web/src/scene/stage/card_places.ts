@@ -9,7 +9,7 @@ import { BUTTON_GAP, buttonHeight, CARD_GAP, formLines, widthShare } from './lay
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { flow, type Note, PRIORITY } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
-import { largeTally, tallyNotes } from './tally';
+import { tallyHeight, tallyNotes } from './tally';
 
 export type PlacedCard = PlacedStage['cards'][number];
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
@@ -25,7 +25,7 @@ const MAX_NOTES_HEIGHT = 60;
 const COUNT_LINES = 1.3;
 /** A controller of a quorum stands beside a broker's row if the row is tall enough. */
 const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
-const FEW_ROWS = 3;
+const TALLY_GAP = 0.3;
 /** In multiples of the small font size. */
 const CHIP_SIZE = { beside: 1.85, below: 1.4 };
 
@@ -35,7 +35,7 @@ export const titleHeightOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? TITLE.height : TITLE.heightBelow) * em;
 export const innerRect = (rect: Rect, layout: StageLayout): Rect =>
   inflate(rect, -paddingOf(layout), -VERTICAL_PADDING * paddingOf(layout));
-export const DENSE_FLOW = { chipSize: CHIP_SIZE.below, isDense: true };
+const DENSE_FLOW = { chipSize: CHIP_SIZE.below, isDense: true };
 export const flowOptionsOf = ({ format }: StageLayout) =>
   format === 'wide' ? { chipSize: CHIP_SIZE.beside } : DENSE_FLOW;
 
@@ -60,8 +60,9 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   const all = notesHeight(card.notes, inner.width, layout);
   const pinned = card.notes.filter(({ priority = PRIORITY.usual }) => priority >= PRIORITY.pinned);
   const members = membersHeights(words, card.members ?? [], inner.width, layout);
-  const tally = card.tally ? (largeTally(words, card.tally, inner, layout)?.rect.height ?? 2 * line) : 0;
-  const smallTally = card.tally ? notesHeight(tallyNotes(words, card.tally), inner.width, layout) : 0;
+  const tally = card.tally ? (tallyHeight(card.tally) + TALLY_GAP) * em : 0;
+  const smallTally =
+    card.tally?.isPinned === false ? notesHeight(tallyNotes(words, card.tally), inner.width, layout) : tally;
   // The tally and the pinned notes stay, and a line counts the rest.
   const kept = notesHeight(pinned, inner.width, layout) + smallTally;
   const min = fixed + members.min + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
@@ -127,8 +128,8 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
   const minHeight = sum(sizes.map(({ min }) => min + gap)) - gap;
   const wishes = sum(sizes.map(({ min, wanted }) => wanted - min));
   const lastRowEnd = Math.min(bottom(layout.body), bottom(column));
-  // A lone card ends level with the last row. Beside one or two rows, the send form needs the whole column.
-  const needsColumn = cards[0]?.sendsTo !== undefined && layout.rows.length < FEW_ROWS;
+  // A lone card ends level with the last row, but the send form needs the whole column.
+  const needsColumn = cards[0]?.sendsTo !== undefined;
   const available = sizes.length === 1 && !needsColumn ? lastRowEnd - column.y : column.height;
   const granted = clamp((available - minHeight) / (wishes || 1), 0, 1);
   const heights = sizes.map(({ min, wanted }) => min + granted * (wanted - min));
@@ -140,7 +141,7 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
     const ends = layout.rows.map(bottom).filter((end) => end >= y + height - 1 && end + below <= lastRowEnd + 1);
     const isLast = index === heights.length - 1;
     const end = (isLast && card.kind !== 'controller' ? ends.at(-1) : ends[0]) ?? y + height;
-    const rect = { ...column, y, height: end - y };
+    const rect = { ...column, y, height: (needsColumn && sizes.length === 1 ? bottom(column) : end) - y };
     y = end + gap;
     return { ...card, rect };
   });
@@ -233,7 +234,22 @@ export function formRect({ rect }: PlacedCard, layout: StageLayout): Rect {
       height: (CARD_SIZE.form - BUTTON_GAP) * em,
     };
   const height = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) - BUTTON_GAP * em;
-  return { ...inner, y: bottom(inner) - height, height };
+  return { ...inner, height };
+}
+
+/**
+ * Where a pinned tally stands, and the rest of the card, for its title and notes. Below the brokers the form and the
+ * tally come first, so that a phone shows them together with the rows.
+ */
+export function divideCard(card: PlacedCard, layout: StageLayout) {
+  const { rect, tally, sendsTo } = card;
+  const inner = innerRect(rect, layout);
+  const gap = TALLY_GAP * layout.em;
+  const height = tally?.isPinned ? tallyHeight(tally) * layout.em + gap : 0;
+  if (sendsTo === undefined || layout.format === 'wide')
+    return { rest: { ...rect, height: rect.height - height }, tallyAt: { ...inner, y: bottom(inner) - height + gap } };
+  const y = bottom(formRect(card, layout));
+  return { rest: { ...rect, y: y + height, height: bottom(rect) - y - height }, tallyAt: { ...inner, y: y + gap } };
 }
 
 /** The place of the send button, and the partition that it sends to. Null if no card has the button. */

@@ -12,7 +12,7 @@ import { fitsIn, shorten } from '../typesetting';
 import { arrowPaths } from './arrows';
 import {
   CARD_SIZE,
-  DENSE_FLOW,
+  divideCard,
   flowOptionsOf,
   formRect,
   innerRect,
@@ -28,12 +28,10 @@ import { flow, inFull, moreNote, type Note } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
 import type { StageWithArrows } from './rows';
 import { isShown } from './subjects';
-import { largeTally, tallyNotes } from './tally';
+import { fitsTally, otherCountNotes, tallyHeight, tallyNotes, tallyShape } from './tally';
 
-/** In em: the height that a producer's newest results keep above the tally. */
-const MIN_RESULTS = 3.4;
-/** In em: after the title, below and above the send button's form, and above the ISR. */
-const GAP = { title: 0.5, belowForm: 0.5, aboveForm: 0.2, isr: 0.45 };
+/** In em: after the title, below the send button's form, and above the ISR. */
+const GAP = { title: 0.5, belowForm: 0.5, isr: 0.45 };
 const ISR_HEIGHT = 1.75;
 /** The button of a popover reaches this far into the padding. */
 const MORE_OVERHANG = 0.3;
@@ -60,7 +58,7 @@ function leadingNotes(notes: readonly Note[], line: Rect, layout: StageLayout) {
 }
 
 /** The title, the button of the card's popover, and the part of their line that is still free. */
-export function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
+function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
   const { em, small, measure, format } = layout;
   const { entity, popover, members, omittedMembers } = card;
   const inner = innerRect(card.rect, layout);
@@ -90,30 +88,26 @@ export function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout)
   return { shapes, free: { ...rect, x: right(rect) + GAP.title * em, width: width - rect.width - GAP.title * em } };
 }
 
-/** The notes, and the tally below them: in large numbers if there is space. Returns the notes' height too. */
-function bodyShapes(words: Words, card: PlacedCard, notes: Note[], area: Rect, layout: StageLayout) {
+/** The notes, and below them a tally that has no place of its own. Returns the notes' height too. */
+function bodyShapes(words: Words, { tally }: PlacedCard, notes: Note[], area: Rect, layout: StageLayout) {
   const { em, format } = layout;
-  const { tally } = card;
   const set = (all: Note[], height = area.height) =>
     flow(all, { ...area, height }, layout, { ...flowOptionsOf(layout), countsIn: words });
-  const height = tally && format === 'wide' ? largeTally(words, tally, area, layout)?.rect.height : undefined;
-  const above = height === undefined || height > area.height + 1 ? null : set(notes, area.height - height + 1);
-  // Beside the send button the tally is always there, and old results make way for it.
-  const hasForm = card.sendsTo !== undefined;
-  const isSpared = ({ isError, isHeading }: Note) => isHeading || (hasForm && !isError);
-  const hasSpace =
-    above?.omitted.every(isSpared) && area.height - (height ?? 0) + 1 >= Math.min(set(notes).height, MIN_RESULTS * em);
-  if (!tally || !above || height === undefined || !hasSpace) {
-    const counts = tally ? tallyNotes(words, tally) : [];
-    const usual = set([...notes, ...counts]);
-    // What the producer was told last is the point of the send button. Before that is left out, its chip shrinks, and
-    // it follows the tally, so that the count of omitted notes can share its line.
-    const newest = notes.findLast(({ chips }) => chips);
-    const lacksNewest = hasForm && newest !== undefined && usual.omitted.includes(newest);
-    return lacksNewest ? flow([...counts, ...notes], area, layout, { ...DENSE_FLOW, countsIn: words }) : usual;
-  }
-  const y = Math.min(bottom(area) - height, hasForm ? Number.POSITIVE_INFINITY : area.y + above.height + em);
-  return { ...above, shapes: [...above.shapes, largeTally(words, tally, { ...area, y }, layout) as Shape] };
+  if (tally === undefined || tally.isPinned) return set(notes);
+  const room = area.height - tallyHeight(tally) * em + 1;
+  const fits = format === 'wide' && room >= 0 && fitsTally(words, tally, area.width, layout);
+  const above = fits ? set([...notes, ...otherCountNotes(words, tally)], room) : undefined;
+  if (!above?.omitted.every(({ isHeading }) => isHeading)) return set([...notes, ...tallyNotes(words, tally)]);
+  const y = area.y + Math.min(room, above.height + em);
+  return { ...above, shapes: [...above.shapes, tallyShape(words, tally, { ...area, y }, layout)] };
+}
+
+/** Free play's slow network lengthens the waits and the window of risk. That is said once there are times to read. */
+function scaleShapes({ words, board, isFreePlay }: Frame, free: Rect, layout: StageLayout): Shape[] {
+  const notes = isFreePlay && board.ackTimes ? [{ part: 'scale', wordings: stageLabels(words).scale }] : [];
+  const { shapes, height } = flow(notes, free, layout);
+  for (const { rect } of shapes) rect.y += free.height - height;
+  return shapes;
 }
 
 export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
@@ -122,8 +116,9 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: S
   const { em, small, format } = layout;
   const { kind, nodes, rect, isrOf, members, omittedMembers, membersTop } = card;
   const isWide = format === 'wide';
-  const inner = innerRect(rect, layout);
-  const title = titleShapes(card, frame, layout);
+  const { rest, tallyAt } = divideCard(card, layout);
+  const inner = innerRect(rest, layout);
+  const title = titleShapes({ ...card, rect: rest }, frame, layout);
   // Below the brokers height is scarce, so the first notes follow the title.
   const isOneLine = inner.height < title.free.height + LINE_HEIGHT * small - 1;
   const lead = isOneLine
@@ -133,9 +128,7 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: S
   // The notes get what the form, the buttons, the members and the ISR leave.
   let top = bottom(title.free);
   let end = bottom(inner);
-  const form = card.sendsTo === undefined ? null : formRect(card, layout);
-  if (form && isWide) top = bottom(form) + GAP.belowForm * em;
-  else if (form) end = form.y - GAP.aboveForm * em;
+  if (card.sendsTo !== undefined && isWide) top = bottom(formRect(card, layout)) + GAP.belowForm * em;
   if (card.buttons?.length) end -= buttonHeight(em);
   const buttons = buttonShapes(card, { ...inner, y: end, height: buttonHeight(em) }, layout);
   if (card.buttons?.length && isWide) end -= BUTTON_GAP * em;
@@ -151,6 +144,14 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: S
     ...body.shapes,
     ...members.map((member) => memberShape(words, member, layout)),
   ];
+  if (card.tally?.isPinned) {
+    const free = {
+      ...area,
+      y: top + body.height,
+      height: area.height - body.height - (isWide ? GAP.belowForm * em : 0),
+    };
+    children.push(...scaleShapes(frame, free, layout), tallyShape(words, card.tally, tallyAt, layout));
+  }
   if (omittedMembers.length > 0) {
     const y = Math.max(bottom(area), ...members.map((member) => bottom(member.rect)));
     const line = { ...inner, y, height: LINE_HEIGHT * small };

@@ -7,7 +7,7 @@ import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { worded } from './described';
 import type { StagePlan } from './plan';
-import { isCaptionAbout, isLayerDrawn } from './subjects';
+import { isCaptionAbout, isLayerDrawn, showsRisk } from './subjects';
 
 /** In em. A cell is at most `max` high, and shrinks to `shrunk` of that before old records leave the picture. */
 export const CELL = {
@@ -34,8 +34,9 @@ const runAt = ({ records }: ReplicaNotes, offset: number): RecordRun | undefined
   records.findLast(({ from }) => from <= offset);
 
 export function recordLook(frame: Frame, described: ReplicaNotes, offset: number): BoxLook {
-  const { look = 'uncommitted', doom } = runAt(described, offset) ?? {};
+  const { look = 'uncommitted', doom, isAtRisk } = runAt(described, offset) ?? {};
   if (doom !== undefined && !frame.hidesForecasts) return doom;
+  if (isAtRisk && showsRisk(frame)) return 'atRisk';
   return look === 'uncommitted' && !isLayerDrawn(frame, 'high-watermark') ? 'committed' : look;
 }
 

@@ -17,7 +17,8 @@ import { type Note, notesOf, PRIORITY, whyNote } from './notes';
 import type { Card, StagePartition } from './plan';
 import { inBoardOrder, offersSteadySending, sendPartition, sendsByKey, userPartitions } from './selection';
 import { withStressedResult } from './stress';
-import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn } from './subjects';
+import { isAnyCaptionAbout, isCaptionAbout, isHighlighted, isLayerDrawn, showsRisk } from './subjects';
+import { otherCountNotes } from './tally';
 
 const isTroubled = ({ result: { look = 'quiet' } }: ListedRecord) => look !== 'quiet';
 
@@ -65,9 +66,9 @@ function recordNotes(frame: Frame, listed: readonly CardRecord[], unlisted: numb
   // The count of unlisted records stands before chips that have no result, or the usual one.
   const isUsual = runs[0]?.[0]?.result.look === undefined;
   const notes = runs.map((run, index): Note => {
-    const chips = run.map(({ name, look, epoch }) => ({
+    const chips = run.map(({ name, look, isAtRisk, epoch }) => ({
       name,
-      look,
+      look: isAtRisk && showsRisk(frame) ? ('atRisk' as const) : look,
       epoch,
       importance: importanceOfRecord(frame, name, look),
     }));
@@ -98,8 +99,17 @@ function listNotes(frame: Frame, node: string, listed: readonly ListedRecord[]):
   return recordNotes(frame, listed, unlistedCount(frame, node, listed));
 }
 
-/** The records that a consumer has read from these partitions, or will never see. */
+/** The records that a consumer has read from these partitions, or will never see. A tape's have no names to list. */
 export function readNotes(frame: Frame, node: string, partitions: readonly PartitionView[]): Note[] {
+  if (frame.picture === 'tape') {
+    const { skipped, repeated } = frame.board.consumers.find((consumer) => consumer.node === node) ?? {};
+    const labels = stageLabels(frame.words);
+    const counts = [
+      skipped !== undefined && labels.skipped({ count: skipped }),
+      repeated !== undefined && labels.readAgain({ count: repeated }),
+    ];
+    return notesOf(counts, { look: 'fault', priority: PRIORITY.outcome });
+  }
   const listed = listedRecords(frame, node, partitions);
   return listed.length > 0 ? listNotes(frame, node, listed) : [];
 }
@@ -317,7 +327,10 @@ function withTally(frame: Frame, cards: Card[]): Card[] {
   const hasSent = (node: string) => (describedClient(frame, node)?.recordCount ?? 0) > 0;
   const isShared = others.some(({ nodes }) => nodes.some(hasSent));
   const isPinned = first?.sendsTo !== undefined;
-  return cards.map((card) => (card === first ? { ...card, tally: { ...tally, isShared, isPinned } } : card));
+  const counts = isPinned ? otherCountNotes(frame.words, tally) : [];
+  return cards.map((card) =>
+    card === first ? { ...card, notes: [...card.notes, ...counts], tally: { ...tally, isShared, isPinned } } : card,
+  );
 }
 
 /** The card with the send button comes first. */

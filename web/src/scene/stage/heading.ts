@@ -34,8 +34,6 @@ const FAULT_WIDTH = 12;
 const INDENT = 0.2;
 const TAKE_OVER_WIDTH = 7;
 const BUTTON_PADDING = { min: 0.6, usual: 1.6 };
-/** The link to the settings may reach this far beyond the brokers' names. */
-const SETTINGS_OVERHANG = 0.5;
 /** In lines: a higher heading has one for the ISR alone. */
 const TWO_LINE_HEADING = 2.5;
 
@@ -49,9 +47,9 @@ export function isrShape(
   frame: Frame,
   type: Type,
   titles: readonly string[] = stageLabels(frame.words).inSync,
+  isr = describedPartition(frame, partition.name)?.isr,
 ): Shape {
   const { small, measure } = type;
-  const isr = describedPartition(frame, partition.name)?.isr;
   if (isr === undefined) return { part: 'layer', rect: line };
   const { tokens, needed, isFault, description } = isr;
   const size = Math.max(TOKEN.size * small, line.height - 5);
@@ -149,7 +147,7 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const isFault = !isInline && !hasOwnIsrLine && !hasIsrOnCard && describedPartition(frame, name)?.isr.isFault;
     const nameEnd = isFault ? clamp(nameX + NAME.minWidth * em, end - FAULT_WIDTH * em, end) : end;
     const nameWidth =
-      isInline && hasIsrOnCard
+      isInline && hasIsrOnCard && !frame.isFreePlay
         ? end - TAKE_OVER_WIDTH * em - nameX
         : Math.min((isInline ? x : nameEnd) - nameX, NAME.maxWidth * em);
     const fontSize = measure(name, em, true) < Math.min(nameWidth, NAME.maxLarge * em) ? em : small;
@@ -167,7 +165,14 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     );
     const text = lines.join('\n');
     const textWidth = Math.max(...lines.map((line) => measure(line, fontSize, true)));
-    const nameRect = { x: nameX, y: heading.y, width: textWidth + 1, height: lines.length * height };
+    // The link to the topic's settings has the corner's first line.
+    const isBelowLink = isInline && plan.hasButtons && frame.board.freePlay !== undefined;
+    const nameRect = {
+      x: nameX,
+      y: heading.y + (isBelowLink ? Math.max(MIN_TARGET, height) + 2 : 0),
+      width: textWidth + 1,
+      height: lines.length * height,
+    };
     const label = text === name ? name : `${lines.join(' ')}: ${name}`;
     const attributes = { ...FOCUSABLE, 'aria-label': label, title: name };
     const interaction = { entity: { kind: 'partition', name } } as const;
@@ -222,6 +227,28 @@ export function topicSettings(frame: Frame, { name, topic, effectiveMinInsyncRep
   };
 }
 
+/** A link in the corner above the brokers' names. It has the same place beside lettered logs and tapes. */
+export const cornerLinkRect = (textWidth: number, { heading, em }: StageLayout): Rect => ({
+  x: heading.x + INDENT * em,
+  y: heading.y,
+  width: textWidth + 1,
+  height: Math.max(MIN_TARGET, HEADING_LINE * em),
+});
+
+/** The link to a topic's settings. It shows the topic's name if it `namesTopic`, or has no room for other words. */
+export function settingsLink(frame: Frame, partition: PartitionView, layout: StageLayout, namesTopic = false): Shape[] {
+  const settings = topicSettings(frame, partition);
+  if (settings === undefined) return [];
+  const { em, small, measure, headerWidth } = layout;
+  const { wordings, interaction } = settings;
+  const fits = fitsIn(headerWidth - INDENT * em, layout);
+  const named = `${shorten(partition.topic, (start) => fits(`${start} ▾`))} ▾`;
+  const text = (namesTopic ? undefined : wordings.find(fits)) ?? named;
+  const attributes = { ...settings.attributes, 'aria-label': text === named && `${text}: ${wordings.at(-1)}` };
+  const rect = cornerLinkRect(measure(text, small), layout);
+  return [button('settings', rect, text, small, { look: 'accent', align: 'start', attributes, interaction })];
+}
+
 export const takeOverButton = (words: Words): Partial<Shape> => ({
   look: 'strongAccent',
   attributes: { title: stageLabels(words).takeOverHint },
@@ -253,20 +280,7 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
   const buttonArea = { ...corner, height: Math.min(heading.height - 2, 44) };
 
   const partition = columns.find(({ partition }) => !partition.isInternal && !partition.isDeleted)?.partition;
-  const settings = partition && hasButtons && topicSettings(frame, partition);
-  if (settings) {
-    const { wordings, attributes, interaction } = settings;
-    const text = wordings.find(fitsIn(headerWidth + SETTINGS_OVERHANG * em, layout)) ?? '';
-    const rect = {
-      x: heading.x + INDENT * em,
-      y: heading.y + height,
-      width: measure(text, small) + 1,
-      height: Math.max(MIN_TARGET, height),
-    };
-    if (isInline)
-      shapes.push(button('settings', rect, text, small, { look: 'accent', align: 'start', attributes, interaction }));
-    else addButton('settings', wordings.slice(-1), buttonArea, { attributes, interaction });
-  }
+  if (partition && hasButtons) shapes.push(...settingsLink(frame, partition, layout));
 
   const all = allPartitions(frame);
   const hidden = all.filter((name) => !columns.some(({ partition }) => partition.name === name));

@@ -10,7 +10,7 @@ import type { Measure } from '../typesetting';
 import type { Card, Format, StageLayout, StagePlan } from './plan';
 import { extentOf, inBoardOrder, isWanted } from './selection';
 import { isAnyCaptionAbout, isLayerDrawn } from './subjects';
-import { tallyLines } from './tally';
+import { tallyHeight } from './tally';
 
 /** The space for the stage and the user's font size in px, and how wide text is. */
 export interface StageSize {
@@ -56,6 +56,10 @@ const CARD_WIDTH = {
   voterShare: 0.33,
   minBelow: 8.2,
 };
+/** The card with the send button has a time beside each choice of acks, and the four entries of the tally in a row. */
+export const senderWidth = (stageWidth: number, em: number): number => clamp(0.21 * stageWidth, 15.5 * em, 17.5 * em);
+/** Free play's heading also needs room for the producer's row of a tape, which a wide stage's `street` gives. */
+const TAPE_HEADROOM = 0.7;
 /** What the brokers keep beside a quorum that the story is about. */
 const QUORUM_BODY = { plain: 19, withButtons: 22 };
 /** What the send button and the choices of acks need in one line. */
@@ -70,7 +74,7 @@ const CARD_HEIGHT = {
   error: 3,
   besideErrors: 2.7,
   member: 2.2,
-  form: 19,
+  form: 22,
   voterAbove: 3.3,
   voterBeside: 5,
 };
@@ -161,11 +165,13 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     ? clamp(CARD_WIDTH.share * width, CARD_WIDTH.min * em, CARD_WIDTH.max * em)
     : CARD_WIDTH.compact * em;
   const besideQuorum = (plan.hasButtons ? QUORUM_BODY.withButtons : QUORUM_BODY.plain) * em + GUTTER * em;
-  const centralWidth = width - besideQuorum - (sides[0]?.length ? CARD_WIDTH.group * em + GUTTER * em : 0);
+  const widestLeft = sides[0]?.[0]?.sendsTo === undefined ? CARD_WIDTH.group * em : senderWidth(width, em);
+  const centralWidth = width - besideQuorum - (sides[0]?.length ? widestLeft + GUTTER * em : 0);
   const [leftWidth = 0, rightWidth = 0] = sides.map((cards) => {
     if (!isWide || cards.length === 0) return 0;
     if (cards[0]?.isCentral) return centralWidth;
     if (cards[0]?.isVoter) return clamp(CARD_WIDTH.voterShare * width, CARD_WIDTH.minVoter * em, CARD_WIDTH.voter * em);
+    if (cards[0]?.sendsTo !== undefined) return senderWidth(width, em);
     return cards.some(hasLongLines) ? CARD_WIDTH.group * em : usualCardWidth;
   });
   const canSpareMargins = plan.partitions.length === 1 && width >= minWidthForMargins * em;
@@ -184,6 +190,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
   const rowGap = (isWide && !isLow ? ROW_GAP.usual : ROW_GAP.tight) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
+  const headroom = plan.frame.isFreePlay && plan.hasButtons && !isWide ? TAPE_HEADROOM * em : 0;
   const stackedHeader = headerWidthOf(format, plan.hasButtons) * em;
   const isCramped = columnsOf(plan, 0, bodyWidth - stackedHeader, em).some(
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
@@ -222,7 +229,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     /** What the header gains if the buttons stand beside the name; 0 if they cannot. */
     besideWidth:
       format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + BUTTONS_BESIDE.room) * em ? buttonsWidth * em : 0,
-    headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street,
+    headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street + headroom,
     footHeight: street + (waterLines + markLines) * line + footGap,
     belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
@@ -292,12 +299,12 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number,
 }
 
 /** In em. A pinned tally takes no line from the errors, or from the newest result. */
-function heightWithTally(card: Card, line: readonly Card[], widthEm: number): number {
+function heightWithTally(card: Card): number {
   if (!card.tally?.isPinned) return 0;
-  const newest = card.notes.some(({ chips }) => chips) ? LINE_HEIGHT : 0;
   // The buttons of a transaction go with a line for its state.
-  const results = Math.max(newest, errorCount(card) * CARD_HEIGHT.error) + Number(hasOwnButtons(card)) * LINE_HEIGHT;
-  return CARD_HEIGHT.short + (tallyLines(card.tally, formWidth(line, widthEm) - 1) - 1) * LINE_HEIGHT + results;
+  const lines = Number(hasOwnButtons(card)) + Number(card.notes.some(({ part }) => part === 'count'));
+  const results = Math.max(CARD_HEIGHT.line, errorCount(card) * CARD_HEIGHT.error) + lines * LINE_HEIGHT;
+  return CARD_HEIGHT.title + tallyHeight(card.tally) + results;
 }
 
 function heightBelow(cards: readonly Card[], width: number, em: number, isLow: boolean): number {
@@ -311,8 +318,7 @@ function heightBelow(cards: readonly Card[], width: number, em: number, isLow: b
     if (errorCount(card) > 0) return CARD_HEIGHT.besideErrors + errorCount(card) * CARD_HEIGHT.error;
     return isLow || (cards.length === 1 && !hasForm) ? CARD_HEIGHT.short : CARD_HEIGHT.below;
   };
-  const height =
-    Math.max(...cards.map(heightOf), ...cards.map((card) => heightWithTally(card, cards, width / em))) * em;
+  const height = Math.max(...cards.map(heightOf), ...cards.map(heightWithTally)) * em;
   const ownButtons = cards.some((card) => hasOwnButtons(card) && (!hasForm || card.sendsTo !== undefined));
   const buttonLines = (hasForm ? formLines(formWidth(cards, width / em)) : 0) + Number(ownButtons);
   return height + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);

@@ -100,6 +100,7 @@ const FOLD_LOOKS: [BoxLook, BoxLook][] = [
   ['lostAndTruncated', 'lostFold'],
   ['diverging', 'divergingFold'],
   ['truncated', 'divergingFold'],
+  ['atRisk', 'atRiskCount'],
   ['uncommitted', 'uncommittedFold'],
 ];
 

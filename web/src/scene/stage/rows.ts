@@ -9,7 +9,7 @@ import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { isSelected } from '../frame';
-import { inflate, type Rect, right } from '../geometry';
+import { bottom, inflate, type Rect, right } from '../geometry';
 import { describeReplica } from '../replica';
 import { button, FOCUSABLE, type Shape } from '../shape';
 import { fitsIn, shorten, type Type, wrap } from '../typesetting';
@@ -31,8 +31,8 @@ export interface StageWithArrows extends PlacedStage {
 
 /** In em. */
 const BUTTONS = { gap: 0.4, narrowGap: 0.2, verb: 5, more: 2.75, narrowMore: 1.72 };
-/** `gap` is between the texts and the buttons, and grows by up to `air` where there is height to spare. */
-const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3, air: 0.35 };
+/** `gap` is between the texts and the buttons. */
+const HEADER = { padding: 1, narrowPadding: 0.4, end: 0.15, gap: 0.3 };
 const NAME_SIZE = 1.12;
 const DELETED_INSET_PX = 3;
 
@@ -125,7 +125,12 @@ function brokerButtons(words: Words, broker: BrokerView, area: Rect, layout: Sta
 }
 
 /** The name, the notes that fit below it, and the buttons. The other notes are returned. */
-function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: StageWithArrows) {
+export function brokerHeader(
+  broker: BrokerView,
+  row: Rect,
+  notes: Note[],
+  { plan, layout }: Pick<PlacedStage, 'plan' | 'layout'>,
+) {
   const { words } = plan.frame;
   const { frame, hasButtons } = plan;
   const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
@@ -148,8 +153,7 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const nameHeight = lines.length * LINE_HEIGHT * fontSize;
   const box = { x: inner.x, y: 0, width: textWidth, height: inner.height - nameHeight - below };
   const { shapes, height, omitted } = flow(notes, box, layout);
-  const air = below > 0 ? Math.min(HEADER.air * em, box.height - height) : 0;
-  const y = inner.y + (box.height - height - air) / 2;
+  const y = inner.y + (box.height - height) / 2;
   for (const { rect } of shapes) rect.y += y + nameHeight;
 
   const entity = { kind: 'broker', id: broker.id } as const;
@@ -171,7 +175,7 @@ function header(broker: BrokerView, row: Rect, notes: Note[], { plan, layout }: 
   const glow: Shape = { part: 'glow', rect: inflate(name.rect, 4, 0), look: 'glow', corners: 'chip' };
   const buttonsAt = hasButtonsBeside
     ? { x: right(inner) - buttonsWidth, y: row.y + (area.height - buttonHeight(em)) / 2 }
-    : { x: inner.x, y: y + nameHeight + height + HEADER.gap * em + air };
+    : { x: inner.x, y: bottom(inner) - buttonHeight(em) };
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
   const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
   const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];
@@ -237,7 +241,7 @@ export function rowShapes(stage: StageWithArrows): Shape[] {
       return { grid, panel, role: role.map(stress), notes: notes.map(stress) };
     });
     const inlineRole = layout.isInline ? contents.flatMap(({ role }) => role) : [];
-    const head = header(broker, row, [...shownNotes(frame, described?.state), ...inlineRole], stage);
+    const head = brokerHeader(broker, row, [...shownNotes(frame, described?.state), ...inlineRole], stage);
     const cells = contents.map(({ grid, panel, role, notes: given }): Shape => {
       const fromHeader = grid === main ? head.omitted.filter(isWorthMoving) : [];
       if (panel) return panelShape(panel, layout.isInline ? fromHeader : [...role, ...fromHeader], given);

@@ -5,7 +5,7 @@
 import type { Detail } from '../../engine/explain';
 import type { LayerName, RackView, SignName, Term } from '../../engine/view';
 import type { Frame } from '../frame';
-import { profileOf } from '../profile';
+import { isFromFreePlay, profileOf } from '../profile';
 
 export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.subjects.signs.includes(sign) ?? false;
 
@@ -22,6 +22,9 @@ const usesTerm = ({ caption, isFreePlay }: Frame, term: Term): boolean =>
 /** A figure speaks of something only if its captions do. */
 const knowsTerm = (frame: Frame, term: Term): boolean =>
   profileOf(frame).assumesTerms || frame.timeline.captions.some(({ subjects }) => subjects.terms?.includes(term));
+
+/** Whether records at risk are amber. That means nothing to the reader of a figure that has not introduced acks. */
+export const showsRisk = (frame: Frame): boolean => isFromFreePlay(frame) || knowsTerm(frame, 'acks');
 
 /** The names of the records that a story's caption speaks of. */
 export const recordsInCaption = ({ caption, isFreePlay }: Frame): string[] =>

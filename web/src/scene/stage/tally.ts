@@ -1,29 +1,30 @@
-// Draws the tally of the run's records on a producer's card: as large numbers, or else as one line of notes.
+// Draws the tally of the run's records on a producer's card. Its entries are also the legend of the records' looks. A
+// crowded card without the send button lists the counts among its notes instead.
 
 import type { Tally as RunTally } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
-import { type Rect, sum } from '../geometry';
+import { bottom, clamp, middle, type Rect, sum } from '../geometry';
+import { markPath } from '../marks';
 import type { Shape } from '../shape';
-import type { Type } from '../typesetting';
+import { fitsIn, numerals, shorten, type Type } from '../typesetting';
 import { flow, type Note, notesOf, PRIORITY } from './notes';
 
 export interface Tally extends RunTally {
   /** It counts the records of other cards too, and says so. */
   isShared: boolean;
-  /** It stands beside the send button, and is never left out. */
+  /** It stands beside the send button or a tape, and is never left out. */
   isPinned: boolean;
 }
 
 /** In em. */
-const SIZE = { height: 3.7, digits: 1.9 };
-/** In em: the most that each takes of a line, in any language. `more` counts the card's other notes. */
-const NOTE_WIDTH = { heading: 11, count: 8, more: 3 };
+const SIZE = { height: 2.8, digits: 1.3, maxWidth: 28 };
+const SWATCH = { width: 0.5, height: 2.1, gap: 0.22 };
+const ENTRY_GAP_PX = 3.5;
 /** Above the state of a transaction, and below an error. */
 const PINNED_PRIORITY = PRIORITY.pinned + 0.5;
-const DIGITS_GAP = 0.7;
-export const TALLY_LOOKS = {
+const TALLY_LOOKS = {
   safe: 'strongAccent',
   waiting: 'strong',
   atRisk: 'fault',
@@ -33,7 +34,7 @@ export const TALLY_LOOKS = {
   aborted: 'strong',
   twice: 'fault',
 } as const;
-export const STATES = ['safe', 'waiting', 'atRisk', 'lost'] as const;
+const STATES = ['safe', 'waiting', 'atRisk', 'lost'] as const;
 const OTHERS = ['open', 'aborted', 'twice'] as const;
 
 type Count = keyof typeof TALLY_LOOKS;
@@ -55,51 +56,97 @@ export function countNotes(words: Words, tally: RunTally, names: readonly Count[
 
 const headingNotes = (words: Words, { isShared }: Tally) => notesOf([isShared && stageLabels(words).allProducers]);
 
+/** The counts that `tallyShape` has no entry for. */
+export const otherCountNotes = (words: Words, tally: RunTally): Note[] =>
+  countNotes(words, tally, OTHERS).map((note, index) => ({
+    ...note,
+    priority: PINNED_PRIORITY,
+    startsLine: index === 0,
+  }));
+
 export function tallyNotes(words: Words, tally: Tally): Note[] {
   const counts = countNotes(words, tally, [...STATES, ...OTHERS]);
   const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
   const hasOutcome = (['lost', ...OTHERS] as const).some((name) => countOf(tally, name) > 0);
-  const usualPriority = hasOutcome ? PRIORITY.outcome : PRIORITY.important;
-  const priority = tally.isPinned ? PINNED_PRIORITY : usualPriority;
+  const priority = hasOutcome ? PRIORITY.outcome : PRIORITY.important;
   return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
 }
 
-/** The lines to keep for its notes. The stage's height is settled before any text is measured. */
-export function tallyLines(tally: Tally, widthEm: number): number {
-  const count = [...STATES, ...OTHERS].filter((name) => countOf(tally, name) > 0).length;
-  const width = Number(tally.isShared) * NOTE_WIDTH.heading + count * NOTE_WIDTH.count + NOTE_WIDTH.more;
-  return count === 0 ? 0 : Math.ceil(width / widthEm);
+/** In em. The stage's height is settled before any text is measured. */
+export const tallyHeight = ({ isShared }: Tally): number => SIZE.height + Number(isShared) * LINE_HEIGHT;
+
+const swatchRoom = ({ em }: Type) => (SWATCH.width + SWATCH.gap) * em;
+
+/**
+ * The widths of the entries, which don't depend on the numbers, so that nothing moves. Spare width goes to those with
+ * short names. A card that is too narrow for the marks has only the numbers and the names.
+ */
+function divideTally(words: Words, width: number, type: Type) {
+  const names = STATES.map((name) => type.measure(stageLabels(words).tally[name], type.small) + ENTRY_GAP_PX);
+  const indent = sum(names) + STATES.length * swatchRoom(type) <= width ? swatchRoom(type) : 0;
+  const spare = width - sum(names) - STATES.length * indent;
+  const wishes = names.map((name) => (spare < 0 ? name : Math.max(1, width / STATES.length - name - indent)));
+  return {
+    indent,
+    spare,
+    widths: names.map((name, index) => indent + name + (spare * (wishes[index] ?? 0)) / sum(wishes)),
+  };
 }
 
-/** The tally in large numbers, from the top of `area`, with the height that it needs. Null if it is too wide. */
-export function largeTally(words: Words, tally: Tally, area: Omit<Rect, 'height'>, type: Type): Shape | null {
+/** Whether `tallyShape` can write every name and number in full. */
+export function fitsTally(words: Words, { states }: Tally, width: number, type: Type): boolean {
+  const { indent, spare, widths } = divideTally(words, width, type);
+  return (
+    spare >= 0 &&
+    STATES.every((name, index) => fitsIn((widths[index] ?? 0) - indent - ENTRY_GAP_PX, type, true)(`${states[name]}`))
+  );
+}
+
+/** A count above the name of its state. Its mark stands in the `indent`, and is too tall to pass for a digit. */
+function entryShape(
+  words: Words,
+  name: (typeof STATES)[number],
+  count: number,
+  rect: Rect,
+  indent: number,
+  type: Type,
+): Shape {
   const { em, small, measure } = type;
-  const labels = stageLabels(words).tally;
-  const digitWidths = STATES.map((name) => measure(`${countOf(tally, name)}`, small, true));
-  const widths = STATES.map((name, index) => Math.max(measure(labels[name], small), digitWidths[index] ?? 0) + 1);
-  if (sum(widths) + small > area.width) return null;
   const line = LINE_HEIGHT * small;
-  const heading = flow(headingNotes(words, tally), { ...area, height: 2 * line }, type);
-  const y = area.y + heading.height;
-  const gap = (area.width - sum(widths)) / (STATES.length - 0.8);
-  const digitsHeight = SIZE.height * em - line;
-  const fitting = widths.map((width, index) => (small * (width + gap - DIGITS_GAP * em)) / (digitWidths[index] ?? 1));
-  const fontSize = Math.max(small, Math.min(SIZE.digits * em, ...fitting));
-  let { x } = area;
-  const numbers = STATES.flatMap((name, index): Shape[] => {
-    const count = `${countOf(tally, name)}`;
-    const width = widths[index] ?? 0;
-    const look = countOf(tally, name) === 0 ? 'quiet' : TALLY_LOOKS[name];
-    const digits = { x, y, width: width + Math.max(0, gap - 4), height: digitsHeight };
-    const label = { x, y: y + digitsHeight, width, height: line };
-    x += width + gap;
-    return [
-      { part: 'count', rect: digits, look, text: count, fontSize, attributes: { 'data-count': name } },
-      { part: 'note', rect: label, look: 'quiet', text: labels[name], fontSize: small },
-    ];
+  const top = { x: rect.x + indent, y: rect.y, width: rect.width - indent, height: rect.height - line };
+  const size = { width: Math.round(SWATCH.width * em), height: Math.round(SWATCH.height * em) };
+  const paths = [{ d: markPath(`${name}Mark`, { x: 0, y: 0, ...size }), look: `${name}Mark` } as const];
+  const swatch = { x: Math.round(rect.x), y: Math.round(middle(rect).y - size.height / 2), ...size };
+  const digits = numerals(count).find(fitsIn(top.width, type, true)) ?? '…';
+  const fontSize = clamp(
+    (small * (top.width - 2 * ENTRY_GAP_PX)) / measure(digits, small, true),
+    small,
+    SIZE.digits * em,
+  );
+  const look = count === 0 ? 'quiet' : TALLY_LOOKS[name];
+  const text = shorten(stageLabels(words).tally[name], fitsIn(top.width, type));
+  const children: Shape[] = [
+    ...(indent > 0 ? [{ part: 'swatch', rect: swatch, paths }] : []),
+    { part: 'count', rect: top, look, text: digits, fontSize, attributes: { 'data-count': name } },
+    { part: 'note', rect: { ...top, y: bottom(top), height: line }, look: 'quiet', text, fontSize: small },
+  ];
+  return { part: 'legend-entry', rect, children, attributes: { 'data-state': name } };
+}
+
+/** The four states side by side, from the top of `area`. */
+export function tallyShape(words: Words, tally: Tally, area: Omit<Rect, 'height'>, type: Type): Shape {
+  const rect = { ...area, width: Math.min(area.width, SIZE.maxWidth * type.em), height: tallyHeight(tally) * type.em };
+  const height = SIZE.height * type.em;
+  const { indent, widths } = divideTally(words, rect.width, type);
+  const entries = STATES.map((name, index) => {
+    const place = {
+      x: rect.x + sum(widths.slice(0, index)),
+      y: bottom(rect) - height,
+      width: widths[index] ?? 0,
+      height,
+    };
+    return entryShape(words, name, tally.states[name], place, indent, type);
   });
-  const below = { ...area, y: y + SIZE.height * em, height: OTHERS.length * line };
-  const others = flow(countNotes(words, tally, OTHERS), below, type);
-  const rect = { ...area, height: below.y + others.height - area.y };
-  return { part: 'tally', rect, children: [...heading.shapes, ...numbers, ...others.shapes] };
+  const heading = flow(headingNotes(words, tally), { ...rect, height: rect.height - height + 1 }, type);
+  return { part: 'tally', rect, children: [...heading.shapes, ...entries] };
 }

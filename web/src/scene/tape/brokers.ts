@@ -18,11 +18,11 @@ import { rackDivider, rackLook, rowsBelowSplit } from '../stage/dividers';
 import { buttonHeight } from '../stage/layout';
 import { flow } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
-import { commandButtons, othersButton } from '../stage/rows';
+import { brokerHeader, commandButtons, othersButton } from '../stage/rows';
 import { isHighlighted, racksOnStage } from '../stage/subjects';
 import { fitsIn, shorten } from '../typesetting';
-import type { PlacedTape } from './column';
 import { NAME_SIZE, type TapeLayout } from './layout';
+import type { Cell, PlacedTape } from './placed';
 
 const GAP = 0.4;
 const MIN_OTHERS_WIDTH = 2;
@@ -53,6 +53,8 @@ function buttonsOf({ frame, hasButtons }: StagePlan, broker: BrokerView, area: R
 function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: TapeLayout): Shape {
   const { frame, hasButtons } = plan;
   const { em, small, measure, header, headerWidth, headerPadding, buttonWidth, rowPadding } = layout;
+  const notes = shownNotes(frame, describedBroker(frame, broker.id)?.state);
+  if (header === 'lettered') return brokerHeader(broker, row, notes, { plan, layout }).shape;
   const rect = { ...row, width: headerWidth };
   const inner = inflate(rect, -headerPadding, -rowPadding);
   const fontSize = header === 'id' ? small : NAME_SIZE * em;
@@ -74,7 +76,6 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
       };
   const textWidth = isStacked ? inner.width : buttonArea.x - inner.x - 1;
 
-  const notes = shownNotes(frame, describedBroker(frame, broker.id)?.state);
   const besideY = middle(row).y - (nameHeight + (notes.length > 0 ? line : 0)) / 2;
   const y = isStacked ? top + (notes.length > 0 ? 0 : noteHeight / 2) : besideY;
   const noteBox = { x: inner.x, y: y + nameHeight, width: textWidth, height: noteHeight };
@@ -132,14 +133,24 @@ function cellShape({ column, tape }: PlacedTape, row: Rect, description: string,
   };
 }
 
+function describeCell(
+  { words, hidesForecasts }: Frame,
+  { partition }: PlacedTape,
+  { view, replica, labels }: Cell,
+): string {
+  const lost = replica.lost > 0 && !hidesForecasts ? [overviewLabels(words).holdsLost({ count: replica.lost })] : [];
+  const news = labels.flatMap(({ part, wordings }) => (part === 'behind' || part === 'name' ? [] : wordings[0]));
+  return [describeTile(words, { partition, replica: view }), ...lost, ...news].join('; ');
+}
+
 export function brokerRows(plan: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape[] {
   const { words } = plan.frame;
   return plan.brokers.map((broker, index): Shape => {
     const row = layout.rows[index] as Rect;
     const cells = tapes.map((placed): Shape => {
       const { partition, column } = placed;
-      const replica = partition.replicas.find((other) => other.broker === broker.id);
-      if (replica) return cellShape(placed, row, describeTile(words, { partition, replica }), replica);
+      const cell = placed.cells.find((other) => other.broker === broker);
+      if (cell) return cellShape(placed, row, describeCell(plan.frame, placed, cell), cell.view);
       const attributes = { role: 'gridcell', 'aria-label': boardLabels(words).noReplica };
       return { part: 'empty', key: partition.name, rect: { ...row, x: column.x, width: column.width }, attributes };
     });
@@ -168,7 +179,7 @@ function describeTape({ words, hidesForecasts }: Frame, { tape }: PlacedTape): s
   });
 }
 
-export function toldRow({ frame }: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape {
+export function producerRow({ frame }: StagePlan, tapes: readonly PlacedTape[], layout: TapeLayout): Shape {
   const { told, headerWidth, headerPadding, em, small, measure } = layout;
   const labels = overviewLabels(frame.words);
   const wordings = acksInUse(frame.board) === '0' ? labels.sent : labels.told;

@@ -1,149 +1,157 @@
-// Draws what moves in a partition's column: the marks of every row, the tags after them, and the fetch arrows.
+// Draws what moves in a partition's column: the marks of every row, the words after them, and the fetch arrows.
 
-import type { BrokerView, PartitionView, Tape, TapeReplica } from '../../engine/view';
-import { overviewLabels } from '../../text/labels/overview';
-import { stageLabels } from '../../text/labels/stage';
+import type { TapeRun } from '../../engine/view';
 import type { Frame } from '../frame';
-import { middle, type Rect, rectAround, right } from '../geometry';
-import { faultyLinks, linkState, routeProgress } from '../message';
-import { pointAlong, routeVia, svgPath } from '../route';
+import { bottom, middle, overlaps, type Rect, rectAround, right } from '../geometry';
+import type { MarkLook } from '../marks';
 import type { Path, Shape } from '../shape';
 import { isLayerDrawn } from '../stage/subjects';
-import { arrowHead, circle, linkSymbol } from '../symbols';
-import { offsetAtLine } from './glide';
+import { arrowPaths } from './arrows';
+import { nameLabels, type RowLabel } from './labels';
 import type { Column, TapeLayout } from './layout';
-import { drawStrip, type TapeAtTime, xOf } from './strip';
-import { lostWordings, numerals, tagShape } from './tags';
-
-/** A replica in its broker's row. */
-export interface Cell {
-  broker: BrokerView;
-  replica: TapeReplica;
-  row: Rect;
-}
-
-export interface PlacedTape {
-  tape: Tape;
-  partition: PartitionView;
-  column: Column;
-  cells: Cell[];
-}
+import { offsetAtLine, progressSince } from './motion';
+import type { Cell, PlacedTape } from './placed';
+import { addMarks, drawStrip, endOf, type Strip } from './strip';
+import { tagHeight, tagShape } from './tags';
 
 /** The height of a mark: as a share of its row's, and at most in em and in multiples of its pitch. */
-const MARK = { share: 0.5, max: 2.75, maxPitches: 5.5, toldShare: 0.52 };
-/** In em, for a usual column and for a narrow one. */
-const ARROW = { head: 0.85, dot: 0.26, corner: 0.5, gap: 0.25 };
-const NARROW_ARROW = { head: 0.55, dot: 0.18, corner: 0.25, gap: 0.1 };
-/** In em: the sign of a connection that is cut, held or slow. */
-const FAULT = { radius: 0.55, symbol: 0.85 };
-/** During playback, a follower has to be behind for this long before that is said. */
-const NOTE_DELAY_MICROS = 1_000_000;
+const MARK = { share: 0.42, max: 2.75, maxPitches: 5.5, producerShare: 0.56 };
+/** In px: the zigzag before a row that is at other offsets. */
+const BREAK = { width: 3, overhang: 3, bends: 3 };
 
 const bandIn = (row: Rect, height: number) => rectAround(middle(row), row.width, Math.round(height));
-const isSilent = ({ state }: BrokerView) => state === 'down' || state === 'paused';
 
-/** What follows a replica's marks: its diverged tail, or how far it is behind if its log ends left of the column. */
-function tagOf(frame: Frame, placed: PlacedTape, cell: Cell, shown: TapeAtTime, inkEnd: number, layout: TapeLayout) {
-  const { words, animates, time } = frame;
-  const { tape, partition, column } = placed;
-  const { broker, replica, row } = cell;
-  const tag = (part: string, look: Shape['look'] & string, wordings: string[]) => {
-    const end = column.isNarrow ? column.trunk - 1 : column.end;
-    const x = Math.max(column.line, inkEnd) + 2;
-    const { y } = middle(row);
-    // In a narrow column the count matters more than the marks that it covers.
-    const shape =
-      tagShape(part, look, wordings.slice(0, -1), { x, y }, end - x, layout) ??
-      tagShape(part, look, wordings, { x, y }, end - column.start, layout);
-    return shape && { ...shape, rect: { ...shape.rect, x: Math.min(x, end - shape.rect.width) } };
-  };
-  if (replica.lost > 0 && !frame.hidesForecasts)
-    return tag('lost-tail', 'lostCount', lostWordings(words, replica.lost));
-  const isDown = broker.state === 'down';
-  // A follower truncates with its next fetch, too soon for the tag to be read.
-  if (replica.diverged > 0 && !frame.hidesForecasts && (!animates || replica.source === null)) {
-    const count = replica.diverged;
-    return tag('diverged-tail', 'waitingCount', [overviewLabels(words).toCut({ count }), `≠${count}`, '≠']);
-  }
-  const records = tape.logEnd - replica.end;
-  const caughtUpAt = partition.replicas.find((other) => other.broker === broker.id)?.caughtUpAt ?? null;
-  const isLasting = !animates || isDown || caughtUpAt === null || time - caughtUpAt >= NOTE_DELAY_MICROS;
-  if (records <= 0 || xOf(shown, replica.end) > column.start + 1 || !isLasting) return undefined;
-  const wordings = [stageLabels(words).behindBriefly({ records }), ...numerals(records).map((it) => `−${it}`), '−'];
-  return tag('behind', isDown ? 'lagWhileDown' : 'lag', wordings);
+/** How many whole marks a column has before its line, without the one whose place a break takes. */
+const marksBeforeLine = ({ line, start, pitch }: Column) => Math.max(0, Math.floor((line - start) / pitch) - 1);
+
+/** The look of a record in a row that has left the tape. */
+function restingLook({ hidesForecasts }: Frame, { isLost, state }: TapeRun): MarkLook {
+  if (isLost && !hidesForecasts) return 'lostMark';
+  return state === 'safe' || state === 'failed' ? 'dormantMark' : `${state}Mark`;
 }
 
-/** From each follower's log end to its leader's. A dot on it is a response with records. */
-function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, inkEnds: number[], em: number): Path[] {
-  const sizes = column.isNarrow ? NARROW_ARROW : ARROW;
-  const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
-  const trunk = column.trunk - column.x;
-  const endOf = (index: number, minLength: number) => ({
-    x: Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x,
-    y: middle(cells[index]?.row as Rect).y,
-  });
-  const links = faultyLinks(frame);
-  // They change in every frame, and each path costs the browser a style and a layout. So there is one for each look.
-  const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
-  for (const [index, { broker, replica }] of cells.entries()) {
-    const sourceIndex = cells.findIndex((other) => other.broker.id === replica.source);
-    const source = cells[sourceIndex]?.broker;
-    if (source === undefined || source === broker) continue;
-    const tip = endOf(sourceIndex, 0.5 * sizes.head * em);
-    const tail = endOf(index, 2);
-    // All routes begin at the leader, so that their dashes coincide where they share the trunk.
-    const route = routeVia(tip, trunk, tail, sizes.corner * em);
-    const fault = linkState({ links }, source.node, broker.node, 'fetch');
-    const isHindered = fault !== null || isSilent(source) || isSilent(broker) || replica.isHeldBack;
-    drawn[isHindered ? 'faultyWire' : 'wire'] += svgPath(route);
-    drawn[isHindered ? 'faultStroke' : 'wire'] += arrowHead({ ...tip, angle: 180 }, sizes.head * em);
-    const sign = { x: trunk - (sizes.corner + FAULT.radius) * em, y: tail.y };
-    if (fault !== null && sign.x - FAULT.radius * em > tail.x) {
-      drawn.faultDisc += circle(sign, FAULT.radius * em);
-      drawn.faultStroke += linkSymbol(fault, sign, FAULT.symbol * em);
-    }
-    for (const view of frame.skipsWait ? [] : frame.board.messages) {
-      if (view.kind !== 'fetch-answer' || view.from !== source.node || view.to !== broker.node || view.held) continue;
-      if (!view.parts.some(({ partition, records }) => partition === tape.partition && records > 0)) continue;
-      const progress = routeProgress({ view, boardTime: frame.board.time, route }, frame.time, frame.reducedMotion);
-      drawn.disc += circle(pointAlong(route, progress), sizes.dot * em);
-    }
+/**
+ * A mark keeps the look that it had before its commit until it has crossed the line. Otherwise acks=all would seem to
+ * be acknowledged early. After that, only those from `waitsFrom` on show that their acknowledgement is on its way.
+ */
+function movingLooks(frame: Frame, line: number, waitsFrom: number, safeLook: MarkLook): Strip['lookOf'] {
+  return (run, at) => {
+    if (run.isLost || run.state === 'failed') return restingLook(frame, run);
+    if (at + 0.5 >= line) return run.isAcknowledgedEarly ? 'atRiskMark' : 'waitingMark';
+    return run.state === 'atRisk' || (run.state === 'waiting' && at >= waitsFrom) ? restingLook(frame, run) : safeLook;
+  };
+}
+
+/** A row that has left the tape stays where it was, unless that would hide the start of its tail. */
+const restingLine = (line: number, tailStart: number, column: Column) =>
+  Math.min(line, tailStart + marksBeforeLine(column));
+
+/** A replica moves with the tape while its log is a part of the leader's, and ends in sight. */
+function stripOf(frame: Frame, { tape, column }: PlacedTape, cell: Cell, line: number, band: Rect) {
+  const { broker, replica, view, isInIsr, isFetching } = cell;
+  const { own, end, diverged } = replica;
+  const { start, runs } = own ?? tape;
+  const lookOf = movingLooks(frame, line, tape.copied, broker.state === 'down' ? 'dormantMark' : 'safeMark');
+  const strip: Strip = { start, runs, line, column, from: view.logStartOffset, to: end + diverged, band, lookOf };
+  // One that cannot fetch would only slide out of sight, so it stops as soon as the line passes its end.
+  const isLeftBehind = end < line - (isFetching ? marksBeforeLine(column) : 0);
+  // After an election, a follower in the ISR may be ahead of its new leader. The line waits for it to truncate.
+  if (own === undefined || !(isLeftBehind || (diverged > 0 && !isInIsr))) return { strip, hasLeft: false };
+  const resting = restingLine(own.line, end, column);
+  const from = Math.max(strip.from, resting - marksBeforeLine(column));
+  return { strip: { ...strip, line: resting, from, lookOf: (run: TapeRun) => restingLook(frame, run) }, hasLeft: true };
+}
+
+function breakPath({ x, start }: Column, { y, height }: Rect): string {
+  const step = (height + 2 * BREAK.overhang) / (2 * BREAK.bends);
+  return `M${start - x} ${y - BREAK.overhang}${`l${BREAK.width} ${step}l${-BREAK.width} ${step}`.repeat(BREAK.bends)}`;
+}
+
+/**
+ * A label stands below the marks if the row is tall enough, and otherwise after them. In a short, narrow row it may
+ * have to cover their lower half, unless they are red.
+ */
+function labelShape({ part, look, wordings }: RowLabel, strip: Strip, row: Rect, inkEnd: number, layout: TapeLayout) {
+  const { column, band, runs } = strip;
+  const tag = (x: number, y: number, end: number) => tagShape(part, look, wordings, { x, y }, end - x, layout);
+  const end = column.trunk - 2;
+  if (part !== 'name' && bottom(row) - bottom(band) >= tagHeight(layout) + 1) {
+    const y = (bottom(band) + bottom(row)) / 2;
+    return tag(column.line + 3, y, end) ?? tag(column.start, y, end);
   }
-  const looks = Object.keys(drawn) as (keyof typeof drawn)[];
-  return looks.flatMap((look) => (drawn[look] === '' ? [] : { d: drawn[look], look: look === 'wire' ? wire : look }));
+  const after = tag((part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2, middle(band).y, end);
+  if (after !== undefined || part === 'name' || part === 'just-truncated' || runs.some(({ isLost }) => isLost))
+    return after;
+  const y = bottom(row) - tagHeight(layout) / 2 - 1;
+  const over = tagShape(part, look, wordings.slice(-1), { x: 0, y }, end - column.start, layout);
+  return over && { ...over, rect: { ...over.rect, x: end - over.rect.width } };
 }
 
 export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout): Shape {
   const { tape, partition, column, cells } = placed;
   const { em, told, height } = layout;
+  const line = offsetAtLine(tape, frame);
   // A healthy backlog comes and goes several times a second. A count would flicker, so its marks run to the edge.
-  const isCounted = !frame.animates || partition.stalledSince !== undefined;
-  const shown = { tape, column, offset: offsetAtLine(tape, frame), isCounted };
-  const end = tape.runs.reduce((offset, { records }) => offset + records, tape.start);
+  const countsBacklog = !frame.animates || partition.stalledSince !== undefined;
+  const texts: Shape[] = [];
+  /** Returns where the row's arrow may begin. */
+  const drawRow = (
+    paths: Path[],
+    strip: Strip,
+    row: Rect,
+    key: string | number,
+    isCounted: boolean,
+    label?: RowLabel,
+  ) => {
+    const { box, inkEnd } = drawStrip(paths, strip, isCounted, layout);
+    const words = label && labelShape(label, strip, row, inkEnd, layout);
+    const isInLine = words !== undefined && words.rect.y < middle(strip.band).y;
+    if (box) texts.push({ ...box, key });
+    if (words && !(box && overlaps(box.rect, words.rect))) texts.push({ ...words, key });
+    return isInLine ? Math.max(inkEnd, right(words.rect)) : inkEnd;
+  };
+
   const toldMarks: Path[] = [];
-  const band = bandIn(told, MARK.toldShare * told.height);
-  const { box } = drawStrip(toldMarks, shown, { from: tape.start, to: end, band, kind: 'told' }, layout);
-  const texts: Shape[] = box ? [{ ...box, key: 'told' }] : [];
+  const band = bandIn(told, MARK.producerShare * told.height);
+  const ofProducer = {
+    ...tape,
+    line,
+    column,
+    from: 0,
+    to: endOf(tape),
+    band,
+    lookOf: movingLooks(frame, line, 0, 'safeMark'),
+  };
+  drawRow(toldMarks, ofProducer, told, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
 
   const marks: Path[] = [];
+  const falling: Path[] = [];
+  let breaks = '';
   const inkEnds = cells.map((cell) => {
-    const { broker, replica, row } = cell;
-    const from = partition.replicas.find((other) => other.broker === broker.id)?.logStartOffset ?? 0;
+    const {
+      broker,
+      replica: { truncation },
+      row,
+      labels,
+    } = cell;
     const band = bandIn(row, Math.min(MARK.share * row.height, MARK.max * em, MARK.maxPitches * column.pitch));
-    const kind = broker.state === 'down' ? 'down' : 'running';
-    // A tag takes the place of the box.
-    const ofRow = { ...shown, isCounted: isCounted && replica.diverged === 0 };
-    const { box, inkEnd } = drawStrip(marks, ofRow, { from, to: replica.end, band, kind }, layout);
-    const text = box ?? tagOf(frame, placed, cell, shown, inkEnd, layout);
-    if (text) texts.push({ ...text, key: broker.id });
-    return text ? Math.max(inkEnd, right(text.rect)) : inkEnd;
+    const { strip, hasLeft } = stripOf(frame, placed, cell, line, band);
+    if (hasLeft && strip.to > strip.from) breaks += breakPath(column, band);
+    const fall = truncation ? progressSince(truncation, frame) : 1;
+    if (truncation && fall < 1) {
+      const { tail } = truncation;
+      const place = { line: restingLine(tail.line, tail.start, column), from: tail.start, to: endOf(tail) };
+      addMarks(falling, { ...tail, ...place, column, band, lookOf: (run) => restingLook(frame, run) }, fall);
+    }
+    return drawRow(marks, strip, row, broker.id, countsBacklog || hasLeft, fall < 1 ? undefined : labels[0]);
   });
   const rect = { x: column.x, y: 0, width: column.width, height };
   const arrows = isLayerDrawn(frame, 'fetches') ? arrowPaths(frame, placed, inkEnds, em) : [];
   const children: Shape[] = [
     { part: 'told-marks', rect, paths: toldMarks },
-    { part: 'marks', rect, paths: marks },
+    { part: 'marks', rect, paths: breaks === '' ? marks : [...marks, { d: breaks, look: 'break' }] },
     { part: 'arrows', rect, paths: arrows },
+    ...(falling.length > 0 ? [{ part: 'falling-marks', rect, paths: falling }] : []),
     ...texts,
   ];
   return { part: 'layer', key: tape.partition, rect, children, attributes: { 'aria-hidden': 'true' } };

@@ -3,29 +3,18 @@
 
 import { layersLabels } from '../../text/labels/layers';
 import { stageLabels } from '../../text/labels/stage';
-import { bottom } from '../geometry';
-import { button, MIN_TARGET, type Popover, type Shape } from '../shape';
+import { button, type Popover, type Shape } from '../shape';
 import { splitDivider } from '../stage/dividers';
-import { takeOverButton, topicSettings } from '../stage/heading';
+import { cornerLinkRect, settingsLink, takeOverButton, topicSettings } from '../stage/heading';
 import type { StagePlan } from '../stage/plan';
 import { fitsIn, shorten } from '../typesetting';
 import type { TapeLayout } from './layout';
 
-/** In em. */
-const HEIGHT = 1.5;
-
 export function cornerShapes({ frame, partitions, hasButtons }: StagePlan, layout: TapeLayout, namesTopic: boolean) {
-  const { heading, headerWidth, headerPadding, rackWidth, small, measure, format } = layout;
+  const { headerWidth, small, measure } = layout;
   const [partition] = partitions;
-  const x = format === 'wide' ? heading.x + headerPadding : heading.x - rackWidth + 2;
-  const fits = (isBold = false) => fitsIn(heading.x + headerWidth - x - 2, layout, isBold);
-  const height = Math.max(MIN_TARGET, HEIGHT * layout.em);
-  const rectOf = (text: string, isBold = false) => ({
-    x,
-    y: bottom(heading) - height,
-    width: measure(text, small, isBold) + 1,
-    height,
-  });
+  const fits = (isBold = false) => fitsIn(headerWidth - 4, layout, isBold);
+  const rectOf = (text: string, isBold = false) => cornerLinkRect(measure(text, small, isBold), layout);
   const withArrow = (name: string, isBold = false) => `${shorten(name, (it) => fits(isBold)(`${it} ▾`))} ▾`;
   const link = (part: string, text: string, rest: Partial<Shape>, isBold = false): Shape[] => [
     button(part, rectOf(text, isBold), text, small, { look: 'accent', ...rest, align: 'start' }),
@@ -41,13 +30,7 @@ export function cornerShapes({ frame, partitions, hasButtons }: StagePlan, layou
     const attributes = { 'aria-haspopup': 'dialog', 'aria-label': `${text}: ${description}` };
     return link('settings', text, { look: 'fault', attributes, interaction: { popover } }, true);
   }
-  if (partition && settings) {
-    const named = withArrow(partition.topic);
-    const text = (namesTopic ? undefined : settings.wordings.find(fits())) ?? named;
-    const label = text === named && { 'aria-label': `${text}: ${settings.wordings.at(-1)}` };
-    const attributes = { ...settings.attributes, ...label };
-    return link('settings', text, { attributes, interaction: settings.interaction });
-  }
+  if (partition && settings) return settingsLink(frame, partition, layout, namesTopic);
   if (frame.canAct && !hasButtons)
     return link('take-over', shorten(stageLabels(frame.words).takeOver, fits(true)), takeOverButton(frame.words), true);
   const text = namesTopic && partition ? shorten(partition.topic, fits(true)) : '';

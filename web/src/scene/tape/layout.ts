@@ -5,6 +5,7 @@ import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
+import { hasRoomForLogs } from '../frame';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { mostImportant } from '../importance';
 import { profileOf } from '../profile';
@@ -14,17 +15,31 @@ import {
   CARD_GAP,
   formatOf,
   formLines,
+  heightsFor,
   largestFontSize,
   MIN_FONT_SIZE,
   type StageSize,
+  senderWidth,
   smallFontSize,
+  stageLayout,
 } from '../stage/layout';
-import { PRIORITY } from '../stage/notes';
-import type { Card, StageLayout, StagePlan } from '../stage/plan';
+import type { Card, PlacedStage, StageLayout, StagePlan } from '../stage/plan';
 import { racksOnStage } from '../stage/subjects';
 import type { Type } from '../typesetting';
 
-/** The places within one partition's column, in px. */
+/**
+ * The places within one partition's column, in px.
+ *
+ * ```text
+ *  x  start       line                     end  trunk
+ *  |  orders-0 ✕3  |       [ isr          ]  |   |  |    heading
+ *  |  # # # # # #  | ! ! ! o o          [+9] |   |  |    told
+ *  |* # # # # # #  | ! ! ! <---------------------+  |    rows[0]
+ *  |  # # # # # #  | ! --------------------------+  |    rows[1]
+ *  |  |-| pitch    42                               |    foot
+ *  |<------------------- width -------------------->|
+ * ```
+ */
 export interface Column {
   x: number;
   width: number;
@@ -38,6 +53,8 @@ export interface Column {
   trunk: number;
   /** It has no room for the leader's star, and its lines are thin. */
   isNarrow: boolean;
+  /** The line for the ISR: beside the partition's name, or below it if the heading has two lines. */
+  isr: Rect;
 }
 
 export interface TapeLayout extends StageLayout {
@@ -46,28 +63,32 @@ export interface TapeLayout extends StageLayout {
   told: Rect;
   /** The width left of the rows for the names of racks. */
   rackWidth: number;
-  /** A broker's name stands above its buttons, or beside them, or is only its id. */
-  header: 'stacked' | 'beside' | 'id';
+  /** A broker's name stands above its buttons, or beside them, or is only its id, or is as beside lettered logs. */
+  header: 'lettered' | 'stacked' | 'beside' | 'id';
   headerPadding: number;
   buttonWidth: number;
   /** The card with the tally, and the controller's card beside the brokers. Other cards go to `cardAreas`. */
   sender: { card: Card; rect: Rect } | null;
   controller: { card: Card; rect: Rect } | null;
-  /** Those for which the stage is too low or too narrow. */
-  cardsLeftOut: Card[];
+  /** Those for which the stage is too narrow, and the place of their count. */
+  cardsLeftOut: PlacedStage['omittedCards'];
 }
 
 /** What differs between a stage with cards beside the brokers, and one with cards below them. */
-const BESIDE = { heading: 3.1, told: 2.4, toldGap: 0.6, rowGap: 0.5, tightRowGap: 0.25, rackGap: 0.85, rack: 1.5 };
-const BELOW = { heading: 1.8, told: 1.85, toldGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
+const BESIDE = { told: 2, toldGap: 0.4, rowGap: 0.5, tightRowGap: 0.25, rackGap: 0.7, rack: 1.5 };
+const BELOW = { told: 1.85, toldGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
+/** The height above the producer's row, by the number of its lines. */
+const HEADING = { oneLine: 2, twoLines: 3.4, isr: 1.75 };
+/** The most that a name and its count of lost records take of a heading's only line: as a share, and in em. */
+const NAME_ROOM = { share: 0.52, max: 13 };
 const FOOT = 1.55;
 const GUTTER = 1.9;
 const ROW = { min: 2.5, ofMany: 3.6, max: 8.6, paddingPx: 2 };
 /** More brokers than this are many. */
 const FEW_BROKERS = 4;
-const CARD = { sender: 12.75, others: 11.5, controller: 10, title: 1.4, line: 3.6, maxLine: 5.4, minWidth: 8.2 };
-/** The tally has a row for each state beside the brokers, and below them a number above each name. */
-export const LEGEND = { row: 1.85, minRow: 1.4, rows: 4, below: 2.5 };
+const CARD = { others: 11.5, controller: 10, count: 2.6, line: 3.6, maxLine: 5.4, minWidth: 8.2 };
+/** The height of the producer's card without its form: the title, the tally, and the lines for notes. */
+const SENDER = { beside: 9.5, below: 5.3, notesBelow: 1.5 };
 const HEADER = { padding: 0.8, tightPadding: 0.3, buttonPadding: 0.6, roomyButton: 4.4, more: 2.75, gap: 0.4 };
 export const NAME_SIZE = 1.06;
 /** A column is roomy from `roomy`, and narrow below `narrow`. `starless` is too narrow for the names of brokers. */
@@ -78,21 +99,33 @@ const PITCH = { minPx: 4, max: 0.75, marks: 17, mostMarks: 36 };
 /** From a column's left edge to its marks, from there to the trunk, and from there to its right edge. */
 const INSETS = { narrow: [0.2, 0.2, 0.3], usual: [0.95, 0.55, 0.5], roomy: [1.6, 0.9, 0.8] } as const;
 
-function columnAt(x: number, width: number, em: number): Column {
+/** `top` is that of the producer's row. */
+function columnAt(x: number, width: number, top: number, em: number): Column {
   const isNarrow = width < COLUMN.narrow * em;
   const roomyInsets = width < COLUMN.roomy * em ? INSETS.usual : INSETS.roomy;
   const [before, between, after] = isNarrow ? INSETS.narrow : roomyInsets;
   const trunk = Math.round(x + width - after * em);
+  const start = Math.round(x + before * em);
+  const isrX =
+    top >= Math.floor(HEADING.twoLines * em) && width < 2 * NAME_ROOM.max * em
+      ? start
+      : x + Math.min(NAME_ROOM.share * width, (before + NAME_ROOM.max) * em);
   return {
     x,
     width,
+    isr: { x: isrX, y: top - HEADING.isr * em - 1, width: x + width - isrX, height: HEADING.isr * em },
     pitch: Math.round(clamp(width / PITCH.marks, PITCH.minPx, Math.max(PITCH.max * em, width / PITCH.mostMarks))),
-    start: Math.round(x + before * em),
+    start,
     line: Math.round(x + LINE_SHARE * width),
     end: Math.round(trunk - between * em),
     trunk,
     isNarrow,
   };
+}
+
+function columnsIn(told: Rect, headerWidth: number, { partitions }: StagePlan, em: number): Column[] {
+  const width = (told.width - headerWidth) / partitions.length;
+  return partitions.map((_, index) => columnAt(told.x + headerWidth + index * width, width, told.y, em));
 }
 
 /** All that does not depend on the stage's height, in px. */
@@ -104,6 +137,8 @@ function divide(width: number, em: number, plan: StagePlan) {
   const isWide = format === 'wide';
   const sizes = isWide ? BESIDE : BELOW;
   const sender = cards.find(({ kind }) => kind === 'producer');
+  const others = cards.filter((card) => card !== sender);
+  const othersBelow = others.length > 0 ? (CARD.line + CARD_GAP) * em : 0;
   const hasRacks = racksOnStage(frame).length > 0;
   const rowGap = (hasRacks || brokers.length > FEW_BROKERS ? sizes.tightRowGap : sizes.rowGap) * em;
   const gaps = brokers.map(({ rack }, row) => {
@@ -113,57 +148,92 @@ function divide(width: number, em: number, plan: StagePlan) {
   const line = LINE_HEIGHT * smallFontSize(em);
   const hasForm = sender?.sendsTo !== undefined;
   const formBelow = hasForm ? formLines(width / em + CARD_GAP) * (buttonHeight(em) + HEADER.gap * em) : 0;
-  const senderBelow = (1.7 * CARD_SIZE.paddingBelow + LEGEND.below) * em + formBelow;
-  const senderBeside = (hasForm ? CARD_SIZE.form : 0) + 2 * CARD_SIZE.padding + 2 * CARD_SIZE.title;
-  const heading = (isWide && !frame.canAct ? BELOW.heading : sizes.heading) * em;
+  const senderBelow = (SENDER.below + (hasForm ? SENDER.notesBelow : 0)) * em + formBelow;
+  const senderBeside = (hasForm ? CARD_SIZE.form : 0) + SENDER.beside;
+  // The corner above a wide stage's cards has buttons.
+  const hasOneLine = plan.partitions.length === 1 && !(isWide && frame.canAct);
+  const heading = (hasOneLine ? HEADING.oneLine : HEADING.twoLines) * em;
   const around = heading + (sizes.told + FOOT) * em + gaps.reduce((total, gap) => total + gap, 0);
   return {
     format,
     isWide,
     sizes,
     sender,
-    others: cards.filter((card) => card !== sender),
+    others,
     hasRacks,
     rowGap,
     gaps,
     heading,
     senderBelow,
-    /** Below the brokers, the producer's card has a line for its title only if there is room, or trouble to tell of. */
-    titleHeight: sender && !isWide ? Math.ceil(CARD.title * em) : 0,
-    needsTitle: sender?.notes.some(({ priority = PRIORITY.usual }) => priority >= PRIORITY.outcome) ?? false,
-    /** The height of everything but the rows, that title, and the line of other cards. */
-    fixedHeight: around + (sender && !isWide ? senderBelow : 0),
-    minSideHeight: sender && isWide ? heading + (senderBeside + LEGEND.rows * LEGEND.minRow) * em + 2 * line : 0,
-    minRow: hasButtons ? buttonHeight(em) + (isWide ? 3 * ROW.paddingPx : 1) : Math.max(ROW.min * em, 2 * line + 2),
+    /** The height of everything but the rows. */
+    fixedHeight: around + (isWide ? 0 : Number(sender !== undefined) * senderBelow + othersBelow),
+    minSideHeight: sender && isWide ? heading + senderBeside * em : 0,
+    minRow: hasButtons ? buttonHeight(em) + (isWide ? 2 * ROW.paddingPx : 1) : Math.max(ROW.min * em, 2 * line + 2),
   };
 }
 
 type Division = ReturnType<typeof divide>;
 
-function heightWith(rowHeight: number, division: Division, hasTitle = division.needsTitle): number {
-  const { fixedHeight, titleHeight, minSideHeight, gaps } = division;
-  return Math.ceil(Math.max(minSideHeight, fixedHeight + Number(hasTitle) * titleHeight + gaps.length * rowHeight));
-}
+const heightWith = (rowHeight: number, { fixedHeight, minSideHeight, gaps }: Division) =>
+  Math.ceil(Math.max(minSideHeight, fixedHeight + gaps.length * rowHeight));
 
 function minHeight(width: number, em: number, plan: StagePlan): number {
   const division = divide(width, em, plan);
-  // A card that matters keeps the line below the brokers, even if the page must then scroll. Running tapes stay put.
-  const keepsLine = !plan.frame.board.tapes?.isBusy && division.others.some(({ importance }) => importance);
-  const line = keepsLine ? Math.ceil(otherCardsHeight(division, em)) : 0;
-  return line > 0 ? heightWith(division.minRow, division, true) + line : heightWith(division.minRow, division);
+  return heightWith(division.minRow, division);
 }
 
-const otherCardsHeight = ({ isWide, others }: Division, em: number) =>
-  isWide || others.length === 0 ? 0 : (CARD.line + CARD_GAP) * em;
+/**
+ * Where *Keep sending* has turned lettered logs into tapes, the rows and cards stay in their places, so that no control
+ * moves. This is the plan of those logs, without the notes that would make their layout come and go.
+ */
+function letteredPlan(plan: StagePlan, width: number): StagePlan | undefined {
+  const { frame, partitions, brokers, hasButtons, cards } = plan;
+  const { racks, quorum, controllers } = frame.board;
+  const isPlain = frame.isFreePlay && hasButtons && !racks && !quorum && brokers.length <= FEW_BROKERS;
+  if (!isPlain || !hasRoomForLogs(partitions.length, width)) return undefined;
+  const importance = Number(controllers.some(({ state }) => state !== 'running'));
+  return { ...plan, cards: cards.map((card) => ({ ...card, notes: [], importance })) };
+}
+
+function inPlaceOfLogs(size: StageSize, plan: StagePlan, lettered: StagePlan): TapeLayout {
+  const logs = stageLayout(size, lettered);
+  const { em, body, width, headerWidth, format } = logs;
+  const hasTwoLines = body.y >= (HEADING.twoLines + BELOW.told) * em;
+  const y = Math.round((hasTwoLines ? HEADING.twoLines : HEADING.oneLine) * em);
+  const told = { ...body, y, height: Math.round(body.y - y - BELOW.rowGap * em) };
+  const cardAreas = logs.cardAreas.map(({ cards, rect }) => ({
+    cards: cards.flatMap((card) => plan.cards[lettered.cards.indexOf(card)] ?? []),
+    rect,
+  }));
+  const column = format === 'wide' ? cardAreas.at(-1)?.rect : undefined;
+  return {
+    ...logs,
+    ...(column
+      ? cardsBeside(divide(width, em, plan), column, width, em)
+      : { sender: null, controller: null, cardAreas, cardsLeftOut: [] }),
+    told,
+    tapes: columnsIn(told, headerWidth, plan, em),
+    foot: { ...body, y: bottom(body), height: FOOT * em },
+    header: 'lettered',
+    headerPadding: (format === 'narrow' ? HEADER.tightPadding : HEADER.padding) * em,
+    buttonWidth: 0,
+    rackWidth: 0,
+    columns: [],
+  };
+}
 
 export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'fontSize'>, plan: StagePlan) {
+  const lettered = letteredPlan(plan, width);
+  if (lettered) return heightsFor({ width, fontSize }, lettered);
   const { frame, brokers } = plan;
   const { fillsHeight, tapeRowHeight } = profileOf(frame);
   const em = fillsHeight ? largestFontSize({ width, height: Number.POSITIVE_INFINITY, fontSize }, plan) : fontSize;
   const division = divide(width, em, plan);
   const rowHeight = Math.max(division.minRow, (brokers.length > FEW_BROKERS ? ROW.ofMany : tapeRowHeight) * em);
-  const preferred = heightWith(rowHeight, division, true) + Math.ceil(otherCardsHeight(division, em));
-  return { minimum: fillsHeight ? minHeight(width, MIN_FONT_SIZE, plan) : preferred, preferred };
+  const preferred = heightWith(rowHeight, division);
+  if (!fillsHeight) return { minimum: preferred, preferred };
+  const natural = minHeight(width, largestFontSize({ width, height: 0, fontSize }, plan), plan);
+  return { minimum: minHeight(width, MIN_FONT_SIZE, plan), natural, preferred };
 }
 
 function fontSizeFor(size: StageSize, plan: StagePlan): number {
@@ -206,20 +276,20 @@ function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Om
 
 export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   const { width, measure } = size;
+  const lettered = letteredPlan(plan, width);
+  if (lettered) return inPlaceOfLogs(size, plan, lettered);
   const em = fontSizeFor(size, plan);
   const type = { em, small: smallFontSize(em), measure };
   const division = divide(width, em, plan);
   const { format, isWide, sizes, sender, others, hasRacks, gaps, fixedHeight, minRow } = division;
   const height = Math.max(size.height, minHeight(width, em, plan));
 
-  // Spare height goes to the producer's title, then to the other cards' line, then to the rows, and back to the cards.
-  const spare = Math.max(0, height - fixedHeight - gaps.length * minRow - division.titleHeight);
-  const lineHeight = spare >= otherCardsHeight(division, em) ? otherCardsHeight(division, em) : 0;
-  const rowHeight = Math.floor(Math.min(minRow + (spare - lineHeight) / gaps.length, Math.max(minRow, ROW.max * em)));
-  const slack = height - fixedHeight - lineHeight - gaps.length * rowHeight;
+  // Spare height goes to the rows, and then to the cards below them.
+  const rowHeight = Math.floor(clamp((height - fixedHeight) / gaps.length, minRow, ROW.max * em));
+  const slack = height - fixedHeight - gaps.length * rowHeight;
 
   const rackWidth = hasRacks ? Math.round(sizes.rack * em) : 0;
-  const x = Math.round(isWide && sender ? (CARD.sender + GUTTER) * em : 0) + rackWidth;
+  const x = Math.round(isWide && sender ? senderWidth(width, em) + GUTTER * em : 0) + rackWidth;
   const end = Math.round(
     width - (isWide && others.length > 0 ? (CARD.others + GUTTER) * em : 0) - Number(hasRacks) * 2,
   );
@@ -232,15 +302,17 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   });
   const foot = { ...across, y, height: FOOT * em };
   const header = headerOf(plan, { ...across, height: rowHeight }, type);
-  const columnWidth = (across.width - header.headerWidth) / plan.partitions.length;
-  const tapes = plan.partitions.map((_, index) =>
-    columnAt(x + header.headerWidth + index * columnWidth, columnWidth, em),
-  );
+  const tapes = columnsIn(told, header.headerWidth, plan, em);
 
   const body = { ...across, y: told.y, height: y - told.y };
   const cards = isWide
-    ? cardsBeside(division, body, { width, height }, em)
-    : cardsBelow(division, { x: 0, y: bottom(foot), width, height: lineHeight }, slack, em);
+    ? cardsBeside(
+        division,
+        { x: width - CARD.others * em, y: told.y, width: CARD.others * em, height: height - told.y },
+        width,
+        em,
+      )
+    : cardsBelow(division, { x: 0, y: bottom(foot), width, height: slack }, em);
   return {
     ...type,
     ...header,
@@ -266,37 +338,38 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
 
 type CardPlaces = Pick<TapeLayout, 'sender' | 'controller' | 'cardAreas' | 'cardsLeftOut'>;
 
-function cardsBeside({ sender, others }: Division, body: Rect, stage: Omit<Rect, 'x' | 'y'>, em: number): CardPlaces {
-  const side = { y: body.y, height: stage.height - body.y };
-  const column = { ...side, x: stage.width - CARD.others * em, width: CARD.others * em };
+/** `column` is that right of the brokers. */
+function cardsBeside({ sender, others }: Division, column: Rect, stageWidth: number, em: number): CardPlaces {
   const card = others.find(({ kind }) => kind === 'controller');
   const controller = card ? { card, rect: { ...column, height: CARD.controller * em } } : null;
   const taken = controller ? (CARD.controller + BESIDE.toldGap) * em : 0;
   const rest = { ...column, y: column.y + taken, height: column.height - taken };
   return {
-    sender: sender ? { card: sender, rect: { ...side, x: 0, width: CARD.sender * em } } : null,
+    sender: sender ? { card: sender, rect: { ...column, x: 0, width: senderWidth(stageWidth, em) } } : null,
     controller,
-    cardAreas: right(body) < column.x ? [{ cards: others.filter((other) => other !== card), rect: rest }] : [],
+    cardAreas: others.length > 0 ? [{ cards: others.filter((other) => other !== card), rect: rest }] : [],
     cardsLeftOut: [],
   };
 }
 
-/** `line` is where the cards begin, and has the height for the other cards with the gap above them. */
-function cardsBelow(
-  { sender, others, senderBelow, titleHeight }: Division,
-  line: Rect,
-  slack: number,
-  em: number,
-): CardPlaces {
-  const count = line.height === 0 ? 0 : Math.floor(line.width / (CARD.minWidth * em));
+/** `spare` is where the cards begin, and has the height that they may take beyond their least. */
+function cardsBelow({ sender, others, senderBelow }: Division, spare: Rect, em: number): CardPlaces {
+  const count = Math.floor(spare.width / (CARD.minWidth * em));
   const kept = mostImportant(controllerLast(others), count, ({ importance = 0 }) => importance);
-  const growth = kept.length === 0 ? 0 : clamp(slack - titleHeight, 0, (CARD.maxLine - CARD.line) * em);
-  const rect = { ...line, height: sender ? senderBelow + Math.min(slack - growth, titleHeight + CARD.line * em) : 0 };
-  const below = { ...line, y: bottom(rect) + CARD_GAP * em, height: CARD.line * em + growth };
+  const leftOut = others.filter((card) => !kept.includes(card));
+  const growth = kept.length === 0 ? 0 : clamp(spare.height, 0, (CARD.maxLine - CARD.line) * em);
+  const rect = { ...spare, height: sender ? senderBelow + Math.min(spare.height - growth, CARD.line * em) : 0 };
+  const countWidth = leftOut.length > 0 ? CARD.count * em : 0;
+  const line = {
+    x: spare.x,
+    y: bottom(rect) + CARD_GAP * em,
+    width: spare.width - countWidth,
+    height: CARD.line * em + growth,
+  };
   return {
     sender: sender ? { card: sender, rect } : null,
     controller: null,
-    cardAreas: kept.length > 0 ? [{ cards: others.filter((card) => kept.includes(card)), rect: below }] : [],
-    cardsLeftOut: others.filter((card) => !kept.includes(card)),
+    cardAreas: [{ cards: others.filter((card) => kept.includes(card)), rect: line }],
+    cardsLeftOut: leftOut.length > 0 ? [{ cards: leftOut, rect: { ...line, x: right(line), width: countWidth } }] : [],
   };
 }

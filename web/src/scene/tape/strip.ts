@@ -1,30 +1,21 @@
 // Draws one row of a tape: the marks that fit its column, and a count of those that do not.
 
-import type { Tape, TapeRun } from '../../engine/view';
-import { middle, type Rect } from '../geometry';
+import type { LogEnd, TapeRun } from '../../engine/view';
+import { clamp, middle, type Rect } from '../geometry';
+import { type MarkLook, markPath } from '../marks';
 import type { Path, Shape } from '../shape';
-import type { Type } from '../typesetting';
+import { numerals, type Type } from '../typesetting';
 import type { Column } from './layout';
-import { type MarkLook, markPath } from './marks';
-import { numerals } from './tags';
 
-/** A tape at one instant. */
-export interface TapeAtTime {
-  tape: Tape;
+/** A row at one instant. `line` is the offset at the column's line, which is not a whole number while marks glide. */
+export interface Strip extends LogEnd {
   column: Column;
-  /** See `offsetAtLine`. */
-  offset: number;
-  /** Whether the marks that do not fit are counted. */
-  isCounted: boolean;
-}
-
-export interface Strip {
-  /** The row has the records from the first offset up to the second. */
+  /** The row has the records of `runs` from the first offset up to the second. */
   from: number;
   to: number;
   /** Only its top and its height matter. */
   band: Rect;
-  kind: 'told' | 'running' | 'down';
+  lookOf(run: TapeRun, offset: number): MarkLook;
 }
 
 /** In px. */
@@ -33,25 +24,16 @@ const GAP = { min: 1.5, share: 0.25 };
 const MIN_WIDTH = 0.6;
 /** In em: the box that counts marks. */
 const BOX = { height: 1.4, padding: 0.5, tightPadding: 0.1 };
+/** The first truncated mark starts to fall this share of the time after the last. It falls `depth` times its height. */
+const FALL = { stagger: 0.3, depth: 1.4 };
 
-export const xOf = ({ column, offset }: TapeAtTime, at: number): number => column.line + (at - offset) * column.pitch;
-const offsetAt = ({ column, offset }: TapeAtTime, x: number) => offset + (x - column.line) / column.pitch;
-
-/**
- * A mark keeps the look that it had before its commit until it has crossed the line. Otherwise acks=all would seem to
- * be acknowledged early. After that, only the producer's row shows that its acknowledgement is still on the way.
- */
-function lookOf({ tape, offset }: TapeAtTime, run: TapeRun, at: number, kind: Strip['kind']): MarkLook {
-  if (run.state === 'failed') return 'dormantMark';
-  if (at + 0.5 >= offset) return run.isAcknowledgedEarly ? 'atRiskMark' : 'waitingMark';
-  if (run.state === 'atRisk') return 'atRiskMark';
-  if (run.state === 'waiting' && (kind === 'told' || at >= tape.copied)) return 'waitingMark';
-  return kind === 'down' ? 'dormantMark' : 'safeMark';
-}
+export const endOf = ({ start, runs }: LogEnd): number => runs.reduce((end, { records }) => end + records, start);
+const xOf = ({ column, line }: Strip, offset: number) => column.line + (offset - line) * column.pitch;
+const offsetAt = ({ column, line }: Strip, x: number) => line + (x - column.line) / column.pitch;
 
 /** Calls `visit` with the part of each run that lies between two offsets. */
 function eachRun(
-  { start, runs }: Tape,
+  { start, runs }: LogEnd,
   from: number,
   to: number,
   visit: (run: TapeRun, from: number, to: number) => void,
@@ -64,19 +46,27 @@ function eachRun(
   }
 }
 
-/** Adds the marks to `paths`, which has one path for each look and epoch. They are relative to the column's corner. */
-function addMarks(paths: Path[], shown: TapeAtTime, { from, band, kind }: Strip, to: number): void {
-  const { x: left, pitch, start, end } = shown.column;
+/**
+ * Adds the marks to `paths`, which has one path for each look and epoch. They are relative to the column's corner.
+ * `fall` goes from 0 to 1 while they are being truncated.
+ */
+export function addMarks(paths: Path[], strip: Strip, fall = 0): void {
+  const { x: left, pitch, start, end } = strip.column;
+  const { y, height } = strip.band;
   const gap = Math.max(GAP.min, GAP.share * pitch);
-  const first = Math.max(from, Math.floor(offsetAt(shown, start)));
-  eachRun(shown.tape, first, Math.min(to, Math.ceil(offsetAt(shown, end))), (run, runFrom, runTo) => {
-    for (let at = runFrom; at < runTo; at += 1) {
-      const x = Math.max(start, xOf(shown, at) + gap / 2);
-      const width = Math.min(end, xOf(shown, at + 1) - gap / 2) - x;
+  const first = Math.max(strip.from, Math.floor(offsetAt(strip, start)));
+  const last = Math.min(strip.to, Math.ceil(offsetAt(strip, end)));
+  eachRun(strip, first, last, (run, from, to) => {
+    for (let at = from; at < to; at += 1) {
+      const delay = (FALL.stagger * (last - 1 - at)) / (last - first);
+      const fallen = clamp((fall - delay) / (1 - FALL.stagger), 0, 1) ** 2;
+      const size = 1 - fallen ** 2;
+      const x = Math.max(start, xOf(strip, at) + gap / 2);
+      const width = size * (Math.min(end, xOf(strip, at + 1) - gap / 2) - x);
       if (width < MIN_WIDTH) continue;
-      const look = lookOf(shown, run, at, kind);
+      const look = strip.lookOf(run, at);
       const epoch = look === 'safeMark' ? run.epoch : null;
-      const d = markPath(look, { ...band, x: x - left, width });
+      const d = markPath(look, { x: x - left, y: y + FALL.depth * height * fallen, width, height: size * height });
       const path = paths.find((other) => other.look === look && other.epoch === epoch);
       if (path) path.d += d;
       else paths.push({ d, look, epoch });
@@ -85,40 +75,43 @@ function addMarks(paths: Path[], shown: TapeAtTime, { from, band, kind }: Strip,
 }
 
 /** The box at the end of a row that overflows, and the offset of the first record that it counts. */
-function overflowBox(shown: TapeAtTime, { to, band }: Strip, { small, measure }: Type) {
-  const { column, offset, tape } = shown;
+function overflowBox(strip: Strip, { small, measure }: Type) {
+  const { column, line, to, band } = strip;
   const room = column.end - column.line;
   const padding = (column.isNarrow ? BOX.tightPadding : BOX.padding) * small;
   const widthOf = (text: string) => measure(text, small, true) + padding;
   // The box is as wide as the largest count that it could have, so that it does not change with each record.
   const wordings = (count: number) => [`+${count}`, ...numerals(count)];
-  const longest = wordings(Math.max(10, to - Math.round(offset))).find((text) => widthOf(text) <= room) ?? '+';
-  const first = Math.max(Math.round(offset), Math.floor(offsetAt(shown, column.end - widthOf(longest))));
-  const x = Math.max(column.line, Math.min(xOf(shown, first) + 1, column.end - widthOf(longest)));
-  let atRisk = 0;
-  eachRun(tape, first, to, (run, from, end) => {
-    atRisk += run.isAcknowledgedEarly ? end - from : 0;
+  const longest = wordings(Math.max(10, to - Math.round(line))).find((text) => widthOf(text) <= room) ?? '+';
+  const first = Math.max(Math.round(line), Math.floor(offsetAt(strip, column.end - widthOf(longest))));
+  const x = Math.max(column.line, Math.min(xOf(strip, first) + 1, column.end - widthOf(longest)));
+  const counts: Partial<Record<MarkLook, number>> = {};
+  eachRun(strip, first, to, (run, from, end) => {
+    const look = strip.lookOf(run, from);
+    counts[look] = (counts[look] ?? 0) + end - from;
   });
+  // A red number must not overstate the loss, so it leaves out the records that the producer is still retrying.
+  const count = counts.lostMark ?? to - first;
+  const usualLook = 2 * (counts.atRiskMark ?? 0) > count ? 'atRiskCount' : 'waitingCount';
   const height = Math.max(band.height, BOX.height * small);
   const rect = { x, y: middle(band).y - height / 2, width: column.end - x, height };
   const shape: Shape = {
     part: 'overflow',
     rect,
-    look: 2 * atRisk > to - first ? 'atRiskCount' : 'waitingCount',
+    look: counts.lostMark ? 'lostCount' : usualLook,
     corners: 'chip',
-    text: wordings(to - first).find((text) => widthOf(text) <= rect.width + 1) ?? '+',
+    text: wordings(count).find((text) => widthOf(text) <= rect.width + 1) ?? '+',
     fontSize: small,
     align: 'middle',
-    attributes: { 'data-omitted': to - first },
+    attributes: { 'data-omitted': count },
   };
   return { shape, first };
 }
 
-/** Adds the row's marks to `paths`. Returns its box, if it has one, and where its ink ends. */
-export function drawStrip(paths: Path[], shown: TapeAtTime, strip: Strip, type: Type) {
-  const { column, isCounted } = shown;
-  const overflows = strip.to > Math.floor(offsetAt(shown, column.end));
-  const box = isCounted && overflows ? overflowBox(shown, strip, type) : undefined;
-  addMarks(paths, shown, strip, box?.first ?? strip.to);
-  return { box: box?.shape, inkEnd: Math.max(column.start, Math.min(column.end, xOf(shown, strip.to))) };
+/** Adds the row's marks to `paths`. Returns where they end, and with `isCounted` the box for those that don't fit. */
+export function drawStrip(paths: Path[], strip: Strip, isCounted: boolean, type: Type) {
+  const { column, to } = strip;
+  const box = isCounted && to > Math.floor(offsetAt(strip, column.end)) ? overflowBox(strip, type) : undefined;
+  addMarks(paths, { ...strip, to: box?.first ?? to });
+  return { box: box?.shape, inkEnd: clamp(xOf(strip, to), column.start, column.end) };
 }

@@ -5,19 +5,17 @@ import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, type Look } from '../../tokens/looks';
 import type { Point } from '../geometry';
 import type { Shape } from '../shape';
-import type { Type } from '../typesetting';
+import { numerals, type Type } from '../typesetting';
 
-const TAG = { height: 1.5, padding: 0.7, tightPadding: 0.15 };
-
-/** A number in full, and then as short as it gets. */
-export const numerals = (count: number): string[] =>
-  count < 1000 ? [`${count}`] : [`${count}`, `${Math.floor(count / 1000)}k`];
+const TAG = { height: 1.35, padding: 0.7, tightPadding: 0.15 };
 
 export const lostWordings = (words: Words, count: number): string[] => [
   overviewLabels(words).lost({ count }),
   ...numerals(count).map((numeral) => `✕${numeral}`),
   '✕',
 ];
+
+export const tagHeight = ({ small }: Type): number => TAG.height * small;
 
 /** The least width of a bold tag. */
 export const tagWidth = (text: string, { small, measure }: Type): number =>

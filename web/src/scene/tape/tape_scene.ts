@@ -5,10 +5,10 @@
 import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { bottom, middle, type Rect, right } from '../geometry';
-import { roundedRoute } from '../route';
-import { MIN_TARGET, type Path, type Shape } from '../shape';
+import { CORNER_RADIUS, routeVia } from '../route';
+import type { Path, Shape } from '../shape';
 import { arrowPaths } from '../stage/arrows';
-import { CARD_SIZE, formOf, innerRect, type PlacedCard, placeCards } from '../stage/card_places';
+import { formOf, type PlacedCard, placeCards } from '../stage/card_places';
 import { cardShape, omittedCardShapes } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { growthButtons } from '../stage/growth';
@@ -16,55 +16,37 @@ import type { StageSize } from '../stage/layout';
 import { withoutMembers } from '../stage/members';
 import type { Card, PlacedStage, StagePlan } from '../stage/plan';
 import { type StageScene, stagePlan } from '../stage/scene';
-import { brokerRows, rackShapes, splitShapes, toldRow } from './brokers';
-import { senderShape, tapeCards } from './cards';
-import { columnShape, type PlacedTape } from './column';
+import { arrowTargets } from './arrows';
+import { brokerRows, producerRow, rackShapes, splitShapes } from './brokers';
+import { tapeCards } from './cards';
+import { columnShape } from './column';
 import { cornerShapes } from './corner';
+import { headingShapes } from './heading';
 import { type TapeLayout, tapeHeights, tapeLayout } from './layout';
-import { arrowTargets, columnNames, footShapes, headingShape, lineShapes, waterShapes } from './standing';
+import { placeTapes } from './placed';
+import { footShapes, guideShape, lineShapes, waterShapes } from './static_parts';
 
-/** In em: the button that counts the cards that are left out. */
-const OMITTED_WIDTH = 2.2;
 const silence = () => [];
-
-function placeTapes({ frame, partitions, brokers }: StagePlan, { tapes, rows }: TapeLayout): PlacedTape[] {
-  return partitions.flatMap((partition, index) => {
-    const tape = frame.board.tapes?.partitions.find((other) => other.partition === partition.name);
-    const column = tapes[index];
-    if (tape === undefined || column === undefined) return [];
-    const cells = brokers.flatMap((broker, row) => {
-      const replica = tape.replicas.find((other) => other.broker === broker.id);
-      return replica ? { broker, replica, row: rows[row] as Rect } : [];
-    });
-    return { tape, partition, column, cells };
-  });
-}
 
 /** From the producer to its row, and from the brokers to each card that reads. */
 function clientPaths({ layout, cards }: PlacedStage & { layout: TapeLayout }): Path[] {
   const { format, told, body, sender, em } = layout;
   if (format !== 'wide') return [];
-  const arrow = (from: number, to: number, y: number) =>
+  const arrow = (from: number, to: number, y: number, toY = y) =>
     arrowPaths(
-      roundedRoute(
-        [
-          { x: from + 4, y },
-          { x: to - 3, y },
-        ],
-        0,
-      ),
+      routeVia({ x: from + 4, y }, (from + to) / 2 - 3, { x: to - 3, y: toY }, CORNER_RADIUS * em),
       'wire',
       em,
     );
   const readers = cards.filter(({ kind, isDown }) => (kind === 'consumer' || kind === 'group') && !isDown);
   return [
-    ...(sender ? arrow(right(sender.rect), told.x, middle(told).y) : []),
+    ...(sender ? arrow(right(sender.rect), told.x, sender.rect.y + told.height / 2, middle(told).y) : []),
     ...readers.flatMap(({ rect }) => arrow(right(body) + 2, rect.x, Math.min(rect.y + 1.7 * em, bottom(body) - em))),
   ];
 }
 
 function placeAllCards(plan: StagePlan, layout: TapeLayout) {
-  const { sender, controller, cardsLeftOut, format, em } = layout;
+  const { sender, controller, cardsLeftOut, format } = layout;
   const fixed = (place: { card: Card; rect: Rect } | null): PlacedCard[] =>
     place ? [{ ...place.card, rect: place.rect, members: [], omittedMembers: [], membersTop: null }] : [];
   const cardAreas = layout.cardAreas
@@ -75,27 +57,19 @@ function placeAllCards(plan: StagePlan, layout: TapeLayout) {
   // The cards beside the brokers end level with the producer's, and not with the rows.
   const body = { ...layout.body, height: layout.height - layout.body.y };
   const { cards, omittedCards } = placeCards(plan, { ...layout, cardAreas, body, rows: [body] }, silence);
-  // The title "producer → by key" does not fit beside the brokers.
-  const [first] = fixed(sender).map((card) => ({ ...card, title: card.shortTitle?.title ?? card.title }));
-  if (first && cardsLeftOut.length > 0) {
-    const inner = innerRect(first.rect, layout);
-    const x = right(inner) - (OMITTED_WIDTH + (first.popover ? CARD_SIZE.more : 0)) * em;
-    omittedCards.push({
-      cards: cardsLeftOut,
-      rect: { x, y: inner.y - 2, width: OMITTED_WIDTH * em, height: MIN_TARGET },
-    });
-  }
-  return { first, others: [...fixed(controller), ...cards], omittedCards };
+  return {
+    cards: [...fixed(sender), ...fixed(controller), ...cards],
+    omittedCards: [...omittedCards, ...cardsLeftOut],
+  };
 }
 
 function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame, brokers } = plan;
   const { words } = frame;
   const layout = tapeLayout(size, plan);
-  const { heading, headerWidth, told, rows, em, cardsLeftOut } = layout;
+  const { heading, headerWidth, told, rows, em } = layout;
   const tapes = placeTapes(plan, layout);
-  const { first, others, omittedCards } = placeAllCards(plan, layout);
-  const cards = first ? [first, ...others] : others;
+  const { cards, omittedCards } = placeAllCards(plan, layout);
   const stage = {
     plan,
     layout,
@@ -114,10 +88,7 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const rowCards = brokers.map(({ id, state }, index): Shape => {
     return { part: 'card', key: id, rect: rows[index] as Rect, look: state === 'down' ? 'downCard' : 'card', corners };
   });
-  const names = columnNames(tapes, layout);
-  const headings = tapes.map((placed, index) =>
-    headingShape(frame, placed, names.areWhole ? undefined : names.short[index], names.fontSize, layout),
-  );
+  const { headings, hasWholeNames } = headingShapes(frame, tapes, layout);
   const corner: Shape = {
     part: 'corner',
     rect: { ...heading, width: headerWidth },
@@ -125,25 +96,22 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   };
   const table = [
     layer([corner, ...headings], { role: 'row' }),
-    toldRow(plan, tapes, layout),
+    producerRow(plan, tapes, layout),
     ...brokerRows(plan, tapes, layout),
   ];
   const hasOneTopic = tapes.every(({ partition }) => partition.topic === tapes[0]?.partition.topic);
   const shapes: Shape[] = [
     layer([
       ...rackShapes(plan, layout),
+      ...tapes.map((placed) => guideShape(placed, layout)),
       { part: 'card', key: 'told', rect: told, look: 'card', corners: 'cell' },
       ...rowCards,
       ...splitShapes(plan, layout),
     ]),
     layer(tapes.flatMap((placed) => [...waterShapes(placed, layout), ...lineShapes(placed, layout)])),
-    layer([
-      ...(first ? [senderShape(first, plan, layout, cardsLeftOut.length > 0 ? OMITTED_WIDTH * em : 0)] : []),
-      ...others.map((card) => cardShape(card, plan, layout)),
-      ...omittedCardShapes(stage),
-    ]),
+    layer([...cards.map((card) => cardShape(card, plan, layout)), ...omittedCardShapes(stage)]),
     layer(table, { role: 'grid', 'aria-label': stageLabels(words).stage }),
-    layer([...cornerShapes(plan, layout, hasOneTopic && !names.areWhole), ...growthButtons(plan, layout)]),
+    layer([...cornerShapes(plan, layout, hasOneTopic && !hasWholeNames), ...growthButtons(plan, layout)]),
     layer(
       tapes.flatMap((placed) => footShapes(frame, placed, layout)),
       { 'aria-hidden': 'true' },

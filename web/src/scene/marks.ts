@@ -1,9 +1,10 @@
 // A record on a tape is a mark. Its look tells its state, by shape as well as by colour: a safe record is solid, one
-// that waits is an outline, and one at risk is broken like an exclamation mark. Lengths are in px.
+// that waits is an outline, one at risk is broken like an exclamation mark, and a lost one is crossed out. Lengths are
+// in px.
 
-import type { PathLook } from '../../tokens/looks';
-import type { Rect } from '../geometry';
-import { roundPx } from '../route';
+import type { PathLook } from '../tokens/looks';
+import { middle, type Point, type Rect } from './geometry';
+import { roundPx } from './route';
 
 export type MarkLook = PathLook & `${string}Mark`;
 
@@ -13,6 +14,47 @@ const OUTLINE_INSET = 0.6;
 const CORNER_SHARE = 0.25;
 /** The dot of a record at risk, and the gap above it: as shares of the height, and at least. */
 const DOT = { share: 0.2, min: 3.5, gapShare: 0.12, minGap: 2.5 };
+
+/** A narrower mark has no room for a cross, and is pinched to an hourglass instead. */
+const MIN_CROSS_WIDTH = 7;
+/** A cross in a square from -1 to 1. It runs anticlockwise, and so cuts a hole into a box. */
+const CROSS = [1, -1].flatMap((side) =>
+  (
+    [
+      [0, -0.36],
+      [-0.64, -1],
+      [-1, -0.64],
+      [-0.36, 0],
+      [-1, 0.64],
+      [-0.64, 1],
+    ] as const
+  ).map(([x, y]) => ({ x: side * x, y: side * y })),
+);
+
+const polygon = (points: Point[]) => `M${points.map(({ x, y }) => `${roundPx(x)} ${roundPx(y)}`).join('L')}Z`;
+
+function lostPath(rect: Rect): string {
+  const { x, y, width, height } = rect;
+  const centre = middle(rect);
+  if (width >= MIN_CROSS_WIDTH) {
+    const radius = Math.min(width, height) / 2 - 0.5;
+    return (
+      box(x, y, width, height) +
+      polygon(CROSS.map((it) => ({ x: centre.x + radius * it.x, y: centre.y + radius * it.y })))
+    );
+  }
+  const half = (edge: number) => {
+    const shoulder = (edge + 2 * centre.y) / 3;
+    return polygon([
+      { x, y: edge },
+      { x: x + width, y: edge },
+      { x: x + width, y: shoulder },
+      centre,
+      { x, y: shoulder },
+    ]);
+  };
+  return half(y) + half(y + height);
+}
 
 function box(x: number, y: number, width: number, height: number): string {
   const r = roundPx(CORNER_SHARE * width);
@@ -25,6 +67,7 @@ function box(x: number, y: number, width: number, height: number): string {
 
 /** SVG path data. */
 export function markPath(look: MarkLook, { x, y, width, height }: Rect): string {
+  if (look === 'lostMark') return lostPath({ x, y, width, height });
   if (look === 'atRiskMark') {
     const dot = Math.max(DOT.min, DOT.share * height);
     const gap = Math.max(DOT.minGap, DOT.gapShare * height);

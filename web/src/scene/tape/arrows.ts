@@ -1,0 +1,74 @@
+// A tape's fetch arrows, from each follower's log end to its leader's. A dot on one is a response with records.
+
+import type { Frame } from '../frame';
+import { middle, type Rect } from '../geometry';
+import { routeProgress } from '../message';
+import { pointAlong, routeVia, svgPath } from '../route';
+import type { Path, Shape } from '../shape';
+import { connectionInteraction } from '../stage/arrows';
+import type { StagePlan } from '../stage/plan';
+import { arrowHead, circle, linkSymbol } from '../symbols';
+import type { TapeLayout } from './layout';
+import type { PlacedTape } from './placed';
+
+/** In em, for a usual column and for a narrow one. */
+const ARROW = { head: 0.85, dot: 0.26, corner: 0.5, gap: 0.25 };
+const NARROW_ARROW = { head: 0.55, dot: 0.18, corner: 0.25, gap: 0.1 };
+/** In em: the sign of a connection that is cut, held or slow. */
+const FAULT = { radius: 0.55, symbol: 0.85 };
+
+/** `inkEnds` has where the marks and words of each cell end. */
+export function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, inkEnds: number[], em: number): Path[] {
+  const sizes = column.isNarrow ? NARROW_ARROW : ARROW;
+  const wire = column.isNarrow ? 'thinFetchWire' : 'tapeFetchWire';
+  const trunk = column.trunk - column.x;
+  const endOf = (index: number, minLength: number) => ({
+    x: Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x,
+    y: middle(cells[index]?.row as Rect).y,
+  });
+  // They change in every frame, and each path costs the browser a style and a layout. So there is one for each look.
+  const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
+  for (const [index, { broker, replica, fault, isFetching }] of cells.entries()) {
+    const sourceIndex = cells.findIndex((other) => other.broker.id === replica.source);
+    const source = cells[sourceIndex]?.broker;
+    if (source === undefined || source === broker) continue;
+    const tip = endOf(sourceIndex, 0.5 * sizes.head * em);
+    const tail = endOf(index, 2);
+    // All routes begin at the leader, so that their dashes coincide where they share the trunk.
+    const route = routeVia(tip, trunk, tail, sizes.corner * em);
+    drawn[isFetching ? 'wire' : 'faultyWire'] += svgPath(route);
+    drawn[isFetching ? 'wire' : 'faultStroke'] += arrowHead({ ...tip, angle: 180 }, sizes.head * em);
+    const sign = { x: trunk - (sizes.corner + FAULT.radius) * em, y: tail.y };
+    if (fault !== null && sign.x - FAULT.radius * em > tail.x) {
+      drawn.faultDisc += circle(sign, FAULT.radius * em);
+      drawn.faultStroke += linkSymbol(fault, sign, FAULT.symbol * em);
+    }
+    for (const view of frame.skipsWait ? [] : frame.board.messages) {
+      if (view.kind !== 'fetch-answer' || view.from !== source.node || view.to !== broker.node || view.held) continue;
+      if (!view.parts.some(({ partition, records }) => partition === tape.partition && records > 0)) continue;
+      const progress = routeProgress({ view, boardTime: frame.board.time, route }, frame.time, frame.reducedMotion);
+      if (progress < 1) drawn.disc += circle(pointAlong(route, progress), sizes.dot * em);
+    }
+  }
+  const looks = Object.keys(drawn) as (keyof typeof drawn)[];
+  return looks.flatMap((look) => (drawn[look] === '' ? [] : { d: drawn[look], look: look === 'wire' ? wire : look }));
+}
+
+/**
+ * A press anywhere on an arrow offers to slow or cut its connection. The targets stand still, so they reach as far as
+ * an arrow can. Where arrows share their way, the nearest follower's is on top.
+ */
+export function arrowTargets(plan: StagePlan, { column, cells }: PlacedTape, layout: TapeLayout): Shape {
+  const arrows = cells.flatMap((cell) => {
+    const source = cells.find((other) => other.broker.id === cell.replica.source);
+    return source ? { cell, source, length: Math.abs(cell.row.y - source.row.y) } : [];
+  });
+  const paths = arrows
+    .sort((a, b) => b.length - a.length)
+    .map(({ cell, source }): Path => {
+      const x = column.line + column.pitch;
+      const d = `M${x} ${middle(cell.row).y}H${column.trunk}V${middle(source.row).y}H${x}`;
+      return { d, look: 'target', interaction: connectionInteraction(plan, cell.broker, source.broker) };
+    });
+  return { part: 'lines', rect: { x: 0, y: 0, width: layout.width, height: layout.height }, paths };
+}

@@ -1,0 +1,60 @@
+// The words in a replica's row: what it has truncated, when it will leave the ISR, or how far it is behind. A healthy
+// replica has none.
+
+import type { ReplicaView, Tape, TapeReplica } from '../../engine/view';
+import { overviewLabels } from '../../text/labels/overview';
+import { stageLabels } from '../../text/labels/stage';
+import type { BoxLook } from '../../tokens/looks';
+import type { Frame } from '../frame';
+import { sum } from '../geometry';
+import { secondsLeft } from '../timer';
+import { numerals } from '../typesetting';
+import { endOf } from './strip';
+
+export interface RowLabel {
+  part: string;
+  look: BoxLook;
+  /** From the longest to the shortest. */
+  wordings: readonly string[];
+}
+
+/** A follower that fetches has to be behind for this long before that is said. */
+const LASTING_LAG_MICROS = 1_000_000;
+
+/** Points at the last mark of a row, if that is the record which the captions name. */
+export const nameLabels = (name: string | undefined): RowLabel[] =>
+  name === undefined ? [] : [{ part: 'name', look: 'stressed', wordings: [`◂ ${name}`, name] }];
+
+/** The most important first. The row shows one, and screen readers get all. */
+export function rowLabels(
+  frame: Frame,
+  tape: Tape,
+  replica: TapeReplica,
+  view: ReplicaView,
+  isInIsr: boolean,
+): RowLabel[] {
+  const { words, time, hidesForecasts } = frame;
+  const { truncation, isrExit, own } = replica;
+  const texts = overviewLabels(words);
+  const labels: RowLabel[] = [];
+  if (truncation) {
+    const count = endOf(truncation.tail) - truncation.tail.start;
+    const lost = hidesForecasts ? 0 : sum(truncation.tail.runs.map(({ isLost, records }) => (isLost ? records : 0)));
+    const wordings = lost > 0 ? texts.truncatedLost({ count: lost }) : texts.truncated({ count });
+    labels.push({ part: 'just-truncated', look: lost > 0 ? 'lossLabel' : 'lag', wordings });
+  }
+  if (isrExit && !hidesForecasts) {
+    const { at } = isrExit;
+    const wordings =
+      at === null ? texts.awaitsController : texts.leavesIsr({ seconds: secondsLeft({ until: at }, time) });
+    labels.push({ part: 'countdown', look: 'countdown', wordings });
+  }
+  labels.push(...nameLabels(replica.lastName));
+  const records = tape.logEnd - replica.end;
+  const isLasting = view.caughtUpAt === null || frame.board.time - view.caughtUpAt >= LASTING_LAG_MICROS;
+  if (own && records > 0 && !isInIsr && isLasting) {
+    const wordings = [stageLabels(words).behindBriefly({ records }), ...numerals(records).map((it) => `−${it}`)];
+    labels.push({ part: 'behind', look: view.role === 'offline' ? 'lagWhileDown' : 'lag', wordings });
+  }
+  return labels;
+}

@@ -1,0 +1,117 @@
+// Draws what stands still in a partition's column: the water and the line, the leader's outline, and the high
+// watermark's number. Words appear only for trouble. Constants are in em unless they say otherwise.
+
+import type { PartitionView } from '../../engine/view';
+import { boardLabels } from '../../text/labels/board';
+import { overviewLabels } from '../../text/labels/overview';
+import type { Words } from '../../text/words';
+import { LINE_HEIGHT } from '../../tokens/looks';
+import type { Frame } from '../frame';
+import { bottom, inflate, middle, type Rect, right } from '../geometry';
+import { isStalled } from '../overview/summary';
+import type { Shape } from '../shape';
+import { outlineLook } from '../stage/rows';
+import { linkSymbol, star } from '../symbols';
+import { fitsIn, numerals } from '../typesetting';
+import type { Column, TapeLayout } from './layout';
+import type { PlacedTape } from './placed';
+
+const LINE_PX = 2;
+const GAP = 0.35;
+const STAR = { share: 0.36, maxRadius: 0.42 };
+/** The width of the pause sign, which keeps "15 stalled" from reading as a count. */
+const SIGN_WIDTH = 0.75;
+const TAG_GAP_PX = 3;
+
+/** The rows that the line crosses: the producer's, and those of the ISR, so that one sees who holds it back. */
+function rowsInWater({ cells }: PlacedTape, { told }: TapeLayout): Rect[] {
+  return [told, ...cells.flatMap(({ isInIsr, row }) => (isInIsr ? row : []))];
+}
+
+/** It lies behind the rows, and joins the pieces of the line. */
+export function guideShape({ partition, column }: PlacedTape, { told, foot }: TapeLayout): Shape {
+  const rect = { x: column.line - 0.5, y: told.y, width: 1, height: foot.y - told.y };
+  return { part: 'guide', key: partition.name, rect, look: 'lineBar' };
+}
+
+/** Below the marks: the water, the leader's outline, and the tint of a replica that runs but is not in the ISR. */
+export function waterShapes(placed: PlacedTape, layout: TapeLayout): Shape[] {
+  const { partition, column, cells } = placed;
+  const { em, tapes } = layout;
+  const { name, underMinIsr } = partition;
+  const water = rowsInWater(placed, layout).map((row): Shape => {
+    const rect = { ...inflate(row, -1), x: column.start - 1, width: column.line - column.start + 1 };
+    return { part: 'water', key: `${name} ${row.y}`, rect, look: 'water' };
+  });
+  const boxIn = (row: Rect): Omit<Shape, 'part'> => ({
+    key: name,
+    rect: tapes.length === 1 ? row : { ...row, x: column.x, width: column.width - Number(!column.isNarrow) },
+    corners: column.isNarrow ? 'chip' : 'cell',
+  });
+  const outOfSync = cells.filter(({ broker, isInIsr }) => !isInIsr && broker.state !== 'down');
+  const tints = outOfSync.map(({ row }): Shape => ({ ...boxIn(row), part: 'out-of-sync', look: 'outOfSyncTint' }));
+  const outlines = cells.flatMap(({ view, row }): Shape[] => {
+    const look = outlineLook(view, underMinIsr);
+    if (!look) return [];
+    const outline: Shape = { ...boxIn(row), part: 'outline', look };
+    if (column.isNarrow) return [outline];
+    const zone = { ...row, x: column.x + 1, width: column.start - column.x - 1 };
+    const d = star({ x: zone.width / 2, y: zone.height / 2 }, Math.min(STAR.share * zone.width, STAR.maxRadius * em));
+    return [outline, { part: 'star', rect: zone, paths: [{ d, look: view.standing === 'leads' ? 'solid' : 'faint' }] }];
+  });
+  return [...tints, ...water, ...outlines];
+}
+
+export function lineShapes(placed: PlacedTape, layout: TapeLayout): Shape[] {
+  const { partition, column } = placed;
+  const look = isStalled(partition) ? 'faultBar' : 'accentBar';
+  const tail = { y: layout.foot.y, height: GAP * layout.em - 1 };
+  return [...rowsInWater(placed, layout), tail].map(({ y, height }) => {
+    const rect = { x: column.line - LINE_PX / 2, y, width: LINE_PX, height };
+    return { part: 'watermark', key: `${partition.name} ${y}`, rect, look };
+  });
+}
+
+/** A column's name and trouble may run on to where the next column's marks begin. */
+export const endOfWords = (column: Column, { tapes, told }: TapeLayout) =>
+  tapes[tapes.indexOf(column) + 1]?.start ?? right(told);
+
+export function troubleWordings(words: Words, partition: PartitionView): string[] {
+  const stalled = isStalled(partition) ? [overviewLabels(words).stalled] : [];
+  return partition.leader === null ? [boardLabels(words).noLeader, ...stalled] : stalled;
+}
+
+/** The number below the line, and the trouble after it. The first column also says what the number is. */
+export function footShapes({ words }: Frame, { partition, column, tape }: PlacedTape, layout: TapeLayout): Shape[] {
+  const { em, small, measure, foot, tapes, rackWidth } = layout;
+  const troubles = troubleWordings(words, partition);
+  const isBold = troubles.length > 0;
+  const look = isBold ? 'fault' : 'accent';
+  const height = LINE_HEIGHT * small;
+  const y = bottom(foot) - height;
+  const room = column.width - (isStalled(partition) ? SIGN_WIDTH * em : 2);
+  const text = numerals(tape.highWatermark).find(fitsIn(room, layout, isBold)) ?? '';
+  const width = measure(text, small, isBold) + 1;
+  const rect = { x: Math.max(column.x, column.line - width / 2), y, width, height };
+  const shapes: Shape[] = [{ part: 'water-label', key: partition.name, rect, look, text, fontSize: small }];
+
+  const sign = isStalled(partition) ? SIGN_WIDTH * em : 0;
+  if (sign > 0) {
+    const paths = [{ d: linkSymbol('held', { x: 0, y: 0 }, em), look: 'faultStroke' } as const];
+    const place = { x: right(rect) + sign / 2, y: middle(rect).y, width: 1, height: 1 };
+    shapes.push({ part: 'stalled', key: partition.name, rect: place, paths });
+  }
+  const x = right(rect) + (sign > 0 ? sign + TAG_GAP_PX : GAP * em);
+  const word = troubles.find(fitsIn(endOfWords(column, layout) - x, layout, true));
+  if (word !== undefined) {
+    const place = { x, y, width: measure(word, small, true), height };
+    shapes.push({ part: 'stalled', key: partition.name, rect: place, look, text: word, fontSize: small });
+  }
+  if (column !== tapes[0]) return shapes;
+  // It leaves room for a number of four digits, so that it stays where it is.
+  const end = Math.min(rect.x, Math.max(column.x, column.line - measure('0000', small, true) / 2)) - GAP * em;
+  const title = overviewLabels(words).watermark.find(fitsIn(end - foot.x + rackWidth, layout));
+  if (title === undefined) return shapes;
+  const place = { x: end - measure(title, small), y, width: measure(title, small), height };
+  return [{ part: 'water-label', key: '', rect: place, look: 'accent', text: title, fontSize: small }, ...shapes];
+}

@@ -1,0 +1,106 @@
+// What a tape says about the price and the risk of acks, compared with the ledger and with what happens next.
+
+import type { LedgerRow } from '../../src/engine/view';
+import { bottom, middle, type Rect } from '../../src/scene/geometry';
+import { allShapes, type Shape } from '../../src/scene/shape';
+import { priceOf } from '../../src/scene/stage/price';
+import type { Picture } from './picture';
+
+const partsOf = (shapes: readonly Shape[], part: string) => allShapes(shapes).filter((shape) => shape.part === part);
+const isWithin = (row: Rect, y: number) => y >= row.y && y <= bottom(row);
+
+/** Each replica that has a tape, with its row and the shapes that move in its column. */
+function cellsOf({ frame: { board }, shapes }: Picture) {
+  const rows = partsOf(shapes, 'row');
+  return board.partitions.flatMap((partition) => {
+    const column = shapes.find(({ key }) => key === partition.name)?.children;
+    return partition.replicas.flatMap((replica) => {
+      const row = rows.find(({ key }) => key === replica.broker)?.rect;
+      return row && column ? { partition, replica, row, column, name: `${partition.name} on b${replica.broker}` } : [];
+    });
+  });
+}
+
+/** In a paused picture, a row's red marks and its red count are the lost records on that broker's disk. */
+export function wrongLosses(picture: Picture, ledger: readonly LedgerRow[]): string[] {
+  const lost = ledger.filter(({ fate }) => fate === 'lost');
+  return cellsOf(picture).flatMap(
+    ({ partition, replica: { broker, logStartOffset, logEndOffset }, row, column, name }) => {
+      const pieces = (partsOf(column, 'marks')[0]?.paths ?? []).flatMap(({ look, d }) =>
+        [...d.matchAll(/M\S+ ([\d.]+)/g)].flatMap(([, y]) =>
+          look !== 'break' && isWithin(row, Number(y)) ? look : [],
+        ),
+      );
+      const box = partsOf(column, 'overflow').find(({ key }) => key === broker);
+      if (pieces.length === 0 && !box && logEndOffset > logStartOffset) return `the row of ${name} is empty`;
+      // A lost mark is drawn in two pieces.
+      const counted = box?.look === 'lostCount' ? Number(box.attributes?.['data-omitted']) : 0;
+      const drawn = pieces.filter((look) => look === 'lostMark').length / 2 + counted;
+      const held = lost.filter(
+        (it) =>
+          it.partition === partition.name && it.copies.some((copy) => copy.broker === broker && copy.offset !== null),
+      );
+      return drawn === held.length ? [] : `${name} holds ${held.length} lost records, and shows ${drawn}`;
+    },
+  );
+}
+
+/** The water, the line and the chips all show the controller's ISR. */
+export function wrongIsr(picture: Picture): string[] {
+  const [water = [], lines = [], headings = []] = ['water', 'watermark', 'heading'].map((part) =>
+    partsOf(picture.shapes, part),
+  );
+  return cellsOf(picture).flatMap(({ partition, replica: { broker }, row, name }) => {
+    const covers = ({ key, rect }: Shape) => `${key}`.startsWith(`${partition.name} `) && isWithin(row, middle(rect).y);
+    const heading = headings.filter(({ key }) => key === partition.name);
+    const token = partsOf(heading, 'token').find(({ text }) => text === `${broker}`);
+    const isMember = partition.isr.includes(broker);
+    const count = Number.parseInt(partsOf(heading, 'isr-count')[0]?.text ?? `${partition.assigned.length}`, 10);
+    const isHeadingRight = token ? (token.look === 'inSync') === isMember : count === partition.isr.length;
+    return water.some(covers) === isMember && lines.some(covers) === isMember && isHeadingRight
+      ? []
+      : `the ISR is wrong for ${name}`;
+  });
+}
+
+/** The median of the last 15 acknowledged records, or the age of one that has been waiting for 2 s. */
+export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): string[] {
+  return (['1', 'all'] as const).flatMap((acks) => {
+    const rows = ledger.filter((row) => row.acks === acks && row.sentAt >= 0).sort((a, b) => a.n - b.n);
+    const age = frame.board.time - (rows.find(({ told }) => told.kind === 'nothing')?.sentAt ?? frame.board.time);
+    const times = rows.flatMap(({ told }) => (told.kind === 'acknowledged' ? told.after : [])).slice(-15);
+    const median = times.sort((a, b) => a - b)[times.length >> 1];
+    const expected = age >= 2e6 ? Math.floor(age / 1e6) * 1e6 : median && Number(median.toPrecision(2));
+    const [digits, unit] = priceOf(frame, acks)?.text.split(/\s/) ?? [];
+    const shown = digits && Math.round(Number(digits) * (unit === 'ms' ? 1e3 : 1e6));
+    return shown === expected ? [] : `acks=${acks} shows ${shown}, and the ledger has ${expected}`;
+  });
+}
+
+/**
+ * Returns a check for consecutive pictures between two acts. A replica must leave the ISR within a second of the end of
+ * its countdown, unless its row says that it awaits the controller, it catches up, or its partition changes first.
+ */
+export function countdownWatcher(onKept: () => void): (picture: Picture) => string[] {
+  const running = new Map<string, { at: number; state: string }>();
+  return (picture) =>
+    cellsOf(picture).flatMap(({ partition, replica: { broker, caughtUpAt }, column, name }) => {
+      const { board, time } = picture.frame;
+      const key = `${picture.screen.name} ${name}`;
+      const tape = board.tapes?.partitions.find((it) => it.partition === partition.name);
+      const at = tape?.replicas.find((it) => it.broker === broker)?.isrExit?.at;
+      const state = `${partition.partitionEpoch} ${caughtUpAt}`;
+      const promised = running.get(key);
+      if (at === null || promised?.state !== state) running.delete(key);
+      if (typeof at === 'number' && !running.has(key)) running.set(key, { at, state });
+      if (promised && !partition.isr.includes(broker)) {
+        onKept();
+        return Math.abs(time - promised.at) <= 1e6 ? [] : `${name} left the ISR at another time than shown`;
+      }
+      if (time > (running.get(key)?.at ?? time) + 1e6) return `${name} is still in the ISR after its countdown`;
+      const seconds = column.find((it) => it.part === 'countdown' && it.key === broker)?.text?.match(/\d+/);
+      return seconds && Math.abs(time + Number(seconds) * 1e6 - Number(at)) > 1e6
+        ? `the countdown of ${name} is wrong`
+        : [];
+    });
+}
