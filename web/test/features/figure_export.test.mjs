@@ -226,6 +226,20 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   }
 });
 
+test('an edit of 0.4.0 follows its mark if that has another headline now', () => {
+  const old = 'h 5 cut b1-b3 under-replicated';
+  const renamed = 'h 5 cut b1-b3 steady-dropped-from-isr';
+  const other = 'h 9 crash b1 lost';
+  const stored = {
+    marks: { [old]: { headline: 'Mine.' } },
+    range: { moment: `7 ${old}`, first: 'h start', last: old },
+  };
+  const edits = new share.FigureEdits(newStorage(JSON.stringify(stored)));
+  edits.migrate(['h start', renamed, other]);
+  assert.deepEqual([edits.of(renamed).headline, edits.of(other)], ['Mine.', {}]);
+  assert.deepEqual(edits.range, { moment: `7 ${renamed}`, first: 'h start', last: renamed });
+});
+
 test('a story keeps its captions, and what was done to it is narrated', async () => {
   const page = new Page();
   page.store.open({ name: 'acks_1_record_is_lost_when_its_leader_dies' });
