@@ -290,7 +290,7 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number,
       : formWidth(shown, widthEm) < INLINE_FORM_WIDTH;
   };
   const sharing = [...shown.filter((card) => !groups.includes(card)), ...groups].filter((card) => !takesLine(card));
-  const lineCount = Math.ceil(sharing.length / Math.floor(widthEm / CARD_WIDTH.minBelow));
+  const lineCount = Math.ceil(sharing.length / Math.max(1, Math.floor(widthEm / CARD_WIDTH.minBelow)));
   const perLine = Math.ceil(sharing.length / lineCount);
   const shared = Array.from({ length: lineCount }, (_, line) => sharing.slice(line * perLine, (line + 1) * perLine));
   const lines = [...shown.filter(takesLine).map((card) => [card]), ...shared];
