@@ -29,3 +29,13 @@ test('a link to a design opens the challenge with its options, ready to be attac
   assert.deepEqual(problems, []);
   await page.close();
 });
+
+test('a picture of a loss in free play has all four records', async () => {
+  const { link } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
+  const { page } = await openPage(site);
+  await page.goto(site.address + link);
+  for (const name of ['Share', 'Picture']) await page.getByRole('button', { name, exact: true }).click();
+  const texts = await page.locator('.share-preview text').allTextContents();
+  assert.match(texts.join(' '), /A B C D/);
+  await page.close();
+});

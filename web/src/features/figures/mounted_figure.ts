@@ -129,8 +129,8 @@ export class MountedFigure {
   }
 
   #show({ text, figure, extensions }: Loaded): void {
-    // A still picture among the fallback content is what gets printed.
-    const hasStill = this.#host.querySelector('img, svg') !== null;
+    // A still picture among the fallback content is what gets printed. The full page's is of another run.
+    const hasStill = this.#host.matches(':not([fragment]):has(img, svg:not(button *))');
     const rulesOff = [...new Set(figure.frames.flatMap(({ board }) => board.rulesOff))];
     const template = html`<div class="figure" lang=${this.#words.tag} ?data-has-still=${hasStill}>
         ${versionNote(this.#words, figure.frames[0]?.board.olderKafka)}
