@@ -33,10 +33,10 @@ async function failOver(page, cluster, look) {
   await page.locator('.st-tape').first().waitFor();
   await control(page, 'Crash: broker 1').click();
   for (let seconds = 0; seconds <= 12; seconds += 2) {
-    await look(`after ${seconds} s: ${await page.locator('.caption-words').innerText()}`);
+    await look(`after ${seconds} s: ${await page.locator('.caption-words').textContent()}`);
     await playFor(page, 2000);
   }
-  assert.match(await lostCount(page).innerText(), /[1-9]/);
+  assert.match(`${await lostCount(page).textContent()}`, /[1-9]/);
 }
 
 /** @param {Page} page @param {number} brokerCount @param {string} when */
