@@ -24,7 +24,7 @@ const NOTES_WIDTH = { usual: 9.5, forOutcome: 15, maxShare: 0.5 };
 const INLINE_CELL_SHARE = 0.62;
 /** In multiples of the small font size: a cell with room for two lines. */
 const TWO_LINE_CELL = 2.7;
-/** In em: above stacked cells and below them, and the most that they move down. */
+/** In em: the gaps above and below stacked cells, and how far the cells may move down in a tall row. */
 const STACKED = { above: 0.2, below: 0.2, maxDrop: 0.9 };
 /** In em: the space after a log that has no trunk. */
 const LOG_END = 0.2;
@@ -32,7 +32,7 @@ const LOG_END = 0.2;
 export const COLUMN_PADDING = 0.45;
 /** In em: the least width of a fold, and what it adds to that of its number. */
 const FOLD = { minWidth: 1.6, padding: 0.3, wordPadding: 0.8 };
-/** A record that the caption names is looked for among this many of the newest. */
+/** How many of the newest records are searched for one that the caption names. */
 const MAX_RECORDS_BACK = 64;
 const MAX_GAP_SHARE = 0.14;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
@@ -162,12 +162,12 @@ function compactionOf({ replicas }: PartitionView): CompactionView | undefined {
   return { from: Math.max(...compacted.map(({ from }) => from)), survivors };
 }
 
-export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, layout: StageLayout): Grid {
-  const { frame } = plan;
-  const { em, small, measure, corridor, isInline, rowPadding } = layout;
-  const { partition, x, width } = column;
+type Column = StageLayout['columns'][number];
+
+/** The offsets that a partition's replicas span together, which of them matter, and how wide their folds would be. */
+function contentOf(partition: PartitionView, frame: Frame, layout: StageLayout) {
+  const { em, small, measure } = layout;
   const { replicas, name } = partition;
-  const { band, bandHeight, side } = heightsOf(plan, layout);
   const endOf = (replica: ReplicaView) => replica.logEndOffset + truncatedRecords(frame, partition, replica).length;
   const endOffset = Math.max(0, ...replicas.map(endOf));
   const startOffset = Math.min(endOffset, ...replicas.map(({ logStartOffset }) => logStartOffset));
@@ -188,6 +188,17 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   // The record that matters most may need a fold on each side.
   const [first = startOffset] = wanted;
   const foldsWidth = (first > startOffset && first < endOffset - 1 ? 2 : 1) * foldWidth;
+  const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted, compaction };
+  return { log, length, focused, recent, fold, foldWidth, foldsWidth };
+}
+
+type Content = ReturnType<typeof contentOf>;
+
+/** The width that the trunk and the notes leave for the log. Only a log with a trunk has a slot for the next record. */
+function roomOf({ partition, width }: Column, { length, foldsWidth }: Content, plan: StagePlan, layout: StageLayout) {
+  const { frame } = plan;
+  const { name } = partition;
+  const { em, small, measure, corridor, isInline } = layout;
   // A narrow column has room for arrows or for long names, and has the names unless the story is about fetches.
   const halves = isAnyCaptionAbout(frame, 'fetches')
     ? []
@@ -201,8 +212,17 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
     NOTES_WIDTH.maxShare * width,
   );
   const logWidth = width - COLUMN_PADDING * em - (hasTrunk ? corridor : LOG_END * em) - (isInline ? notesWidth : 0);
-  const slots = hasTrunk ? 1 : 0;
-  const gap = clamp(CELL_GAP.share * side, CELL_GAP.minPx, CELL_GAP.max * em);
+  return { hasTrunk, logWidth, slots: Number(hasTrunk) };
+}
+
+/** A log, with the room that it has. `side` is the greatest height of a cell. */
+type LogInRoom = Content & ReturnType<typeof roomOf> & { partition: PartitionView; side: number };
+
+/** Chooses the width of the cells, as the step from one to the next. */
+function chooseStep(given: LogInRoom, gap: number, plan: StagePlan, layout: StageLayout): number {
+  const { partition, log, length, focused, foldWidth, foldsWidth, logWidth, slots, side } = given;
+  const { frame } = plan;
+  const { em, small } = layout;
   const count = length + slots;
   const unbrokenWidth = Math.min(CELL.nameWidth * small, logWidth / count - gap - CELL_PADDING_PX - 0.2);
   const { short, long } = textWidths(partition, plan, layout, { side, unbrokenWidth });
@@ -217,39 +237,56 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   // Cells shrink further only to show more of a log that takes no sends, or the records that the caption names.
   const wholeStep = logWidth / Math.max(1, count);
   const stepFrom = (offset: number) =>
-    (logWidth - (offset > startOffset ? foldWidth : 0)) / Math.max(1, endOffset - offset + slots);
+    (logWidth - (offset > log.start ? foldWidth : 0)) / Math.max(1, log.end - offset + slots);
   const isGrowing = frame.isFreePlay && frame.canAct;
   const musts = [...(isGrowing ? [] : [Math.max(minStep, wholeStep)]), ...focused.map(stepFrom)].filter(
     (it) => it >= minStep,
   );
-  const roomyStep = Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
+  return Math.min(usualStep, Math.max(wholeStep, Math.min(shrunkStep, ...musts)));
+}
 
-  const log = { start: startOffset, end: endOffset, landmarks: partition.landmarks ?? [], wanted, compaction };
+/** Divides the log into cells and folds. */
+function chooseColumns(given: LogInRoom, plan: StagePlan, layout: StageLayout): Columns {
+  const { log, length, fold, logWidth, slots, side } = given;
+  const { em } = layout;
+  const gap = clamp(CELL_GAP.share * side, CELL_GAP.minPx, CELL_GAP.max * em);
+  const roomyStep = chooseStep(given, gap, plan, layout);
   const columnsAt = (step: number, slotStep: number, gap: number): Columns => {
     const folded = foldedSpans(log, { available: logWidth - slots * slotStep, cell: step, fold });
     return { step, slotStep, cellGap: Math.min(gap, MAX_GAP_SHARE * step), folded };
   };
   // The empty slot need not be as wide as a long name, if that would fold records away.
-  const isCrowded = count * roomyStep > logWidth + 0.5;
+  const isCrowded = (length + slots) * roomyStep > logWidth + 0.5;
   const hasLongNames = roomyStep > side + gap;
   const roomy = columnsAt(
     roomyStep,
     isCrowded && hasLongNames ? Math.min(roomyStep, CELL.slotStep * em) : roomyStep,
     gap,
   );
-  const crowded = { partition, log, length, logWidth, foldsWidth, slots, side, columnsAt };
-  const { step, slotStep, cellGap, folded } =
-    isCrowded && !frame.isFreePlay ? tightColumns(roomy, crowded, plan, layout) : roomy;
-  let logEnd = x + COLUMN_PADDING * em;
+  return isCrowded && !plan.frame.isFreePlay ? tightColumns(roomy, { ...given, columnsAt }, plan, layout) : roomy;
+}
+
+/** Places the cells and folds side by side, from `left`. */
+function placeSpans({ folded, slotStep }: Columns, left: number, endOffset: number): Pick<Grid, 'spans' | 'xOf'> {
+  let logEnd = left;
   const spans = folded.map((span) => {
     logEnd += span.width;
     return { ...span, x: logEnd - span.width };
   });
   const xOf = (offset: number) =>
     spans.find(({ to }) => offset < to)?.x ?? logEnd + (offset > endOffset ? slotStep : 0);
-  const tailStart = spans.findLast(({ isFold }) => isFold)?.to ?? startOffset;
-  const recordsNeeded = endOffset - Math.min(tailStart, ...recent) + 1;
+  return { spans, xOf };
+}
 
+/** Where the cells stand within the height of their row. */
+function placeVertically(
+  { step, cellGap }: Columns,
+  heights: ReturnType<typeof heightsOf>,
+  plan: StagePlan,
+  layout: StageLayout,
+) {
+  const { side, band, bandHeight } = heights;
+  const { em, small, isInline, rowPadding } = layout;
   const cellHeight = Math.min(side, Math.max(step - cellGap, Math.min(side, TWO_LINE_CELL * small)));
   const rowHeight = logHeight(layout);
   // Stacked, the role's line is above the cells. They move towards the middle if two lines still fit below them.
@@ -259,9 +296,32 @@ export function gridOf(column: StageLayout['columns'][number], plan: StagePlan, 
   const stackedTop =
     rowPadding + line + STACKED.above * em + clamp(spareHeight, 0, STACKED.maxDrop * em) + (side - cellHeight) / 3;
   const cellTop = isInline ? (rowHeight - cellHeight - bandHeight) / 2 : stackedTop;
-  const trunkX = isInline ? xOf(endOffset + 1) + corridor / 2 : x + width - corridor / 2;
-  const cells = { step, slotStep, gap: cellGap, cellTop, cellHeight, bandHeight, band, xOf };
-  return { ...column, ...cells, spans, recordsNeeded, endOffset, trunkX: hasTrunk ? trunkX : null };
+  return { cellTop, cellHeight, band, bandHeight };
+}
+
+export function gridOf(column: Column, plan: StagePlan, layout: StageLayout): Grid {
+  const { em, corridor, isInline } = layout;
+  const { partition, x, width } = column;
+  const heights = heightsOf(plan, layout);
+  const content = contentOf(partition, plan.frame, layout);
+  const { start, end } = content.log;
+  const room = roomOf(column, content, plan, layout);
+  const columns = chooseColumns({ ...content, ...room, partition, side: heights.side }, plan, layout);
+  const { spans, xOf } = placeSpans(columns, x + COLUMN_PADDING * em, end);
+  const tailStart = spans.findLast(({ isFold }) => isFold)?.to ?? start;
+  const trunkX = isInline ? xOf(end + 1) + corridor / 2 : x + width - corridor / 2;
+  return {
+    ...column,
+    ...placeVertically(columns, heights, plan, layout),
+    step: columns.step,
+    slotStep: columns.slotStep,
+    gap: columns.cellGap,
+    spans,
+    xOf,
+    recordsNeeded: end - Math.min(tailStart, ...content.recent) + 1,
+    endOffset: end,
+    trunkX: room.hasTrunk ? trunkX : null,
+  };
 }
 
 export const stepAt = ({ step, slotStep, endOffset }: Grid, offset: number): number =>
