@@ -36,14 +36,14 @@ const USUAL_STAGE = { width: 79, height: 30 };
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
 const MIN_WIDTH = { medium: 36, narrow: 20 };
 const CORRIDOR = { usual: 2.1, narrow: 1.8 };
-/** The corridor above the cards of a figure, of a low stage, or of one with buttons. */
-const LOW_CORRIDOR = 1.7;
-/** Of a record in flight. */
+/** The corridor above the cards of a figure, of a short stage, or of one with buttons. */
+const SHORT_CORRIDOR = 1.7;
+/** The height of a record in flight. */
 export const CHIP_HEIGHT = 1.55;
 const GUTTER = 2.9;
 /** On a stage that is not wide, the arrows of clients run in margins beside the rows. */
 const ARROW_MARGIN = 1;
-/** Those of a group's members also pass the cards below the rows. */
+/** The arrows of a group's members also pass the cards below the rows. */
 const MEMBER_CORRIDOR = 1.1;
 const CARD_WIDTH = {
   compact: 10,
@@ -60,9 +60,9 @@ const CARD_WIDTH = {
 export const senderWidth = (stageWidth: number, em: number): number => clamp(0.21 * stageWidth, 15.5 * em, 17.5 * em);
 /** Free play's heading also needs room for the producer's row of a tape, which a wide stage's `street` gives. */
 const TAPE_HEADROOM = 0.7;
-/** What the brokers keep beside a quorum that the story is about. */
+/** The width that the brokers keep beside a quorum that the story is about. */
 const QUORUM_BODY = { plain: 19, withButtons: 22 };
-/** What the send button and the choices of acks need in one line. */
+/** The width that the send button and the choices of acks need in one line. */
 const INLINE_FORM_WIDTH = 29;
 const CARD_HEIGHT = {
   below: 5,
@@ -80,7 +80,7 @@ const CARD_HEIGHT = {
 };
 /** A card beside the brokers, what each part adds to it, and the most that the page grows for a `column` of cards. */
 const NATURAL_CARD = { plain: 6.6, form: 16, error: 4.5, buttons: 6, column: 42, below: 3 };
-const MAX_MARK_LINES = { wide: { usual: 4, low: 1 }, medium: { usual: 4, low: 3 }, narrow: { usual: 3, low: 1 } };
+const MAX_MARK_LINES = { wide: { usual: 4, short: 1 }, medium: { usual: 4, short: 3 }, narrow: { usual: 3, short: 1 } };
 export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
@@ -98,7 +98,7 @@ export const COLUMN_WIDTH = {
 const ROW_HEIGHT = { minInline: 3.5, besideNotes: 2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
 /** The natural height that a row has for notes below its cells. In a narrow row they wrap sooner. */
 const NOTES_BELOW = { wide: 1.5, medium: 1.5, narrow: 2.2 };
-/** What the boxes of disks add to their lines of text. */
+/** The height that the boxes of disks add to their lines of text. */
 const DISK_MARGINS = 1;
 const ROW_GAP = { usual: 0.75, tight: 0.35 };
 const ROW_PADDING = { wide: 0.45, other: 0.3 };
@@ -114,7 +114,7 @@ const IDLE_COLUMN_SHARE = 0.72;
 const COMFORTABLE_SHARE = 0.85;
 const CARD_GROWTH = { divisor: 1.5, max: 3.6 };
 
-/** Where its cards are below the brokers. */
+/** The height of a figure's rows when its cards are below the brokers. */
 const FIGURE_ROW_HEIGHT = 6.6;
 /** In em, so that a figure with its slider and caption stays within 400 px at the usual font size. */
 const FIGURE_MAX_HEIGHT = { wide: 19, medium: 20.6, narrow: 20.6 };
@@ -150,10 +150,10 @@ function headingLineCount(plan: StagePlan, needsOwnIsrLine: boolean): number {
 export const smallFontSize = (em: number) => Math.max(MIN_FONT_SIZE, SMALL_FONT * em);
 
 /**
- * Everything that does not depend on the stage's exact height, in px. A stage that `isLow` has smaller gaps and cards,
- * keeps fewer lines for marks, and gives up that for the ISR in narrow columns.
+ * Everything that does not depend on the stage's exact height, in px. Only a stage in a fixed box `isShort`. It has
+ * smaller gaps and cards, fewer lines for marks, and no separate line for the ISR in narrow columns.
  */
-function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) {
+function divideWidth(width: number, em: number, plan: StagePlan, isShort = false) {
   const { hasRoomyCards, minWidthForMargins, inlineHeaderWidth } = profileOf(plan.frame);
   const format = formatOf(width / em, plan);
   const isWide = format === 'wide';
@@ -188,7 +188,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
   const line = LINE_HEIGHT * smallFontSize(em);
   const corridor = (format === 'narrow' && plan.partitions.length > 2 ? CORRIDOR.narrow : CORRIDOR.usual) * em;
   // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
-  const rowGap = (isWide && !isLow ? ROW_GAP.usual : ROW_GAP.tight) * em;
+  const rowGap = (isWide && !isShort ? ROW_GAP.usual : ROW_GAP.tight) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
   const headroom = plan.frame.isFreePlay && plan.hasButtons && !isWide ? TAPE_HEADROOM * em : 0;
   const stackedHeader = headerWidthOf(format, plan.hasButtons) * em;
@@ -196,14 +196,14 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     (column) => column.width < COLUMN_WIDTH.oneLineHeading * em,
   );
   const lineWidth = width - memberCorridor;
-  const lines = isWide ? [] : cardLines(plan, format, lineWidth / em, isLow);
+  const lines = isWide ? [] : cardLines(plan, format, lineWidth / em, isShort);
   const lineHeights = lines.map((cards) =>
-    hasRoomyCards ? heightBelow(cards, lineWidth, em, isLow) : CARD_HEIGHT.compact * em,
+    hasRoomyCards ? heightBelow(cards, lineWidth, em, isShort) : CARD_HEIGHT.compact * em,
   );
-  const corridorBelow = !hasRoomyCards || isLow || plan.hasButtons ? LOW_CORRIDOR * em : corridor;
-  const footGap = isLow && lines.length > 0 ? 0 : EDGE_GAP * em;
+  const corridorBelow = !hasRoomyCards || isShort || plan.hasButtons ? SHORT_CORRIDOR * em : corridor;
+  const footGap = isShort && lines.length > 0 ? 0 : EDGE_GAP * em;
   const waterLines = waterLineCount(plan);
-  const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isLow ? 'low' : 'usual']);
+  const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isShort ? 'short' : 'usual']);
   // Without space beside the brokers, a quorum is above them, where a story about it is in sight.
   const votersAbove = isWide ? [] : voters;
   const voterStep = (CARD_HEIGHT.voterAbove + CARD_GAP / 2) * em;
@@ -229,7 +229,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isLow = false) 
     /** What the header gains if the buttons stand beside the name; 0 if they cannot. */
     besideWidth:
       format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + BUTTONS_BESIDE.room) * em ? buttonsWidth * em : 0,
-    headingHeight: headingLineCount(plan, !isInline && isCramped && !isLow) * HEADING_LINE * em + street + headroom,
+    headingHeight: headingLineCount(plan, !isInline && isCramped && !isShort) * HEADING_LINE * em + street + headroom,
     footHeight: street + (waterLines + markLines) * line + footGap,
     belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
@@ -274,9 +274,9 @@ export const formLines = (cardWidthEm: number): number => (cardWidthEm < INLINE_
 
 /**
  * The cards below the brokers, line by line. The controller is there only if it matters, or the run is about it. On a
- * stage that `isLow` the last lines may be out of sight, so the most important come first.
+ * stage that `isShort` the last lines may be out of sight, so the most important come first.
  */
-function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number, isLow: boolean): Card[][] {
+function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number, isShort: boolean): Card[][] {
   const isAboutController = !frame.isFreePlay && isAnyCaptionAbout(frame, 'controller');
   const isShown = ({ kind, isVoter, importance }: Card) =>
     kind !== 'controller' || (!isVoter && (importance || isAboutController || frame.idleMessages));
@@ -295,7 +295,7 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number,
   const shared = Array.from({ length: lineCount }, (_, line) => sharing.slice(line * perLine, (line + 1) * perLine));
   const lines = [...shown.filter(takesLine).map((card) => [card]), ...shared];
   const importanceOf = (line: Card[]) => Math.max(...line.map(({ importance = 0 }) => importance));
-  return isLow ? byImportance(lines, importanceOf) : lines;
+  return isShort ? byImportance(lines, importanceOf) : lines;
 }
 
 /** In em. A pinned tally takes no line from the errors, or from the newest result. */
@@ -307,16 +307,16 @@ function heightWithTally(card: Card): number {
   return CARD_HEIGHT.title + tallyHeight(card.tally) + results;
 }
 
-function heightBelow(cards: readonly Card[], width: number, em: number, isLow: boolean): number {
+function heightBelow(cards: readonly Card[], width: number, em: number, isShort: boolean): number {
   const hasForm = cards.some(({ sendsTo }) => sendsTo !== undefined);
   const heightOf = (card: Card) => {
     const { members, nodes } = card;
     if (members)
-      return CARD_HEIGHT.short + Math.min(members.length, isLow ? 3 : 6) * CARD_HEIGHT.member + CARD_HEIGHT.line;
+      return CARD_HEIGHT.short + Math.min(members.length, isShort ? 3 : 6) * CARD_HEIGHT.member + CARD_HEIGHT.line;
     if (card.kind === 'metrics') return CARD_HEIGHT.title + Math.min(card.notes.length, 6) * CARD_HEIGHT.line;
     if (nodes.length === 0) return card.tally ? CARD_HEIGHT.short : CARD_HEIGHT.title;
     if (errorCount(card) > 0) return CARD_HEIGHT.besideErrors + errorCount(card) * CARD_HEIGHT.error;
-    return isLow || (cards.length === 1 && !hasForm) ? CARD_HEIGHT.short : CARD_HEIGHT.below;
+    return isShort || (cards.length === 1 && !hasForm) ? CARD_HEIGHT.short : CARD_HEIGHT.below;
   };
   const height = Math.max(...cards.map(heightOf), ...cards.map(heightWithTally)) * em;
   const ownButtons = cards.some((card) => hasOwnButtons(card) && (!hasForm || card.sendsTo !== undefined));
@@ -379,12 +379,12 @@ function preferredRowHeight(division: Division, em: number, plan: StagePlan): nu
   return Math.max(usual + (isInline ? 0 : notesHeight / 2) + division.diskHeight, minRowHeight(division, em, plan));
 }
 
-function minHeight(width: number, em: number, plan: StagePlan, { spareEmPerRow = 0, isLow = false } = {}): number {
-  const division = divideWidth(width, em, plan, isLow);
+function minHeight(width: number, em: number, plan: StagePlan, { spareEmPerRow = 0, isShort = false } = {}): number {
+  const division = divideWidth(width, em, plan, isShort);
   return heightWith(minRowHeight(division, em, plan) + spareEmPerRow * em, division, plan);
 }
 
-/** As high as the limit allows, but never so low that a line would have to go. */
+/** A figure is as tall as its limit allows, but never so short that it would lose a line. */
 function figureHeight(width: number, em: number, plan: StagePlan): number {
   const division = divideWidth(width, em, plan);
   const comfortable = heightWith(
@@ -445,7 +445,7 @@ export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontS
   }
   const em = clamp(Math.max(fontSize, Math.floor(width / USUAL_STAGE.width)), MIN_FONT_SIZE, width / MIN_WIDTH.narrow);
   const division = divideWidth(width, em, plan);
-  const minimum = minHeight(width, MIN_FONT_SIZE, plan, { isLow: true });
+  const minimum = minHeight(width, MIN_FONT_SIZE, plan, { isShort: true });
   return {
     minimum,
     natural: naturalHeight(width, largestFontSize({ width, height: 0, fontSize }, plan), plan),
@@ -485,10 +485,10 @@ function fontSizeFor(size: StageSize, plan: StagePlan): number {
 export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const { width, measure } = size;
   const em = fontSizeFor(size, plan);
-  const isLow = size.height < minHeight(width, em, plan);
-  const division = divideWidth(width, em, plan, isLow);
+  const isShort = size.height < minHeight(width, em, plan);
+  const division = divideWidth(width, em, plan, isShort);
   const { format, isInline, corridor, x, bodyWidth, headingHeight, footHeight, rowGap, lines } = division;
-  const height = Math.max(size.height, minHeight(width, em, plan, { isLow }));
+  const height = Math.max(size.height, minHeight(width, em, plan, { isShort }));
   const rowCount = Math.max(1, plan.brokers.length);
 
   // Spare height goes to the rows until they are comfortable, then to the cards below, and then to the rows again.
