@@ -398,9 +398,12 @@ function figureHeight(width: number, em: number, plan: StagePlan): number {
   );
 }
 
-/** The full page never has shorter rows. In free play, it matters most that they are seen together with the producer. */
+/** In free play and in a challenge, it matters most that the rows are seen together with the controls below them. */
+const isHandsOn = ({ frame }: StagePlan) => frame.isFreePlay || frame.lesson === 'challenge';
+
+/** The full page never has shorter rows. */
 function naturalRowHeight(division: Division, em: number, plan: StagePlan): number {
-  const hasNotesBelow = !division.isInline && !plan.frame.isFreePlay;
+  const hasNotesBelow = !division.isInline && !isHandsOn(plan);
   const forNotes = hasNotesBelow ? NOTES_BELOW[division.format] * em : 0;
   return Math.max(
     minRowHeight(division, em, plan),
@@ -423,7 +426,7 @@ function naturalHeight(width: number, em: number, plan: StagePlan): number {
   const columns = division.sides.map(({ cards }) => Math.min(sum(cards.map(naturalHeightBeside)), NATURAL_CARD.column));
   const minSideHeight = Math.max(division.minSideHeight, ...columns.map((height) => height * em));
   // In a story, the cards below get two more lines. They only grow once the rows are comfortable.
-  const growth = plan.frame.isFreePlay ? 0 : division.lines.length * NATURAL_CARD.below * CARD_GROWTH.divisor * em;
+  const growth = isHandsOn(plan) ? 0 : division.lines.length * NATURAL_CARD.below * CARD_GROWTH.divisor * em;
   const rowHeight = (growth > 0 ? comfortableRowHeight : naturalRowHeight)(division, em, plan);
   return heightWith(rowHeight, { ...division, minSideHeight, belowHeight: division.belowHeight + growth }, plan);
 }
