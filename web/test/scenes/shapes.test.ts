@@ -37,6 +37,11 @@ const textsOf = (shapes: Shape[] | undefined, part: string) =>
 const firstRow = (shapes: Shape[] = []) => partsOf(shapes, 'row').slice(0, 1);
 
 describe('a disk', () => {
+  it('shows the recovery of its log on every screen', async () => {
+    for (const shapes of await atCaption('a_crashed_broker_recovers_its_log', 'waiting'))
+      expect(textsOf(shapes, 'gauge').join()).toContain('recovering');
+  });
+
   it('is a box around its replicas, with a cross once it has failed', async () => {
     const [laptop, , phone] = await atCaption('one_disk_fails_and_its_broker_lives', 'failed');
     expect(textsOf(laptop, 'disk').slice(0, 2)).toEqual(['/data/1 clicks-0', '✕ /data/2 has failed orders-0']);

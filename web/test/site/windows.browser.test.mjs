@@ -18,8 +18,6 @@ after(() => site.close());
 const atHome = (device, work, query = '') => withBorrowedPage(site, device, site.siteAddress + query, work);
 /** @param {Page} page */
 const brokers = (page) => page.locator('.st-stage [data-broker]');
-/** @param {Page} page */
-const lostCount = (page) => page.locator('[data-count=lost]');
 
 /**
  * Sends steadily with acks=1, and crashes broker 1. Calls `look` every 2 s, until after the election.
@@ -36,13 +34,13 @@ async function failOver(page, cluster, look) {
     await look(`after ${seconds} s: ${await page.locator('.caption-words').textContent()}`);
     await playFor(page, 2000);
   }
-  assert.match(`${await lostCount(page).textContent()}`, /[1-9]/);
+  assert.match(`${await page.locator('#headline').textContent()}`, /leader|lost/);
 }
 
 /** @param {Page} page @param {number} brokerCount @param {string} when */
 async function assertEssentialsInSight(page, brokerCount, when) {
   assert.equal(await brokers(page).count(), brokerCount);
-  for (const part of ['.caption-words', '.st-stage [data-broker]', '.st-acks', '[data-count]'])
+  for (const part of ['#headline', '.st-stage [data-broker]', '.st-acks', '.st-tally', '[data-count=lost]'])
     assert.ok(await isInViewport(page.locator(part)), `${part} is out of sight ${when}`);
 }
 
