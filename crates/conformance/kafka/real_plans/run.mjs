@@ -175,7 +175,8 @@ async function rollingRestartWithDeadController(kafka) {
   const ends = kafka.tool('get-offsets', '--topic orders').trim().split('\n');
   assert.equal(
     ends.reduce((sum, line) => sum + Number(line.split(':')[2]), 0),
-    2,
+    3,
+    'one record was written while each broker was stopped',
   );
 }
 
