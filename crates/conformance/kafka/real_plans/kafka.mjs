@@ -148,7 +148,7 @@ export class Kafka {
     await this.ended(id);
   }
 
-  /** Ends the nodes and deletes their files after a trial, even an interrupted one. @param {() => Promise<void>} trial */
+  /** Ends the nodes and deletes their files after a trial, even if interrupted. @param {() => Promise<void>} trial */
   async removeAfter(trial) {
     const interrupted = () => void this.#remove().then(() => process.exit(1));
     process.once('SIGINT', interrupted).once('SIGTERM', interrupted);

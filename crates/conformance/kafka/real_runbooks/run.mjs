@@ -1,5 +1,5 @@
 // @ts-check
-// Follows remedies on a real Kafka: new storage for three combined nodes with a dynamic quorum and then, with a separate
+// Follows remedies on a real Kafka: new storage for three combined nodes in a dynamic quorum and then, with a separate
 // controller, a replaced disk, a lost broker, an unclean election and a removed broker. Each command is taken from the
 // built page by its Copy button, and only its placeholders and its address are replaced. It also runs every command of
 // Kafka's that the runbooks' checks have.

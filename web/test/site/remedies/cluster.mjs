@@ -110,12 +110,13 @@ export class Cluster {
     this.victim = this.pick(first.filter(mayBeVictim));
     const spared = isCombined && downsVictim ? VOTERS : [this.victim];
     this.other = this.pick(this.brokers.filter((id) => !spared.includes(id)));
+    const roles = isCombined ? COMBINED : '';
     const elr = { 'eligible.leader.replicas.version': this.pick([0, 1, 1]) };
     const minimum = { 'min.insync.replicas': Math.min(2, factor) };
     const lasting = { 'retention.ms': 3_600_000 };
     const anywhere = () => this.shuffled(this.brokers).slice(0, this.between(1, 3));
     return [
-      `cluster brokers=${count} seed=${seed} ${isCombined ? COMBINED : ''} ${pairs({ ...SETTINGS, ...elr, ...cluster })}`,
+      `cluster brokers=${count} seed=${seed} ${roles} ${pairs({ ...SETTINGS, ...elr, ...cluster })}`,
       `topic payments assignment=${assignment.join('/')} ${pairs({ ...minimum, ...lasting, ...topic })}`,
       `topic audit assignment=${this.victim},${this.other} min.insync.replicas=1 ${pairs(lasting)}`,
       `topic clicks assignment=${anywhere()} min.insync.replicas=1 ${pairs(lasting)}`,
