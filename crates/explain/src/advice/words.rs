@@ -26,7 +26,7 @@ pub fn sentences(world: &World, Remedy { plan, waiting }: &Remedy, problem: &Pro
             0 => message!("fix-works", fix),
             lost => message!("fix-loses-records", fix, lost, exact),
         });
-        all.extend(about_elections(plan));
+        all.extend(about_elections(world, plan));
     }
     if let Some(waiting) = waiting {
         let (wait, how) = (in_seconds(waiting.until.since(world.cluster.now).0), waiting.how.as_ref().map(recovery));
@@ -53,11 +53,14 @@ pub fn suggestion(world: &World, plan: &Plan) -> Suggestion {
 }
 
 /// Why an unclean election is safe here, and what would make it unsafe.
-fn about_elections(plan: &Plan) -> Vec<Message> {
+fn about_elections(world: &World, plan: &Plan) -> Vec<Message> {
     let (mut leaders, mut keep_down) = (Set::new(), Set::new());
+    // It would mislead to say that an empty replica has every record.
+    let has_records =
+        |it: &&Election| world.cluster.log(it.leader, it.partition).is_some_and(|log| log.log_end_offset().0 > 0);
     for step in &plan.steps {
         let Step::Elect(elections) = step else { continue };
-        leaders.extend(elections.iter().map(|election| election.leader.0));
+        leaders.extend(elections.iter().filter(has_records).map(|election| election.leader.0));
         keep_down.extend(elections.iter().flat_map(|election| &election.keep_down).copied());
     }
     // The steps say when to start the others.

@@ -2,7 +2,7 @@
 //! share them, and a search goes on while playback moves the position.
 
 use std::sync::Arc;
-use std::task::Poll;
+use std::task::{Poll, ready};
 
 use scenario::session::Session;
 use scenario::slices::Sliced;
@@ -71,16 +71,18 @@ impl Remedies {
         if circumstances != self.circumstances || self.searches.len() > MAX_SEARCHES {
             *self = Remedies { circumstances, searches: Vec::new() };
         }
-        // A problem that is there after its expected end is a new one.
-        self.searches.retain(|(_, search)| {
-            !matches!(search, Sliced::Done(Some(Remedy { waiting: Some(waiting), .. })) if waiting.until < now)
-        });
         let index = self.searches.iter().position(|(known, _)| known.is_like(goal)).unwrap_or_else(|| {
             let (session, faults, owned) = (session.clone(), faults.clone(), goal.clone());
             self.searches
                 .push((goal.clone(), Sliced::new(async move { search::find(&session, &faults, &owned).await })));
             self.searches.len() - 1
         });
-        self.searches[index].1.advance().map(Option::clone)
+        let remedy = ready!(self.searches[index].1.advance()).clone();
+        // A problem that is there after its expected end is a new one.
+        if remedy.as_ref().and_then(|it| it.waiting.as_ref()).is_some_and(|waiting| waiting.until < now) {
+            self.searches.remove(index);
+            return Poll::Pending;
+        }
+        Poll::Ready(remedy)
     }
 }
