@@ -280,6 +280,7 @@ fix-bandwidth = remove the bandwidth limit on { NODE($nodes) }
 fix-disk-space = give { NODE($nodes) } more disk space
 fix-steps = { JOIN($all, separator: ", then ") }
 fix-stop = stop { NODE($nodes) }
+fix-await-exit = wait for { NODE($nodes) } to finish shutting down
 fix-await-offline = wait for { AND($partitions) } to go offline
 fix-unclean-election = trigger an unclean election to make { AND($all) }
 fix-new-leader = broker { $broker } the leader of { AND($partitions) }

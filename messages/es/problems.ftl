@@ -417,3 +417,5 @@ fix-keep-down = No inicies { broker-list } hasta entonces, porque { COUNT($broke
     [1] le faltan registros y podría ser elegido.
    *[other] les faltan registros y podrían ser elegidos.
 }
+# en: 17db6344
+fix-await-exit = esperar a que termine el apagado en { NODE($nodes) }

@@ -374,3 +374,5 @@ fix-lost-anyway = 不过，有 { fix-lost }从未提交，没有找到保住它�
 fix-has-every-record = 新 Leader（Broker { AND($brokers) }）拥有其分区现存的全部已确认记录，所以选举不会丢失这些记录。
 # en: c27a8cfa
 fix-keep-down = 在此之前不要启动 { broker-list }，否则缺少记录的副本可能当选。
+# en: 17db6344
+fix-await-exit = 等待 { NODE($nodes) } 完成关闭

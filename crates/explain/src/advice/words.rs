@@ -84,6 +84,7 @@ fn step(world: &World, step: &Step) -> Message {
     match step {
         Step::Undo(faults) => problem::fix(world, faults),
         Step::AwaitOffline(all) => message!("fix-await-offline", partitions = partitions(all)),
+        Step::AwaitExit(all) => message!("fix-await-exit", nodes = nodes(all)),
         Step::Stop(all) => message!("fix-stop", nodes = nodes(all)),
         Step::Start(all) => message!("narration-try-start", nodes = nodes(all)),
         Step::Elect(elections) => {

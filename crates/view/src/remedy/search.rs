@@ -8,6 +8,7 @@ use replication::base::time::{Micros, SimTime};
 use scenario::facts::state;
 use scenario::remedy::{Budget, Failure, Trial, Verdict, count, last_election_check, longest_log_recovery};
 use scenario::session::Session;
+use simulation::cluster::End;
 use simulation::world::World;
 
 use super::goal::{Goal, Recovery};
@@ -15,7 +16,7 @@ use super::rescue::Rescue;
 use super::step::{Step, lines};
 use super::{Loss, Plan, Remedy, Waiting};
 use crate::problem::delay::{Delay, reassignments_on};
-use crate::problem::fault::Faults;
+use crate::problem::fault::{Fault, Faults};
 use crate::problem::{ProblemKind, add_new};
 use crate::steady::is_sending;
 
@@ -93,6 +94,9 @@ impl<'a> Search<'a> {
         let undoing = sets.map(|set| (Step::Undo(set.to_vec()), BRIEFLY));
         for (step, limit) in self.relief().into_iter().map(|step| (step, PATIENTLY)).chain(undoing) {
             self.consider(vec![step], limit).await?;
+        }
+        if !self.has_lossless_remedy() {
+            self.consider_restarts(&everything).await?;
         }
         if self.has_lossless_remedy() {
             return Ok(());
@@ -174,6 +178,29 @@ impl<'a> Search<'a> {
         Ok(())
     }
 
+    /// A broker that is shutting down has no fault yet. A trial shows which ones exit once nothing holds them up.
+    async fn consider_restarts(&mut self, faults: &[Fault]) -> Result<(), Failure> {
+        let mut steps = Vec::from_iter((!faults.is_empty()).then(|| Step::Undo(faults.to_vec())));
+        let Some(mut trial) = self.start(&steps).await? else { return Ok(()) };
+        trial.run_to(trial.world.cluster.now + BRIEFLY, &mut self.budget).await?;
+        let ends = trial.world.truth.ends.iter().skip(self.world().truth.ends.len());
+        let stops = ends.filter(|it| it.end == End::Stopped && it.halt.is_none());
+        let brokers = Vec::from_iter(stops.filter_map(|it| it.node.broker()));
+        if brokers.is_empty() {
+            return Ok(());
+        }
+        steps.extend([Step::AwaitExit(brokers.clone()), Step::Start(brokers)]);
+        self.consider(steps, PATIENTLY).await
+    }
+
+    /// `None` if a step is not possible.
+    async fn start(&mut self, steps: &[Step]) -> Result<Option<Trial<'a>>, Failure> {
+        match Trial::start(self.session, &self.lines(steps), &mut self.budget).await {
+            Err(Failure::Step(_)) => Ok(None),
+            trial => trial.map(Some),
+        }
+    }
+
     /// Leaves out each fault without which the goal is reached about as quickly, beginning with the last.
     async fn trim(&mut self, mut attempt: Attempt<'a>) -> Result<Attempt<'a>, Failure> {
         let limit = attempt.reached_at.since(self.world().cluster.now) + TOLERANCE;
@@ -221,10 +248,7 @@ impl<'a> Search<'a> {
         if self.tried.iter().any(|(known, watched)| *known == steps && *watched >= limit) {
             return Ok(None);
         }
-        let mut trial = match Trial::start(self.session, &self.lines(&steps), &mut self.budget).await {
-            Err(Failure::Step(_)) => return Ok(None),
-            trial => trial?,
-        };
+        let Some(mut trial) = self.start(&steps).await? else { return Ok(None) };
         let (start, mut reached_at) = (trial.world.cluster.now, None);
         let (mut time, mut deadline) = (start, start + limit);
         while time < reached_at.map_or(deadline, |at| at + LASTING) {

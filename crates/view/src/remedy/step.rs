@@ -14,7 +14,9 @@ pub enum Step {
     /// Stops brokers that an unclean election would prefer to a replica with more records.
     Stop(Vec<BrokerId>),
     Elect(Vec<Election>),
-    /// Starts the brokers of `Stop` again.
+    /// Waits until these brokers have finished a controlled shutdown, which nothing can cancel.
+    AwaitExit(Vec<BrokerId>),
+    /// Starts the brokers of `Stop` or `AwaitExit` again.
     Start(Vec<BrokerId>),
     /// Removes a voter that has lost its disk from a dynamic quorum, and adds it again with its new directory.
     ReplaceVoter(ControllerId),
@@ -58,6 +60,7 @@ impl Step {
             Step::AwaitOffline(all) => {
                 (Vec::new(), all.iter().map(|id| format!("{} leader=none", partition(id))).collect())
             }
+            Step::AwaitExit(all) => (Vec::new(), all.iter().map(|id| format!("{id} state=down")).collect()),
             Step::Stop(all) => all.iter().map(|id| (format!("stop {id}"), format!("{id} state=down"))).unzip(),
             Step::Start(all) => all.iter().map(|id| (format!("start {id}"), format!("{id} state=running"))).unzip(),
             Step::Elect(all) => {
@@ -88,7 +91,8 @@ pub(super) fn lines(steps: &[Step], world: &World, faults: &Faults, awaits_last:
     for (index, step) in steps.iter().enumerate() {
         let (lines, effects) = step.lines_and_effects(world, faults);
         all.extend(lines);
-        if awaits_last || index + 1 < steps.len() {
+        // A broker that is on its way out won't be running again first.
+        if steps.get(index + 1).map_or(awaits_last, |next| !matches!(next, Step::AwaitExit(_))) {
             all.extend(effects.iter().map(|effect| format!("run until {effect} max=60s")));
             // The conditions are about the controller's metadata, which the brokers have yet to apply.
             all.push("run 1s".into());

@@ -259,6 +259,13 @@ fn the_caption_and_why_say_that_the_leader_will_drop_a_cut_follower() {
 }
 
 #[test]
+fn a_broker_that_is_stuck_in_its_shutdown_is_started_after_its_exit() {
+    let mut user = User::new();
+    let words = "reconnect broker 3, then wait for broker 3 to finish shutting down, then start broker 3 again";
+    assert_eq!(user.acts("isolate b3", 12).acts("stop b3", 2).takes_suggestion(words, 15).board().problems, []);
+}
+
+#[test]
 fn why_and_try_offer_the_same_fix_for_two_outages() {
     let mut user = User::of(CLUSTERS[1]);
     user.keeps_sending(Some("all"), 1).acts("cut b1-b2\ncut b1-b3", 1).acts("crash c1", 4);
