@@ -26,6 +26,8 @@ const MAX_NAMES: usize = 3;
 pub struct Outcome {
     /// For each of `HARMS`: how many records, and the names of the first `MAX_NAMES`.
     harms: [(u32, Vec<String>); HARMS.len()],
+    /// The logs are drawn as tapes, on which nobody could find a record by its name.
+    has_tape: bool,
     pub harmed_partition: Option<String>,
     broken_invariant: Option<&'static str>,
     /// How many of the records in `waits` succeeded.
@@ -48,6 +50,7 @@ impl Outcome {
         let mut outcome = Outcome {
             broken_invariant: history.track().violations().first().map(|(_, violation)| violation.invariant),
             leaderless: leaderless(history, begin),
+            has_tape: view::steady::is_live(view.session()),
             ..Outcome::default()
         };
         // The longest wait so far, its record, and whether that still waits.
@@ -98,7 +101,8 @@ impl Outcome {
     pub fn verdict(&self) -> (Message, bool) {
         let mut all = Vec::new();
         for (harm, (count, names)) in HARMS.iter().zip(&self.harms).filter(|(_, (count, _))| *count > 0) {
-            let what = records::counted(if *count as usize <= MAX_NAMES { names } else { &[] }, *count);
+            let what =
+                records::counted(if *count as usize <= MAX_NAMES && !self.has_tape { names } else { &[] }, *count);
             all.push(message!("compare-harm", harm, what, count));
         }
         all.extend(self.broken_invariant.map(|invariant| message!("compare-invariant", invariant)));
