@@ -373,7 +373,9 @@ function heightWith(rowHeight: number, division: Division, { brokers }: StagePla
 
 function preferredRowHeight(division: Division, em: number, plan: StagePlan): number {
   const { format, isInline, notesHeight } = division;
-  const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : ROW_HEIGHT.figure;
+  // Free play has a tall card below its rows, and must still fit an article.
+  const aboveCards = plan.frame.isFreePlay && plan.hasButtons ? ROW_HEIGHT.minInline : ROW_HEIGHT.figure;
+  const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : aboveCards;
   const ofFew = isInline ? inlineHeight : ROW_HEIGHT.stacked;
   const usual = (plan.brokers.length > 4 ? Math.min(ofFew, ROW_HEIGHT.ofMany) : ofFew) * em;
   return Math.max(usual + (isInline ? 0 : notesHeight / 2) + division.diskHeight, minRowHeight(division, em, plan));
