@@ -182,7 +182,7 @@ export function brokerHeader(
   const children = [...(isHighlighted(frame, broker.node) ? [glow] : []), name, ...shapes, ...buttons];
   const attributes = { role: 'rowheader', 'aria-selected': isSelected(frame, entity) && 'true' };
   const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
-  return { shape, omitted };
+  return { shape, name, omitted };
 }
 
 function panelShape(panel: Panel, role: Note[], notes: Note[]): Shape {

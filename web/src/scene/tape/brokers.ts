@@ -54,7 +54,16 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
   const { frame, hasButtons } = plan;
   const { em, small, measure, header, headerWidth, headerPadding, buttonWidth, rowPadding } = layout;
   const notes = shownNotes(frame, describedBroker(frame, broker.id)?.state);
-  if (header === 'lettered') return brokerHeader(broker, row, notes, { plan, layout }).shape;
+  const fullName = boardLabels(frame.words).broker(broker);
+  const description = [fullName, ...notes.map(({ wordings }) => wordings[0])].join(', ');
+  if (header === 'lettered') {
+    const { shape, name, omitted } = brokerHeader(broker, row, notes, { plan, layout });
+    // A tape cannot take the notes that don't fit, as a lettered log does, so the name stands for them.
+    name.attributes = { ...name.attributes, 'aria-label': description };
+    if (omitted.length > 0)
+      Object.assign(name, { look: 'fault', interaction: { ...name.interaction, tooltip: description } });
+    return shape;
+  }
   const rect = { ...row, width: headerWidth };
   const inner = inflate(rect, -headerPadding, -rowPadding);
   const fontSize = header === 'id' ? small : NAME_SIZE * em;
@@ -86,8 +95,6 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
   const { shapes } = flow(sign, noteBox, layout);
   const isUnsaid = notes.length > 0 && shapes.length === 0;
 
-  const fullName = boardLabels(frame.words).broker(broker);
-  const description = [fullName, ...notes.map(({ wordings }) => wordings[0])].join(', ');
   const entity = { kind: 'broker', id: broker.id } as const;
   const usualLook = broker.state === 'down' ? 'faded' : 'strong';
   const name: Shape = {

@@ -23,7 +23,7 @@ const LASTING_LAG_MICROS = 1_000_000;
 
 /** Points at the last mark of a row, if that is the record which the captions name. */
 export const nameLabels = (name: string | undefined): RowLabel[] =>
-  name === undefined ? [] : [{ part: 'name', look: 'stressed', wordings: [`◂ ${name}`, name] }];
+  name === undefined ? [] : [{ part: 'name', look: 'stressed', wordings: [`◂ ${name}`, name, '◂'] }];
 
 /** The most important first. The row shows one, and screen readers get all. */
 export function rowLabels(
