@@ -90,10 +90,16 @@ function controllerNotes({ frame, brokers }: StagePlan, card: Card): Note[] {
     const name = boardLabels(words).broker(broker);
     return status.map((note) => ({ ...note, wordings: note.wordings.map((wording) => `${name}: ${wording}`) }));
   });
-  const troubles = troubleNotes(words, board);
+  // Internal partitions have no tapes, and the counts must match the picture.
+  const problems = (board.problems ?? []).map((problem) => {
+    const drawn = problem.partitions.filter((name) => board.tapes?.partitions.some((it) => it.partition === name));
+    return { ...problem, partitions: drawn, partitionCount: drawn.length };
+  });
+  const troubles = troubleNotes(words, { ...board, problems });
   const own = card.isDown ? card.notes.slice(0, 1) : [];
   const notes = [...own, ...ofBrokers, ...troubles].map((note) => ({ ...note, startsLine: true }));
-  return notes.length > 0 ? notes : notesOf([board.brokers.every(isWell) && overviewLabels(words).allInSync]);
+  const isHealthy = board.brokers.every(isWell) && !board.partitions.some(({ underReplicated }) => underReplicated);
+  return notes.length > 0 ? notes : notesOf([isHealthy && overviewLabels(words).allInSync]);
 }
 
 /** The stage's usual cards, with the notes that they have beside tapes. */
