@@ -53,9 +53,10 @@ export const MOVED_ANCHORS = {
     dependencies: 'inside-the-page#dependencies',
   },
   learn: {
-    'how-it-was-tried': 'site#trials-of-the-course-and-the-essay',
+    'how-it-was-tried': 'tests#browser-tests',
   },
   playground: {
+    'the-time-line': 'playground#the-timeline',
     'after-you-act': 'playground#free-play',
     'controls-of-free-play': 'playground#free-play',
     'many-partitions-and-brokers': 'playground-reference#many-partitions-and-brokers',
@@ -65,6 +66,9 @@ export const MOVED_ANCHORS = {
   publishing: {
     'build-the-files': 'releases#build-the-files',
     'make-a-release': 'releases#make-a-release',
+  },
+  site: {
+    'trials-of-the-course-and-the-essay': 'tests#browser-tests',
   },
   translations: {
     files: 'messages#files',

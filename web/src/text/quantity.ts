@@ -38,11 +38,6 @@ export function formatBytes(bytes: number): string {
   return `${Number((rounded / 1000 ** power).toPrecision(3))} ${['B', 'KB', 'MB', 'GB', 'TB'][power]}`;
 }
 
-/** A, B, C · A … D */
-export function abbreviatedList(names: readonly string[]): string {
-  return names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', ');
-}
-
 export function sentenceCase(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
