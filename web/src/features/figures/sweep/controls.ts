@@ -155,13 +155,15 @@ export class SweepControls {
       aria-label=${barLabel(this.#words, bar)} aria-describedby="sweep-bar-${index}"
       .checked=${live(index === this.#place.bar)} @change=${() => this.#show({ bar: index })} />${label}</label>`;
     const onPointer = (event: PointerEvent) => this.#onPointer(event, index);
+    // Despite `user-select: none`, WebKit starts to select text when a drag leaves the bar.
+    const preventSelection = (event: Event) => event.preventDefault();
     const spans = outcomeSpans(report, bar).map(
       (span) =>
         html`<b data-outcome=${span.outcome} ${this.#placed(span)}><span>${outcomeWord(this.#words, span)}</span></b>`,
     );
     return html`${report.bars.length > 1 ? radio : label}
       <div class="sweep-bar" id="sweep-bar-${index}" role="img" aria-label=${barText(this.#words, report, bar)}
-        @pointerdown=${onPointer} @pointermove=${onPointer}
+        @pointerdown=${onPointer} @pointermove=${onPointer} @mousedown=${preventSelection}
         @click=${(event: MouseEvent) => this.#goToPointer(event, index)}>${spans}</div>`;
   }
 
