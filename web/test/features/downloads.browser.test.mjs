@@ -290,7 +290,7 @@ for (const file of downloads.filter((file) => file === plain || stepOf.get(file)
 // step.
 const filesOfSteps = onDemand.map((step) => ({
   step,
-  own: downloads.filter((file) => stepOf.get(withPacked(file)[0]) === step),
+  own: downloads.filter((file) => stepOf.get(withPacked(file)[0] ?? file) === step),
 }));
 for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++) {
   const turns = filesOfSteps.flatMap(({ step, own }) => own.slice(round, round + 1).map((file) => ({ step, file })));
