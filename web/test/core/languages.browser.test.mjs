@@ -95,9 +95,14 @@ async function playLevel({ name, text, nextLevel }) {
     for (const _ of [1, 2, 3]) await nextFrame(0);
     await new Promise((resolve) => setTimeout(resolve));
   };
+  // On a slow machine the page has had time to write a link into the address, which would win over the attribute.
+  history.replaceState(null, '', '#');
   element?.setAttribute('learn', name);
   await new Promise((resolve) => element?.addEventListener('highwater-ready', resolve, { once: true }));
-  while (!find('.level-nav')) await new Promise((resolve) => setTimeout(resolve, 10));
+  for (const deadline = Date.now() + 90_000; !find('.level-nav'); ) {
+    if (Date.now() > deadline) throw new Error(`${name} does not open`);
+    await new Promise((resolve) => setTimeout(resolve, 10));
+  }
   const looks = [await lookAtStep()];
   const [, solution] = text.match(/^solution "(.*)"/m) ?? [];
   if (solution === undefined) {
