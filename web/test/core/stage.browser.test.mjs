@@ -80,7 +80,8 @@ for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) 
     };
     for (const part of [recordOn(page, 3, 2), page.locator('.st-fetch').last()])
       await assertWithin(part, rowOf(page, 3));
-    assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 700, 'the stage fills its place');
+    const lastCard = await page.locator('.st-client[data-kind=controller]').boundingBox();
+    assert.ok(lastCard.x + lastCard.width > 0.6 * 1240, 'the stage fills its place');
     await toggleLayer(page);
     await assertWithin(page.locator('.st-internal').last(), rowOf(page, 3));
   });
