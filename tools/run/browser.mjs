@@ -77,8 +77,11 @@ export const testLaunchOptions = () => ({
     // A script that is compiled while it arrives bypasses the cache of compiled scripts.
     `--disable-features=${[...UNUSED_FEATURES, 'ScriptStreaming']}`,
     '--disable-gpu',
-    // Fewer processes. Only the last `--enable-features` counts, and the first of these is Playwright's.
-    ...['--process-per-site', '--in-process-gpu', '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2'],
+    // Fewer processes.
+    ...['--process-per-site', '--in-process-gpu'],
+    // Only the last `--enable-features` counts, and the first of these is Playwright's. The third lets the quick build
+    // restart after a panic: unlike the shipped engine, it is above Chromium's limit of 8 MB for that.
+    '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2,WebAssemblyUnlimitedSyncCompilation',
     `--js-flags=${V8_FLAGS_FOR_TESTS}`,
   ],
 });
