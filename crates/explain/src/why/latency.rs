@@ -12,10 +12,14 @@ const LEAST_SHARE: i64 = 10;
 
 /// `None` unless the chain is about the time that a write took.
 pub(super) fn answer(question: &Question, chain: &[Cause], records: &Records<'_>) -> Option<Answer> {
-    let [Cause { fact: took @ Fact::Write { fact: WriteFact::Took { producer, total, .. } }, branches }] = chain else {
+    let [Cause { fact: took @ Fact::Write { fact: WriteFact::Took { producer, total, .. } }, branches }, rest @ ..] =
+        chain
+    else {
         return None;
     };
-    let phases = Vec::from_iter(branches.iter().filter_map(|branch| match &branch.chain[..] {
+    // A single phase is not a branch, but the rest of the chain.
+    let chains = branches.iter().map(|branch| &branch.chain[..]).chain([rest]);
+    let phases = Vec::from_iter(chains.filter_map(|chain| match chain {
         [Cause { fact: phase @ Fact::Write { fact: WriteFact::Spent { micros, .. } }, .. }, snapshot @ ..] => {
             Some((phase, *micros, snapshot))
         }

@@ -111,7 +111,7 @@ struct Coverage {
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
     let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed)));
-    let mut failures = Vec::from_iter(all.clone().filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
+    let mut failures = Vec::from_iter(all.clone().filter_map(|seed| play(seed, &offered, &mut coverage, None).err()));
     let of_fuzzer = all.filter(|seed| seed % SEEDS_PER_FUZZER_STORY == 0);
     failures.extend(of_fuzzer.filter_map(|seed| play_fuzzer_story(seed, &mut coverage).err()));
     let Coverage { commands, sentences, positions, suggestions, facts } = &coverage;
@@ -185,7 +185,7 @@ fn the_checks_catch_false_and_missing_sentences() {
     ] {
         // Starting at a seed that is known to catch the fault keeps the test quick.
         let mut seeds = first_seed..first_seed + 200;
-        let failure = seeds.find_map(|seed| play(seed, &offered, &mut Coverage::default(), fault).err());
+        let failure = seeds.find_map(|seed| play(seed, &offered, &mut Coverage::default(), Some(fault)).err());
         assert!(failure.as_ref().is_some_and(|failure| failure.contains(problem)), "{problem}: {failure:?}");
     }
 }
@@ -195,7 +195,7 @@ type Fault = fn(&mut Narration);
 
 /// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. `fault` may falsify each
 /// narration first. Returns the first problem.
-fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
+fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Option<Fault>) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = random_story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
@@ -256,7 +256,7 @@ fn play_fuzzer_story(seed: u64, coverage: &mut Coverage) -> Result<(), String> {
             let act =
                 Act { command, line, from, acted: act.to.position.min(end), end, lost_before: lost_records(view) };
             let story_so_far = || Vec::from_iter(story.lines().take(line_number)).join("\n");
-            check_act(view, &act, &oracle, dice, coverage, |_| {})
+            check_act(view, &act, &oracle, dice, coverage, None)
                 .map_err(|problem| format!("fuzzer's {problem}\n{}", story_so_far()))?;
         }
     }
@@ -280,7 +280,7 @@ fn check_act(
     oracle: &Oracle,
     dice: &mut Dice,
     coverage: &mut Coverage,
-    fault: Fault,
+    fault: Option<Fault>,
 ) -> Result<(), String> {
     // Only free play offers suggestions.
     let is_by_user = view.session().acts().any(|act| act.is_user_action);
@@ -291,7 +291,9 @@ fn check_act(
     let asked_at = dice.pick(&positions);
     for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > from) {
         let mut narration = narration_at(view, at);
-        fault(&mut narration);
+        if let Some(falsify) = fault {
+            falsify(&mut narration);
+        }
         let board = view.board(at, &Viewport { records: 0, ..Viewport::default() });
         let ledger = view.ledger(usize::MAX);
         let world = view.session().history().world();
@@ -324,11 +326,12 @@ fn check_act(
         if line.contains(' ') && narrated.contains(line) {
             problems.push("it shows the story line".into());
         }
-        if Some(at) == asked_at {
+        // A falsified narration changes neither the answers nor the suggestions, which the main test has checked.
+        if Some(at) == asked_at && fault.is_none() {
             problems.extend(wrong_figures(view, &mut coverage.facts));
         }
         // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.
-        let is_tried = dice.index_below(6) == 0;
+        let is_tried = dice.index_below(6) == 0 && fault.is_none();
         let suggestion =
             narration.urgent.clone().or_else(|| (at == end && is_tried && is_by_user).then(|| suggest(view))?);
         if let Some(suggestion) = suggestion.filter(|_| at >= acted && is_by_user) {
