@@ -66,7 +66,8 @@ test('the element opens the link in its attribute, beside a strict content secur
   await page
     .locator('highwater-playground')
     .evaluate((element, link) => element.setAttribute('link', link), later.link);
-  await page.waitForFunction((to) => document.querySelector('highwater-playground').position === to, later.position);
+  const end = (later.corrected ?? later).position;
+  await page.waitForFunction((to) => document.querySelector('highwater-playground').position === to, end);
   assert.deepEqual(problems, []);
   await page.close();
 });

@@ -36,9 +36,9 @@ it('has the acts of its author, with their marks', async () => {
 });
 
 it('has its selection and its layers', async () => {
-  const { link, position } = goldenLink('selected record');
+  const { link, corrected } = goldenLink('selected record');
   const page = await pageAt(link);
-  expect(page.shownRun.position).toBe(position);
+  expect(page.shownRun.position).toBe(corrected?.position);
   expect(page.text('.inspector')).toContain('partitionLeaderEpoch');
   await page.openTab('Internals');
   expect(page.field(/what has been flushed to disk/i).attributes.checked).toBe('true');
