@@ -250,8 +250,12 @@ fn explain_reports_a_wrong_story_and_one_without_acts() {
 #[test]
 fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
     let set_up = b"cluster brokers=3\r\ntopic orders assignment=1,2,3\r\nproducer shop acks=1\r\nbegin\r\n";
-    let (status, story) = highwater(&["find-loss", "-", "--allow", "Isolate, crash"], set_up);
-    assert!(status == Some(1) && story.contains("\nisolate b1\n"), "{story}");
+    let mut search = start(&["find-loss", "-", "--allow", "Isolate, crash"]);
+    search.stdin.take().unwrap().write_all(set_up).unwrap();
+    let found = search.wait_with_output().unwrap();
+    let [story, advice] = [found.stdout, found.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    assert!(advice.contains("Set acks=all on every producer"), "{advice}");
+    assert!(found.status.code() == Some(1) && story.contains("\nisolate b1\n"), "{story}");
     assert_eq!(highwater(&["check", "-"], story.as_bytes()), (Some(0), String::new()));
     let (status, output) = highwater(&["find-loss", "-", "--faults=0", "--allow=crash"], set_up);
     assert!(status == Some(3) && output.contains("up to 0 faults (crash) could not inject any fault."), "{output}");
