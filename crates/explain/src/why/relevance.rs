@@ -3,6 +3,7 @@
 use view::ledger::LossCause;
 use view::name;
 use view::problem::fault::FaultKind;
+use view::problem::health::is_unregistered;
 use view::problem::{Problem, ProblemKind};
 use view::session::SessionView;
 use view::why::write::WriteFact;
@@ -16,8 +17,13 @@ pub(super) fn causes(view: &mut SessionView, question: &Question, problem: Optio
     if let (ProblemKind::DeadLeader, Some(id)) = (problem.kind, problem.partitions.first())
         && (is_about_problem || matches!(question, Question::Leadership { .. }))
     {
-        let partition = name::partition(view.session().history().world().cluster.metadata(), *id);
-        return view.why(&Question::HighWatermark { partition, broker: None }).to_vec();
+        let cluster = &view.session().history().world().cluster;
+        let leader = cluster.registration(*id).and_then(|record| record.leader);
+        let question = match leader.filter(|leader| is_unregistered(cluster, *leader)) {
+            Some(restarted) => Question::Session { broker: restarted.0 },
+            None => Question::HighWatermark { partition: name::partition(cluster.metadata(), *id), broker: None },
+        };
+        return view.why(&question).to_vec();
     }
     let mut causes = view.why(question).to_vec();
     let says_all_is_well = causes.first().is_some_and(|first| match first.fact {

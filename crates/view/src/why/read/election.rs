@@ -189,6 +189,11 @@ impl WhyContext<'_> {
         };
         let partition = self.partition_name(id);
         if let Some(leader) = record.leader {
+            // A restarted leader has its role back at once, but its port stays closed until it has registered.
+            let hosted = hosted_partition(self.cluster, leader, id);
+            if hosted.is_some_and(|held| held.as_leader().is_some() && held.leader_epoch == record.leader_epoch) {
+                return self.session(leader);
+            }
             let head = one(Fact::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
             return head.then(match self.down_or_paused(NodeId::Broker(leader)) {
                 // The leader is down or paused: nothing changes until its session expires.
