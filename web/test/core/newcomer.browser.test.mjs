@@ -43,9 +43,9 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     if (hasLargeText) await page.addStyleTag({ content: 'html { font-size: 200% }' });
     await waitForEngine(page);
 
-    const canSee = async (locator) => {
+    const canSee = async (locator, top = '#headline') => {
       if (hasLargeText) await locator.evaluateAll(([first]) => first?.scrollIntoView());
-      else if (options === phone) await scrollToTop(page.locator('#headline'));
+      else if (options === phone) await scrollToTop(page.locator(top));
       return isInViewport(locator);
     };
     const press = async (name, role = 'button') => {
@@ -53,13 +53,14 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       assert.ok(await canSee(target), `${name} is in sight`);
       await use(target);
     };
-    const within = async (seconds, locator) => {
-      for (let ms = 0; !(await canSee(locator)); ) {
+    const within = async (seconds, locator, top) => {
+      for (let ms = 0; !(await canSee(locator, top)); ) {
         assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
         ms += await playToNextChange(page, { strideMs: 200, mostMs: seconds * 1000 - ms });
       }
     };
-    const told = (words) => cardWith(page, 'producer', words);
+    /** A phone shows the producer's results together with the brokers, once the caption is scrolled away. */
+    const isToldWithin = (seconds, words) => within(seconds, cardWith(page, 'producer', words), '.st-stage');
     const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('.look-committed'));
 
     await t.test('the first screen has few words, all of them readable, and it moves', async () => {
@@ -94,7 +95,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       await within(3, committed(1, 3));
       await within(0, headline(page, 'Record D is safe.'));
       assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 4, log end offset 4/);
-      await within(2, told(/D✓ written/));
+      await isToldWithin(2, /D✓ written/);
     });
 
     await t.test('five quick clicks are five committed records within 10 s', async () => {
@@ -109,7 +110,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     await t.test('with acks=0 the producer waits for nobody', async () => {
       await press('nobody acks=0', 'radio');
       await press('Send a record');
-      await within(1, told(/Jsent/));
+      await isToldWithin(1, /Jsent/);
       await within(10, committed(1, 9));
     });
 
@@ -118,7 +119,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       async () => {
         await press('the leader acks=1', 'radio');
         await press('Send a record');
-        await within(4, told(/K✓ written/));
+        await isToldWithin(4, /K✓ written/);
         await playFor(page, 2000);
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new leader has been elected yet.'));

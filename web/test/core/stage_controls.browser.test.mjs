@@ -29,9 +29,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     await page.goto(site.address);
     await waitForEngine(page);
 
-    /** On a phone, the header may have to be scrolled away, or back. */
+    /** On a phone, the header may have to be scrolled away, or back, and the caption too for the producer's results. */
     const canSee = async (locator) => {
-      for (const top of device === 'touch' ? ['.header', '#headline'] : [])
+      for (const top of device === 'touch' ? ['.header', '#headline', '.st-stage'] : [])
         if (!(await isInViewport(locator))) await scrollToTop(page.locator(top));
       return isInViewport(locator);
     };
