@@ -72,3 +72,6 @@ allInSync = all replicas in sync
 hasRead = has read { $count }
 lag = lag { $count }
 description = { $partition }: high watermark { $highWatermark }, { $waiting } waiting, { $atRisk } at risk, { $lost } lost.
+
+# Follows the value of acks on a card without the send button. `$time` is such as `0.17 s`.
+waits = waits { $time }

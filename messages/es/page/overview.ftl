@@ -95,3 +95,5 @@ lag = lag { $count }
 description = { $partition }: high watermark { $highWatermark }, { $waiting } en espera, { $atRisk } en riesgo, perdidos: { $lost }.
 # en: 514639f6
 deletedTopic = { $topic } eliminado
+# en: 2862f9f2
+waits = espera { $time }

@@ -89,3 +89,5 @@ lag = 滞后 { $count }
 description = { $partition }：高水位 { $highWatermark }，{ $waiting } 条等待中，{ $atRisk } 条有风险，{ $lost } 条丢失。
 # en: 514639f6
 deletedTopic = { $topic } 已删除
+# en: 2862f9f2
+waits = 等待 { $time }

@@ -12,6 +12,7 @@ import { readNotes } from '../stage/clients';
 import { describedBroker, describedClient, shownNotes } from '../stage/described';
 import { type Note, notesOf, PRIORITY, whyNote } from '../stage/notes';
 import type { Card, StagePlan } from '../stage/plan';
+import { priceOf } from '../stage/price';
 import { countNotes } from '../stage/tally';
 
 /** The errors that hold records up, or with which a producer's newest sends have failed. */
@@ -43,6 +44,10 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
   // The card of free play stands for one producer for each value of acks.
   const ofMerged = notesOf([!hasButtons && acks && boardLabels(frame.words).acks({ acks })], { look: 'strong' });
   const own = card.entity === null ? ofMerged : shownNotes(frame, describedClient(frame, node)?.notes);
+  // The form has the time beside each choice. A comparison, a figure and an exported picture have no form.
+  const isOnlySender = card.entity === null || frame.board.producers.length === 1;
+  const time = isOnlySender && card.sendsTo === undefined && acks && acks !== '0' && priceOf(frame, acks)?.text;
+  const price = notesOf([time && overviewLabels(frame.words).waits({ time })], { isHeading: true });
   const why = isFirst && frame.canAct ? whyNotes(frame) : [];
   const { tally } = frame.board;
   const counts = isFirst && tally ? countNotes(frame.words, tally, ['failed', 'twice']) : [];
@@ -55,7 +60,7 @@ function producerNotes({ frame, hasButtons }: StagePlan, card: Card, isFirst: bo
     priority: PRIORITY.outcome,
     startsLine: true,
   };
-  return [...own, ...why, ...errorNotes(frame, card, isFirst), ...(warns ? [warning] : []), ...outcomes];
+  return [...own, ...price, ...why, ...errorNotes(frame, card, isFirst), ...(warns ? [warning] : []), ...outcomes];
 }
 
 function consumerNotes({ frame, partitions }: StagePlan, { nodes: [node = ''] }: Card): Note[] {
