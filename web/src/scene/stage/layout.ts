@@ -62,13 +62,8 @@ export const senderWidth = (stageWidth: number, em: number): number => clamp(0.2
 const TAPE_HEADROOM = 0.7;
 /** The width that the brokers keep beside a quorum that the story is about. */
 const QUORUM_BODY = { plain: 19, withButtons: 22 };
-<<<<<<< ours
 /** The width that the send button and the choices of acks need in one line. */
-const INLINE_FORM_WIDTH = 29;
-=======
-/** What the send button and the choices of acks need in one line. */
 const INLINE_FORM_WIDTH = 33;
->>>>>>> theirs
 const CARD_HEIGHT = {
   below: 5,
   compact: 3.6,
