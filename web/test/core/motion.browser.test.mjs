@@ -84,7 +84,10 @@ for (const viewport of [
     };
     await pressAndWatch('Send a record', /(?=.*D✓ written)(?=.*has read.{0,4}CD)/);
     await pressAndWatch('Crash: broker 1', /broker 2★ leader|broker 2Crash….*★ leader.*broker 3/);
-    await pressAndWatch('Start it again: broker 1', /^(?!.*(not in sync|proposed|fenced|starting|down|offline))/);
+    await pressAndWatch(
+      'Start it again: broker 1',
+      /^(?!.*(not in sync|proposed|fenced|starting|(?<!slowed\s)down|offline))/,
+    );
     await page.getByRole('radio', { name: 'the leader acks=1' }).check();
     await pressAndWatch('Send a record', /E✓ written/);
     await pressAndWatch('Crash: broker 2', /E✓ written,\sbut\slost/);

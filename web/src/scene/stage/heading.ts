@@ -167,12 +167,9 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const textWidth = Math.max(...lines.map((line) => measure(line, fontSize, true)));
     // The link to the topic's settings has the corner's first line.
     const isBelowLink = isInline && plan.hasButtons && frame.board.freePlay !== undefined;
-    const nameRect = {
-      x: nameX,
-      y: heading.y + (isBelowLink ? Math.max(MIN_TARGET, height) + 2 : 0),
-      width: textWidth + 1,
-      height: lines.length * height,
-    };
+    const nameY = isBelowLink ? Math.max(MIN_TARGET, height) : 0;
+    const nameHeight = isBelowLink ? 2 * height - nameY : lines.length * height;
+    const nameRect = { x: nameX, y: heading.y + nameY, width: textWidth + 1, height: nameHeight };
     const label = text === name ? name : `${lines.join(' ')}: ${name}`;
     const attributes = { ...FOCUSABLE, 'aria-label': label, title: name };
     const interaction = { entity: { kind: 'partition', name } } as const;
