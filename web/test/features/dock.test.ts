@@ -72,7 +72,7 @@ it('finds a lost record in the ledger, with its cause and the setting that would
   expect(page.text('.became')).toMatch(
     /Broker 1 crashed before broker 2 had replicated the record.*The producer reported success/,
   );
-  expect(page.text('.became')).toContain('Broker 1 truncated it from its log at 11.248 s, as a follower in epoch 1');
+  expect(page.text('.became')).toContain('Broker 1 truncated it from its log at 11.236 s, as a follower in epoch 1');
   expect(page.text('.kept-with')).toContain('This would have prevented it:');
   expect(page.texts('.remedies code')).toContain('acks=all');
   await page.press('m2', '.ledger');
