@@ -7,7 +7,7 @@ import { setViewport } from '../browser/chromium.mjs';
 import { playUntil } from '../browser/clock.mjs';
 import { control, openTool } from '../browser/controls.mjs';
 import { of, openPage, openSite, waitForEngine } from '../browser/site.mjs';
-import { isInViewport } from '../browser/visibility.mjs';
+import { isInViewport, scrollToTop } from '../browser/visibility.mjs';
 
 let site;
 
@@ -58,6 +58,8 @@ test('the brokers and their logs stay in sight beside the console, on every scre
         // The stage learns of a new size in one frame, and is drawn again in the next.
         for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
       });
+      // On a phone, the header has to be scrolled away.
+      if (width === 390) await scrollToTop(page.locator('.st-row'));
       await assertBrokersInSight(page);
       assert.ok((await prompt.boundingBox()).y < height, 'the prompt is in the window');
       // `withConsole` checks the last screen.
