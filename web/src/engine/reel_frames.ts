@@ -131,7 +131,7 @@ export function clipToViewport({ stage, ...board }: DescribedBoard, viewport: Vi
   return {
     ...omitUnless(
       hasRecords,
-      ['rawClients', 'sends', 'stalledCount', 'tally', 'tapes', 'tallyWithoutForecasts'],
+      ['ackTimes', 'rawClients', 'sends', 'stalledCount', 'tally', 'tapes', 'tallyWithoutForecasts'],
       board,
     ),
     producers: board.producers.map((producer) => omitUnless(hasRecords, ['told', 'tally'], producer)),
