@@ -19,6 +19,16 @@ const CHANGED_CHALLENGES = {
   '5f4190f3': ['three_copies', 'survive_a_crash', 'any_one_zone', 'two_sites', 'two_leaders', 'who_may_lead'],
 };
 
+/**
+ * The outcome digests that a correction has changed.
+ * @type {Record<string, string>}
+ */
+const CORRECTED_OUTCOMES = {
+  // In pasted_cluster, broker 13 has just restarted. It loads its logs before it has registered, so the outcome is the
+  // one that the releases recorded for the branch without the crash.
+  aacc0bcb41e16e65: 'dc99bbb89cc61011',
+};
+
 for (const file of readdirSync(WORK_FOLDER)) {
   const release = file.replace('.json', '');
   /** @type {import('../engine/released_work.mjs').ReleasedWork} */
@@ -33,7 +43,8 @@ for (const file of readdirSync(WORK_FOLDER)) {
       const { selected, draft, whatIf, problem } = page.store.state;
       assert.deepEqual([selected, draft.key, whatIf], [work.view.selected, work.view.draft.key, work.view.whatIf]);
       assert.equal(problem, null);
-      assert.deepEqual(await visitBranches(page), branches);
+      const corrected = branches.map((it) => ({ ...it, outcome: CORRECTED_OUTCOMES[it.outcome] ?? it.outcome }));
+      assert.deepEqual(await visitBranches(page), corrected);
       page.store.close();
     });
   }
