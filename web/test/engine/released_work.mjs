@@ -7,7 +7,8 @@ export const WORK_FOLDER = 'web/test/fixtures/released_work';
 
 /**
  * @typedef {object} ReleasedWork
- * @property {{ name: string, work: string, branches: { outcome: string }[] }[]} tabs saved work and its `visitBranches`
+ * @property {{ name: string, work: string, branches: { outcome: string | null }[] }[]} tabs
+ *   each tab's saved work, and its `visitBranches`
  * @property {Record<string, string>} paste the session storage after a paste
  * @property {string} progress
  * @property {string} progressLink

@@ -43,7 +43,7 @@ for (const file of readdirSync(WORK_FOLDER)) {
       const { selected, draft, whatIf, problem } = page.store.state;
       assert.deepEqual([selected, draft.key, whatIf], [work.view.selected, work.view.draft.key, work.view.whatIf]);
       assert.equal(problem, null);
-      const corrected = branches.map((it) => ({ ...it, outcome: CORRECTED_OUTCOMES[it.outcome] ?? it.outcome }));
+      const corrected = branches.map((it) => ({ ...it, outcome: CORRECTED_OUTCOMES[it.outcome ?? ''] ?? it.outcome }));
       assert.deepEqual(await visitBranches(page), corrected);
       page.store.close();
     });
