@@ -322,6 +322,12 @@ allProducers = all producers
 # These count what is not drawn.
 more = +{ $count } more
     .short = +{ $count }
+moreBrokers = { $count ->
+    [1] +1 broker
+   *[other] +{ $count } brokers
+}
+# Follows `moreBrokers`.
+inTrouble = { $brokers }, { $count } in trouble
 memberCount = { $count ->
     [1] 1 member
    *[other] { $count } members

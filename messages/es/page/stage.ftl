@@ -394,6 +394,11 @@ allProducers = todos los productores
 # en: 387d4a4a
 more = +{ $count } más
     .short = +{ $count }
+# en: 01070f26
+moreBrokers = { $count ->
+    [1] +1 broker
+   *[other] +{ $count } brokers
+}
 # en: d293c545
 earlierRecords = +{ $count } antes
 # en: 60565605
@@ -455,6 +460,8 @@ diskFailed = fallo de disco
 # en: 18eabe2a
 sentAgain = reenviados; estos se truncarán
     .short = reenviados
+# en: be4de4e2
+inTrouble = { $brokers }, { $count } con fallos
 # en: d0d4f5e0
 memberCount = { $count ->
     [1] 1 miembro

@@ -378,6 +378,8 @@ allProducers = 所有生产者
 # en: 387d4a4a
 more = 另有 { $count } 项
     .short = +{ $count }
+# en: 01070f26
+moreBrokers = 另有 { $count } 个 Broker
 # en: d293c545
 earlierRecords = 之前还有 { $count } 条
 # en: 60565605
@@ -436,6 +438,8 @@ diskFailed = 磁盘故障
 # en: 18eabe2a
 sentAgain = 已重发，这些将被截断
     .short = 已重发
+# en: be4de4e2
+inTrouble = { $brokers }，{ $count } 个有故障
 # en: d0d4f5e0
 memberCount = { $count } 个成员
 # en: d5961bcd

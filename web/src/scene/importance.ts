@@ -37,6 +37,8 @@ function troublesOf({ board }: Frame): Troubles {
 
 const weigh = (isNamed: boolean, trouble = 0) => Number(isNamed) * IMPORTANCE.named + trouble;
 
+export const isInTrouble = (frame: Frame, node: string): boolean => troublesOf(frame).processes.has(node);
+
 /** Of a broker, a controller or a client. `isAmiss`: the picture shows trouble that the list need not have. */
 export const importanceOfProcess = (frame: Frame, node: string, isAmiss = false): number =>
   weigh(isHighlighted(frame, node), troublesOf(frame).processes.get(node) ?? Number(isAmiss) * IMPORTANCE.trouble);

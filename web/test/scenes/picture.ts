@@ -12,7 +12,7 @@ import { STAGE_SCRIPTS } from '../../src/render/stage/scripts';
 import { atWidth, type Frame, frameOf, viewportOf } from '../../src/scene/frame';
 import { STRIP_HEIGHT } from '../../src/scene/overview/strip';
 import type { Shape } from '../../src/scene/shape';
-import { type Composer, logsComposer } from '../../src/scene/stage/composer';
+import { type Composer, fittingScene, logsComposer } from '../../src/scene/stage/composer';
 import type { Extension } from '../../src/scene/stage/plan';
 import { type StageScene, shapesInMotion } from '../../src/scene/stage/scene';
 import { partitionsOnStage } from '../../src/scene/stage/selection';
@@ -103,7 +103,7 @@ export function picturesOn(rooms: readonly Screen[], given: Frame): Picture[] {
     const room = { ...screen.stage, fontSize: FONT_SIZE, measure };
     const { minimum, natural = minimum, preferred } = composer.heights(room, plan);
     const height = screen.isEmbed ? room.height || preferred : Math.max(room.height, natural);
-    const scene = composer.scene({ ...room, height }, plan);
+    const scene = fittingScene(composer, [plan, ...(composer.shorterPlans?.(frame, plan) ?? [])], { ...room, height });
     return { frame, screen, scene, shapes: [...scene.shapes, ...shapesInMotion(scene)] };
   });
 }

@@ -90,8 +90,8 @@ function uncounted({ frame, scene, shapes }: Picture): string[] {
   const placed = frame.picture === 'tape' ? [scene.plan] : scene.layout.cardAreas;
   const cards = placed.flatMap(({ cards }) => cards).length;
   const counted = omittedIn(partsOf(shapes, 'omitted').filter(({ isButton }) => isButton));
-  const areCardsCounted = scene.cards.length + counted === cards;
-  return [...logs, ...members, ...(areCardsCounted ? [] : ['cards are dropped'])];
+  const areCardsCounted = scene.cards.length + counted === cards + scene.plan.omittedBrokers.length;
+  return [...logs, ...members, ...(areCardsCounted ? [] : ['cards or brokers are dropped'])];
 }
 
 function wrongTally({ frame, scene, shapes }: Picture, ledger: LedgerCounts): string[] {

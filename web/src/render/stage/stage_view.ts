@@ -3,7 +3,7 @@
 
 import { render } from 'lit/html.js';
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
-import { type Composer, logsComposer } from '../../scene/stage/composer';
+import { type Composer, fittingScene, logsComposer } from '../../scene/stage/composer';
 import type { StageSize } from '../../scene/stage/layout';
 import type { Extension, StagePlan } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion } from '../../scene/stage/scene';
@@ -109,7 +109,7 @@ export class StageView {
         shown,
         scripts.flatMap(({ extensions }) => extensions),
       );
-      const scene = this.#compose(plan, composer);
+      const scene = this.#compose(plan, composer.shorterPlans?.(shown, plan) ?? [], composer);
       this.#scene = null;
       this.#requestViewport(shown, scene.grids);
       // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
@@ -182,17 +182,20 @@ export class StageView {
   }
 
   /** Tells the parent element which heights the plan asks for, and lays it out in the size that the stage has. */
-  #compose(plan: StagePlan, composer: Composer): StageScene {
-    const { minimum, natural = minimum, preferred } = composer.heights(this.#availableSize ?? this.#measure(), plan);
+  #compose(plan: StagePlan, shorter: readonly StagePlan[], composer: Composer): StageScene {
+    const size = this.#availableSize ?? this.#measure();
+    const { minimum, natural = minimum, preferred } = composer.heights(size, plan);
+    const least = Math.min(minimum, ...shorter.map((each) => composer.heights(size, each).minimum));
     const style = this.#root.parentElement?.style;
     style?.setProperty('--stage-min-height', `${minimum}`);
+    style?.setProperty('--stage-least-height', `${least}`);
     const isResized = style?.getPropertyValue('--stage-natural-height') !== `${natural}`;
     style?.setProperty('--stage-natural-height', `${natural}`);
     style?.setProperty('--stage-preferred-height', `${preferred}`);
     // Measuring forces a layout, but without it the rows would flicker as the page grows. A hidden stage has no width.
     if (isResized && this.#root.clientWidth > 0) this.#availableSize = null;
     this.#availableSize ??= this.#measure();
-    return composer.scene(this.#availableSize, plan);
+    return fittingScene(composer, [plan, ...shorter], this.#availableSize);
   }
 
   #resize(): void {

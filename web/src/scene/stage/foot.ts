@@ -1,16 +1,17 @@
 // Draws the lines below a partition's logs: the high watermark's label, and the marks, which point at offsets.
 
 import type { PartitionView } from '../../engine/view';
+import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, inflate, type Rect, right } from '../geometry';
-import { IMPORTANCE, importanceOfProcess, mostImportant } from '../importance';
+import { IMPORTANCE, importanceOfProcess, isInTrouble, mostImportant } from '../importance';
 import { profileOf } from '../profile';
-import { consumerPositionsOn } from '../replica';
-import { FOCUSABLE, type Shape } from '../shape';
+import { brokerStateLabel, consumerPositionsOn } from '../replica';
+import { button, FOCUSABLE, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { foldAt, stepAt } from './grid';
@@ -93,13 +94,14 @@ function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
 
 export function footShapes(grids: readonly Grid[], plan: StagePlan, layout: StageLayout): Shape[] {
   const lineCount = Math.floor(layout.foot.height / (LINE_HEIGHT * layout.small));
-  const markLines = { first: waterLineCount(plan), end: lineCount };
+  const markLines = { first: waterLineCount(plan), end: lineCount - Number(plan.omittedBrokers.length > 0) };
   return [
     ...waterLabelShapes(
       plan.frame,
       grids.map((grid) => footLine(grid, layout, 0)),
     ),
     ...grids.flatMap((grid) => marksShapes(grid, plan, layout, markLines)),
+    ...grids.slice(0, 1).flatMap((grid) => omittedBrokersShapes(plan, footLine(grid, layout, markLines.end))),
   ];
 }
 
@@ -125,6 +127,30 @@ function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Re
     const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
     return [...markShapes(words, mark, { ...line, rect: rest }), counter];
   });
+}
+
+/** Counts the brokers for which the stage is too low. A press lists them. */
+function omittedBrokersShapes({ frame, omittedBrokers }: StagePlan, { rect, layout }: FootLine): Shape[] {
+  if (omittedBrokers.length === 0) return [];
+  const { words } = frame;
+  const brokers = stageLabels(words).moreBrokers({ count: omittedBrokers.length });
+  const count = omittedBrokers.filter(({ node }) => isInTrouble(frame, node)).length;
+  const text = count > 0 ? stageLabels(words).inTrouble({ brokers, count }) : brokers;
+  const actions = omittedBrokers.map((broker) => {
+    const entity = { kind: 'broker', id: broker.id } as const;
+    const label = [boardLabels(words).broker(broker), brokerStateLabel(words, broker)].filter(Boolean).join(': ');
+    return frame.canAct ? { label, menu: entity } : { label, intent: { kind: 'select', entity } as const };
+  });
+  const attributes = { 'aria-haspopup': 'dialog', 'data-omitted': omittedBrokers.length };
+  const rest = {
+    look: count > 0 ? 'fault' : 'accent',
+    align: 'start',
+    attributes,
+    interaction: { popover: { label: text, actions } },
+  } as const;
+  return [
+    button('omitted', { ...rect, width: layout.measure(text, layout.small, count > 0) + 1 }, text, layout.small, rest),
+  ];
 }
 
 /** The first of the places whose text lies within the line. */

@@ -230,7 +230,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isShort = false
     besideWidth:
       format !== 'narrow' && bodyWidth > (COLUMN_WIDTH.inline + BUTTONS_BESIDE.room) * em ? buttonsWidth * em : 0,
     headingHeight: headingLineCount(plan, !isInline && isCramped && !isShort) * HEADING_LINE * em + street + headroom,
-    footHeight: street + (waterLines + markLines) * line + footGap,
+    footHeight: street + (waterLines + markLines + Number(plan.omittedBrokers.length > 0)) * line + footGap,
     belowHeight: lines.length === 0 ? 0 : corridorBelow + sum(lineHeights) + (lines.length - 1) * CARD_GAP * em,
     dividersHeight: sum(plan.dividers) * DIVIDER_HEIGHT * em,
     rowGap,

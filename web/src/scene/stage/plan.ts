@@ -91,6 +91,8 @@ export interface StagePlan {
   /** The partitions to draw, the most important first. A narrow layout leaves out the last ones. */
   partitions: StagePartition[];
   brokers: BrokerView[];
+  /** Brokers that are hidden because the stage is in a fixed box that isn't tall enough. */
+  omittedBrokers: BrokerView[];
   /** Brokers have buttons, and there is one to send a record. */
   hasButtons: boolean;
   cards: Card[];

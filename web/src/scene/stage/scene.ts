@@ -22,7 +22,7 @@ import { memberPaths } from './members';
 import { movingShapes, type Sprite, spritesOf, trailPaths } from './messages';
 import type { Card, Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
 import { rowCards, rowShapes, type StageWithArrows } from './rows';
-import { brokersOnStage, partitionsOnStage, partitionViews } from './selection';
+import { brokersInUse, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { speechOf } from './speech';
 import { rulerShapes, waterShapes } from './water';
 
@@ -45,6 +45,31 @@ export function shapesInMotion(
   return [...(moving?.(frame) ?? []), ...movingShapes(sprites, frame)];
 }
 
+/**
+ * What a stage keeps, the most first. One that is too short for all brokers keeps those that hold its partitions and
+ * those of the `least` importance, and at last only its first partition.
+ */
+const EXTENTS = [
+  { least: IMPORTANCE.rest, isSingle: false },
+  { least: IMPORTANCE.trouble, isSingle: false },
+  { least: IMPORTANCE.named, isSingle: false },
+  { least: IMPORTANCE.trouble, isSingle: true },
+  { least: IMPORTANCE.named, isSingle: true },
+] as const;
+type Extent = (typeof EXTENTS)[number];
+
+/** The plans for a fixed box that is too short for the `whole` one. Each has fewer brokers than the one before. */
+export function shorterPlans(frame: Frame, whole: StagePlan): StagePlan[] {
+  const { extensions } = whole;
+  const plans = [whole];
+  for (const extent of EXTENTS) {
+    const partitions = extent.isSingle ? whole.partitions.slice(0, 1) : whole.partitions;
+    const count = brokersInUse(frame, whole.brokers, partitions, extent.least).length;
+    if (count < (plans.at(-1)?.brokers.length ?? 0)) plans.push(stagePlan(frame, extensions, extent));
+  }
+  return plans.slice(1);
+}
+
 /** A card is as important as the most important of its processes. That with the send button is always kept. */
 function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isLit, sendsTo }: Card): number {
   const hasError = notes.some(({ isError }) => isError);
@@ -58,13 +83,14 @@ function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isLi
 }
 
 /** In a cluster with more brokers than rows, the stage shows a single partition. */
-export function stagePlan(given: Frame, extensions: readonly Extension[] = []): StagePlan {
+export function stagePlan(given: Frame, extensions: readonly Extension[] = [], extent: Extent = EXTENTS[0]): StagePlan {
   const frame = given.hidesForecasts ? { ...given, board: withoutLosses(given.board) } : given;
   const { board, timeline, canAct, isFreePlay, hasTakenOver } = frame;
   const names = partitionsOnStage(frame);
-  const isSingle = board.brokers.length > MAX_STAGE_BROKERS;
+  const isSingle = board.brokers.length > MAX_STAGE_BROKERS || extent.isSingle;
   const partitions = partitionViews(frame, isSingle ? names.slice(0, 1) : names);
-  const brokers = brokersOnStage(frame, partitions);
+  const offered = brokersOnStage(frame, partitions);
+  const brokers = brokersInUse(frame, offered, partitions, extent.least);
   const isReadersTurn =
     isFreePlay || hasTakenOver || timeline.captions.length === 0 || timeline.acts.some(({ byHand }) => byHand);
   const hasButtons = canAct && isReadersTurn;
@@ -72,6 +98,7 @@ export function stagePlan(given: Frame, extensions: readonly Extension[] = []): 
     frame,
     partitions,
     brokers,
+    omittedBrokers: offered.filter((broker) => !brokers.includes(broker)),
     hasButtons,
     cards: clientCards(frame, partitions, hasButtons),
     markLines: markedConsumers(frame).length + Number(drawsLags(frame)),

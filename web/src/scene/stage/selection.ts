@@ -138,3 +138,10 @@ export function brokersOnStage(frame: Frame, partitions: readonly PartitionView[
   const isPicked = frame.picture !== undefined && frame.openPartition !== null;
   return all.filter(({ id, node }) => ids.includes(id) || (!isPicked && isHighlighted(frame, node)));
 }
+
+/** Those that hold one of the partitions, or that have at least this importance. Without a replica to show, all. */
+export function brokersInUse(frame: Frame, brokers: BrokerView[], partitions: readonly PartitionView[], least: number) {
+  const holders = partitions.flatMap(({ assigned }) => assigned);
+  const isKept = ({ id, node }: BrokerView) => holders.includes(id) || importanceOfProcess(frame, node) >= least;
+  return holders.length === 0 ? brokers : brokers.filter(isKept);
+}
