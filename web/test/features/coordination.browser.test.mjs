@@ -8,7 +8,7 @@ import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
 import { control, desktop, entry, headline, phone, toggleLayer } from '../browser/controls.mjs';
 import { openSite, withBorrowedPage } from '../browser/site.mjs';
-import { collisions, isInViewport } from '../browser/visibility.mjs';
+import { collisions, isInViewport, scrollToTop } from '../browser/visibility.mjs';
 
 /** @import { Page } from 'playwright-core' */
 
@@ -65,6 +65,8 @@ test('at their key moments, stories show every log and nothing covers anything',
       const check = async (/** @type {Page} */ page) => {
         await page.locator(sign).first().waitFor();
         await playFor(page, 100);
+        // A phone shows the quorum and the logs together once the caption is scrolled away.
+        if (options !== desktop) await scrollToTop(page.locator('.board'));
         assert.ok(await isInViewport(page.locator(`.st-panel, ${sign}`)), story);
         assert.deepEqual(await collisions(page), [], story);
         assert.equal(await seriousViolations(page), '', story);
