@@ -5,7 +5,7 @@ import { runFrame } from '../fixtures/animation_frames';
 import { openFreePlay, type Page } from '../fixtures/page';
 
 /** Sends steadily until the log is a tape, and then plays more frames. `times` has the stage's time in each. */
-async function playTape({ frames = 302, frameMs = 1000 / 60, isPaced = true }) {
+async function playTape({ frames = 313, frameMs = 16, isPaced = true }) {
   const page = await openFreePlay({ reducedMotion: false });
   await page.send({ kind: 'keep-sending', isOn: true });
   for (let frame = 0; frame < 30; frame++) runFrame(100);
@@ -36,7 +36,7 @@ test('a screen of 120 Hz gets about 60 pictures a second', async () => {
 
 test('a pause and an action between two boards happen at the exact position', async () => {
   const outcomeOf = async (isPaced: boolean, intent: Parameters<Page['send']>[0]) => {
-    const { page } = await playTape({ frames: 17, frameMs: 16, isPaced });
+    const { page } = await playTape({ frames: 17, isPaced });
     expect(page.store.motionTime !== undefined).toBe(isPaced);
     page.store.send(intent);
     const outcome = [page.shownRun.position, page.store.digest, page.storyText];
