@@ -21,8 +21,9 @@ const BREAK = { width: 3, overhang: 3, bends: 3 };
 
 const bandIn = (row: Rect, height: number) => rectAround(middle(row), row.width, Math.round(height));
 
-/** How many whole marks a column has before its line, without the one whose place a break takes. */
-const marksBeforeLine = ({ line, start, pitch }: Column) => Math.max(0, Math.floor((line - start) / pitch) - 1);
+/** How many whole marks a column has between a break and its line. */
+const marksBeforeLine = ({ line, start, pitch }: Column) =>
+  Math.max(1, Math.floor((line - start - BREAK.width - 1) / pitch));
 
 /** The look of a record in a row that has left the tape. */
 function restingLook({ hidesForecasts }: Frame, { isLost, state }: TapeRun): MarkLook {

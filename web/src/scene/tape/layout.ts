@@ -79,8 +79,8 @@ const BESIDE = { told: 2, toldGap: 0.4, rowGap: 0.5, tightRowGap: 0.25, rackGap:
 const BELOW = { told: 1.85, toldGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
 /** The height above the producer's row, by the number of its lines. */
 const HEADING = { oneLine: 2, twoLines: 3.4, isr: 1.75 };
-/** The most that a name and its count of lost records take of a heading's only line: as a share, and in em. */
-const NAME_ROOM = { share: 0.52, max: 13 };
+/** On a heading's only line: the most for a name with its count of lost records, and the least for the ISR. */
+const NAME_ROOM = { max: 13, isr: 5.4 };
 const FOOT = 1.55;
 const GUTTER = 1.9;
 const ROW = { min: 2.5, ofMany: 3.6, max: 8.6, paddingPx: 2 };
@@ -109,7 +109,7 @@ function columnAt(x: number, width: number, top: number, em: number): Column {
   const isrX =
     top >= Math.floor(HEADING.twoLines * em) && width < 2 * NAME_ROOM.max * em
       ? start
-      : x + Math.min(NAME_ROOM.share * width, (before + NAME_ROOM.max) * em);
+      : x + Math.min(Math.max(width / 2, width - NAME_ROOM.isr * em), (before + NAME_ROOM.max) * em);
   return {
     x,
     width,
