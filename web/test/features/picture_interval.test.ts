@@ -103,8 +103,8 @@ describe('an animation', () => {
     const camera = cameraOf(storyWithCaptions(2));
     const speed = 8;
     const frames = captureAnimation(englishWords, camera, wholeRun(camera), speed);
-    // Four opaque RGBA colours of the picture's palette. The third is a mix of two.
-    const [paper = [], ...pixelColours] = ['paper', 'card', 'water 15% card', 'ink'].map((name) => [
+    // Four opaque RGBA colours of the picture's palette. The last two are mixes: the water, and a record at risk.
+    const [paper = [], ...pixelColours] = ['paper', 'card', 'water 15% card', 'warning 30% amber'].map((name) => [
       ...rgbOf(hexColour(name, 'light')),
       255,
     ]);

@@ -4,6 +4,7 @@
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { shareLabels } from '../../../text/labels/share';
 import type { Words } from '../../../text/words';
+import { boxLooks } from '../../../tokens/looks';
 import { type AnimationFrames, FRAME_MS, LAST_FRAME_MS } from './interval';
 import { hexColour, rgbOf, type Theme } from './palette';
 import { commonSizes, type Picture, renderPicture, type Shot } from './picture';
@@ -103,6 +104,9 @@ function colourTable(theme: Theme): number[][] {
   const grounds = ['paper', 'card', 'raised', 'panel', 'line', 'hatch'];
   const names = [
     ...[...grounds, 'on-accent', ...inks],
+    boxLooks.atRisk.fill,
+    boxLooks.outOfSyncTint.fill.replace('transparent', 'card'),
+    ...[35, 70].map((percent) => `amber ${percent}% card`),
     // The water is translucent.
     ...[...grounds, 'ink'].map((ground) => `water 15% ${ground}`),
     ...inks.flatMap((ink) => [25, 40, 55, 70, 85].map((percent) => `${ink} ${percent}% card`)),
