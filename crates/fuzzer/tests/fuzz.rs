@@ -8,6 +8,7 @@
 use fuzzer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
 #[test]
+#[allow(clippy::disallowed_methods, reason = "the variable only chooses how many seeds to run")]
 fn the_first_seeds_find_nothing() {
     let seed_count = std::env::var("HIGHWATER_SEEDS").map_or(50, |count| count.parse().expect("it is a number"));
     let (mut total, mut exempt) = (0, 0);
