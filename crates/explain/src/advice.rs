@@ -31,11 +31,11 @@ pub fn for_problem(view: &mut SessionView, problem: &Problem, is_general: bool) 
 pub fn next(view: &mut SessionView) -> Poll<Option<(ProblemKind, Plan)>> {
     let mut problems = view.problems_behind(&Question::Problem { about: Concern::Worst, node: None });
     problems.retain(|it| !it.kind.is_loss() && it.kind != ProblemKind::NoInternalTopic);
-    // A replica that is only catching up needs no help.
-    problems.retain(|it| it.kind.is_outage() || !it.causes.is_empty());
     for problem in problems.iter().take(MAX_TRIED_PROBLEMS) {
         let remedy = ready!(for_problem(view, problem, /* is_general */ true));
-        if remedy.as_ref().is_none_or(Remedy::is_safe) {
+        // A replica that is only catching up is no reason to put off the next fix.
+        let is_minor = !problem.kind.is_outage() && problem.causes.is_empty();
+        if remedy.as_ref().is_none_or(|it| it.is_safe() && (it.plan.is_some() || !is_minor)) {
             return Poll::Ready(remedy.and_then(|remedy| Some((problem.kind, remedy.plan?))));
         }
     }
