@@ -23,11 +23,9 @@ test('the example replicates a record, and keeps it when the leader crashes', as
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await page.getByText('Broker 2 (leader)').waitFor();
 
-  assert.deepEqual(await page.locator('tr').allInnerTexts(), [
-    'Broker 1 (down)\t1',
-    'Broker 2 (leader)\t1',
-    'Broker 3 (follower)\t1',
-  ]);
+  // The rows are replaced on every tick, so they are read through the table, which stays.
+  const rows = (await page.locator('#logs').innerText()).trim().split('\n');
+  assert.deepEqual(rows, ['Broker 1 (down)\t1', 'Broker 2 (leader)\t1', 'Broker 3 (follower)\t1']);
   assert.equal(await page.locator('#status').textContent(), 'In-sync replicas: 2, 3');
   assert.deepEqual(problems, []);
 });
