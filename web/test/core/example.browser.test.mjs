@@ -24,8 +24,12 @@ test('the example replicates a record, and keeps it when the leader crashes', as
   await page.getByText('Broker 2 (leader)').waitFor();
 
   // The rows are replaced on every tick, so they are read through the table, which stays.
-  const rows = (await page.locator('#logs').innerText()).trim().split('\n');
-  assert.deepEqual(rows, ['Broker 1 (down)\t1', 'Broker 2 (leader)\t1', 'Broker 3 (follower)\t1']);
+  const rows = await page
+    .locator('#logs')
+    .evaluate((table) =>
+      [...table.querySelectorAll('tr')].map((row) => [...row.cells].map((cell) => cell.textContent).join(' ')),
+    );
+  assert.deepEqual(rows, ['Broker 1 (down) 1', 'Broker 2 (leader) 1', 'Broker 3 (follower) 1']);
   assert.equal(await page.locator('#status').textContent(), 'In-sync replicas: 2, 3');
   assert.deepEqual(problems, []);
 });
