@@ -30,7 +30,7 @@ export const figures = (build) =>
   });
 
 /** @param {import('./site.mjs').Site} site @param {string} story @param {boolean} picksOne */
-async function frameTimes(site, story, picksOne) {
+export async function playingTab(site, story, picksOne) {
   const tab = await site.newTab();
   await tab.goto(site.hosting(element(story, 'at="5ms"')));
   // The first of each list of selectors is today's, and the others are those of earlier releases.
@@ -43,6 +43,12 @@ async function frameTimes(site, story, picksOne) {
     await tab.locator('.st-panel, .hw-strip').first().waitFor();
   }
   await tab.locator('.time-bar button[aria-label="Play"]').click();
+  return tab;
+}
+
+/** @param {import('./site.mjs').Site} site @param {string} story @param {boolean} picksOne */
+async function frameTimes(site, story, picksOne) {
+  const tab = await playingTab(site, story, picksOne);
   await tab.waitForTimeout(500);
   const times = await traced(site, tab, ['cc'], 'ProxyMain::BeginMainFrame', () => tab.waitForTimeout(PLAY_MS));
   await tab.close();

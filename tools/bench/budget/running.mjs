@@ -1,7 +1,8 @@
 // @ts-check
 // Processor time per second while a busy cluster plays, drawn in software: of the page's thread, and of the browser.
 
-import { element, engineReady, toggleDetails, withSite } from './site.mjs';
+import { playingTab } from './frames.mjs';
+import { engineReady, withSite } from './site.mjs';
 import { busyCluster } from './stories.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -15,7 +16,7 @@ const WATCH_MS = 5_000;
 export const figures = (build) =>
   withSite(build, [], async (site) => [
     ...(await measure(site, 'Keep sending in 3 racks', await threeRacks(site))),
-    ...(await measure(site, '32 brokers', await manyBrokers(site))),
+    ...(await measure(site, '32 brokers', await playingTab(site, busyCluster(1, 32), false))),
   ]);
 
 /** @param {Site} site */
@@ -25,18 +26,6 @@ async function threeRacks(site) {
   await engineReady(tab);
   await tab.getByRole('button', { name: '3 racks', exact: true }).click();
   await tab.getByRole('switch', { name: 'Keep sending' }).click();
-  return tab;
-}
-
-/** @param {Site} site */
-async function manyBrokers(site) {
-  const tab = await site.newTab();
-  await tab.goto(site.hosting(element(busyCluster(1, 32), 'at="5ms"')));
-  await tab.locator('.st-tile').first().waitFor();
-  await toggleDetails(tab);
-  await tab.locator('.time-bar select').selectOption('steady 0.001');
-  await toggleDetails(tab);
-  await tab.locator('.time-bar button[aria-label="Play"]').click();
   return tab;
 }
 
