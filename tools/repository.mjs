@@ -1,5 +1,5 @@
 // @ts-check
-// `node tools/repository.mjs ADDRESS` sets the repository's address in package.json, from which every build takes it.
+// `node tools/repository.mjs URL` sets the repository's address in package.json, from which every build takes it.
 // It also writes the links in README.md, which no build touches. Without an address it does only that.
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -24,6 +24,6 @@ await script(() => {
   writeFileSync(join(root, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   const readme = join(root, 'README.md');
   writeFileSync(readme, withLinks(readFileSync(readme, 'utf8'), manifest));
-  if (addresses === null) console.log('No repository is set. Usage: node tools/repository.mjs ADDRESS');
+  if (addresses === null) console.log('No repository is set. Usage: node tools/repository.mjs URL');
   for (const [name, address] of Object.entries(addresses ?? {})) if (address) console.log(`${name}: ${address}`);
 });

@@ -45,6 +45,7 @@ export const MOVED_ANCHORS = {
     'a-runbook': 'site#a-runbook',
   },
   'find-loss': {
+    'the-address': 'find-loss#the-url',
     'results-for-three-copies': 'find-loss#results-for-three-replicas',
   },
   'front-end': {
@@ -57,6 +58,7 @@ export const MOVED_ANCHORS = {
   },
   playground: {
     'the-time-line': 'playground#the-timeline',
+    'addresses-and-links': 'playground#urls-and-links',
     'after-you-act': 'playground#free-play',
     'controls-of-free-play': 'playground#free-play',
     'many-partitions-and-brokers': 'playground-reference#many-partitions-and-brokers',
@@ -66,6 +68,9 @@ export const MOVED_ANCHORS = {
   publishing: {
     'build-the-files': 'releases#build-the-files',
     'make-a-release': 'releases#make-a-release',
+  },
+  releases: {
+    'the-repositorys-address': 'releases#the-repositorys-url',
   },
   site: {
     'trials-of-the-course-and-the-essay': 'tests#browser-tests',
