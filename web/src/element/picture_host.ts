@@ -28,7 +28,6 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   const intents: PictureIntents = {
     words,
     send: (intent) => store.send(intent),
-    openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
     openMenu: (entity, at) => {
       const hasMenus = canAct() || store.lessonStage.moves !== undefined;
       store.send(hasMenus ? { kind: 'menu', target: entity, at } : { kind: 'select', entity });

@@ -18,8 +18,6 @@ export interface PictureIntents<Requested = Viewport> {
   send: Send;
   /** Loads a script that only some pictures need. */
   download: Download;
-  /** Brings a partition onto the stage. */
-  openPartition(partition: string): void;
   /** Opens an item's menu next to a rectangle on screen. */
   openMenu(entity: Entity, at: DOMRect): void;
   /** Asks the engine for a different part of the board. */
@@ -53,13 +51,11 @@ export function handleInput(
     if (event instanceof MouseEvent && element !== event.composedPath()[0]) tooltip.showFor(event);
     else tooltip.hide();
     if (element === undefined) return;
-    const { entity, opensPartition, onActivate, intent, menu, popover } = element.interaction;
+    const { entity, intent, menu, popover } = element.interaction;
     const { shiftKey } = event as MouseEvent | KeyboardEvent;
-    if (onActivate !== undefined) onActivate();
-    else if (intent !== undefined) intents.send(intent);
+    if (intent !== undefined) intents.send(intent);
     else if (menu !== undefined) intents.send({ kind: 'menu', target: menu, at: element.getBoundingClientRect() });
     else if (popover !== undefined && !shiftKey) showPopover?.(popover, element.getBoundingClientRect());
-    else if (opensPartition !== undefined) intents.openPartition(opensPartition);
     else if (entity && !shiftKey && KINDS_WITH_MENU.includes(entity.kind)) openMenu(event, event.composedPath());
     else if (entity) intents.send({ kind: 'select', entity, add: shiftKey });
   };

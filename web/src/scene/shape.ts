@@ -6,18 +6,15 @@ import type { Intent } from '../model/store/intent';
 import type { Entity } from '../model/subjects/entity';
 import type { MenuTarget } from '../model/subjects/target';
 import type { BoxLook, cornerRadii, PathLook } from '../tokens/looks';
-import type { Rect } from './geometry';
+import { inflate, type Rect } from './geometry';
 
 /** What a node does on click, Enter or hover. The first of the actions that is present wins over `entity`. */
 export interface Interaction {
   /** The broker, record or other thing that the node stands for, and that a click selects. */
   entity?: Entity;
-  onActivate?: () => void;
   intent?: Intent;
   menu?: MenuTarget;
   popover?: Popover;
-  /** Clicking it brings this partition onto the stage. */
-  opensPartition?: string;
   tooltip?: string;
 }
 
@@ -81,6 +78,21 @@ export function allShapes(shapes: readonly Shape[]): Shape[] {
   };
   shapes.forEach(add);
   return all;
+}
+
+/** A group of shapes, such as all cards, that covers the whole stage. */
+export function layer({ width, height }: Pick<Rect, 'width' | 'height'>, children: Shape[], attributes = {}): Shape {
+  return { part: 'layer', rect: { x: 0, y: 0, width, height }, children, attributes };
+}
+
+/** The arrows of a stage. */
+export function lineLayer({ width, height }: Pick<Rect, 'width' | 'height'>, paths: Path[]): Shape {
+  return { part: 'lines', rect: { x: 0, y: 0, width, height }, paths };
+}
+
+/** The highlight behind something that the caption mentions. It is larger by `dx` and `dy` px on each side. */
+export function glow(rect: Rect, dx: number, dy = 0): Shape {
+  return { part: 'glow', rect: inflate(rect, dx, dy), look: 'glow', corners: 'chip' };
 }
 
 /** A button with a label in the middle. `rest` has at least what it does. */

@@ -126,7 +126,6 @@ function createStage(store: Store, comparer: Comparer, side: number, element: HT
     words: store.words,
     openMenu() {},
     send() {},
-    openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
     download: store.download,
     setViewport(requested) {
       viewport = requested;

@@ -6,15 +6,15 @@ import type { BrokerView } from '../../engine/view';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
-import { type Frame, isSelected } from '../frame';
+import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right, sum } from '../geometry';
-import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
+import { MIN_TARGET, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
 import { diskShape, disksOf, insideDisk, isOnDisk } from '../stage/disks';
 import { buttonHeight } from '../stage/layout';
 import { flow, type Note } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
-import { commandButtons } from '../stage/rows';
+import { commandButtons, selectableBroker } from '../stage/rows';
 import { isHighlighted } from '../stage/subjects';
 import type { Type } from '../typesetting';
 import type { PlacedBroker } from './placement';
@@ -206,7 +206,6 @@ export function brokerShapes(
   const text = name + (notes.length > 0 && setNotes.shapes.length === 0 ? SYMBOLS.trouble : '');
   const holds = overviewLabels(words).holds({ count: content.replicaCount });
   const description = `${fullName}: ${[...notes.map(({ wordings }) => wordings[0]), holds].join(', ')}`;
-  const entity = { kind: 'broker', id: broker.id } as const;
   const usualLook = isDown ? 'faded' : 'strong';
   const title: Shape = {
     part: 'who',
@@ -214,13 +213,7 @@ export function brokerShapes(
     look: text === name ? usualLook : 'fault',
     text,
     fontSize,
-    attributes: {
-      ...FOCUSABLE,
-      'aria-label': description,
-      'aria-haspopup': frame.canAct && 'dialog',
-      'data-selected': isSelected(frame, entity),
-    },
-    interaction: { entity, tooltip: description },
+    ...selectableBroker(frame, broker, description, true),
   };
 
   const focusTile = shelves.flatMap(({ placed }) => placed).find(({ tile }) => tile.partition.name === focus)?.rect;

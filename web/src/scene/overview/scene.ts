@@ -8,9 +8,9 @@ import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
 import { bottom, clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
-import { button, MIN_TARGET, type Shape } from '../shape';
+import { button, layer, lineLayer, MIN_TARGET, type Shape } from '../shape';
 import { formOf, placeCards } from '../stage/card_places';
-import { cardShape, omittedCardShapes } from '../stage/cards';
+import { cardLayer } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { describedBroker } from '../stage/described';
 import { rackDivider, rackLook } from '../stage/dividers';
@@ -18,7 +18,7 @@ import { headingControls } from '../stage/heading';
 import { CARD_GAP, heightsFor, type StageSize, stageLayout } from '../stage/layout';
 import { flow, type Note, notesOf, PRIORITY } from '../stage/notes';
 import type { Card, StageLayout, StagePlan } from '../stage/plan';
-import { type StageScene, stagePlan } from '../stage/scene';
+import { NO_LOGS, type StageScene, stagePlan } from '../stage/scene';
 import { brokersInOrder } from '../stage/selection';
 import { speechOf } from '../stage/speech';
 import { fitsIn, shorten } from '../typesetting';
@@ -190,15 +190,13 @@ function overviewScene(size: StageSize, plan: StagePlan): StageScene {
 
   const speech = speechOf(plan);
   const cards = placeCards(plan, layout, speech);
-  const stage = { plan, layout, ...cards, grids: [], panels: [], arrows: [], freeStretches: [], speechOf: speech };
+  const stage = { plan, layout, ...cards, ...NO_LOGS, speechOf: speech };
   const { paths, sprites } = focusArrows(stage, focus, drawn, placement);
-  const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const layer = (children: Shape[], attributes = {}): Shape => ({ part: 'layer', rect: whole, children, attributes });
-  const shapes: Shape[] = [
-    layer([...stage.cards.map((card) => cardShape(card, plan, layout)), ...omittedCardShapes(stage)]),
-    layer(headingShapes(notes, plan, layout)),
-    layer(brokers, { role: 'group', 'aria-label': labels.label }),
-    { part: 'lines', rect: whole, paths },
+  const shapes = [
+    cardLayer(stage),
+    layer(layout, headingShapes(notes, plan, layout)),
+    layer(layout, brokers, { role: 'group', 'aria-label': labels.label }),
+    lineLayer(layout, paths),
   ];
   return { ...stage, shapes, sprites, form: formOf(stage) };
 }

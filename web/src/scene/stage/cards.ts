@@ -7,7 +7,7 @@ import { type Frame, isSelected } from '../frame';
 import { bottom, clamp, middle, type Rect, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { CORNER_RADIUS, routeVia } from '../route';
-import { button, FOCUSABLE, MIN_TARGET, type Path, type Shape } from '../shape';
+import { button, FOCUSABLE, layer, MIN_TARGET, type Path, type Shape } from '../shape';
 import { fitsIn, shorten } from '../typesetting';
 import { arrowPaths } from './arrows';
 import {
@@ -110,7 +110,7 @@ function scaleShapes({ words, board, isFreePlay }: Frame, free: Rect, layout: St
   return shapes;
 }
 
-export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
+function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
   const { words } = frame;
   const layout = card.isSlim ? slimLayout(stageLayout) : stageLayout;
   const { em, small, format } = layout;
@@ -165,8 +165,8 @@ export function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: S
   return { part: 'client', key: nodes[0] ?? card.title, rect, children: [...children, ...buttons], attributes };
 }
 
-/** Below a column that is too low for all its cards: how many are left out. A press lists them. */
-export function omittedCardShapes({ plan, layout, omittedCards }: PlacedStage): Shape[] {
+/** Below a column that is too short for all its cards: how many are left out. A press lists them. */
+function omittedCardShapes({ plan, layout, omittedCards }: PlacedStage): Shape[] {
   return omittedCards.map(({ cards, rect }) => {
     const wordings = stageLabels(plan.frame.words).more({ count: cards.length });
     const text = wordings.find(fitsIn(rect.width, layout)) ?? '';
@@ -182,6 +182,13 @@ export function omittedCardShapes({ plan, layout, omittedCards }: PlacedStage): 
       interaction: { popover: { label, actions } },
     });
   });
+}
+
+/** All cards, and the counts of those that are left out. A quorum's extension draws its own. */
+export function cardLayer(stage: PlacedStage): Shape {
+  const { plan, layout, cards } = stage;
+  const shapes = cards.flatMap((card) => (card.isVoter ? [] : cardShape(card, plan, layout)));
+  return layer(layout, [...shapes, ...omittedCardShapes(stage)]);
 }
 
 /** Arrows from producers and to consumers. Below the rows, only the first and the last card have space for one. */

@@ -7,11 +7,11 @@ import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { clamp, inflate, type Rect, right } from '../geometry';
+import { clamp, type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess, isInTrouble, mostImportant } from '../importance';
 import { profileOf } from '../profile';
 import { brokerStateLabel, consumerPositionsOn } from '../replica';
-import { button, FOCUSABLE, type Shape } from '../shape';
+import { button, FOCUSABLE, glow, type Shape } from '../shape';
 import { fitsIn } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { foldAt, stepAt } from './grid';
@@ -196,7 +196,7 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
       look: isLit ? 'strongAccent' : 'accent',
       fontSize: layout.small,
     };
-    return isLit ? [{ part: 'glow', rect: inflate(rect, 4, 0), look: 'glow', corners: 'chip' }, label] : [label];
+    return isLit ? [glow(rect, 4), label] : [label];
   });
 }
 

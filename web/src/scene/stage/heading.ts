@@ -7,9 +7,9 @@ import { roundedMicros } from '../../text/quantity';
 import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { clamp, inflate, type Rect, right } from '../geometry';
+import { clamp, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
-import { allShapes, button, FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
+import { allShapes, button, FOCUSABLE, glow, MIN_TARGET, type Shape } from '../shape';
 import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { COLUMN_PADDING } from './grid';
@@ -98,8 +98,7 @@ export function isrShape(
     );
   else if (remark) add({ part: 'note', look: isFault ? 'fault' : 'quiet', text: remark }, remarkWidth - gap);
   const rect = { ...line, width: Math.min(line.width, x - line.x - gap) };
-  if (isCaptionAbout(frame, 'isr'))
-    children.unshift({ part: 'glow', rect: inflate(rect, 3, 1), look: 'glow', corners: 'chip' });
+  if (isCaptionAbout(frame, 'isr')) children.unshift(glow(rect, 3, 1));
   // Some of the tokens would be a wrong ISR.
   const fits = tokensWidth - gap <= line.width + 1;
   return {
@@ -293,7 +292,7 @@ export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
       width: moreWidth,
       height: Math.max(MIN_TARGET, height),
     };
-    const interaction = { opensPartition: next };
+    const interaction = { intent: { kind: 'open-partition', partition: next } } as const;
     addButton('more', [text], area, {
       text,
       rect: area,

@@ -478,18 +478,19 @@ export function largestFontSize({ width, height, fontSize }: Omit<StageSize, 'me
   return Math.max(MIN_FONT_SIZE, Math.floor(Math.min(largest, width / MIN_WIDTH.narrow)));
 }
 
-/** The largest font size in px at which all logs fit. Text grows beyond the reader's size only with room to spare. */
-function fontSizeFor(size: StageSize, plan: StagePlan): number {
+/** The largest font size in px at which the stage has the height that it needs. */
+export function fontSizeFor(size: StageSize, plan: StagePlan, neededHeight: (em: number) => number): number {
   if (!profileOf(plan.frame).fillsHeight) return size.fontSize;
   let em = largestFontSize(size, plan);
-  const needed = () => minHeight(size.width, em, plan, { spareEmPerRow: Number(em > size.fontSize) });
-  while (em > MIN_FONT_SIZE && needed() > size.height) em -= 1;
+  while (em > MIN_FONT_SIZE && neededHeight(em) > size.height) em -= 1;
   return em;
 }
 
 export function stageLayout(size: StageSize, plan: StagePlan): StageLayout {
   const { width, measure } = size;
-  const em = fontSizeFor(size, plan);
+  // Text grows beyond the reader's size only with room to spare.
+  const needed = (tried: number) => minHeight(width, tried, plan, { spareEmPerRow: Number(tried > size.fontSize) });
+  const em = fontSizeFor(size, plan, needed);
   const isShort = size.height < minHeight(width, em, plan);
   const division = divideWidth(width, em, plan, isShort);
   const { format, isInline, corridor, x, bodyWidth, headingHeight, footHeight, rowGap, lines } = division;

@@ -8,10 +8,10 @@ import { boardLabels } from '../../text/labels/board';
 import { stageLabels } from '../../text/labels/stage';
 import type { Words } from '../../text/words';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
-import { isSelected } from '../frame';
+import { type Frame, isSelected } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { describeReplica } from '../replica';
-import { button, FOCUSABLE, type Shape } from '../shape';
+import { button, FOCUSABLE, glow, layer, type Shape } from '../shape';
 import { fitsIn, shorten, type Type, wrap } from '../typesetting';
 import type { Arrow } from './arrows';
 import { describedBroker, describedPartition, shownNotes } from './described';
@@ -75,23 +75,22 @@ function standingShapes({ plan: { frame }, layout, broker, partition, replica, r
   return look === null ? shapes : [...shapes, { part: 'outline', rect, look, corners: 'card' }];
 }
 
-/** A button for each of a process's commands, such as Crash. */
+/** A button for each of a process's commands, such as Crash. A label that doesn't fit is wrapped, or else shortened. */
 export function commandButtons(
   words: Words,
   controls: readonly Control[],
   node: string,
   area: Rect,
   type: Type,
+  mayWrap = true,
 ): Shape[] {
   const labels = stageLabels(words);
   const width = area.width / controls.length;
   return controls.map(({ command, line }, index) => {
     const verb = labelFor(labels.verbs, command) ?? command;
-    const lines = wrap(verb, fitsIn(width - 6, type, true));
+    const lines = mayWrap ? wrap(verb, fitsIn(width - 6, type, true)) : [verb];
     const fits = fitsIn(width - 2, type, true);
-    const short = lines.every((each) => fits(each))
-      ? null
-      : shorten(labelFor(labels.shortVerbs, command) ?? verb, fits);
+    const short = lines.every(fits) ? null : shorten(labelFor(labels.shortVerbs, command) ?? verb, fits);
     const text = short ?? lines.join('\n');
     // Users of voice control say the text that they see.
     const label = labels.verbOn({ verb, node });
@@ -102,6 +101,18 @@ export function commandButtons(
     const rect = { ...area, x: area.x + index * width, width };
     return button('verb', rect, text, type.small, { attributes, interaction: { intent: { kind: 'act', line } } });
   });
+}
+
+/** What makes a broker's name select the broker, and open its menu. `label` is for screen readers. */
+export function selectableBroker(frame: Frame, { id }: BrokerView, label: string, hasTooltip = false) {
+  const entity = { kind: 'broker', id } as const;
+  const attributes = {
+    ...FOCUSABLE,
+    'aria-label': label,
+    'aria-haspopup': frame.canAct && 'dialog',
+    'data-selected': isSelected(frame, entity),
+  };
+  return { attributes, interaction: { entity, ...(hasTooltip && { tooltip: label }) } };
 }
 
 /** Opens the broker's menu. */
@@ -131,8 +142,8 @@ export function brokerHeader(
   notes: Note[],
   { plan, layout }: Pick<PlacedStage, 'plan' | 'layout'>,
 ) {
-  const { words } = plan.frame;
   const { frame, hasButtons } = plan;
+  const { words } = frame;
   const { em, small, measure, format, headerWidth, hasButtonsBeside, rowPadding } = layout;
   const padding = (format === 'narrow' ? HEADER.narrowPadding : HEADER.padding) * em;
   const area = {
@@ -156,7 +167,6 @@ export function brokerHeader(
   const y = inner.y + (box.height - height) / 2;
   for (const { rect } of shapes) rect.y += y + nameHeight;
 
-  const entity = { kind: 'broker', id: broker.id } as const;
   const width = Math.max(...lines.map((line) => measure(line, fontSize, true))) + 1;
   const name: Shape = {
     part: 'who',
@@ -164,23 +174,16 @@ export function brokerHeader(
     look: broker.state === 'down' ? 'faded' : 'strong',
     text: lines.join('\n'),
     fontSize,
-    attributes: {
-      ...FOCUSABLE,
-      'aria-label': text,
-      'aria-haspopup': frame.canAct && 'dialog',
-      'data-selected': isSelected(frame, entity),
-    },
-    interaction: { entity },
+    ...selectableBroker(frame, broker, text),
   };
-  const glow: Shape = { part: 'glow', rect: inflate(name.rect, 4, 0), look: 'glow', corners: 'chip' };
   const buttonsAt = hasButtonsBeside
     ? { x: right(inner) - buttonsWidth, y: row.y + (area.height - buttonHeight(em)) / 2 }
     : { x: inner.x, y: bottom(inner) - buttonHeight(em) };
   const buttonArea = { ...buttonsAt, width: buttonsWidth, height: buttonHeight(em) };
   const hasActs = frame.moves === undefined || movesNaming(frame.moves, broker.node).length > 0;
   const buttons = hasButtons && hasActs ? brokerButtons(words, broker, buttonArea, layout) : [];
-  const children = [...(isHighlighted(frame, broker.node) ? [glow] : []), name, ...shapes, ...buttons];
-  const attributes = { role: 'rowheader', 'aria-selected': isSelected(frame, entity) && 'true' };
+  const children = [...(isHighlighted(frame, broker.node) ? [glow(name.rect, 4)] : []), name, ...shapes, ...buttons];
+  const attributes = { role: 'rowheader', 'aria-selected': name.attributes?.['data-selected'] && 'true' };
   const shape: Shape = { part: 'broker', rect: { ...row, width: headerWidth }, children, attributes };
   return { shape, name, omitted };
 }
@@ -214,8 +217,36 @@ function emptyLabel(words: Words, { state, ended }: BrokerView, grid: Grid | und
   return grid === undefined ? labels.noTopic : labels.deleted;
 }
 
+/** A cell without a replica: `notes` follow the reason. A deleted topic's has a dashed outline. */
+function emptyCell(
+  { plan, layout }: PlacedStage,
+  broker: BrokerView,
+  row: Rect,
+  grid: Grid | undefined,
+  notes: Note[],
+) {
+  const deleted = grid?.partition.isDeleted ? grid : undefined;
+  const box = inflate(textBox(grid, row, layout), deleted ? -DELETED_INSET_PX : 0, 0);
+  const reason = notesOf([emptyLabel(plan.frame.words, broker, grid)]);
+  const children = flow([...reason, ...notes], box, layout, { isCentred: true }).shapes;
+  if (deleted) {
+    const rect = inflate(columnRect(deleted, row, layout), -DELETED_INSET_PX);
+    children.unshift({ part: 'deleted', rect, look: 'downCard', corners: 'cell' });
+  }
+  const { x = row.x + layout.headerWidth, width = row.width - layout.headerWidth } = grid ?? {};
+  const attributes = { role: 'gridcell', 'data-partition': deleted?.partition.name };
+  return { part: 'empty', rect: { ...row, x, width }, children, attributes };
+}
+
+/** The table for screen readers: the columns' headings after the corner above the brokers' names, and then the rows. */
+export function tableShape(words: Words, layout: StageLayout, headings: Shape[], rows: Shape[]): Shape {
+  const attributes = { role: 'gridcell', 'aria-label': boardLabels(words).brokers };
+  const corner: Shape = { part: 'corner', rect: { ...layout.heading, width: layout.headerWidth }, attributes };
+  const firstRow = layer(layout, [corner, ...headings], { role: 'row' });
+  return layer(layout, [firstRow, ...rows], { role: 'grid', 'aria-label': stageLabels(words).stage });
+}
+
 export function rowShapes(stage: StageWithArrows): Shape[] {
-  const { words } = stage.plan.frame;
   const { plan, layout, grids, panels, arrows, speechOf } = stage;
   const { frame, extensions } = plan;
   return plan.brokers.map((broker, index): Shape => {
@@ -245,28 +276,7 @@ export function rowShapes(stage: StageWithArrows): Shape[] {
     const cells = contents.map(({ grid, panel, role, notes: given }): Shape => {
       const fromHeader = grid === main ? head.omitted.filter(isWorthMoving) : [];
       if (panel) return panelShape(panel, layout.isInline ? fromHeader : [...role, ...fromHeader], given);
-      const notes = [...notesOf([emptyLabel(words, broker, grid)]), ...fromHeader, ...given];
-      const box = inflate(textBox(grid, row, layout), grid?.partition.isDeleted ? -DELETED_INSET_PX : 0, 0);
-      const { shapes } = flow(notes, box, layout, { isCentred: true });
-      const rect = {
-        ...row,
-        x: grid?.x ?? right(head.shape.rect),
-        width: grid?.width ?? row.width - layout.headerWidth,
-      };
-      if (!grid?.partition.isDeleted)
-        return { part: 'empty', rect, children: shapes, attributes: { role: 'gridcell' } };
-      const outline: Shape = {
-        part: 'deleted',
-        rect: inflate(columnRect(grid, row, layout), -DELETED_INSET_PX),
-        look: 'downCard',
-        corners: 'cell',
-      };
-      return {
-        part: 'empty',
-        rect,
-        children: [outline, ...shapes],
-        attributes: { role: 'gridcell', 'data-partition': grid.partition.name },
-      };
+      return emptyCell(stage, broker, row, grid, [...fromHeader, ...given]);
     });
     const attributes = { role: 'row', 'data-broker': broker.id, 'data-state': broker.state };
     return { part: 'row', key: broker.id, rect: row, children: [head.shape, ...cells], attributes };

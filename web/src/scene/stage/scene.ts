@@ -2,15 +2,13 @@
 // same scene.
 
 import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
-import { boardLabels } from '../../text/labels/board';
-import { stageLabels } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
-import type { Shape } from '../shape';
+import { layer, lineLayer, type Shape } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
 import { formOf, placeCards } from './card_places';
-import { cardShape, clientPaths, omittedCardShapes } from './cards';
+import { cardLayer, clientPaths } from './cards';
 import { clientCards } from './clients';
 import { describedReplica } from './described';
 import { footShapes, markedConsumers } from './foot';
@@ -21,7 +19,7 @@ import { withMoves, withoutLosses } from './lesson';
 import { memberPaths } from './members';
 import { movingShapes, type Sprite, spritesOf, trailPaths } from './messages';
 import type { Card, Extension, Grid, Panel, StageLayout, StagePlan } from './plan';
-import { rowCards, rowShapes, type StageWithArrows } from './rows';
+import { rowCards, rowShapes, type StageWithArrows, tableShape } from './rows';
 import { brokersInUse, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { speechOf } from './speech';
 import { rulerShapes, waterShapes } from './water';
@@ -35,6 +33,9 @@ export interface StageScene extends StageWithArrows {
   /** The place of the send button with its choice of acks, which only the page draws. */
   form: { rect: Rect; partition: string } | null;
 }
+
+/** The parts of a scene that only lettered logs have. */
+export const NO_LOGS = { grids: [], panels: [], arrows: [], freeStretches: [] };
 
 /** All that moves, at the time of a frame that has the scene's board. */
 export function shapesInMotion(
@@ -127,7 +128,6 @@ function freeStretchesOf(grids: readonly Grid[], { body, headerWidth, isInline, 
 }
 
 export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
-  const { words } = plan.frame;
   const grids = layout.columns.map((column) => gridOf(column, plan, layout));
   const panels = plan.brokers.flatMap((broker, index) =>
     grids.flatMap((grid): Panel[] => {
@@ -139,66 +139,31 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
     }),
   );
   const speech = speechOf(plan);
-  const { cards, omittedCards } = placeCards(plan, layout, speech);
+  const cards = placeCards(plan, layout, speech);
   const freeStretches = freeStretchesOf(grids, layout);
-  const stage = {
-    plan,
-    layout,
-    cards,
-    omittedCards,
-    grids,
-    panels,
-    arrows: arrowsOf(panels),
-    freeStretches,
-    speechOf: speech,
-  };
+  const stage = { plan, layout, ...cards, grids, panels, arrows: arrowsOf(panels), freeStretches, speechOf: speech };
   const sprites = spritesOf(stage);
   const added = plan.extensions.flatMap((extension) => extension.draw?.(stage) ?? []);
-  const hasIsrOnCard = layout.format === 'wide' && cards.some(({ isrOf }) => isrOf);
-  const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const layer = (children: Shape[], attributes = {}): Shape => ({ part: 'layer', rect: whole, children, attributes });
-  const hidden = { 'aria-hidden': 'true' };
-
-  const water = grids.flatMap((grid) =>
-    waterShapes(
-      grid,
-      panels.filter((panel) => panel.grid === grid),
-      plan,
-      layout,
-    ),
-  );
-  const corner: Shape = {
-    part: 'corner',
-    rect: { ...layout.heading, width: layout.headerWidth },
-    attributes: { role: 'gridcell', 'aria-label': boardLabels(words).brokers },
-  };
-  const headings = layer([corner, ...headingShapes(plan, layout, hasIsrOnCard)], { role: 'row' });
+  const hasIsrOnCard = layout.format === 'wide' && stage.cards.some(({ isrOf }) => isrOf);
+  const behind = added.flatMap(({ behind = [] }) => behind);
+  const above = added.flatMap(({ above }) => above);
+  const water = grids.flatMap((grid) => waterShapes(grid, stage));
+  const rulers = grids.flatMap((grid) => rulerShapes(grid, plan, layout));
   const paths = [
     ...clientPaths(stage),
     ...memberPaths(stage),
     ...trailPaths(stage, sprites),
     ...stage.arrows.flatMap(fetchPaths),
   ];
-  const shapes: Shape[] = [
-    layer([
-      ...added.flatMap(({ behind = [] }) => behind),
-      ...rowCards(stage, false),
-      ...water,
-      ...rowCards(stage, true),
-    ]),
-    layer(
-      grids.flatMap((grid) => rulerShapes(grid, plan, layout)),
-      hidden,
-    ),
-    layer([
-      ...cards.flatMap((card) => (card.isVoter ? [] : cardShape(card, plan, layout))),
-      ...omittedCardShapes(stage),
-    ]),
-    layer([headings, ...rowShapes(stage)], { role: 'grid', 'aria-label': stageLabels(words).stage }),
-    layer([...headingControls(plan, layout), ...footShapes(grids, plan, layout)]),
-    layer(added.flatMap(({ above }) => above)),
-    { part: 'lines', rect: whole, paths },
-    layer(slotShapes(words, stage.arrows, panels)),
+  const shapes = [
+    layer(layout, [...behind, ...rowCards(stage, false), ...water, ...rowCards(stage, true)]),
+    layer(layout, rulers, { 'aria-hidden': 'true' }),
+    cardLayer(stage),
+    tableShape(plan.frame.words, layout, headingShapes(plan, layout, hasIsrOnCard), rowShapes(stage)),
+    layer(layout, [...headingControls(plan, layout), ...footShapes(grids, plan, layout)]),
+    layer(layout, above),
+    lineLayer(layout, paths),
+    layer(layout, slotShapes(plan.frame.words, stage.arrows, panels)),
   ];
   return { ...stage, shapes, sprites, form: formOf(stage) };
 }

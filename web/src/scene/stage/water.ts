@@ -8,7 +8,7 @@ import type { Shape } from '../shape';
 import { describedPartition } from './described';
 import { stepAt } from './grid';
 import { HEADING_LINE } from './layout';
-import type { Grid, Panel, StageLayout, StagePlan } from './plan';
+import type { Grid, PlacedStage, StageLayout, StagePlan } from './plan';
 import { isLayerDrawn } from './subjects';
 
 const LINE_PX = 3;
@@ -45,9 +45,10 @@ export function rulerShapes(grid: Grid, { frame }: StagePlan, layout: StageLayou
 }
 
 /** The tint and the line. In a column with text above its cells, the line is broken so that it crosses none. */
-export function waterShapes(grid: Grid, panels: readonly Panel[], { frame }: StagePlan, layout: StageLayout): Shape[] {
+export function waterShapes(grid: Grid, { plan: { frame }, layout, panels: all }: PlacedStage): Shape[] {
   const { em, isInline, foot, small } = layout;
   const { partition } = grid;
+  const panels = all.filter((panel) => panel.grid === grid);
   const running = panels.filter(({ replica }) => replica.role !== 'offline');
   // Records stay committed while all their brokers are down.
   const inWater = running.length > 0 ? running : panels;

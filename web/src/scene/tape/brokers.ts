@@ -4,21 +4,19 @@
 import type { BrokerView, ReplicaView } from '../../engine/view';
 import { acksInUse } from '../../model/subjects/draft';
 import { movesNaming } from '../../model/subjects/moves';
-import { labelFor } from '../../text/label_file';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
-import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
-import { type Frame, isSelected } from '../frame';
+import type { Frame } from '../frame';
 import { bottom, inflate, middle, type Rect, rectAround, right } from '../geometry';
 import { describeTile, opening, SYMBOLS } from '../overview/tiles';
-import { FOCUSABLE, MIN_TARGET, type Shape } from '../shape';
+import { FOCUSABLE, glow, MIN_TARGET, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
 import { rackDivider, rackLook, rowsBelowSplit } from '../stage/dividers';
 import { buttonHeight } from '../stage/layout';
 import { flow } from '../stage/notes';
 import type { StagePlan } from '../stage/plan';
-import { brokerHeader, commandButtons, othersButton } from '../stage/rows';
+import { brokerHeader, commandButtons, othersButton, selectableBroker } from '../stage/rows';
 import { isHighlighted, racksOnStage } from '../stage/subjects';
 import { fitsIn, shorten } from '../typesetting';
 import { NAME_SIZE, type TapeLayout } from './layout';
@@ -34,19 +32,7 @@ function buttonsOf({ frame, hasButtons }: StagePlan, broker: BrokerView, area: R
   const others = { ...area, x: area.x + buttonWidth + GAP * em, width: area.width - buttonWidth - GAP * em };
   const hasOthers = others.width >= MIN_OTHERS_WIDTH * em && broker.state !== 'down' && broker.state !== 'paused';
   const place = hasOthers ? { ...area, width: buttonWidth } : area;
-  const fits = fitsIn(place.width - 2, layout, true);
-  const buttons = commandButtons(words, broker.controls, broker.node, place, layout).map((shape) => {
-    const short = labelFor(stageLabels(words).shortVerbs, `${shape.attributes?.['data-verb']}`);
-    const verb = shape.text?.replaceAll('\n', ' ') ?? '';
-    const text = fits(verb) ? verb : (short ?? shorten(verb, fits));
-    const label = `${shape.attributes?.['aria-label']}`;
-    // Users of voice control say the text that they see.
-    return {
-      ...shape,
-      text,
-      attributes: { ...shape.attributes, 'aria-label': label.includes(text) ? label : `${text}, ${label}` },
-    };
-  });
+  const buttons = commandButtons(words, broker.controls, broker.node, place, layout, false);
   return hasOthers ? [...buttons, othersButton(words, broker, others, layout)] : buttons;
 }
 
@@ -59,9 +45,8 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
   if (header === 'lettered') {
     const { shape, name, omitted } = brokerHeader(broker, row, notes, { plan, layout });
     // A tape cannot take the notes that don't fit, as a lettered log does, so the name stands for them.
-    name.attributes = { ...name.attributes, 'aria-label': description };
-    if (omitted.length > 0)
-      Object.assign(name, { look: 'fault', interaction: { ...name.interaction, tooltip: description } });
+    Object.assign(name, selectableBroker(frame, broker, description, omitted.length > 0));
+    if (omitted.length > 0) name.look = 'fault';
     return shape;
   }
   const rect = { ...row, width: headerWidth };
@@ -95,7 +80,6 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
   const { shapes } = flow(sign, noteBox, layout);
   const isUnsaid = notes.length > 0 && shapes.length === 0;
 
-  const entity = { kind: 'broker', id: broker.id } as const;
   const usualLook = broker.state === 'down' ? 'faded' : 'strong';
   const name: Shape = {
     part: 'who',
@@ -108,17 +92,15 @@ function headerShape(plan: StagePlan, broker: BrokerView, row: Rect, layout: Tap
           align: 'middle',
         }
       : { rect: { x: inner.x, y, width: measure(fullName, fontSize, true) + 1, height: nameHeight }, text: fullName }),
-    attributes: {
-      ...FOCUSABLE,
-      'aria-label': description,
-      'aria-haspopup': frame.canAct && 'dialog',
-      'data-selected': isSelected(frame, entity),
-    },
-    interaction: { entity, ...(isUnsaid && { tooltip: description }) },
+    ...selectableBroker(frame, broker, description, isUnsaid),
   };
   const isLit = isHighlighted(frame, broker.node) && header !== 'id';
-  const glow: Shape[] = isLit ? [{ part: 'glow', rect: inflate(name.rect, 3, 0), look: 'glow', corners: 'chip' }] : [];
-  const children = [...glow, name, ...shapes, ...buttonsOf(plan, broker, buttonArea, layout)];
+  const children = [
+    ...(isLit ? [glow(name.rect, 3)] : []),
+    name,
+    ...shapes,
+    ...buttonsOf(plan, broker, buttonArea, layout),
+  ];
   return { part: 'broker', rect, children, attributes: { role: 'rowheader' } };
 }
 

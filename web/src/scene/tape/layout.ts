@@ -13,6 +13,7 @@ import { CARD_SIZE, controllerLast } from '../stage/card_places';
 import {
   buttonHeight,
   CARD_GAP,
+  fontSizeFor,
   formatOf,
   formLines,
   heightsFor,
@@ -236,13 +237,6 @@ export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'font
   return { minimum: minHeight(width, MIN_FONT_SIZE, plan), natural, preferred };
 }
 
-function fontSizeFor(size: StageSize, plan: StagePlan): number {
-  if (!profileOf(plan.frame).fillsHeight) return size.fontSize;
-  let em = largestFontSize(size, plan);
-  while (em > MIN_FONT_SIZE && minHeight(size.width, em, plan) > size.height) em -= 1;
-  return em;
-}
-
 /** The most generous header that fits the rows' height and leaves the columns enough width. */
 function headerOf({ frame, brokers, partitions, hasButtons }: StagePlan, row: Omit<Rect, 'x' | 'y'>, type: Type) {
   const { em, small, measure } = type;
@@ -278,7 +272,7 @@ export function tapeLayout(size: StageSize, plan: StagePlan): TapeLayout {
   const { width, measure } = size;
   const lettered = letteredPlan(plan, width);
   if (lettered) return inPlaceOfLogs(size, plan, lettered);
-  const em = fontSizeFor(size, plan);
+  const em = fontSizeFor(size, plan, (tried) => minHeight(width, tried, plan));
   const type = { em, small: smallFontSize(em), measure };
   const division = divide(width, em, plan);
   const { format, isWide, sizes, sender, others, hasRacks, gaps, fixedHeight, minRow } = division;

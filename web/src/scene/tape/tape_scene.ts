@@ -2,20 +2,19 @@
 // each column's high watermark is a line that stands still, and its records are marks that glide through it. The top
 // row shows what the producer has been told.
 
-import { boardLabels } from '../../text/labels/board';
-import { stageLabels } from '../../text/labels/stage';
 import { bottom, middle, type Rect, right } from '../geometry';
 import { CORNER_RADIUS, routeVia } from '../route';
-import type { Path, Shape } from '../shape';
+import { layer, lineLayer, type Path, type Shape } from '../shape';
 import { arrowPaths } from '../stage/arrows';
 import { formOf, type PlacedCard, placeCards } from '../stage/card_places';
-import { cardShape, omittedCardShapes } from '../stage/cards';
+import { cardLayer } from '../stage/cards';
 import type { Composer } from '../stage/composer';
 import { growthButtons } from '../stage/growth';
 import type { StageSize } from '../stage/layout';
 import { withoutMembers } from '../stage/members';
 import type { Card, PlacedStage, StagePlan } from '../stage/plan';
-import { type StageScene, stagePlan } from '../stage/scene';
+import { tableShape } from '../stage/rows';
+import { NO_LOGS, type StageScene, stagePlan } from '../stage/scene';
 import { arrowTargets } from './arrows';
 import { brokerRows, producerRow, rackShapes, splitShapes } from './brokers';
 import { tapeCards } from './cards';
@@ -67,57 +66,33 @@ function tapeScene(size: StageSize, plan: StagePlan): StageScene {
   const { frame, brokers } = plan;
   const { words } = frame;
   const layout = tapeLayout(size, plan);
-  const { heading, headerWidth, told, rows, em } = layout;
+  const { told, rows, em } = layout;
   const tapes = placeTapes(plan, layout);
-  const { cards, omittedCards } = placeAllCards(plan, layout);
-  const stage = {
-    plan,
-    layout,
-    cards,
-    omittedCards,
-    grids: [],
-    panels: [],
-    arrows: [],
-    freeStretches: [],
-    speechOf: silence,
-  };
-
-  const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
-  const layer = (children: Shape[], attributes = {}): Shape => ({ part: 'layer', rect: whole, children, attributes });
+  const stage = { plan, layout, ...placeAllCards(plan, layout), ...NO_LOGS, speechOf: silence };
   const corners = layout.format === 'narrow' || (rows[0]?.height ?? 0) < 4 * em ? 'cell' : 'card';
   const rowCards = brokers.map(({ id, state }, index): Shape => {
     return { part: 'card', key: id, rect: rows[index] as Rect, look: state === 'down' ? 'downCard' : 'card', corners };
   });
   const { headings, hasWholeNames } = headingShapes(frame, tapes, layout);
-  const corner: Shape = {
-    part: 'corner',
-    rect: { ...heading, width: headerWidth },
-    attributes: { role: 'gridcell', 'aria-label': boardLabels(words).brokers },
-  };
-  const table = [
-    layer([corner, ...headings], { role: 'row' }),
-    producerRow(plan, tapes, layout),
-    ...brokerRows(plan, tapes, layout),
-  ];
   const hasOneTopic = tapes.every(({ partition }) => partition.topic === tapes[0]?.partition.topic);
-  const shapes: Shape[] = [
-    layer([
+  const water = tapes.flatMap((placed) => [...waterShapes(placed, layout), ...lineShapes(placed, layout)]);
+  const feet = tapes.flatMap((placed) => footShapes(frame, placed, layout));
+  const targets = tapes.flatMap((placed) => arrowTargets(plan, placed, layout));
+  const shapes = [
+    layer(layout, [
       ...rackShapes(plan, layout),
       ...tapes.map((placed) => guideShape(placed, layout)),
       { part: 'card', key: 'told', rect: told, look: 'card', corners: 'cell' },
       ...rowCards,
       ...splitShapes(plan, layout),
     ]),
-    layer(tapes.flatMap((placed) => [...waterShapes(placed, layout), ...lineShapes(placed, layout)])),
-    layer([...cards.map((card) => cardShape(card, plan, layout)), ...omittedCardShapes(stage)]),
-    layer(table, { role: 'grid', 'aria-label': stageLabels(words).stage }),
-    layer([...cornerShapes(plan, layout, hasOneTopic && !hasWholeNames), ...growthButtons(plan, layout)]),
-    layer(
-      tapes.flatMap((placed) => footShapes(frame, placed, layout)),
-      { 'aria-hidden': 'true' },
-    ),
-    layer(tapes.flatMap((placed) => arrowTargets(plan, placed, layout))),
-    { part: 'lines', rect: whole, paths: clientPaths(stage) },
+    layer(layout, water),
+    cardLayer(stage),
+    tableShape(words, layout, headings, [producerRow(plan, tapes, layout), ...brokerRows(plan, tapes, layout)]),
+    layer(layout, [...cornerShapes(plan, layout, hasOneTopic && !hasWholeNames), ...growthButtons(plan, layout)]),
+    layer(layout, feet, { 'aria-hidden': 'true' }),
+    layer(layout, targets),
+    lineLayer(layout, clientPaths(stage)),
   ];
   const moving: StageScene['moving'] = (now) => tapes.map((placed) => columnShape(now, placed, layout));
   return { ...stage, shapes, sprites: [], moving, form: formOf(stage) };

@@ -13,7 +13,7 @@ import { bottom, clamp, inflate, middle, type Rect, right } from '../../geometry
 import { linkState } from '../../message';
 import { profileOf } from '../../profile';
 import { CORNER_RADIUS, type Route, routeVia } from '../../route';
-import { FOCUSABLE, type Path, type Shape } from '../../shape';
+import { FOCUSABLE, glow, layer, lineLayer, type Path, type Shape } from '../../shape';
 import { fitsIn, shorten } from '../../typesetting';
 import { arrowPaths } from '../arrows';
 import { stageOf, worded } from '../described';
@@ -187,11 +187,10 @@ function logShapes(frame: Frame, member: QuorumMemberView, log: Rect, layout: St
 }
 
 function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: PlacedStage['cards'][number]): Shape {
-  const { words } = stage.plan.frame;
-  const labels = layersLabels(words);
   const { plan, layout } = stage;
   const { frame } = plan;
-  const { board } = frame;
+  const { words, board } = frame;
+  const labels = layersLabels(words);
   const { em, small, measure, format, corridor } = layout;
   const quorum = board.quorum as QuorumView;
   const controller = board.controllers.find(({ node }) => nodes.includes(node)) as ControllerView;
@@ -262,8 +261,7 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   if (state !== 'down' && (state === 'paused' || described?.roleLook === 'fault'))
     children.push({ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' });
   if (isWorking) children.push({ part: 'outline', rect, look: 'leader', corners: 'card' });
-  if (isHighlighted(frame, node))
-    children.push({ part: 'glow', rect: inflate(nameRect, 3, 0), look: 'glow', corners: 'chip' });
+  if (isHighlighted(frame, node)) children.push(glow(nameRect, 3));
   children.push(...texts, {
     part: 'layer',
     rect,
@@ -288,8 +286,8 @@ function voterRoute(
   return routeVia(at(one), right(one) - IN_CORRIDOR.line * layout.corridor, at(other), CORNER_RADIUS * layout.em);
 }
 
-function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: QuorumView, first: Rect): Shape[] {
-  const { words } = plan.frame;
+function headingShapes({ plan: { frame }, layout }: PlacedStage, quorum: QuorumView, first: Rect): Shape[] {
+  const { words } = frame;
   const labels = layersLabels(words);
   const height = HEADING_LINE * layout.em;
   const isActive = quorum.state === 'active';
@@ -306,9 +304,8 @@ function headingShapes({ plan, plan: { frame }, layout }: PlacedStage, quorum: Q
 
 export const quorumExtension: Extension = {
   plan(plan) {
-    const { words } = plan.frame;
     const { frame } = plan;
-    const { board } = frame;
+    const { words, board } = frame;
     if (board.quorum === undefined || !isLayerDrawn(frame, 'controller')) return plan;
     const voters = board.quorum.members.map(
       ({ node }): Card => ({
@@ -322,14 +319,8 @@ export const quorumExtension: Extension = {
       }),
     );
     const afterProducers = plan.cards.findLastIndex(({ kind }) => kind === 'producer') + 1;
-    return {
-      ...plan,
-      cards: plan.cards.toSpliced(
-        afterProducers,
-        0,
-        ...(isAboutQuorum(frame) ? voters : [sharedCard(words, board, board.quorum)]),
-      ),
-    };
+    const added = isAboutQuorum(frame) ? voters : [sharedCard(words, board, board.quorum)];
+    return { ...plan, cards: plan.cards.toSpliced(afterProducers, 0, ...added) };
   },
 
   /** A combined node's broker names its controller. */
@@ -361,27 +352,14 @@ export const quorumExtension: Extension = {
       const row = layout.rows[plan.brokers.findIndex(({ id }) => id === broker)];
       const card = voters[index]?.rect;
       if (!row || card?.y !== row.y) return [];
-      return [
-        {
-          part: 'node',
-          rect: inflate({ ...row, width: right(card) - layout.corridor - row.x }, 3),
-          look: 'rack',
-          corners: 'card',
-        },
-      ];
+      const rect = inflate({ ...row, width: right(card) - layout.corridor - row.x }, 3);
+      return [{ part: 'node', rect, look: 'rack', corners: 'card' }];
     });
-    const whole = { x: 0, y: 0, width: layout.width, height: layout.height };
     const children = [
       ...headingShapes(stage, board.quorum, voters[0].rect),
       ...voters.map((card) => voterShape(stage, card)),
     ];
-    const attributes = { role: 'group', 'aria-label': layersLabels(stage.plan.frame.words).controllers };
-    return {
-      behind,
-      above: [
-        { part: 'quorum', rect: whole, children, attributes },
-        { part: 'lines', rect: whole, paths },
-      ],
-    };
+    const attributes = { role: 'group', 'aria-label': layersLabels(plan.frame.words).controllers };
+    return { behind, above: [{ ...layer(layout, children, attributes), part: 'quorum' }, lineLayer(layout, paths)] };
   },
 };
