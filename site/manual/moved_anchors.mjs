@@ -32,7 +32,7 @@ export const MOVED_ANCHORS = {
     'the-npm-package': 'releases#the-npm-package',
   },
   'embedding-reference': {
-    'share--embed': 'embedding-reference#share--this-moment',
+    'share--embed': 'embedding-reference#share--the-playground',
   },
   embedding: {
     attributes: 'embedding-reference#attributes',

@@ -38,7 +38,7 @@ export function setupAdvice(site: Generator | undefined, folder: string): string
     note,
     'Preview the site with this command. Figures do not play in a page that is opened from disk.',
     shown(root) === '.' ? preview : `cd ${quoted(shown(root))} && ${preview}`,
-    `The playground is at ${page} in that site. Make a figure there with Share > Figure, and paste it into a page.\n` +
+    `The playground is at ${page} in that site. Make a figure there with Share, and paste it into a page.\n` +
       'Then run "npx highwater-playground record PAGE", so that readers do not have to download the engine.',
   ]
     .filter(Boolean)

@@ -3,13 +3,9 @@
 ## The Share dialog.
 
 title = Share
-tabs =
-    .moment = This moment
-    .figure = Figure
-    .more = More
-aboutMoment = The playground as it is now, including everything you did. To choose a range and write your own captions,
-    open Figure.
-aboutFigure = Choose a range and edit its captions. Every format uses them.
+subjects =
+    .playground = The playground at this moment
+    .figure = A figure with captions you can edit
 copyButtons =
     .link = Copy link
     .iframe = Copy iframe
@@ -19,7 +15,7 @@ copyButtons =
     .story = Copy story
     .text = Copy text
     .diagram = Copy diagram
-localLink = This link works only on your computer. Share it from a published copy of the playground.
+localLink = This link works only on your computer. For others, put Highwater on a website, or send a picture or a GIF.
 copied = Copied.
 storyPage = This story also has its own page, with the answer and every step:
 notCopied = Your browser blocked copying. The text is selected, so press Ctrl+C (⌘C on a Mac).
@@ -35,13 +31,7 @@ tooLong = This run is too long for a link. You can copy its story text instead.
 emptyInterval = Nothing happened in this time range.
 ownStory = A story of my own
 
-# The choices of the tab More.
-otherFormats =
-    .story = Story
-    .text = Text
-    .diagram = Sequence
-
-## The Figure tab of the Share dialog. A mark is a place in the run that has a caption.
+## A figure's range and captions.
 
 makingFigure = Loading the figure …
 figureEnds =
@@ -49,51 +39,54 @@ figureEnds =
     .last = Ends at
 captions = Captions
 captionFields =
-    .headline = Headline of caption { $number }
-    .text = Text of caption { $number }
-captionHints =
     .headline = Headline
-    .text = Text (optional)
-includeCaption = Include caption { $number }, at { $time }
+    .text = Text (optional, no formatting)
+leaveOut = Leave this caption out
 restoreCaption = Restore the suggestion
 figureObstacles =
-    .tooManyPartitions = A figure can show at most { $partitions } partitions, and this cluster has more. Share “This
-        moment” instead.
+    .tooManyPartitions = A figure can show at most { $partitions } partitions, and this cluster has more. Share the
+        playground instead.
     .tooManyEvents = This range has too much activity. A figure can hold at most { $positions } events, and the same
         number of steps around them. Start later or end earlier.
-    .notReproduced = This range could not be turned into a story. Choose a different range, or share “This moment”.
+    .notReproduced = This range could not be turned into a story. Choose a different range, or share the playground.
 figureFailed = The figure could not be loaded: { $detail }
 playFirst = Nothing has happened yet. Close this dialog, send a record or crash a broker, and come back.
-withoutComparison = A figure shows only one run. The comparison is under “This moment”.
-slowFigure = Readers’ browsers will take a while to compute this run. A picture or a GIF appears at once, and so does a
-    figure in your docs after npx highwater-playground record.
+withoutComparison = A figure shows only one run. For the comparison, share the playground.
+slowFigure = This run is long, so readers will wait for it. A picture, a GIF or a recorded figure appears at once.
 
 ## The formats, where each works, and the code to embed.
 
 format = Format
 formats =
     .link = Link
-    .iframe = iframe
     .picture = Picture
     .gif = GIF
+    .iframe = iframe
     .markdown = Markdown
     .html = HTML
-uses =
-    .link = Works in any chat, email or ticket. The link contains the run, so nothing is stored on a server.
-    .iframe = Plays inside a wiki or blog that allows iframes.
-    .picture = Works wherever an image does: a README, a wiki, a chat or a slide.
-    .gif = Plays in a loop in a README, a wiki, a chat or a slide.
-    .markdown = Plays in a docs site such as MkDocs, VitePress or Docusaurus. For GitHub, use a picture or a GIF.
-    .html = Plays in any page that you can add a script to.
-    .story = The whole run as story text, including your actions. You can edit it, save it, and run it on the command
-        line.
-    .text = The event log for a time range.
-    .diagram = The messages in a time range as a Mermaid diagram, which GitHub and many documentation tools can render.
+    .story = Story
+    .text = Event log
+    .diagram = Sequence
+places =
+    .link = chat, email
+    .picture = README, slides
+    .gif = README, slides
+    .iframe = wiki, blog
+    .markdown = docs site
+    .html = your web page
+    .story = source text
+    .text = plain text
+    .diagram = Mermaid diagram
+aboutLink = The link contains the whole run ({ $letters } characters), so nothing is stored on a server.
+aboutEmbed =
+    .iframe = Paste this where your wiki or blog accepts embed code.
+    .markdown = For MkDocs, VitePress, Docusaurus (MDX) and the like. It doesn’t play in a README.
+    .html = Paste this into any page that can load scripts.
 textToCopy = The text to copy
 folder = Where does your site serve the files?
 
 install = Run this command in your site’s folder. It prints the remaining steps.
-firstTime = Set up your site
+setUp = Set up your site (once)
 buildPackage = Build the package by running npm run package in Highwater’s source folder, and copy the resulting file to
     your site.
 
@@ -101,7 +94,7 @@ otherOrigin = A page on another site can load them only if this server allows it
     restriction.
 onlyLocal = This address works only on your computer. Your readers need an address on your site, such as /highwater/.
 minimalControls = Show only the time bar
-withScript = Include the script tag
+withScript = Start the code with the script that plays it (needed once per page)
 
 ## Shown before a run with names from the user's real cluster is shared.
 

@@ -1,15 +1,8 @@
 # en: 6d100e06
 title = Compartir
-# en: fa1230c1
-tabs =
-    .moment = Este momento
-    .figure = Figura
-    .more = Más
-# en: a17eee09
-aboutMoment = El simulador tal como está ahora, con todo lo que hiciste. Para elegir un intervalo y escribir tus propias
-    explicaciones, abre Figura.
-# en: ebd32b83
-aboutFigure = Elige un intervalo y edita sus explicaciones. Todos los formatos las usan.
+subjects =
+    .playground = El simulador en este momento
+    .figure = Una figura con explicaciones editables
 # en: 5a0f4785
 copyButtons =
     .link = Copiar enlace
@@ -20,8 +13,8 @@ copyButtons =
     .story = Copiar historia
     .text = Copiar texto
     .diagram = Copiar diagrama
-# en: bccb1a85
-localLink = Este enlace solo funciona en tu equipo. Compártelo desde una versión publicada del simulador.
+localLink = Este enlace solo funciona en tu equipo. Para otras personas, publica Highwater en un sitio web, o envía una
+    imagen o un GIF.
 # en: b1f54f3d
 copied = Copiado.
 # en: 098e7289
@@ -50,37 +43,34 @@ tooLong = Esta ejecución es demasiado larga para un enlace. Puedes copiar su hi
 emptyInterval = No pasó nada entre estos instantes.
 # en: 49f00c38
 ownStory = Una historia mía
-# en: acf61990
-otherFormats =
-    .story = Historia
-    .text = Texto
-    .diagram = Secuencia
 
 # en: ace99c53
 format = Formato
-# en: bab1d8cd
 formats =
     .link = Enlace
-    .iframe = iframe
     .picture = Imagen
     .gif = GIF
+    .iframe = iframe
     .markdown = Markdown
     .html = HTML
-# en: c6ce495c
-uses =
-    .link = Funciona en cualquier chat, correo o ticket. El enlace contiene la ejecución; no se guarda nada en un
-        servidor.
-    .iframe = Se reproduce dentro de una wiki o un blog que admita iframes.
-    .picture = Funciona donde se admita una imagen: un README, una wiki, un chat o una diapositiva.
-    .gif = Se reproduce en bucle en un README, una wiki, un chat o una diapositiva.
-    .markdown = Se reproduce en sitios de documentación como MkDocs, VitePress o Docusaurus. Para GitHub, usa una imagen
-        o un GIF.
-    .html = Se reproduce en cualquier página a la que puedas añadir un script.
-    .story = Toda la ejecución como texto de historia, con tus acciones. Puedes editarlo, guardarlo y ejecutarlo en la
-        línea de comandos.
-    .text = Los eventos entre dos instantes.
-    .diagram = Los mensajes entre dos instantes como diagrama de Mermaid, que GitHub y muchas herramientas de
-        documentación dibujan.
+    .story = Historia
+    .text = Eventos
+    .diagram = Secuencia
+places =
+    .link = chat, correo
+    .picture = README, charlas
+    .gif = README, charlas
+    .iframe = wiki, blog
+    .markdown = documentación
+    .html = tu página web
+    .story = código fuente
+    .text = texto plano
+    .diagram = Mermaid
+aboutLink = El enlace contiene toda la ejecución ({ $letters } caracteres); no se guarda nada en un servidor.
+aboutEmbed =
+    .iframe = Pégalo donde tu wiki o tu blog acepte código para insertar.
+    .markdown = Para MkDocs, VitePress, Docusaurus (MDX) y similares. No se reproduce en un README.
+    .html = Pégalo en cualquier página que pueda cargar scripts.
 # en: 76e20a02
 textToCopy = El texto para copiar
 # en: 5a0b07b2
@@ -92,12 +82,10 @@ otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo
 onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
 # en: 8962ff2f
 minimalControls = Solo con la barra de tiempo
-# en: 32e88d3b
-withScript = Con la etiqueta script
+withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5
 install = Ejecuta este comando en la carpeta de tu sitio. Te indicará los pasos que faltan.
-# en: 8be801c6
-firstTime = Prepara tu sitio
+setUp = Prepara tu sitio (una vez)
 # en: 88964b98
 buildPackage = Crea el paquete con npm run package en la carpeta del código de Highwater, y lleva el archivo a tu sitio.
 
@@ -168,31 +156,22 @@ figureEnds =
     .last = Termina en
 # en: d7f56906
 captions = Explicaciones
-# en: 23113a5f
 captionFields =
-    .headline = Titular de la explicación { $number }
-    .text = Texto de la explicación { $number }
-# en: a40fa7c4
-captionHints =
     .headline = Titular
-    .text = Texto (opcional)
-# en: d5dd75e5
-includeCaption = Incluir la explicación { $number }, en { $time }
+    .text = Texto (opcional, sin formato)
+leaveOut = Omitir esta explicación
 # en: 89ef1d83
 restoreCaption = Restaurar la propuesta
-# en: 24e67b00
 figureObstacles =
     .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Comparte
-        «Este momento».
+        el simulador.
     .tooManyEvents = Este intervalo tiene demasiada actividad. Una figura admite como máximo { $positions } eventos, y
         otros tantos pasos a su alrededor. Empieza más tarde o termina antes.
-    .notReproduced = No se pudo convertir este intervalo en una historia. Elige otro, o comparte «Este momento».
+    .notReproduced = No se pudo convertir este intervalo en una historia. Elige otro, o comparte el simulador.
 # en: b8b88cb5
 figureFailed = No se pudo cargar la figura: { $detail }
 # en: c12955d5
 playFirst = Aún no ha pasado nada. Cierra este diálogo, envía un registro o tumba un broker, y vuelve.
-# en: 304ad356
-withoutComparison = Una figura solo muestra una ejecución. La comparación está en «Este momento».
-# en: b4393264
-slowFigure = Los navegadores de tus lectores tardarán en calcular esta ejecución. Una imagen o un GIF aparece al
-    instante, igual que una figura de tu documentación tras npx highwater-playground record.
+withoutComparison = Una figura solo muestra una ejecución. Para la comparación, comparte el simulador.
+slowFigure = Esta ejecución es larga, y tus lectores tendrán que esperar. Una imagen, un GIF o una figura grabada
+    aparece al instante.

@@ -1,14 +1,8 @@
 # en: 6d100e06
 title = 分享
-# en: fa1230c1
-tabs =
-    .moment = 此刻
-    .figure = 插图
-    .more = 更多
-# en: a17eee09
-aboutMoment = 分享当前的状态，包括你做过的所有操作。要选择区间并撰写自己的解说，请打开“插图”。
-# en: ebd32b83
-aboutFigure = 选择区间并编辑解说。所有格式都会使用它们。
+subjects =
+    .playground = 此刻的模拟器
+    .figure = 可编辑解说的插图
 # en: 5a0f4785
 copyButtons =
     .link = 复制链接
@@ -19,8 +13,7 @@ copyButtons =
     .story = 复制故事
     .text = 复制文本
     .diagram = 复制时序图
-# en: bccb1a85
-localLink = 这个链接只能在你的电脑上打开。请从已发布的站点分享。
+localLink = 这个链接只能在你的电脑上打开。要给别人看，请把 Highwater 发布到网站上，或发送图片或 GIF。
 # en: b1f54f3d
 copied = 已复制。
 # en: 098e7289
@@ -49,33 +42,34 @@ tooLong = 本次运行太长，无法生成链接。可以改为复制故事。
 emptyInterval = 这两个时刻之间没有事件。
 # en: 49f00c38
 ownStory = 我自己的故事
-# en: acf61990
-otherFormats =
-    .story = 故事
-    .text = 文本
-    .diagram = 时序图
 
 # en: ace99c53
 format = 格式
-# en: bab1d8cd
 formats =
     .link = 链接
-    .iframe = iframe
     .picture = 图片
     .gif = GIF
+    .iframe = iframe
     .markdown = Markdown
     .html = HTML
-# en: c6ce495c
-uses =
-    .link = 可用于任何聊天、邮件或工单。这次运行就包含在链接里，服务器上不保存任何内容。
-    .iframe = 可在允许 iframe 的 wiki 或博客中播放。
-    .picture = 能放图片的地方都能用：README、wiki、聊天或幻灯片。
-    .gif = 可在 README、wiki、聊天或幻灯片中循环播放。
-    .markdown = 可在 MkDocs、VitePress、Docusaurus 等文档网站中播放。在 GitHub 上请使用图片或 GIF。
-    .html = 可在任何能添加脚本的页面中播放。
-    .story = 整次运行的故事文本，包含你的操作。可以编辑、保存，也可以在命令行中运行。
-    .text = 两个时刻之间的事件日志。
-    .diagram = 两个时刻之间的消息，以 Mermaid 图表示，GitHub 和许多文档工具都能渲染。
+    .story = 故事
+    .text = 事件日志
+    .diagram = 时序图
+places =
+    .link = 聊天、邮件
+    .picture = README、幻灯片
+    .gif = README、幻灯片
+    .iframe = wiki、博客
+    .markdown = 文档网站
+    .html = 你的网页
+    .story = 源文本
+    .text = 纯文本
+    .diagram = Mermaid 图
+aboutLink = 整次运行都包含在链接里（{ $letters } 个字符），服务器上不保存任何内容。
+aboutEmbed =
+    .iframe = 粘贴到 wiki 或博客中可嵌入代码的位置。
+    .markdown = 适用于 MkDocs、VitePress、Docusaurus（MDX）等，无法在 README 中播放。
+    .html = 粘贴到任何能加载脚本的页面中。
 # en: 76e20a02
 textToCopy = 要复制的文本
 # en: 5a0b07b2
@@ -86,12 +80,10 @@ otherOrigin = 其他站点的页面只有在本服务器允许（CORS）时才�
 onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上的地址，例如 /highwater/。
 # en: 8962ff2f
 minimalControls = 只带时间栏
-# en: 32e88d3b
-withScript = 包含 script 标签
+withScript = 在代码开头加上用于播放的脚本（每页一次即可）
 # en: f85e9cf5
 install = 在网站的文件夹中运行这条命令。它会输出其余的步骤。
-# en: 8be801c6
-firstTime = 配置你的网站
+setUp = 配置你的网站（只需一次）
 # en: 88964b98
 buildPackage = 在 Highwater 的源码文件夹中运行 npm run package 来打包，再把生成的文件复制到你的网站。
 
@@ -156,28 +148,19 @@ figureEnds =
     .last = 结束于
 # en: d7f56906
 captions = 解说
-# en: 23113a5f
 captionFields =
-    .headline = 第 { $number } 条解说的标题
-    .text = 第 { $number } 条解说的正文
-# en: a40fa7c4
-captionHints =
     .headline = 标题
-    .text = 正文（可选）
-# en: d5dd75e5
-includeCaption = 包含第 { $number } 条解说（{ $time }）
+    .text = 正文（可选，不支持格式）
+leaveOut = 略去这条解说
 # en: 89ef1d83
 restoreCaption = 恢复建议的文字
-# en: 24e67b00
 figureObstacles =
-    .tooManyPartitions = 插图最多显示 { $partitions } 个分区，而这个集群更多。请改为分享“此刻”。
+    .tooManyPartitions = 插图最多显示 { $partitions } 个分区，而这个集群更多。请改为分享模拟器。
     .tooManyEvents = 这个区间的活动太多。插图最多容纳 { $positions } 个事件，以及事件前后同样数量的步骤。请晚些开始或早些结束。
-    .notReproduced = 无法把这个区间转换成故事。请选择其他区间，或分享“此刻”。
+    .notReproduced = 无法把这个区间转换成故事。请选择其他区间，或分享模拟器。
 # en: b8b88cb5
 figureFailed = 无法加载插图：{ $detail }
 # en: c12955d5
 playFirst = 还没有发生任何事。请关闭此对话框，发送一条记录或让一个 Broker 崩溃，然后再回来。
-# en: 304ad356
-withoutComparison = 插图只显示一次运行。对比请在“此刻”中分享。
-# en: b4393264
-slowFigure = 读者的浏览器需要一些时间来计算这次运行。图片或 GIF 会立即显示；运行 npx highwater-playground record 之后，文档中的插图也会立即显示。
+withoutComparison = 插图只显示一次运行。要分享对比，请分享模拟器。
+slowFigure = 这次运行很长，读者需要等待。图片、GIF 或录制好的插图会立即显示。

@@ -30,12 +30,14 @@ const shared = await visit(files, {}, async (page, address) => {
   await page.getByRole('button', { name: 'Share' }).first().click();
   await page.getByRole('button', { name: 'HTML', exact: true }).click();
   await page.locator('.share-preview').waitFor();
+  await page.getByText('Set up your site').click();
+  const withScript = page.getByLabel('Start the code with the script');
   const code = new Map();
   for (const [name, { dialect, base = '/', addsBase, served = 'highwater' }] of Object.entries(generators)) {
     await page.getByRole('button', { name: dialect.extension === 'adoc' ? 'HTML' : 'Markdown', exact: true }).click();
-    await page.getByLabel('Include the script tag').check();
+    await withScript.check();
     await page.getByLabel('Where does your site serve the files?').fill((addsBase ? '/' : base) + served);
-    await page.getByLabel('Include the script tag').setChecked(name !== 'vitepress');
+    await withScript.setChecked(name !== 'vitepress');
     code.set(name, await page.locator('.share textarea').inputValue());
   }
   return { position, code };

@@ -81,7 +81,7 @@ const onDemand = [
   {
     async start(page) {
       await control(page, 'Share').click();
-      await page.getByRole('tab', { name: 'Figure' }).click();
+      await page.getByLabel('A figure with captions you can edit').check();
     },
     isDone: sees((page) => page.locator('.share-preview .figure-caption')),
   },

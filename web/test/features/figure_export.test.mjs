@@ -1,5 +1,5 @@
 // @ts-check
-// Share → Figure without a browser: a figure passes `check`, and shows the run that it was made from.
+// A figure from Share, without a browser: a figure passes `check`, and shows the run that it was made from.
 // HIGHWATER_SEEDS=200 takes more runs of free play.
 
 import assert from 'node:assert/strict';
@@ -226,18 +226,49 @@ test('a figure and a draft of 0.4.0 open whole', async () => {
   }
 });
 
-test('an edit of 0.4.0 follows its mark if that has another headline now', () => {
-  const old = 'h 5 cut b1-b3 under-replicated';
-  const renamed = 'h 5 cut b1-b3 steady-dropped-from-isr';
-  const other = 'h 9 crash b1 lost';
-  const stored = {
-    marks: { [old]: { headline: 'Mine.' } },
-    range: { moment: `7 ${old}`, first: 'h start', last: old },
+test('the edits of 0.4.0 follow marks that have other headlines now, whenever their run is shared', () => {
+  const renamed = {
+    'h 5 cut b1-b3 under-replicated': 'h 5 cut b1-b3 steady-dropped-from-isr',
+    'h 9 crash b1 no-leader': 'h 9 crash b1 lost',
+    'other 7 crash b2 no-leader': 'other 7 crash b2 more-lost',
   };
-  const edits = new share.FigureEdits(newStorage(JSON.stringify(stored)));
-  edits.migrate(['h start', renamed, other]);
-  assert.deepEqual([edits.of(renamed).headline, edits.of(other)], ['Mine.', {}]);
-  assert.deepEqual(edits.range, { moment: `7 ${renamed}`, first: 'h start', last: renamed });
+  const [old = '', ...others] = Object.keys(renamed);
+  const marks = Object.fromEntries([old, ...others].map((key) => [key, { headline: key }]));
+  const storage = newStorage(JSON.stringify({ marks, range: { moment: `7 ${old}`, first: 'h start', last: old } }));
+  const edits = new share.FigureEdits(storage);
+  edits.migrate(['unrelated start']);
+  edits.change('unrelated start', { headline: 'Saved by this version.' });
+  for (const [old, key] of Object.entries(renamed)) {
+    const reloaded = new share.FigureEdits(storage);
+    reloaded.migrate(['h start', key, 'h 20 crash b3 lost']);
+    assert.deepEqual([reloaded.of(key).headline, reloaded.of('h 20 crash b3 lost')], [old, {}]);
+  }
+  const last = Object.values(renamed)[0];
+  assert.deepEqual(new share.FigureEdits(storage).range, { moment: `7 ${last}`, first: 'h start', last });
+
+  // An edit of this version stays where it is, even if its mark is missing from a branch.
+  edits.change('h 30 crash b1 crashed-leader', { headline: 'New.' });
+  edits.migrate(['h 30 crash b1 lost']);
+  assert.deepEqual(edits.of('h 30 crash b1 lost'), {});
+});
+
+test('other words need no new frames, and give the figure that a new recording would', async () => {
+  const page = await playLoss();
+  const storage = newStorage();
+  const draft = draftOf(page, storage);
+  await make(page, draft);
+  for (const { key } of draft.marks) draft.edits.change(key, { headline: 'The consumer of broker 3', text: 'B, epoch' });
+  const reworded = await draft.make(async (request) => {
+    const response = share.respond(engine, assert.fail, request);
+    assert.ok(response && !('reel' in response));
+    return /** @type {never} */ (response);
+  });
+  /** @param {Made} made */
+  const shown = (made) => {
+    if (typeof made === 'string') return assert.fail(made);
+    return { ...made, reel: { ...JSON.parse(made.reel), text: made.story, timeline: made.timeline } };
+  };
+  assert.deepEqual(shown(reworded), shown(await make(page, draftOf(page, storage))));
 });
 
 test('a story keeps its captions, and what was done to it is narrated', async () => {

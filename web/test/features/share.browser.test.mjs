@@ -18,8 +18,7 @@ before(async () => {
 after(() => site.close());
 
 const dialog = (page) => page.locator('dialog.share');
-const tab = (page, name) => dialog(page).getByRole('tab', { name, exact: true });
-const content = (page) => dialog(page).locator('textarea');
+const content = (page) => dialog(page).locator('.share-text');
 const copied = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 async function share(page, name) {
@@ -28,10 +27,10 @@ async function share(page, name) {
     await dialog(page).waitFor();
   }
   if (name === 'Figure') {
-    await tab(page, name).click();
+    await dialog(page).getByLabel('A figure with captions you can edit').check();
     return dialog(page).locator('.figure-rail').waitFor();
   }
-  await tab(page, ['Story', 'Text', 'Sequence'].includes(name) ? 'More' : 'This moment').click();
+  await dialog(page).getByLabel('The playground at this moment').check();
   await control(dialog(page), name).click();
 }
 
@@ -139,7 +138,7 @@ test('the story, the picture, the text and the diagram are those of the run', as
     assert.equal(file.suggestedFilename(), 'the-life-of-a-batch.svg');
     assert.equal(readFileSync(await file.path(), 'utf8'), svg);
 
-    await share(page, 'Text');
+    await share(page, 'Event log');
     await dialog(page).getByRole('button', { name: 'The whole run' }).click();
     assert.match(await copy(page, 'Copy text'), /\d+\.\d{3} {2}Broker 3 crashed\./);
     await dialog(page).getByRole('spinbutton', { name: 'To' }).fill('0');
@@ -176,7 +175,7 @@ test('a moment is saved as PNG and what led to it as GIF, which can be stopped; 
     assert.deepEqual([png.width, [...png.data.subarray(0, 4)], outside], [2 * width, darkPaper, 0]);
 
     await share(page, 'GIF');
-    await dialog(page).getByLabel('The whole run').check();
+    await control(dialog(page), 'The whole run').click();
     await control(dialog(page), '4×').click();
     let downloads = 0;
     page.on('download', () => downloads++);
@@ -189,7 +188,7 @@ test('a moment is saved as PNG and what led to it as GIF, which can be stopped; 
     await dialog(page).getByText('Stopped.').waitFor();
     await page.evaluate(() => delete Image.prototype.onload);
 
-    await dialog(page).getByLabel('The whole run').uncheck();
+    await control(dialog(page), 'Since this caption').click();
     const gif = new GifReader(await saved('Download GIF'));
     const pixels = new Uint8Array(4 * gif.width * gif.height);
     gif.decodeAndBlitFrameRGBA(0, pixels);
@@ -211,15 +210,13 @@ test('nothing of it is loaded before it is asked for', async () => {
   await page.close();
 });
 
-test('by keyboard: tabs by arrows, Escape closes and gives the focus back', async () => {
+test('by keyboard: the subject by arrows, Escape closes and gives the focus back', async () => {
   await withBorrowedPage(site, desktop, site.firstStory, async (page) => {
     await control(page, 'Share').focus();
     await page.keyboard.press('Enter');
     await dialog(page).waitFor();
-    await tab(page, 'This moment').focus();
-    await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('ArrowRight');
-    assert.equal(await tab(page, 'More').getAttribute('aria-selected'), 'true');
+    await dialog(page).getByRole('radio').first().press('ArrowRight');
+    await dialog(page).locator('.figure-rail').waitFor();
     const before = await of(page, 'position');
     await page.keyboard.press('.');
     assert.equal(await of(page, 'position'), before, 'keys of the page wait while the dialog is open');
@@ -235,9 +232,9 @@ for (const [name, options] of [
   ['light', { ...desktop, colorScheme: 'light' }],
   ['dark, on a phone', { ...desktop, viewport: { width: 390, height: 664 }, colorScheme: 'dark' }],
 ]) {
-  test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
+  test(`axe has nothing serious to say of any format, ${name}; and nothing is cut off`, async () => {
     await withBorrowedPage(site, options, site.firstStory, async (page) => {
-      for (const name of ['Link', 'Figure', 'HTML', 'Story', 'Picture', 'GIF', 'Text', 'Sequence']) {
+      for (const name of ['Link', 'Figure', 'HTML', 'Story', 'Picture', 'GIF', 'Event log', 'Sequence']) {
         await share(page, name);
         assert.equal(await seriousViolations(page), '', name);
         const sideways = await dialog(page).evaluate((dialog) =>

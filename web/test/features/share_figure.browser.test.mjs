@@ -1,5 +1,5 @@
 // @ts-check
-// Share → Figure, from the stage to a page of the writer's own.
+// A figure made with Share, from the stage to a page of the writer's own.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -24,9 +24,9 @@ before(async () => {
 after(() => site.close());
 
 /** @param {Page} page */
-async function openFigureTab(page) {
+async function openFigure(page) {
   await control(page, 'Share').click();
-  await page.getByRole('tab', { name: 'Figure' }).click();
+  await page.getByLabel('A figure with captions you can edit').check();
 }
 
 test('an edited caption reaches every output as text, and outlives a reload', async (context) => {
@@ -42,18 +42,21 @@ test('an edited caption reaches every output as text, and outlives a reload', as
     [],
     'the reel of free play is not needed',
   );
-  await openFigureTab(page);
+  await openFigure(page);
   const typed = '“It” has "one" `copy` </script></pre> &amp;\nonly {{ one }}';
-  const headline = page.getByLabel('Headline of caption 1', { exact: true });
+  const headline = page.getByRole('textbox', { name: 'Headline' });
+  const firstCaption = page.getByRole('button', { name: /^1\. / });
+  await firstCaption.click();
   await headline.fill(typed);
   const current = '.figure-caption [data-current] b';
   await page.locator(`.share-preview ${current}`).getByText('only {{ one }}').waitFor();
   await page.keyboard.press('Escape');
   await page.reload();
   await shown(page);
-  await openFigureTab(page);
+  // The dialog returns to the figure by itself.
+  await control(page, 'Share').click();
+  await firstCaption.click();
   assert.equal(await headline.inputValue(), typed);
-  await headline.focus();
   /** @param {string} format */
   const copy = async (format, name = format) => {
     await control(page, format).click();
@@ -64,6 +67,7 @@ test('an edited caption reaches every output as text, and outlives a reload', as
   const link = await copy('Link', 'link');
   const body = (await copy('HTML')) + (await copy('iframe'));
   assert.ok((await copy('Markdown')).includes(JSON.stringify(typed)));
+  assert.ok((await copy('Story', 'story')).includes(JSON.stringify(typed)));
   const drawn = async () => (await page.locator('.share-preview text').allTextContents()).join(' ');
   assert.match(await copy('Picture', 'SVG'), /&lt;\/script&gt;/);
   assert.ok((await drawn()).startsWith(typed.replace('\n', ' ')));
@@ -71,7 +75,10 @@ test('an edited caption reaches every output as text, and outlives a reload', as
   await control(page, 'GIF').click();
   await control(page, '4×').click();
   const [gif] = await Promise.all([page.waitForEvent('download'), control(page, 'Download GIF').click()]);
-  assert.ok(new GifReader(readFileSync(await gif.path())).numFrames() > 2);
+  const file = new GifReader(readFileSync(await gif.path()));
+  assert.ok(file.numFrames() > 2);
+  // The last caption is shorter than the first, for which every frame has room.
+  await page.locator(`.share-preview svg[viewBox="0 0 ${file.width} ${file.height}"]`).waitFor();
   await page.getByRole('slider', { name: /^Preview/ }).press('Home');
   assert.ok((await drawn()).startsWith(typed.replace('\n', ' ')));
 
@@ -86,6 +93,7 @@ test('an edited caption reaches every output as text, and outlives a reload', as
   await embed.page.waitForURL((url) => url.search === '');
   await embed.page.getByRole('alert').getByText(/link/).first().waitFor();
 
+  await firstCaption.click();
   await control(page, 'Restore the suggestion').click();
   assert.notEqual(await headline.inputValue(), typed);
   assert.deepEqual([...problems, ...embed.problems], []);
@@ -93,8 +101,9 @@ test('an edited caption reaches every output as text, and outlives a reload', as
   // Pasted names need the same consent as for a link.
   await page.keyboard.press('Escape');
   await runText(page, PASTED);
-  await openFigureTab(page);
+  await control(page, 'Share').click();
   await control(page, 'Replace the names').click();
+  await page.getByLabel('A figure with captions you can edit').check();
   assert.doesNotMatch(await copy('Markdown'), /payroll|^$/);
 });
 
@@ -105,7 +114,7 @@ test('making a figure can be stopped and started again, and needs no worker if t
   await shown(page);
   // A worker that never responds stands for a long run.
   await page.evaluate('void (Worker.prototype.postMessage = () => {})');
-  await openFigureTab(page);
+  await openFigure(page);
   await control(page.getByRole('dialog'), 'Stop').click();
   await page.getByText('Stopped.').waitFor();
   assert.ok(await control(page, 'Copy link').isDisabled());

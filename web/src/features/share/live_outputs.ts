@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit/html.js';
 import { name as packageName, repository, version } from '../../../../package.json';
 import { isLocalAddress } from '../../engine/package_url';
+import { pageAddress } from '../../link/address';
 import { addressesOf, installCommand } from '../../link/project_addresses.mjs';
 import { collapsible, inputValue } from '../../panel/controls';
 import { shareLabels } from '../../text/labels/share';
@@ -10,15 +11,16 @@ import { type EmbedFormat, embedCode } from './embed';
 import { checkbox, type Form, note, type Output, type Subject } from './output';
 import { normaliseFolder } from './site_folder';
 
-/** `page` is the address of the page that opens links. */
-export function linkOutput({ words }: Form, subject: Subject, page: string): Output {
+export function linkOutput({ words }: Form, subject: Subject, host: HTMLElement): Output {
   const labels = shareLabels(words);
   const { link, isFigure } = subject;
+  const page = pageAddress(words, host);
   const address = isFigure ? `${page}${page.includes('?') ? '&' : '?'}figure` : page;
+  const text = link ? address + link : '';
   return {
-    text: link ? address + link : '',
+    text,
     error: link === null && labels.tooLong,
-    use: isLocalAddress(page) && labels.localLink,
+    notes: [isLocalAddress(page) ? labels.localLink : labels.aboutLink({ letters: text.length }), subject.remark],
     // The moment is on screen already.
     preview: isFigure && subject.preview(false),
   };
@@ -37,10 +39,12 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
   const warning = isLocalAddress(folder) ? labels.onlyLocal : folder.includes('//') && !isFrame && labels.otherOrigin;
   const folderField = html`<label class="share-field">${labels.folder}
     <input class="input" spellcheck="false" autocapitalize="off" .value=${choices.folder}
-      @input=${(event: Event) => choose({ folder: inputValue(event) })} /></label>${note(warning)}`;
+      @input=${(event: Event) => choose({ folder: inputValue(event) })} /></label>`;
   const manifest = { name: packageName, version, repository };
   const install = html`${addressesOf(manifest)?.packedFile ? nothing : labels.buildPackage} ${labels.install}
     <code>${`${installCommand(manifest)} && npx ${packageName} copy`}</code>`;
+  const script = isFrame ? nothing : checkbox(form, 'withScript', labels.withScript, withScript);
+  const setUp = collapsible(labels.setUp, [note(install), script, isFrame || withScript ? folderField : nothing]);
   const hasOwnStory = format === 'markdown' || (isFigure && !isFrame);
   return {
     text:
@@ -48,12 +52,8 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
         ? ''
         : embedCode(words, format, { ...subject.embed(), folder, withScript, controls, link: link ?? '' }),
     error: link === null && !hasOwnStory && labels.tooLong,
-    form: [
-      isFigure ? nothing : checkbox(form, 'bare', labels.minimalControls),
-      isFrame ? nothing : checkbox(form, 'withScript', labels.withScript, withScript),
-      collapsible(labels.firstTime, note(install)),
-      isFrame || withScript ? folderField : nothing,
-    ],
+    notes: [labels.aboutEmbed[format], isFigure && subject.remark, (isFrame || withScript) && warning],
+    form: [isFigure ? nothing : checkbox(form, 'bare', labels.minimalControls), setUp],
     preview: subject.preview(choices.bare),
   };
 }

@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit/html.js';
 import { choiceButtons, inputValue } from '../../panel/controls';
 import { shareLabels } from '../../text/labels/share';
-import { checkbox, type Form, type Output, type Subject } from './output';
+import type { GifSizes } from './gif_sizes';
+import { checkbox, type Form, type Output, rangeFields, type Subject } from './output';
 import { type Picture, renderPicture } from './picture/picture';
 import type { PictureFiles } from './picture_files';
 
@@ -25,9 +26,13 @@ function withinLimits(form: unknown, make: () => Output): Output {
 export function pictureOutput(form: Form, subject: Subject, files: PictureFiles): Output {
   const { words, choices } = form;
   const labels = shareLabels(words);
-  const fields = [checkbox(form, 'isWhole', labels.everyCaption), checkbox(form, 'isDark', labels.dark)];
+  const fields = [
+    checkbox(form, 'isStrip', labels.everyCaption),
+    checkbox(form, 'isDark', labels.dark),
+    choices.isStrip ? rangeFields(form, subject) : nothing,
+  ];
   return withinLimits(fields, () => {
-    const picture = renderPicture(words, subject.stills(choices.isWhole), choices.isDark ? 'dark' : 'light');
+    const picture = renderPicture(words, subject.stills(choices), choices.isDark ? 'dark' : 'light');
     const downloads = {
       PNG: () => files.save('png', ({ pngFile }) => pngFile(words, picture)),
       SVG: () => files.download('svg', new Blob([picture.svg], { type: 'image/svg+xml' })),
@@ -36,22 +41,24 @@ export function pictureOutput(form: Form, subject: Subject, files: PictureFiles)
   });
 }
 
-export function gifOutput(form: Form, subject: Subject, files: PictureFiles): Output {
+export function gifOutput(form: Form, subject: Subject, files: PictureFiles, gifSizes: GifSizes): Output {
   const { words, choices, choose } = form;
   const labels = shareLabels(words);
   const theme = choices.isDark ? 'dark' : 'light';
   const fields = [
+    rangeFields(form, subject),
     choiceButtons(labels.speed, GIF_SPEEDS, [`${choices.speed}`], (speed) => choose({ speed: Number(speed) })),
-    subject.isFigure ? nothing : checkbox(form, 'isWhole', labels.wholeRun),
     checkbox(form, 'isDark', labels.dark),
   ];
   return withinLimits(fields, () => {
-    const frames = subject.animation(choices.speed, choices.isWhole);
+    const frames = subject.animation(choices);
     const shot = frames.shotAt(Math.round(choices.gifShare * (frames.count - 1)));
     const slider = html`<label class="share-field">${labels.gifPreview(frames)}
       <input type="range" max="1" step="0.01" .value=${`${choices.gifShare}`}
         @input=${(event: Event) => choose({ gifShare: Number(inputValue(event)) })} /></label>`;
     const GIF = () => files.save('gif', ({ gifFile }, onProgress) => gifFile(words, frames, { theme, onProgress }));
-    return { form: [...fields, slider], preview: previewOf(renderPicture(words, [shot], theme)), downloads: { GIF } };
+    const sizes = gifSizes.of(frames, [subject, choices.speed, choices.from, choices.to]);
+    const preview = previewOf(renderPicture(words, [shot], theme, sizes));
+    return { form: [...fields, slider], preview, downloads: { GIF } };
   });
 }

@@ -2,9 +2,11 @@
 // open. While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
 import { html, nothing } from 'lit/html.js';
+import { packageUrl } from '../../engine/package_url';
 import type { Place } from '../../engine/view';
 import { atValueOf } from '../../link/address';
 import { placeAtTime } from '../../model/playback/schedule';
+import { lastUserAct } from '../../model/run/branch';
 import type { Run } from '../../model/run/run';
 import { withMarkedActs } from '../../model/run/written_acts';
 import type { ShownRun } from '../../model/store/state';
@@ -13,7 +15,8 @@ import { pageLabels } from '../../text/labels/page';
 import { shareLabels } from '../../text/labels/share';
 import { storyTitle } from '../../text/page';
 import { captionAsText } from '../../text/playback';
-import type { Subject } from './output';
+import { sitePage } from '../../text/site_pages';
+import type { Choices, Subject } from './output';
 import { type Camera, positionBefore, RunCamera } from './picture/camera';
 import { comparisonCamera, type ShownComparison } from './picture/comparison_camera';
 import { captureAnimation, captureStoryboard } from './picture/interval';
@@ -26,8 +29,10 @@ const FRAME_HEIGHT_PX = 640;
 export class SharedRun implements Subject {
   readonly isFigure = false;
   readonly title: string;
-  /** In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that. */
-  readonly times: Record<'begin' | 'end' | 'now' | 'captionStart', number>;
+  readonly story: string;
+  /** Tells whether the dialog is opened for the same run again. */
+  readonly runId: string;
+  readonly times: NonNullable<Subject['times']>;
   link: string | null = '';
   readonly #place: Place;
   #madeCamera: Camera | null = null;
@@ -36,6 +41,7 @@ export class SharedRun implements Subject {
     readonly store: Store,
     readonly onScreen: ShownRun,
     private readonly comparison: ShownComparison | null,
+    private readonly isOnSite: boolean,
   ) {
     const { timeline, board, position, time } = onScreen;
     const { story } = store.state;
@@ -47,7 +53,12 @@ export class SharedRun implements Subject {
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
-    this.times = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
+    // A comparison has a time line of its own. Any other run ends where the time bar does.
+    this.times = comparison
+      ? { begin: 0, end: comparison.compared.end, now: comparison.time, captionStart: 0 }
+      : { begin, end: Math.max(onScreen.end.time, now), now, captionStart };
+    this.story = store.storyText ?? '';
+    this.runId = store.read(({ engine }) => engine.storyHash(this.story)) ?? '';
     this.#place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
 
@@ -64,23 +75,32 @@ export class SharedRun implements Subject {
     if (this.#madeCamera instanceof RunCamera) this.#madeCamera.run.free();
   }
 
-  stills(isWhole: boolean) {
+  /** The site has a page for each shipped story, as long as the user has not changed it. */
+  get remark() {
+    const { words, story } = this.store.state;
+    if (!this.isOnSite || !story?.name || this.comparison || lastUserAct(this.onScreen.timeline)) return null;
+    const page = packageUrl(sitePage(words, `stories/${story.name}/`));
+    return html`${shareLabels(words).storyPage} <a class="share-page" href=${page}>${page}</a>`;
+  }
+
+  stills(choices: Choices) {
     const camera = this.#camera;
-    return isWhole ? captureStoryboard(this.store.words, camera, this.#interval(true)) : [camera.shot(this.#place)];
+    if (!choices.isStrip) return [camera.shot(this.#place)];
+    return captureStoryboard(this.store.words, camera, this.#interval(choices));
   }
 
-  animation(speed: number, isWhole: boolean) {
-    return captureAnimation(this.store.words, this.#camera, this.#interval(isWhole), speed);
+  animation(choices: Choices) {
+    return captureAnimation(this.store.words, this.#camera, this.#interval(choices), choices.speed);
   }
 
-  /** The whole run, or what has led to this moment. A comparison has a time line of its own. */
-  #interval(isWhole: boolean) {
-    const { time } = this.#place;
-    const { begin, captionStart } = this.comparison ? { begin: 0, captionStart: 0 } : this.times;
-    // Pictures end where the time bar does, though free play is computed further.
-    const end = this.comparison?.compared.end ?? Math.max(this.onScreen.end.time, time);
-    if (isWhole || captionStart >= time) return this.#camera.interval(begin, end);
-    return { ...this.#camera.interval(captionStart, time), to: this.#place };
+  /** Several steps can have the same time. An interval that ends now ends exactly at the step on screen. */
+  #interval({ from, to }: Choices) {
+    const interval = this.#camera.interval(from, to);
+    return to === this.times.now ? { ...interval, to: this.#place } : interval;
+  }
+
+  positionsIn(run: Run, { from, to }: Choices): [number, number] {
+    return [positionBefore(run, from), run.positionAtTime(to)];
   }
 
   preview(hasMinimalControls: boolean) {
@@ -89,12 +109,12 @@ export class SharedRun implements Subject {
   }
 
   embed() {
-    const { words, state, storyText } = this.store;
+    const { words, state } = this.store;
     const { comparison } = this;
-    const shots = this.stills(false);
+    const shots = [this.#camera.shot(this.#place)];
     const picture = renderPicture(words, shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg;
     const userActsText = this.store.read((run) => run.session.userActsText()) ?? '';
-    const content = { story: withMarkedActs(storyText ?? '', userActsText), picture, height: FRAME_HEIGHT_PX };
+    const content = { story: withMarkedActs(this.story, userActsText), picture, height: FRAME_HEIGHT_PX };
     if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
     const { compared, time } = comparison;
@@ -108,13 +128,5 @@ export class SharedRun implements Subject {
     if (caption !== null) return captionAsText(this.store.words, caption);
     const lastEvent = this.store.read((run) => run.session.log(position, 1).at(-1));
     return lastEvent ? this.store.words.say(lastEvent.message) : this.title;
-  }
-
-  /** Returns the text that `write` makes of the steps between two times (µs), which it gets as positions. */
-  exportRange(from: number, to: number, write: (session: Run['session'], first: number, last: number) => string) {
-    const text = this.store.read((run) => write(run.session, positionBefore(run, from), run.positionAtTime(to)));
-    // Exporting has moved the session. This call moves it back to the position on screen.
-    this.store.read((run) => run.outcomeAt(this.onScreen));
-    return text ?? '';
   }
 }

@@ -1,45 +1,32 @@
 // The exports as plain text and as a Mermaid sequence diagram. The engine chooses their lines; here they are worded and
 // escaped.
 
-import { html, nothing } from 'lit/html.js';
+import { nothing } from 'lit/html.js';
 import type { Arg, DiagramLine } from '../../engine/explain';
-import { button } from '../../panel/controls';
 import { shareLabels } from '../../text/labels/share';
 import type { Words } from '../../text/words';
-import { checkbox, type Form, type Output } from './output';
+import { checkbox, type Form, type Output, rangeFields, type Subject } from './output';
 import { replaceUnsafeCharacters } from './picture/markup';
 import type { SharedRun } from './shared_run';
 
 /** A row of a note in the diagram: up to 44 characters that end with a whole word, or else one longer word. */
 const NOTE_ROW = /\S.{0,43}(?= |$)|\S+/g;
-const MICROS_PER_SECOND = 1e6;
 
-export function textOutput(form: Form, shared: SharedRun, format: 'text' | 'diagram'): Output {
-  const { words, choices, choose } = form;
+export function textOutput(form: Form, subject: Subject, { store, title, onScreen }: SharedRun): Output {
+  const { words, choices } = form;
   const labels = shareLabels(words);
-  const { begin, end, captionStart, now } = shared.times;
-  const text = shared.exportRange(choices.from, choices.to, (session, first, last) =>
-    format === 'text'
-      ? formatEventLog(words, shared.title, session.exportText(first, last))
-      : formatMermaid(words, shared.title, session.exportDiagram(first, last, choices.withRoutineMessages)),
-  );
-  const timeField = (name: 'from' | 'to') => {
-    const onChange = (event: Event) => {
-      const micros = Math.round((event.target as HTMLInputElement).valueAsNumber * MICROS_PER_SECOND);
-      if (Number.isFinite(micros)) choose({ [name]: Math.min(end, Math.max(begin, micros)) });
-    };
-    return html`<label class="share-field">${labels[name]}
-      <input class="input" type="number" step="any" min=${begin / MICROS_PER_SECOND} max=${end / MICROS_PER_SECOND}
-        .value=${String(choices[name] / MICROS_PER_SECOND)} @change=${onChange} /> ${labels.seconds}</label>`;
-  };
-  const fields = [
-    timeField('from'),
-    timeField('to'),
-    button(labels.sinceCaption, () => choose({ from: captionStart, to: now })),
-    button(labels.wholeRun, () => choose({ from: begin, to: end })),
-    format === 'diagram' ? checkbox(form, 'withRoutineMessages', labels.includeRoutineTraffic) : nothing,
-  ];
-  return { text, error: text === '' && labels.emptyInterval, form: fields };
+  const isDiagram = choices.format === 'diagram';
+  const text = store.read((run) => {
+    const [first, last] = subject.positionsIn(run, choices);
+    const text = isDiagram
+      ? formatMermaid(words, title, run.session.exportDiagram(first, last, choices.withRoutineMessages))
+      : formatEventLog(words, title, run.session.exportText(first, last));
+    // Exporting has moved the session. This call moves it back to the position on screen.
+    run.outcomeAt(onScreen);
+    return text;
+  });
+  const routine = isDiagram ? checkbox(form, 'withRoutineMessages', labels.includeRoutineTraffic) : nothing;
+  return { text: text ?? '', error: !text && labels.emptyInterval, form: [rangeFields(form, subject), routine] };
 }
 
 export function formatEventLog(words: Words, title: string, lines: readonly Arg[]): string {

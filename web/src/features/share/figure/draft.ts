@@ -15,8 +15,8 @@ const PROPOSED_TIME = { max: 120e6, before: 30e6, after: 60e6 };
 
 export type Caption = Record<'headline' | 'text', string>;
 export type Mark = Pick<FigureMark, 'position' | 'time' | 'id' | 'key'> & { proposed: Caption };
-/** It takes `steps` to play the story. */
-export type Figure = RecordedFigure & { story: string; steps: number };
+/** It takes `steps` to play the story. `positions` are those of its ends in the run on screen. */
+export type Figure = Required<RecordedFigure> & { story: string; steps: number; positions: [number, number] };
 /** Why the chosen marks make no figure. */
 export type Obstacle = 'tooManyPartitions' | 'tooManyEvents' | 'notReproduced';
 export type AskEngine = <Response>(request: FigureRequest) => Promise<Response>;
@@ -26,8 +26,8 @@ export class FigureDraft {
   marks: readonly Mark[] = [];
   /** The indexes of the first and the last mark of the figure. */
   range = { first: 0, last: 0 };
-  /** The story without its captions. It stays valid while only their words change. */
-  #outline: FigureStory | null = null;
+  /** The story without its captions, and its frames. They stay valid while only the captions' words change. */
+  #outline: (FigureStory & { reel?: string }) | null = null;
   #isRangeChosen = false;
 
   constructor(
@@ -43,15 +43,19 @@ export class FigureDraft {
     if (this.marks.length === 0) this.#start(await ask({ now: position, end: Math.max(position, end.position) }));
     const marks = this.marksInRange.filter((mark) => this.isIncluded(mark));
     this.#outline ??= await ask({ places: marks.flatMap(({ position, time }) => [position, time]) });
-    if (this.#outline === null) return 'notReproduced';
-    const { parts, steps } = this.#outline;
+    const outline = this.#outline;
+    if (outline === null) return 'notReproduced';
     const says = marks.map((mark) => {
       const { headline, text } = this.captionOf(mark);
       return this.store.read(({ engine }) => `${engine.sayLine(this.idOf(mark), headline, text)}\n`);
     });
-    const story = parts.map((part, index) => part + (says[index] ?? '')).join('');
-    const recorded = await ask<RecordedFigure | null>({ story });
-    if (recorded !== null) return { ...recorded, story, steps };
+    const story = outline.parts.map((part, index) => part + (says[index] ?? '')).join('');
+    const recorded = await ask<RecordedFigure | null>({ story, needsFrames: !outline.reel });
+    if (recorded !== null) {
+      outline.reel ??= recorded.reel ?? '';
+      const positions: Figure['positions'] = [marks[0]?.position ?? 0, marks.at(-1)?.position ?? 0];
+      return { ...recorded, reel: outline.reel, story, steps: outline.steps, positions };
+    }
     if (this.#isRangeChosen || marks.length === 1) return 'tooManyEvents';
     this.range.first += Math.floor(this.marksInRange.length / 2);
     this.#outline = null;

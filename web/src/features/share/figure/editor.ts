@@ -1,4 +1,4 @@
-// Makes a draft's figure again after each change, in a worker. There is one editor for each opening of the dialog.
+// Makes a draft's figure again after each change, in a worker.
 
 import { withTimeout } from '../../../engine/download';
 import type { FigureRequest } from '../../../engine/figure_requests';
@@ -18,19 +18,18 @@ export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
   readonly draft: FigureDraft;
   /** The last figure that was made, or why there is none. It is out of date while the editor `isBusy`. */
   result: SharedFigure | string = '';
-  /** The id of the caption that the preview and the picture show. */
-  selected: string | null = null;
   isBusy = true;
   /** The work was stopped or has failed, so another try may help. */
   canRetry = false;
   readonly #run: RunToReplay;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #job: AbortController | null = null;
+  #selected: Mark | undefined;
 
   constructor(
     private readonly shared: SharedRun,
     edits: FigureEdits,
-    readonly redraw: () => void,
+    private readonly redraw: () => void,
   ) {
     super();
     this.draft = new FigureDraft(shared.store, shared.onScreen, edits);
@@ -38,19 +37,29 @@ export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
     void this.#make();
   }
 
-  /** Call it after changing the draft at this mark. */
-  update(mark?: Mark): void {
+  /** The caption that is open for editing. The preview and the picture show it. */
+  get selected(): Mark | undefined {
+    const marks = this.draft.marksInRange;
+    return marks.find((mark) => mark === this.#selected) ?? marks.at(-1);
+  }
+
+  select(mark: Mark | undefined): void {
+    this.#selected = mark;
+    const { draft, result, selected } = this;
+    // A caption that is left out has no picture of its own.
+    const untilSelected = draft.marks.slice(0, selected && draft.marks.indexOf(selected) + 1);
+    const shown = untilSelected.findLast((mark) => draft.isIncluded(mark));
+    if (shown && typeof result !== 'string') result.showCaption(draft.idOf(shown));
+    this.redraw();
+  }
+
+  /** Call it after changing the draft. */
+  update(mark = this.#selected): void {
     if (this.#job) this.#abort();
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.#make(), TYPING_PAUSE_MS);
     this.isBusy = true;
-    if (mark) this.selected = this.draft.idOf(mark);
-    this.redraw();
-  }
-
-  select(mark: Mark): void {
-    this.selected = this.draft.idOf(mark);
-    if (typeof this.result !== 'string') this.result.showSelected();
+    this.#selected = mark;
     this.redraw();
   }
 
@@ -61,8 +70,14 @@ export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
     this.#job = null;
   }
 
+  /** Ends the work and the preview for good. */
+  end(): void {
+    this.#abort();
+    if (typeof this.result !== 'string') this.result.end();
+  }
+
   /** Ends the work and the preview. The draft stays as it is. */
-  cancel(reason = ''): void {
+  cancel(reason: string): void {
     this.#abort();
     this.#finish(reason, true);
   }
@@ -77,16 +92,21 @@ export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
       const figure = await this.draft.make(ask);
       if (typeof figure === 'string') return this.#finish(labels.figureObstacles(RECORDING_LIMITS)[figure]);
       const link = await figureLink(figure);
-      if (!signal.aborted) this.#finish(new SharedFigure(this.shared, figure, link, this));
+      if (!signal.aborted) this.#finish(new SharedFigure(this.shared, figure, link, this.#onSlide));
     } catch (error) {
       if (!signal.aborted) this.#finish(labels.figureFailed({ detail: (error as Error).message }), true);
     }
   }
 
+  readonly #onSlide = (captionId: string): void => {
+    this.#selected = this.draft.marksInRange.find((mark) => this.draft.idOf(mark) === captionId);
+    this.redraw();
+  };
+
   #finish(result: SharedFigure | string, canRetry = false): void {
     if (typeof this.result !== 'string') this.result.end();
     Object.assign(this, { result, canRetry, isBusy: false });
     this.#job = null;
-    this.redraw();
+    this.select(this.#selected);
   }
 }

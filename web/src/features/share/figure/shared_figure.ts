@@ -9,11 +9,12 @@ import { ReelRun } from '../../../model/run/reel_run';
 import { initialState } from '../../../model/store/state';
 import { atWidth } from '../../../scene/frame';
 import { clamp } from '../../../scene/geometry';
+import { shareLabels } from '../../../text/labels/share';
 import { stageLabels } from '../../../text/labels/stage';
 import { captionAsText } from '../../../text/playback';
 import { MountedFigure } from '../../figures/mounted_figure';
 import { frameAt, type Track, trackOf, trueCaption, valueAt } from '../../figures/track';
-import type { Subject } from '../output';
+import type { Choices, Subject } from '../output';
 import { animationOf, FRAME_MS } from '../picture/interval';
 import type { Shot } from '../picture/picture';
 import { stageHeight } from '../picture/stage';
@@ -28,6 +29,9 @@ const COLUMN_WIDTHS = [358, 600, 660, 750];
 /** An iframe has room for its captions at this width. `slider` includes the page's padding. */
 const FRAME_PX = { width: 480, slider: 64, font: 16, line: 21 };
 
+/** From this many steps on, playing a figure's story takes long enough to be noticed. */
+const SLOW_STEPS = 20_000;
+
 /** Null if it would be too long. */
 export async function figureLink({ story: text, outcome }: Figure): Promise<string | null> {
   const at = { time: 0, back: 0, caption: null };
@@ -39,35 +43,42 @@ export async function figureLink({ story: text, outcome }: Figure): Promise<stri
 
 export class SharedFigure implements Subject {
   readonly isFigure = true;
+  readonly story: string;
+  readonly remark: string | null;
   readonly #host = document.createElement('div');
   readonly #mounted: MountedFigure;
   readonly #track: Track;
+  #captionId = '';
 
+  /** `onSlide` is called when the writer has moved the preview to a caption. */
   constructor(
     private readonly shared: SharedRun,
-    readonly figure: Figure,
+    private readonly figure: Figure,
     readonly link: string | null,
-    private readonly editor: { selected: string | null; redraw(): void },
+    onSlide: (captionId: string) => void,
   ) {
     const { words } = shared.store;
+    const { story, reel, timeline, steps } = figure;
+    this.story = story;
+    this.remark = steps >= SLOW_STEPS ? shareLabels(words).slowFigure : null;
     const host = this.#host;
-    const source = hostForReel(parseReel(figure.reel), [], { requestEngine() {}, requestStory() {} });
+    const source = hostForReel({ ...parseReel(reel), timeline }, [], { requestEngine() {}, requestStory() {} });
     this.#track = trackOf(words, new ReelRun(source.reel));
-    const ids = this.#track.timeline.captions.map(({ id }) => id);
-    editor.selected = ids.find((id) => id === editor.selected) ?? ids.at(-1) ?? null;
     host.attachShadow({ mode: 'open' });
     host.addEventListener('highwater-position', (event) => {
-      if (!host.matches(':focus-within, :hover')) return;
-      editor.selected = (event as CustomEvent).detail.caption;
-      editor.redraw();
+      const { caption } = (event as CustomEvent).detail;
+      if (caption === null || !host.matches(':focus-within, :active')) return;
+      this.#captionId = caption;
+      onSlide(caption);
     });
-    const loadStory = async () => ({ source, readText: () => figure.story });
+    const loadStory = async () => ({ source, readText: () => story });
     this.#mounted = new MountedFigure({ host, words, loadStory, outline: () => null, follow() {}, reportProblem() {} });
-    this.showSelected();
   }
 
-  showSelected(): void {
-    this.#mounted.send({ kind: 'at', at: this.editor.selected ?? '' });
+  /** Moves the preview, and chooses the moment that a picture shows. */
+  showCaption(id: string): void {
+    this.#captionId = id;
+    this.#mounted.send({ kind: 'at', at: id });
   }
 
   end(): void {
@@ -87,15 +98,19 @@ export class SharedFigure implements Subject {
       Math.max(...stops.map((frame) => stageHeight(atWidth(frame, width), width))),
     );
     const height = Math.max(...stageHeights) + slider + lines * line;
-    return { story: this.figure.story, description: texts.at(-1) ?? '', height, stageHeights };
+    return { story: this.story, description: texts.at(-1) ?? '', height, stageHeights };
   }
 
-  stills(isWhole: boolean): Shot[] {
-    const selected = valueAt(this.#track, this.editor.selected ?? '') ?? 0;
-    return (isWhole ? [...this.#track.stops.keys()] : [selected]).map((value) => this.#shot(value));
+  positionsIn(): [number, number] {
+    return this.figure.positions;
   }
 
-  animation(speed: number) {
+  stills({ isStrip }: Choices): Shot[] {
+    const selected = valueAt(this.#track, this.#captionId) ?? 0;
+    return (isStrip ? [...this.#track.stops.keys()] : [selected]).map((value) => this.#shot(value));
+  }
+
+  animation({ speed }: Choices) {
     const { words } = this.shared.store;
     const framesFor = (ms: number) => Math.ceil(ms / FRAME_MS / speed);
     const length = framesFor(GIF_MS.glide);
