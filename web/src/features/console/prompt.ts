@@ -48,8 +48,8 @@ export function createPrompt(words: Words, terminal: Terminal, view: PromptView)
         @click=${() => insertCompletion([candidate])}>${candidate.text}</button>`;
     return html`<div class="command-line">
         <span aria-hidden="true">${isProducing ? '>' : '$'}</span>
-        <textarea rows=${Math.min(MAX_ROWS, text.split('\n').length)} spellcheck="false" autocapitalize="off"
-          autocomplete="off"
+        <textarea class="input" rows=${Math.min(MAX_ROWS, text.split('\n').length)} spellcheck="false"
+          autocapitalize="off" autocomplete="off"
           autocorrect="off" enterkeyhint="send" aria-label=${isProducing ? labels.record : labels.command}
           placeholder=${isProducing ? labels.recordPlaceholder : labels.placeholder} .value=${live(text)}
           @input=${refresh} @focus=${refresh} @click=${refresh} @keydown=${onKeyDown}></textarea>

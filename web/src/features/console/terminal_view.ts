@@ -76,7 +76,7 @@ export function createTerminalView(root: ShadowRoot, store: Store, pane: Console
     };
     return html`<div class="file-editor">
       <label>${editor.name}
-        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)}
+        <textarea class="input" rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)}
           @input=${onInput}></textarea>
       </label>
       ${button(editor.pending === null ? labels.save : labels.saveAndRun, save)}${button(labels.cancel, cancel)}

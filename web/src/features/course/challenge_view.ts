@@ -105,14 +105,9 @@ function outcomeView(play: ChallengePlay, { moves }: Verdict, shownRun: ShownRun
 }
 
 /** It stands below the reason while there is one, and otherwise with the hints. */
-function undoButton({ context, context: { store } }: ChallengePlay): TemplateResult {
-  const { words } = context.store;
-  return actionButton(
-    pageLabels(words).undo,
-    'plain',
-    () => store.send({ kind: 'undo' }),
-    store.state.actToUndo !== null,
-  );
+function undoButton({ context: { store } }: ChallengePlay): TemplateResult {
+  const undo = () => store.send({ kind: 'undo' });
+  return actionButton(pageLabels(store.words).undo, 'plain', undo, store.state.actToUndo !== null);
 }
 
 /** The mistake comes first, and the rest is folded. Where replays have found none, the rest is all there is to say. */

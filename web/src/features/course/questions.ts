@@ -2,15 +2,14 @@
 // The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point
 // `reveal`. A stop is a place at which *Next* pauses. `notes` has the answers given so far.
 
-import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../../engine/timeline';
 import type { Ask } from '../../engine/view';
 import { previousStop } from '../../model/playback/playback_plan';
 import type { ShownRun } from '../../model/store/state';
-import { withTerms } from '../../panel/terms';
 import { courseLabels } from '../../text/labels/course';
 import { translatedQuestion } from '../../text/translation';
+import { withGlossaryTerms } from './challenge_view';
 import type { LessonContext } from './lesson_context';
 
 export class Questions {
@@ -115,7 +114,7 @@ export class Questions {
       aria-label=${labels.prediction}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${heading}</h3>
-        <p class=${ask ? 'question-text' : 'quiet'} role="status">${guard([text], () => withTerms(words, text))}</p>
+        <p class=${ask ? 'question-text' : 'quiet'} role="status">${withGlossaryTerms(words, text)}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>
       ${navigation}

@@ -7,6 +7,7 @@ import { isTabOpen } from '../../model/store/dock';
 import type { Editing, FailedStory } from '../../model/store/intent';
 import type { State } from '../../model/store/state';
 import type { Store } from '../../model/store/store';
+import { changeDetector } from '../../panel/controls';
 import { TabbedDialog } from '../../panel/modal';
 import { progressBar } from '../../panel/notices';
 import { adoptStyle } from '../../render/nodes';
@@ -65,8 +66,7 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
 /** Draws the story editor into the dock's element `.story-text`, which is a new one each time that the tab opens. */
 export function createStoryEditor(root: ShadowRoot, store: Store) {
   let container: HTMLElement | null = null;
-  /** The parts of the state for which the run's text was last loaded. */
-  let loadedFor: unknown[] = [];
+  const hasChanged = changeDetector();
   let shownFailure: FailedStory | null = null;
   const draw = () => {
     if (container?.isConnected) render(editor.template(), container);
@@ -79,9 +79,7 @@ export function createStoryEditor(root: ShadowRoot, store: Store) {
     const { state } = store;
     if (!isTabOpen(state, 'story') || (state.playing !== null && container?.isConnected)) return;
     container = root.querySelector('.story-text');
-    const inputs = [container, state.shownRun?.timeline, state.failedStory];
-    if (container === null || inputs.every((input, index) => input === loadedFor[index])) return;
-    loadedFor = inputs;
+    if (container === null || !hasChanged(container, state.shownRun?.timeline, state.failedStory)) return;
     const failure = state.failedStory === shownFailure ? null : state.failedStory;
     shownFailure = state.failedStory;
     if (failure === null) editor.open();

@@ -90,14 +90,10 @@ export class SettingForm {
   #applyButtons(value: string): TemplateResult {
     const labels = editorsLabels(this.store.words);
     const { setting } = this;
-    const canChangeMidRun = this.#configLine(value) !== null;
-    const offersApplyFromHere = !setting.dynamic && canChangeMidRun;
+    const applyFromHere = html`<button type="button" class="quiet-button" title=${labels.applyFromHereHint}
+      @click=${() => this.#applyNow(value)}>${labels.applyFromHere}</button>`;
     return html`<button type="submit" class="primary">${setting.dynamic ? labels.apply : labels.applyAndRerun}</button>
-      ${
-        offersApplyFromHere
-          ? button(labels.applyFromHere, () => this.#applyNow(value), labels.applyFromHereHint)
-          : nothing
-      }`;
+      ${!setting.dynamic && this.#configLine(value) !== null ? applyFromHere : nothing}`;
   }
 
   /** What to offer after a failed rerun. If the user has acted, those acts may be the cause, so offer to drop them. */

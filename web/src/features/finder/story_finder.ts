@@ -73,8 +73,8 @@ export class StoryFinder extends Modal {
       html`<button type="button" class="quiet-button" aria-pressed=${word === this.#query}
         @click=${() => this.#showResults(word === this.#query ? '' : word)}>${word}</button>`;
     return html`<form role="search" @submit=${submit}>
-      <input type="search" aria-label=${labels.search} placeholder=${labels.placeholder} .value=${live(this.#query)}
-        ?autofocus=${!isTouch}
+      <input type="search" class="input" aria-label=${labels.search} placeholder=${labels.placeholder}
+        .value=${live(this.#query)} ?autofocus=${!isTouch}
         autocapitalize="off" spellcheck="false" @input=${(event: Event) => this.#showResults(inputValue(event))} />
       <div role="group" aria-label=${labels.examplesLabel}>${Object.values(labels.examples).map(exampleButton)}</div>
     </form>`;
