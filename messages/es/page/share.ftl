@@ -1,5 +1,6 @@
 # en: 6d100e06
 title = Compartir
+# en: 89037262
 subjects =
     .playground = El simulador en este momento
     .figure = Una figura con explicaciones editables
@@ -13,6 +14,7 @@ copyButtons =
     .story = Copiar historia
     .text = Copiar texto
     .diagram = Copiar diagrama
+# en: f554bcbb
 localLink = Este enlace solo funciona en tu equipo. Para otras personas, publica Highwater en un sitio web, o envía una
     imagen o un GIF.
 # en: b1f54f3d
@@ -46,6 +48,7 @@ ownStory = Una historia mía
 
 # en: ace99c53
 format = Formato
+# en: 99ef3666
 formats =
     .link = Enlace
     .picture = Imagen
@@ -56,6 +59,7 @@ formats =
     .story = Historia
     .text = Eventos
     .diagram = Secuencia
+# en: 1d0b9ab8
 places =
     .link = chat, correo
     .picture = README, charlas
@@ -66,7 +70,9 @@ places =
     .story = código fuente
     .text = texto plano
     .diagram = Mermaid
+# en: 533acc99
 aboutLink = El enlace contiene toda la ejecución ({ $letters } caracteres); no se guarda nada en un servidor.
+# en: 16fc7690
 aboutEmbed =
     .iframe = Pégalo donde tu wiki o tu blog acepte código para insertar.
     .markdown = Para MkDocs, VitePress, Docusaurus (MDX) y similares. No se reproduce en un README.
@@ -82,9 +88,11 @@ otherOrigin = Una página de otro sitio solo puede cargarlos si este servidor lo
 onlyLocal = Esta dirección solo funciona en tu equipo. Tus lectores necesitan una de tu sitio, como /highwater/.
 # en: 8962ff2f
 minimalControls = Solo con la barra de tiempo
+# en: 3c626d6f
 withScript = Empezar el código con el script que lo reproduce (una vez por página)
 # en: f85e9cf5
 install = Ejecuta este comando en la carpeta de tu sitio. Te indicará los pasos que faltan.
+# en: 7b8904a7
 setUp = Prepara tu sitio (una vez)
 # en: 88964b98
 buildPackage = Crea el paquete con npm run package en la carpeta del código de Highwater, y lleva el archivo a tu sitio.
@@ -156,12 +164,15 @@ figureEnds =
     .last = Termina en
 # en: d7f56906
 captions = Explicaciones
+# en: 5128d8fa
 captionFields =
     .headline = Titular
     .text = Texto (opcional, sin formato)
+# en: 3170ce20
 leaveOut = Omitir esta explicación
 # en: 89ef1d83
 restoreCaption = Restaurar la propuesta
+# en: 2ae962b3
 figureObstacles =
     .tooManyPartitions = Una figura muestra como máximo { $partitions } particiones, y este clúster tiene más. Comparte
         el simulador.
@@ -172,6 +183,8 @@ figureObstacles =
 figureFailed = No se pudo cargar la figura: { $detail }
 # en: c12955d5
 playFirst = Aún no ha pasado nada. Cierra este diálogo, envía un registro o tumba un broker, y vuelve.
+# en: 9d38f680
 withoutComparison = Una figura solo muestra una ejecución. Para la comparación, comparte el simulador.
+# en: fbef5e14
 slowFigure = Esta ejecución es larga, y tus lectores tendrán que esperar. Una imagen, un GIF o una figura grabada
     aparece al instante.

@@ -1,5 +1,6 @@
 # en: 6d100e06
 title = 分享
+# en: 89037262
 subjects =
     .playground = 此刻的模拟器
     .figure = 可编辑解说的插图
@@ -13,6 +14,7 @@ copyButtons =
     .story = 复制故事
     .text = 复制文本
     .diagram = 复制时序图
+# en: f554bcbb
 localLink = 这个链接只能在你的电脑上打开。要给别人看，请把 Highwater 发布到网站上，或发送图片或 GIF。
 # en: b1f54f3d
 copied = 已复制。
@@ -45,6 +47,7 @@ ownStory = 我自己的故事
 
 # en: ace99c53
 format = 格式
+# en: 99ef3666
 formats =
     .link = 链接
     .picture = 图片
@@ -55,6 +58,7 @@ formats =
     .story = 故事
     .text = 事件日志
     .diagram = 时序图
+# en: 1d0b9ab8
 places =
     .link = 聊天、邮件
     .picture = README、幻灯片
@@ -64,8 +68,10 @@ places =
     .html = 你的网页
     .story = 源文本
     .text = 纯文本
-    .diagram = Mermaid 图
+    .diagram = Mermaid
+# en: 533acc99
 aboutLink = 整次运行都包含在链接里（{ $letters } 个字符），服务器上不保存任何内容。
+# en: 16fc7690
 aboutEmbed =
     .iframe = 粘贴到 wiki 或博客中可嵌入代码的位置。
     .markdown = 适用于 MkDocs、VitePress、Docusaurus（MDX）等，无法在 README 中播放。
@@ -80,9 +86,11 @@ otherOrigin = 其他站点的页面只有在本服务器允许（CORS）时才�
 onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上的地址，例如 /highwater/。
 # en: 8962ff2f
 minimalControls = 只带时间栏
+# en: 3c626d6f
 withScript = 在代码开头加上用于播放的脚本（每页一次即可）
 # en: f85e9cf5
 install = 在网站的文件夹中运行这条命令。它会输出其余的步骤。
+# en: 7b8904a7
 setUp = 配置你的网站（只需一次）
 # en: 88964b98
 buildPackage = 在 Highwater 的源码文件夹中运行 npm run package 来打包，再把生成的文件复制到你的网站。
@@ -148,12 +156,15 @@ figureEnds =
     .last = 结束于
 # en: d7f56906
 captions = 解说
+# en: 5128d8fa
 captionFields =
     .headline = 标题
     .text = 正文（可选，不支持格式）
+# en: 3170ce20
 leaveOut = 略去这条解说
 # en: 89ef1d83
 restoreCaption = 恢复建议的文字
+# en: 2ae962b3
 figureObstacles =
     .tooManyPartitions = 插图最多显示 { $partitions } 个分区，而这个集群更多。请改为分享模拟器。
     .tooManyEvents = 这个区间的活动太多。插图最多容纳 { $positions } 个事件，以及事件前后同样数量的步骤。请晚些开始或早些结束。
@@ -162,5 +173,7 @@ figureObstacles =
 figureFailed = 无法加载插图：{ $detail }
 # en: c12955d5
 playFirst = 还没有发生任何事。请关闭此对话框，发送一条记录或让一个 Broker 崩溃，然后再回来。
+# en: 9d38f680
 withoutComparison = 插图只显示一次运行。要分享对比，请分享模拟器。
+# en: fbef5e14
 slowFigure = 这次运行很长，读者需要等待。图片、GIF 或录制好的插图会立即显示。

@@ -6,11 +6,14 @@ import { figurePositions, figureViewport } from './figure_positions';
 import type { TimelinePart } from './view';
 
 /** The marks of the run; a story without captions for some of them; or the recording of the finished story. */
-export type FigureRequest = { now: number; end: number } | { places: number[] } | { story: string; needsFrames: boolean };
+export type FigureRequest =
+  | { now: number; end: number }
+  | { places: number[] }
+  | { story: string; needsFrames: boolean };
 
 /**
- * `reel` is JSON, and `outcome` is the digest that a link to the story's beginning needs. The captions are in `timeline`,
- * along with what their words bring into focus.
+ * `reel` is JSON, and `outcome` is the digest that a link to the story's beginning needs. The captions are in
+ * `timeline`, along with what their words bring into focus.
  */
 export type RecordedFigure = { reel?: string; outcome: string; timeline: TimelinePart };
 

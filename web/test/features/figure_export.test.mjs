@@ -257,7 +257,8 @@ test('other words need no new frames, and give the figure that a new recording w
   const storage = newStorage();
   const draft = draftOf(page, storage);
   await make(page, draft);
-  for (const { key } of draft.marks) draft.edits.change(key, { headline: 'The consumer of broker 3', text: 'B, epoch' });
+  for (const { key } of draft.marks)
+    draft.edits.change(key, { headline: 'The consumer of broker 3', text: 'B, epoch' });
   const reworded = await draft.make(async (request) => {
     const response = share.respond(engine, assert.fail, request);
     assert.ok(response && !('reel' in response));

@@ -31,6 +31,8 @@ export class Learn implements Driver {
   readonly #steer: Steer;
   readonly #root: ShadowRoot;
   readonly #store: Store;
+  /** The playground is the whole page and owns its URL fragment, rather than being embedded in another page. */
+  readonly #isFullPage: boolean;
   readonly #container = Object.assign(document.createElement('div'), { className: 'lesson' });
   readonly #course: CoursePage;
   readonly #movesMenu: StagePopover;
@@ -48,13 +50,14 @@ export class Learn implements Driver {
   constructor(root: ShadowRoot, store: Store) {
     this.#root = root;
     this.#store = store;
+    this.#isFullPage = root.host.hasAttribute('fragment');
     adoptStyle(root, style);
     this.#course = new CoursePage(root, store, (page) => this.#goTo(page));
     this.#movesMenu = new StagePopover(store.words, (intent) => store.send(intent));
     this.#steer = store.drive(this);
     const { signal } = this.#lifetime;
     root.addEventListener('keydown', (event) => this.#answerByKey(event as KeyboardEvent), { signal });
-    if (!this.#store.isFullPage) return;
+    if (!this.#isFullPage) return;
     addEventListener('keydown', (event) => event.target === document.body && this.#answerByKey(event), { signal });
     addEventListener('hashchange', () => this.#importProgressLink(), { signal });
   }
@@ -155,7 +158,7 @@ export class Learn implements Driver {
    */
   #importProgressLink(): void {
     const fragment = location.hash;
-    if (!this.#store.isFullPage || !fragment.startsWith(PROGRESS_LINK)) return;
+    if (!this.#isFullPage || !fragment.startsWith(PROGRESS_LINK)) return;
     if (this.#handledPage === null) this.#requestPage('');
     else {
       history.replaceState(history.state, '', location.pathname + location.search);
@@ -287,7 +290,7 @@ export class Learn implements Driver {
     // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its
     // page.
     const news = container.querySelector<HTMLElement>('[data-news]');
-    if (news && news.dataset.news !== this.#lastNewsKey && this.#store.isFullPage) {
+    if (news && news.dataset.news !== this.#lastNewsKey && this.#isFullPage) {
       news.closest('.turn')?.scrollIntoView({ block: 'nearest' });
       news.scrollIntoView({ block: 'nearest' });
     }

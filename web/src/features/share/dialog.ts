@@ -127,13 +127,14 @@ export class ShareDialog extends Modal {
   #draw(status = ''): void {
     const output = this.#output;
     if (this.#shared === null) return;
-    const { title, warning, offer } = this.#labels;
+    const labels = this.#labels;
+    const warning = html`<div><p>${labels.warning}</p>${note(labels.offer)}</div>`;
     const close = closeButton(this.store.words, () => this.store.send({ kind: 'share', open: false }));
-    this.show(html`<div class="tabbed-head"><h2 id="share-title">${title}</h2>${close}</div>
+    this.show(html`<div class="tabbed-head">
+        <h2 id="share-title">${labels.title}</h2>${output && this.#subjects()}${close}
+      </div>
       <div class="share-panel" ?data-figure=${this.#editor}>${output && this.#formats()}
-        <div class="share-scroll">
-          ${output ? [this.#subject(), this.#result(output)] : html`<div><p>${warning}</p>${note(offer)}</div>`}
-        </div>
+        <div class="share-scroll">${this.#captions()}${output ? this.#result(output) : warning}</div>
         <div class="share-ways" tabindex="-1">
           ${output ? [this.#actions(output), this.#progress()] : this.#pastedNamesActions()}
           <span class="share-status" role="status">${status}</span>
@@ -155,7 +156,7 @@ export class ShareDialog extends Modal {
       aria-label=${labels.format}>${optionsFromLabels(labels.formats).map(formatButton)}</div>`;
   }
 
-  #subject() {
+  #subjects() {
     const labels = this.#labels;
     const option = (isFigure: boolean, label: string) => {
       const choose = () => {
@@ -165,20 +166,20 @@ export class ShareDialog extends Modal {
       return html`<label class="share-check"><input type="radio" name="subject"
         .checked=${isFigure === this.#choices.isFigure} @change=${choose} />${label}</label>`;
     };
-    const editor = this.#editor;
-    return html`<div>
-      <div class="share-choices" role="radiogroup" aria-labelledby="share-title">
-        ${option(false, labels.subjects.playground)}${option(true, labels.subjects.figure)}
-      </div>
-      ${note(editor && this.comparisonOnScreen() && labels.withoutComparison)}
-      ${editor && captionFields(this.store.words, editor)}
-    </div>`;
+    return html`<div class="share-subjects" role="radiogroup" aria-labelledby="share-title">
+      ${option(false, labels.subjects.playground)}${option(true, labels.subjects.figure)}</div>`;
+  }
+
+  #captions() {
+    if (this.#editor === null) return nothing;
+    const comparisonNote = note(this.comparisonOnScreen() && this.#labels.withoutComparison);
+    return html`<div>${comparisonNote}${captionFields(this.store.words, this.#editor)}</div>`;
   }
 
   #result({ text, error, notes = [], form, preview }: Output) {
     const labels = this.#labels;
-    const textArea = html`<textarea class="share-text ${this.#choices.format}" readonly spellcheck="false" .value=${text}
-      aria-label=${labels.textToCopy}
+    const textArea = html`<textarea class="share-text ${this.#choices.format}" readonly spellcheck="false"
+      .value=${text} aria-label=${labels.textToCopy}
       @focus=${({ target }: Event) => (target as HTMLTextAreaElement).select()}></textarea>`;
     const result = [
       preview ? html`<div class="share-preview" role="group" aria-label=${labels.preview}>${preview}</div>` : nothing,
@@ -202,7 +203,8 @@ export class ShareDialog extends Modal {
 
   /** The work on a file or a figure with its *Stop* button, or else the button that starts it again. */
   #progress() {
-    const { encoding, makingFigure, stop, stopped } = this.#labels;
+    const labels = this.#labels;
+    const stop = () => (this.#files.job ? this.#files.finish(labels.stopped) : this.#editor?.cancel(labels.stopped));
     const { job } = this.#files;
     const editor = this.#editor;
     const vanishingButton = (label: string, action: () => void) =>
@@ -213,8 +215,8 @@ export class ShareDialog extends Modal {
     const retry = pageLabels(this.store.words).recoveries['try-again'];
     if (!job && !editor?.isBusy) return editor?.canRetry ? vanishingButton(retry, () => editor.update()) : nothing;
     return html`<div class="share-choices share-progress">
-      <progress value=${job?.share ?? nothing} aria-label=${job ? encoding : makingFigure}></progress>
-      ${vanishingButton(stop, () => (job ? this.#files.finish(stopped) : editor?.cancel(stopped)))}</div>`;
+      <progress value=${job?.share ?? nothing} aria-label=${job ? labels.encoding : labels.makingFigure}></progress>
+      ${vanishingButton(labels.stop, stop)}</div>`;
   }
 
   async #copy(text: string): Promise<void> {
@@ -226,12 +228,14 @@ export class ShareDialog extends Modal {
   }
 
   #pastedNamesActions() {
-    const { replace, keep } = this.#labels;
     const approve = () => {
       this.#areNamesApproved = true;
       this.#choose();
     };
-    return [button(replace, () => this.#replacePastedNames(), 'primary'), button(keep, approve)];
+    return [
+      button(this.#labels.replace, () => this.#replacePastedNames(), 'primary'),
+      button(this.#labels.keep, approve),
+    ];
   }
 
   /**

@@ -20,8 +20,8 @@ export interface Subject {
   readonly isFigure: boolean;
   readonly story: string;
   /**
-   * In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that. A figure
-   * has none, because its captions are its range.
+   * In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that. A
+   * figure has none, because its captions are its range.
    */
   readonly times?: Record<'begin' | 'end' | 'now' | 'captionStart', number>;
   /** What to tell the writer about readers who play it. */
@@ -103,7 +103,11 @@ export function rangeFields({ words, choices, choose }: Form, { times }: Subject
   const { begin, end, captionStart, now } = times;
   const timeField = (name: 'from' | 'to') => {
     const onChange = (event: Event) => {
-      const micros = clamp(Math.round((event.target as HTMLInputElement).valueAsNumber * MICROS_PER_SECOND), begin, end);
+      const micros = clamp(
+        Math.round((event.target as HTMLInputElement).valueAsNumber * MICROS_PER_SECOND),
+        begin,
+        end,
+      );
       // The other end gives way.
       if (!Number.isNaN(micros))
         choose({ from: Math.min(micros, choices.from), to: Math.max(micros, choices.to), [name]: micros });

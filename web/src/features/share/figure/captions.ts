@@ -2,7 +2,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing } from 'lit/html.js';
-import { button, dropDown, inputValue } from '../../../panel/controls';
+import { button, dropDown, inputValue, whenChanged } from '../../../panel/controls';
 import { shareLabels } from '../../../text/labels/share';
 import type { Words } from '../../../text/words';
 import { note } from '../output';
@@ -26,12 +26,20 @@ export function captionFields(words: Words, editor: FigureEditor) {
     return html`<span aria-hidden="true">${labels.figureEnds[end]}</span>
       ${dropDown(labels.figureEnds[end], options, `${draft.range[end]}`, choose)}`;
   };
-  const row = (mark: Mark) => html`<li ?data-left-out=${!draft.isIncluded(mark)}>
-    <button type="button" aria-expanded=${mark === selected} @click=${() => editor.select(mark)}>${nameOf(mark)}</button>
+  const row = (mark: Mark) => html`<li ?data-left-out=${!draft.isIncluded(mark)}
+    ${whenChanged([mark === selected], reveal)}>
+    <button type="button" aria-expanded=${mark === selected}
+      @click=${() => editor.select(mark)}>${nameOf(mark)}</button>
     ${mark === selected ? openCaption(words, editor, mark) : nothing}</li>`;
   return html`${note(draft.marks.length === 1 && labels.playFirst)}
     <div class="share-ends">${endField('first')}${endField('last')}</div>
     <ol class="share-captions" aria-label=${labels.captions}>${draft.marksInRange.map(row)}</ol>`;
+}
+
+/** Scrolls to a caption that has opened, unless the writer is moving the preview, which might leave the screen. */
+function reveal(row: HTMLElement): void {
+  const isSliding = row.closest('dialog')?.querySelector('.share-preview:is(:focus-within, :active)');
+  if (row.querySelector('textarea') && !isSliding) row.scrollIntoView({ block: 'nearest' });
 }
 
 function openCaption(words: Words, editor: FigureEditor, mark: Mark) {
@@ -45,7 +53,8 @@ function openCaption(words: Words, editor: FigureEditor, mark: Mark) {
   };
   const field = (part: keyof Caption) => html`<label class="field"><span>${labels.captionFields[part]}</span>
     <textarea class="input" maxlength=${MAX_CAPTION_LENGTH} dir="auto" ?disabled=${!isIncluded}
-      .value=${live(caption[part])} @input=${(event: Event) => edit({ [part]: inputValue(event) })}></textarea></label>`;
+      .value=${live(caption[part])} @input=${(event: Event) => edit({ [part]: inputValue(event) })}></textarea>
+    </label>`;
   const toggle = () => {
     draft.include(mark, !isIncluded);
     editor.update();
