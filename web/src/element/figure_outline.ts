@@ -4,16 +4,24 @@
 /** Highlighters may drop line ends from the text, so these patterns do not rely on them. */
 const CAPTION = /(?:say +[\w-]+|when +"[^"]*") +("(?:\\.|[^"\\])*"|“.*?”)(?: +("(?:\\.|[^"\\])*"|“.*?”))?/gi;
 const BROKERS = /cluster .*?brokers=(\d+)/i;
+const SEVERAL_PARTITIONS =
+  /assignment=[\d,]+\/| partitions=(?!1\b)| group(\.id)?=|transactional\.id|(topic \S+ (assign|partit|replica).*?){2}/s;
+/** A larger cluster shows only the replicas of one partition. */
 const MAX_ROWS = 8;
+const USUAL_ROWS = 3;
 
-/** Typical heights in px: of a stage without its brokers in the style's four ranges of width, and of a broker. */
-const STAGE = [143, 133, 113, 131];
-const ROW = 55;
+/** Typical heights in px, for each of the style's four ranges of width. */
+const ONE_PARTITION = { frame: [139, 139, 88, 93], row: [61, 54, 59, 64] };
+const MORE_PARTITIONS = { frame: [161, 161, 109, 116], row: [61, 61, 66, 71] };
+const MINIMUM = { oneRow: [245, 245, 208, 220], moreRows: [288, 288, 266, 285] };
+/** A `draw` line usually leaves out the lines above and below the rows. */
+const SAVED_BY_DRAW = 50;
 const SLIDER = 40;
 /** What each match in a story adds to the stage, and to the controls. */
-type Additions = [RegExp, number][];
+type Additions = [RegExp, number | number[]][];
 const TO_STAGE: Additions = [
-  [/assignment=[\d,]+\/| partitions=/, 35],
+  [/ controllers=/, [182, 182, 20, 20]],
+  [/ group[.id]*=/, [60, 30, 30, 30]],
   [/ racks=/, 110],
 ];
 const TO_CONTROLS: Additions = [
@@ -47,6 +55,20 @@ function create(tag: string, ...children: (Node | string)[]): HTMLElement {
 const ESCAPES: Record<string, string> = { n: '\n', t: '\t' };
 const unquoted = (text = '') => text.slice(1, -1).replace(/\\(.)/g, (_, letter) => ESCAPES[letter] ?? letter);
 
+const inRange = (px: number | number[], range: number) => (typeof px === 'number' ? px : (px[range] ?? 0));
+
+const added = (story: string, all: Additions, range = 0) =>
+  all.reduce((sum, [pattern, px]) => sum + inRange(px, range) * (story.match(pattern)?.length ?? 0), 0);
+
+function estimatedHeights(story: string, rowCount: number): number[] {
+  const { frame, row } = SEVERAL_PARTITIONS.test(story) ? MORE_PARTITIONS : ONE_PARTITION;
+  const saved = story.includes('draw ') ? SAVED_BY_DRAW : 0;
+  return (rowCount > 1 ? MINIMUM.moreRows : MINIMUM.oneRow).map((minimum, range) => {
+    const needed = inRange(frame, range) + rowCount * inRange(row, range) - saved;
+    return Math.max(minimum, needed) + added(story, TO_STAGE, range);
+  });
+}
+
 /** Null if the author has given the figure a fallback that is better than that, such as a picture. */
 export function figureOutline(host: HTMLElement): HTMLElement | null {
   const story = host.textContent;
@@ -54,16 +76,14 @@ export function figureOutline(host: HTMLElement): HTMLElement | null {
   const hasOwnFallback = host.querySelector('img,svg') || (captions.length === 0 && story.trim());
   if (hasOwnFallback && !host.matches('[fragment],:has(pre)')) return null;
 
-  const length = Math.min(MAX_ROWS, Number(story.match(BROKERS)?.[1] ?? 3));
+  const brokers = Number(story.match(BROKERS)?.[1] ?? USUAL_ROWS);
+  const length = brokers > MAX_ROWS ? USUAL_ROWS : brokers;
   const rows = create('div', ...Array.from({ length }, () => create('i')));
   rows.className = 'rows';
-  const added = (all: Additions) =>
-    all.reduce((sum, [pattern, px]) => sum + px * (story.match(pattern)?.length ?? 0), 0);
   // *Share* knows the stage's heights. For a story that was written by hand, they are estimated.
-  const heights =
-    host.dataset.heights?.split(' ').map(Number) ?? STAGE.map((px) => px + length * ROW + added(TO_STAGE));
+  const heights = host.dataset.heights?.split(' ').map(Number) ?? estimatedHeights(story, length);
   for (const [index, px] of heights.entries()) rows.style.setProperty(`--h${index}`, `${px / 16}em`);
-  rows.style.marginBottom = `${(SLIDER + added(TO_CONTROLS)) / 16}em`;
+  rows.style.marginBottom = `${(SLIDER + added(story, TO_CONTROLS)) / 16}em`;
   // As in the figure, all captions share one cell, which is as tall as the longest.
   const texts = captions.map(([, headline, text]) => create('p', create('b', unquoted(headline)), ' ', unquoted(text)));
   // Its own shadow root keeps its style when the element gets the figure's. The slots show the fallback on paper.

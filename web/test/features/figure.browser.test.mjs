@@ -175,9 +175,21 @@ test('a sweep without a recording is computed by the engine, and `at` moves its 
   await page.close();
 });
 
-for (const width of [390, 740]) {
-  test(`a loading figure shows its first caption, not its source, at about its height: ${width} px`, async () => {
-    const { html } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
+const { html: madeFigure } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
+/** @param {string} cluster @param {number} partitions */
+const handWritten = (cluster, partitions) =>
+  `<highwater-playground controls="figure"><pre class="language-highwater">cluster ${cluster}
+topic t partitions=${partitions} replication-factor=3\nbegin\nsay a "Empty."\nproduce t A\nsettle\nsay b "Written."
+</pre></highwater-playground>`;
+
+for (const [name, html, width] of [
+  ['from Share', madeFigure, 390],
+  ['from Share', madeFigure, 740],
+  ['of eight brokers', handWritten('brokers=8', 6), 740],
+  ['of twelve brokers', handWritten('brokers=12', 1), 740],
+  ['with a quorum', handWritten('brokers=3 controllers=3', 1), 390],
+]) {
+  test(`a loading figure ${name} shows its first caption at about its height: ${width} px`, async () => {
     let release = () => {};
     const held = new Promise((resolve) => (release = () => resolve(null)));
     /** @param {Page} page */
