@@ -163,8 +163,9 @@ export class ShareDialog extends Modal {
         this.#figureEdits.run = (isFigure && this.#shared?.runId) || null;
         this.#choose({ isFigure });
       };
+      const isChosen = isFigure === this.#choices.isFigure;
       return html`<label class="share-check"><input type="radio" name="subject"
-        .checked=${isFigure === this.#choices.isFigure} @change=${choose} />${label}</label>`;
+        .checked=${isChosen} ?autofocus=${isChosen} @change=${choose} />${label}</label>`;
     };
     return html`<div class="share-subjects" role="radiogroup" aria-labelledby="share-title">
       ${option(false, labels.subjects.playground)}${option(true, labels.subjects.figure)}</div>`;
