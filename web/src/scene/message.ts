@@ -1,7 +1,7 @@
 // A message's symbol (glyph), label and position, and the state of the connection that it travels on. The position is a
 // pure function of the time, so seeking is exact. A message's part is its content for one partition.
 
-import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
+import type { Board, BrokerView, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
 import { USUAL_DELAY_MICROS } from '../model/playback/free_play';
 import { recordRange } from '../text/board';
 import { boardLabels } from '../text/labels/board';
@@ -62,7 +62,7 @@ export function glyphOf(message: MessageView, part: MessagePartView | null, isRe
 const fetchResponseGlyph = ({ idle }: MessageView, part: MessagePartView | null) => (idle || !part ? 'empty' : 'news');
 
 /** A short label for what a message says about one partition. Messages without a partition show their API name. */
-export function messageLabel(words: Words, { kind, api }: MessageView, part: MessagePartView | null): string {
+function messageLabel(words: Words, { kind, api }: MessageView, part: MessagePartView | null): string {
   const labels = boardLabels(words);
   const { error, records = 0, baseOffset = null, fetchOffset = null, highWatermark = null } = part ?? {};
   if (error) return error;
@@ -102,3 +102,7 @@ export function linkState(board: Pick<Board, 'links'>, a: string, b: string, pur
     .map(({ state }) => state);
   return (['cut', 'held', 'slow'] as const).find((state) => states.includes(state)) ?? null;
 }
+
+/** The fault, if any, of the connection on which a follower fetches from its leader. */
+export const fetchFault = (frame: Frame, follower: BrokerView, leader: BrokerView): LinkState | null =>
+  linkState({ links: faultyLinks(frame) }, leader.node, follower.node, 'fetch');

@@ -95,7 +95,12 @@ export function glow(rect: Rect, dx: number, dy = 0): Shape {
   return { part: 'glow', rect: inflate(rect, dx, dy), look: 'glow', corners: 'chip' };
 }
 
+/** A box with a text in the middle, such as a record or a count. */
+export function chip(part: string, rect: Rect, look: BoxLook, text: string, fontSize: number): Shape {
+  return { part, rect, look, text, fontSize, corners: 'chip', align: 'middle' };
+}
+
 /** A button with a label in the middle. `rest` has at least what it does. */
 export function button(part: string, rect: Rect, text: string, fontSize: number, rest: Partial<Shape>): Shape {
-  return { part, rect, text, fontSize, look: 'button', corners: 'cell', align: 'middle', isButton: true, ...rest };
+  return { ...chip(part, rect, 'button', text, fontSize), corners: 'cell', isButton: true, ...rest };
 }

@@ -67,6 +67,7 @@ export const boxLooks = {
   refused: { ...record, fill: 'card', stroke: 'error', colour: 'error' },
   fold: { fill: 'hatch', colour: 'quiet' },
   uncommittedFold: { fill: 'card', stroke: 'accent', strokeWidth: 1.5, colour: 'accent' },
+  atRiskFold: { fill: AT_RISK, colour: 'on-amber' },
   lostFold: { fill: 'error 14% card', stroke: 'error', colour: 'error' },
   divergingFold: { fill: 'card', stroke: 'warning', dashed: true, colour: 'warning' },
   hole: { strokeWidth: 2, stroke: 'warning', dashed: true, colour: 'warning', bold: true },

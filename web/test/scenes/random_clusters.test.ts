@@ -14,8 +14,9 @@ const DEFAULT_SEEDS = 20;
 const range = `${import.meta.env.HIGHWATER_CLUSTERS ?? DEFAULT_SEEDS}`.split('-').map(Number);
 const [first = 1, last = 1] = range.length === 1 ? [1, ...range] : range;
 
-/** Rare cases that every run includes. */
+/** Every run includes the seeds that have found a fault. */
 const RARE = {
+  foldAtRiskBesideStableOffset: 274,
   threeErrorsOnOneCard: 754,
   namedMemberOnNarrowCard: 1350,
   manyBrokersWithoutTopic: 1431,

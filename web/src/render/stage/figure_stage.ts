@@ -8,7 +8,7 @@ import { figureFontSize, type StageSize } from '../../scene/stage/layout';
 import type { Extension } from '../../scene/stage/plan';
 import { type StageScene, shapesInMotion, stagePlan } from '../../scene/stage/scene';
 import { adoptStyle, createElement } from '../nodes';
-import { measureIn, watchFonts } from './measure';
+import { measureIn, watchSize } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { STAGE_SCRIPTS } from './scripts';
 
@@ -26,12 +26,7 @@ export class FigureStage {
   readonly #root = createElement('div', 'st-stage', this.#fontSizeProbe, this.#stillParts, this.#movingParts);
   readonly #paintStill = painterOf(this.#stillParts);
   readonly #paintMoving = painterOf(this.#movingParts);
-  // Drawing may change the stage's height, which an observer must not do in its own callback.
-  readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(this.#resize));
-  readonly #stopWatchingFonts = watchFonts(() => {
-    this.#size = null;
-    this.#resize();
-  });
+  readonly #stopWatching: () => void;
   readonly #container: HTMLElement;
   readonly #scripts: FigureScripts;
   #reserved: readonly Frame[] = [];
@@ -56,11 +51,10 @@ export class FigureStage {
     this.#root.inert = true;
     container.append(this.#root);
     adoptStyle(this.#root, looksStyle());
-    for (const element of [container, this.#fontSizeProbe]) this.#resizeObserver.observe(element);
-    addEventListener('beforeprint', this.#resize);
+    this.#stopWatching = watchSize([container, this.#fontSizeProbe], this.#resize);
   }
 
-  /** Makes the stage as high as the highest of these frames needs. */
+  /** Makes the stage as tall as the tallest of these frames needs. */
   reserve(frames: readonly Frame[]): void {
     this.#reserved = frames;
     this.#size = null;
@@ -75,9 +69,7 @@ export class FigureStage {
   }
 
   destroy(): void {
-    removeEventListener('beforeprint', this.#resize);
-    this.#resizeObserver.disconnect();
-    this.#stopWatchingFonts();
+    this.#stopWatching();
     this.#root.remove();
     this.#frame = null;
   }
@@ -116,7 +108,8 @@ export class FigureStage {
     return { ...space, height, measure: measureIn(getComputedStyle(this.#root).fontFamily) };
   }
 
-  readonly #resize = (): void => {
+  readonly #resize = (hasNewFont: boolean): void => {
+    if (hasNewFont) this.#size = null;
     const { width, fontSize } = this.#measure();
     if (this.#frame === null || (width === this.#size?.width && fontSize === this.#size.fontSize)) return;
     this.reserve(this.#reserved);

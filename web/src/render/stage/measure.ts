@@ -1,4 +1,5 @@
-// Measures text in the page's font with a canvas, which needs no layout of the page.
+// Measures text in the page's font with a canvas, which needs no layout of the page, and reports when a stage has to
+// be measured again.
 
 import type { Measure } from '../../scene/typesetting';
 
@@ -13,14 +14,26 @@ const MAX_CACHED = 5000;
 
 const measures = new Map<string, Measure>();
 
-/** Calls `onLoaded` when a web font has arrived. Until then, text was measured in its fallback. */
-export function watchFonts(onLoaded: () => void): () => void {
-  const measureAgain = () => {
+/**
+ * Calls `onChange` when one of the elements may have a new size, or when a web font has arrived. Until then, text was
+ * measured in its fallback. Returns a function that stops watching.
+ */
+export function watchSize(elements: readonly Element[], onChange: (hasNewFont: boolean) => void): () => void {
+  const listeners = new AbortController();
+  // Drawing may change the stage's height, which an observer must not do in its own callback.
+  const observer = new ResizeObserver(() => requestAnimationFrame(() => onChange(false)));
+  for (const element of elements) observer.observe(element);
+  // Printing does not wait for the observer.
+  addEventListener('beforeprint', () => onChange(false), { signal: listeners.signal });
+  const onNewFont = () => {
     measures.clear();
-    onLoaded();
+    onChange(true);
   };
-  document.fonts.addEventListener('loadingdone', measureAgain);
-  return () => document.fonts.removeEventListener('loadingdone', measureAgain);
+  document.fonts.addEventListener('loadingdone', onNewFont, { signal: listeners.signal });
+  return () => {
+    observer.disconnect();
+    listeners.abort();
+  };
 }
 
 export function measureIn(fontFamily: string): Measure {

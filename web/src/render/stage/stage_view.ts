@@ -1,5 +1,11 @@
-// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene is rebuilt
-// when the size or anything but the time changes; otherwise only the messages move.
+// Draws the stage, which is the picture of the cluster, and keeps it in step with playback.
+//
+// `update` gets a frame: the engine's board at one moment, with the user's options. A composer (for logs, tapes or the
+// overview) turns the frame into a plan and then a scene of shapes, which the painter writes to the DOM. If only the
+// time has changed, the scene is kept, and only its moving parts are painted again.
+//
+// The view also tells the page's CSS how tall it wants to be, asks the engine for just the part of the board that it
+// draws (the viewport), and loads the scripts that only some frames need.
 
 import { render } from 'lit/html.js';
 import { atWidth, type Frame, isSamePicture } from '../../scene/frame';
@@ -11,7 +17,7 @@ import type { Words } from '../../text/words';
 import { handleInput, type PictureIntents } from '../input';
 import { isInteractive } from '../interaction';
 import { adoptStyle, createElement } from '../nodes';
-import { measureIn, watchFonts } from './measure';
+import { measureIn, watchSize } from './measure';
 import { looksStyle, painterOf } from './painter';
 import { StagePopover } from './popover';
 import { STAGE_SCRIPTS } from './scripts';
@@ -21,7 +27,7 @@ import { recordsPerLog, stageViewport } from './viewport';
 /** In px. A narrower stage offers a challenge's moves only in its menus, so that their own buttons stay in sight. */
 const MIN_WIDTH_FOR_MOVES = 560;
 
-/** `list` is a template below the stage, and `style` its style sheet. */
+/** A part of the stage that loads on demand. `list` is a template below the stage, and `style` its style sheet. */
 type Script = {
   extensions: readonly Extension[];
   composer?: Composer;
@@ -54,19 +60,13 @@ export class StageView {
   /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
-  // Drawing may change the stage's height, which an observer must not do in its own callback.
-  readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
-  /** Printing does not wait for the observer. */
-  readonly #beforePrint = () => this.#resize();
-  readonly #stopWatchingFonts = watchFonts(() => {
-    this.#availableSize = null;
-    this.#resize();
-  });
+  readonly #stopWatching = watchSize([this.#root, this.#fontSizeProbe], (hasNewFont) => this.#resize(hasNewFont));
   #availableSize: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
   #viewportJson = '';
+  /** How many of each log's newest records the viewport asks for. */
   #recordsPerLog = 1;
   /** Whether tooltips need records' values and messages' fields: the pointer or the focus has been on one. */
   #needsContents = false;
@@ -84,12 +84,8 @@ export class StageView {
     this.#root.addEventListener('pointerleave', () => {
       this.#needsContents &&= this.#root.matches(':focus-within');
     });
-    this.#redraw = handleInput(this.#root, intents, (popover, at) => {
-      this.#popover.show(popover, at);
-    });
+    this.#redraw = handleInput(this.#root, intents, (popover, at) => this.#popover.show(popover, at));
     this.#redrawOutside = handleInput(this.#listsOutside, intents);
-    for (const element of [this.#root, this.#fontSizeProbe]) this.#resizeObserver.observe(element);
-    addEventListener('beforeprint', this.#beforePrint);
   }
 
   update(frame: Frame): void {
@@ -143,9 +139,7 @@ export class StageView {
   }
 
   destroy(): void {
-    removeEventListener('beforeprint', this.#beforePrint);
-    this.#resizeObserver.disconnect();
-    this.#stopWatchingFonts();
+    this.#stopWatching();
     this.#root.remove();
     this.#frame = null;
   }
@@ -198,7 +192,8 @@ export class StageView {
     return fittingScene(composer, [plan, ...shorter], this.#availableSize);
   }
 
-  #resize(): void {
+  #resize(hasNewFont: boolean): void {
+    if (hasNewFont) this.#availableSize = null;
     const available = this.#measure();
     const isSameSize = JSON.stringify(available) === JSON.stringify(this.#availableSize);
     if (this.#frame === null || available.width === 0 || isSameSize) return;
@@ -209,6 +204,7 @@ export class StageView {
     this.#measure();
   }
 
+  /** Asks for the contents of records and messages once the pointer or the focus is on one. */
   readonly #onPointedAt = (event: Event): void => {
     const kind = event.composedPath().find(isInteractive)?.interaction.entity?.kind;
     if (this.#needsContents || this.#scene === null || (kind !== 'record' && kind !== 'message')) return;

@@ -2,7 +2,7 @@
 
 import type { BrokerView, PartitionView } from '../../engine/view';
 import type { Rect } from '../geometry';
-import { endpointsOf, faultyLinks, linkState } from '../message';
+import { endpointsOf, fetchFault } from '../message';
 import { type Route, roundedRoute, svgPath, trimRoute } from '../route';
 import type { Path } from '../shape';
 import { arrowPaths } from '../stage/arrows';
@@ -31,12 +31,7 @@ interface Way {
 }
 
 /** From each follower to the broker that it fetches from. */
-function fetchWays(
-  stage: StageWithArrows,
-  focus: PartitionView,
-  brokers: readonly DrawnBroker[],
-  placement: Placement,
-) {
+function fetchWays(stage: StageWithArrows, focus: PartitionView, brokers: DrawnBroker[], placement: Placement) {
   const { plan, layout } = stage;
   const titles = placement.racks.map(({ title }) => title);
   const drawn = (id: number | undefined) => brokers.find(({ broker }) => broker.id === id);
@@ -48,18 +43,13 @@ function fetchWays(
     const to = leader.broker.node;
     const end = ({ rect, focusTile }: DrawnBroker) => ({ card: rect, tile: focusTile });
     const route = fetchRoute(end(follower), end(leader), placement.street, titles);
-    const fault = linkState({ links: faultyLinks(plan.frame) }, to, from, 'fetch');
+    const fault = fetchFault(plan.frame, follower.broker, leader.broker);
     const look = leader.broker.state === 'down' ? 'faultyWire' : 'fetchWire';
     // The symbol of a fault stands near the follower that it concerns, because arrows share their last stretch.
     const at = Math.min(0.5, (FAULT_DISTANCE * layout.em) / (route.lengths.at(-1) || 1));
-    const target: Path = {
-      d: svgPath(route),
-      look: 'target',
-      interaction: { entity: { kind: 'connection', from, to } },
-    };
-    return [
-      { requesters: [from], responder: to, route, paths: [...arrowPaths(route, look, layout.em, fault, at), target] },
-    ];
+    const paths = arrowPaths(route, look, layout.em, fault, at);
+    paths.push({ d: svgPath(route), look: 'target', interaction: { entity: { kind: 'connection', from, to } } });
+    return [{ requesters: [from], responder: to, route, paths }];
   });
 }
 
@@ -84,7 +74,7 @@ function clientWays({ cards, layout }: StageWithArrows, brokers: readonly DrawnB
 export function focusArrows(
   stage: StageWithArrows,
   focus: PartitionView | undefined,
-  brokers: readonly DrawnBroker[],
+  brokers: DrawnBroker[],
   placement: Placement,
 ): { paths: Path[]; sprites: Sprite[] } {
   if (focus === undefined) return { paths: [], sprites: [] };
@@ -104,13 +94,8 @@ export function focusArrows(
     // Along the stage's edge it would be cut off.
     if (!way || !isAboutFocus || way.route.points.some(({ x }) => x < layout.corridor / 2)) return [];
     // It keeps clear of the tiles and names at the ends.
-    return spriteOf(
-      stage,
-      message,
-      part,
-      { route: trimRoute(way.route, layout.corridor / 2, layout.corridor / 2) },
-      false,
-    );
+    const route = trimRoute(way.route, layout.corridor / 2, layout.corridor / 2);
+    return spriteOf(stage, message, part, { route }, false);
   });
   return { paths: ways.flatMap(({ paths }) => paths), sprites };
 }

@@ -7,7 +7,7 @@ import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
-import { bottom, inflate, type Rect, right, sum } from '../geometry';
+import { bottom, inflate, middle, type Rect, right, sum } from '../geometry';
 import { MIN_TARGET, type Shape } from '../shape';
 import { describedBroker, shownNotes } from '../stage/described';
 import { diskShape, disksOf, insideDisk, isOnDisk } from '../stage/disks';
@@ -43,9 +43,9 @@ const DISK_LABEL_WIDTH = 5.6;
 const GAP = 0.3;
 /** Below the name on a tight card, so that the dot on a tile's corner stays clear of the letters. */
 const TIGHT_GAP = 0.1;
-/** A lower card has tighter corners. */
+/** A shorter card has tighter corners. */
 const MIN_HEIGHT_FOR_ROUND_CORNERS = 4;
-/** In lines of the name: a higher header has a second line. */
+/** In lines of the name: a taller header has a second line. */
 const ONE_LINE_HEADER = 1.5;
 
 /** The parts of a card. Only one with trouble to tell of keeps a line for that. */
@@ -65,12 +65,7 @@ function divideCard({ broker, rect }: PlacedBroker, plan: StagePlan, { em, small
   if (inner.height < line + TIGHT_GAP * em + MIN_TARGET) {
     const header = { ...inner, width: Math.min(inner.width, ID_WIDTH * em) };
     const height = Math.max(MIN_TARGET, inner.height);
-    const tiles = {
-      x: right(header),
-      y: rect.y + (rect.height - height) / 2,
-      width: inner.width - header.width,
-      height,
-    };
+    const tiles = { x: right(header), y: middle(rect).y - height / 2, width: inner.width - header.width, height };
     return { header, button, tiles, fontSize, line: header.height };
   }
   const hasSecondLine = inner.height >= 2 * line + 2 * MIN_TARGET && troubleNotes(plan, broker).length > 0;
@@ -111,10 +106,10 @@ export function shelvesOf({ broker, rect, tiles, replicaCount }: BrokerContent, 
     const own = tiles.filter(({ replica }) => isOnDisk(replica, notes));
     // Only the engine knows of the replicas on other pages.
     const count = replicaCount > tiles.length ? Math.max(own.length, notes.replicas ?? replicaCount) : own.length;
-    // In a low box the label stands beside the tiles.
-    const isLow = inside.height < line + gap + MIN_TARGET;
-    const label = isLow ? { ...inside, width: DISK_LABEL_WIDTH * em } : { ...inside, height: line };
-    const box = isLow
+    // In a short box the label stands beside the tiles.
+    const isShort = inside.height < line + gap + MIN_TARGET;
+    const label = isShort ? { ...inside, width: DISK_LABEL_WIDTH * em } : { ...inside, height: line };
+    const box = isShort
       ? { ...inside, x: right(label) + gap, width: inside.width - label.width - gap }
       : { ...inside, y: bottom(label) + gap / 2, height: inside.height - line - gap };
     return { tiles: own, replicaCount: count, box, disk: { notes, rect, label } };
@@ -135,17 +130,11 @@ export const fitsAll = (shelf: Shelf, format: TileFormat): boolean =>
   slotsIn(shelf.box, format, slotsWanted(shelf)).length === slotsWanted(shelf);
 
 /** The tiles that get a place, in their order, and the place for the number of the others. */
-function placeTiles(
-  frame: Frame,
-  shelf: Shelf,
-  format: TileFormat,
-  focus: string | undefined,
-  hasRoomBesideName: boolean,
-) {
+function placeTiles(frame: Frame, shelf: Shelf, format: TileFormat, focus: string | undefined, isCountBeside: boolean) {
   const { tiles, replicaCount, box } = shelf;
   const slots = slotsIn(box, format, slotsWanted(shelf));
   // The number takes the last slot only if it cannot stand beside the name.
-  const count = replicaCount <= slots.length || hasRoomBesideName ? slots.length : Math.max(0, slots.length - 1);
+  const count = replicaCount <= slots.length || isCountBeside ? slots.length : Math.max(0, slots.length - 1);
   const ranked = tilesByImportance(frame, tiles, focus);
   const kept = new Set(ranked.slice(0, count));
   const inOrder = tiles.filter((tile) => kept.has(tile));
@@ -155,7 +144,7 @@ function placeTiles(
   if (focusIndex >= 0 && focusIndex < lastLine) inOrder.splice(lastLine, 0, ...inOrder.splice(focusIndex, 1));
   const placed = inOrder.map((tile, index) => ({ tile, rect: slots[index] as Rect }));
   // A box that is too small for a tile may still hold the number.
-  const moreSlot = slots.length === 0 && !hasRoomBesideName && box.width >= MIN_TARGET ? box : slots[placed.length];
+  const moreSlot = slots.length === 0 && !isCountBeside && box.width >= MIN_TARGET ? box : slots[placed.length];
   return { placed, omitted: replicaCount - placed.length, firstOmitted: ranked[count]?.partition.name, moreSlot };
 }
 
@@ -220,13 +209,9 @@ export function brokerShapes(
   const holdsFocus = content.tiles.some(({ partition }) => partition.name === focus);
   const isLit = isHighlighted(frame, broker.node) || (holdsFocus && focusTile === undefined);
   const runningLook = isLit ? 'litCard' : 'card';
+  const corners = rect.height > MIN_HEIGHT_FOR_ROUND_CORNERS * em ? 'card' : 'chip';
   const children: Shape[] = [
-    {
-      part: 'card',
-      rect,
-      look: isDown ? 'downCard' : runningLook,
-      corners: rect.height > MIN_HEIGHT_FOR_ROUND_CORNERS * em ? 'card' : 'chip',
-    },
+    { part: 'card', rect, look: isDown ? 'downCard' : runningLook, corners },
     title,
     ...setNotes.shapes,
     ...(button ? commandButtons(words, broker.controls, broker.node, button, type) : []),

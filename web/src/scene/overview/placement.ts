@@ -28,7 +28,7 @@ export interface Placement {
 }
 
 const CARD = { minWidth: 2.7, minHeight: 1.8, maxHeight: 17, aspect: 1.5 };
-/** Cards that would be lower than this get narrow streets. */
+/** Cards that would be shorter than this get narrow streets. */
 const MIN_ROOMY_HEIGHT = 4.6;
 const NARROW_STREET = 0.45;
 const RACK = { title: 1.8, titleTop: 0.15, gap: 0.5, minWidth: 5.5 };

@@ -50,8 +50,8 @@ function withRows(plan: StagePlan, count: number): StagePlan {
 /** The brokers get all the height that the heading and the cards below leave. */
 function layoutOf(size: StageSize, plan: StagePlan): StageLayout {
   // With fewer rows than fit, the cards below would take the spare height.
-  const isHigh = heightsFor(size, withRows(plan, ROWS.preferred)).minimum <= size.height;
-  const layout = stageLayout(size, withRows(plan, isHigh ? ROWS.preferred : ROWS.minimum));
+  const isTall = heightsFor(size, withRows(plan, ROWS.preferred)).minimum <= size.height;
+  const layout = stageLayout(size, withRows(plan, isTall ? ROWS.preferred : ROWS.minimum));
   const { body, heading, height, em } = layout;
   const below = layout.format === 'wide' ? [] : layout.cardAreas.filter(({ rect }) => rect.y > body.y);
   const slack = height - Math.max(0, ...below.map(({ rect }) => bottom(rect)));
@@ -103,7 +103,7 @@ function rackShape({ name, rect, title }: PlacedRack, brokers: Shape[], plan: St
 /** The stage's own buttons, and the notes in the room that those leave. */
 function headingShapes(notes: Note[], plan: StagePlan, layout: StageLayout): Shape[] {
   const { heading, em } = layout;
-  const controls = headingControls(plan, layout).filter(({ part }) => part !== 'more' && part !== 'elapsed');
+  const controls = headingControls(plan, layout).filter(({ part }) => part !== 'more');
   const inside = controls.map(({ rect }) => rect).filter((rect) => rect.x < right(heading));
   const isLeft = (rect: Rect) => rect.x < heading.x + em;
   const x = Math.max(

@@ -6,7 +6,7 @@ import { overviewLabels } from '../../text/labels/overview';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right, sum } from '../geometry';
 import { byImportance, importanceOfPartition } from '../importance';
-import { button, FOCUSABLE, type Shape } from '../shape';
+import { button, chip, FOCUSABLE, type Shape } from '../shape';
 import { flow } from '../stage/notes';
 import { fitsIn, shorten, type Type } from '../typesetting';
 import { healthOf, isStalled, summaryNotes, troubleLabel } from './summary';
@@ -68,14 +68,8 @@ function chipShapes(frame: Frame, open: readonly string[], area: Rect, type: Typ
       const isOpen = open.includes(name);
       const tooltip = [name, troubleLabel(words, partition)].filter(Boolean).join(': ');
       return {
-        part: 'tab',
+        ...chip('tab', rect, isOpen ? 'inSync' : CHIP_LOOKS[healthOf(partition)], text, small),
         key: name,
-        rect,
-        look: isOpen ? 'inSync' : CHIP_LOOKS[healthOf(partition)],
-        corners: 'chip',
-        text,
-        fontSize: small,
-        align: 'middle',
         attributes: { ...FOCUSABLE, 'aria-label': tooltip, 'aria-pressed': `${isOpen}`, 'data-partition': name },
         interaction: { ...opening(name), entity: { kind: 'partition', name }, tooltip },
       };
@@ -90,12 +84,8 @@ export function stripShapes(frame: Frame, open: readonly string[], width: number
   const { words, board } = frame;
   const { em, small, measure } = type;
   const text = overviewLabels(words).wholeCluster;
-  const back = {
-    x: 0,
-    y: 0,
-    width: hasButton ? measure(text, small, true) + BUTTON_PADDING * em : 0,
-    height: STRIP_HEIGHT,
-  };
+  const backWidth = hasButton ? measure(text, small, true) + BUTTON_PADDING * em : 0;
+  const back = { x: 0, y: 0, width: backWidth, height: STRIP_HEIGHT };
   const x = hasButton ? right(back) + GAP * em : 0;
   const hasChips = width >= MIN_WIDTH_FOR_CHIPS * em;
   const summaryWidth = hasChips

@@ -10,7 +10,7 @@ import type { BoxLook } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { bottom, inflate, type Rect, right } from '../geometry';
 import { byImportance, importanceOfPartition } from '../importance';
-import { FOCUSABLE, type Interaction, MIN_TARGET, type Shape } from '../shape';
+import { chip, FOCUSABLE, type Interaction, MIN_TARGET, type Shape } from '../shape';
 import type { Type } from '../typesetting';
 import { healthOf, isStalled, troubleLabel } from './summary';
 
@@ -145,6 +145,7 @@ export function describeTile(words: Words, { partition, replica }: Tile): string
 
 export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFormat, type: Type): Shape[] {
   const { partition, replica } = tile;
+  const { name } = partition;
   const { em, small } = type;
   const { look, symbol } = appearanceOf(tile);
   const label = format.label(partition);
@@ -153,62 +154,34 @@ export function tileShapes(words: Words, tile: Tile, rect: Rect, format: TileFor
   const text = isLarge ? `${label}\n${symbol || ' '}` : label + (format.kind === 'bare' ? '' : symbol);
   const description = describeTile(words, tile);
   const shape: Shape = {
-    part: 'tile',
-    key: partition.name,
-    rect,
-    look,
+    ...chip('tile', rect, look, text, isLarge ? em : small),
+    key: name,
     corners: isLarge ? 'cell' : 'chip',
-    text,
-    fontSize: isLarge ? em : small,
-    align: 'middle',
-    attributes: {
-      ...FOCUSABLE,
-      'aria-label': description,
-      'data-partition': partition.name,
-      'data-role': replica.role,
-    },
-    interaction: {
-      ...opening(partition.name),
-      entity: { kind: 'partition', name: partition.name },
-      tooltip: description,
-    },
+    attributes: { ...FOCUSABLE, 'aria-label': description, 'data-partition': name, 'data-role': replica.role },
+    interaction: { ...opening(name), entity: { kind: 'partition', name }, tooltip: description },
   };
   // Without its symbol, a tile's trouble would show by colour alone.
   const isMarked =
     replica.standing === 'leads' ? healthOf(partition) !== 'healthy' : format.kind === 'bare' && look === 'lost';
   const size = MARK.size * em;
-  const mark = {
-    x: right(rect) - size + MARK.overhang * em,
-    y: rect.y - MARK.overhang * em,
-    width: size,
-    height: size,
-  };
+  const overhang = MARK.overhang * em;
+  const mark = { x: right(rect) - size + overhang, y: rect.y - overhang, width: size, height: size };
   return isMarked ? [shape, { part: 'badge', rect: mark, look: 'troubleMark', corners: 'round' }] : [shape];
 }
 
 /** Marks the tiles of the partition in focus. */
-export const focusRing = (rect: Rect): Shape => ({
-  part: 'ring',
-  rect: inflate(rect, 3),
-  look: 'ring',
-  corners: 'cell',
-});
+export function focusRing(tile: Rect): Shape {
+  return { part: 'ring', rect: inflate(tile, 3), look: 'ring', corners: 'cell' };
+}
 
 /** Counts the tiles that are left out. A press opens the first of them, unless all are on other pages. */
 export function moreShape(words: Words, count: number, first: string | undefined, rect: Rect, type: Type): Shape {
   const text = `+${count}`;
   const title = overviewLabels(words).morePartitions({ count });
   const attributes = { title, 'data-omitted': count };
-  const shape: Shape = {
-    part: 'more-tiles',
-    // Without any tile beside it, it may have a digit more than its slot was made for.
-    rect: { ...rect, width: Math.max(rect.width, type.measure(text, type.small)) },
-    text,
-    fontSize: type.small,
-    look: 'quiet',
-    align: 'middle',
-    attributes,
-  };
+  // Without any tile beside it, it may have a digit more than its slot was made for.
+  const width = Math.max(rect.width, type.measure(text, type.small));
+  const shape = { ...chip('more-tiles', { ...rect, width }, 'quiet', text, type.small), attributes };
   if (first === undefined) return shape;
   const asButton = { ...attributes, ...FOCUSABLE, 'aria-label': `${text}: ${title}` };
   return { ...shape, attributes: asButton, interaction: opening(first) };

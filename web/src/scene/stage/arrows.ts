@@ -9,7 +9,7 @@ import { processName } from '../../text/process_name';
 import type { Words } from '../../text/words';
 import type { PathLook } from '../../tokens/looks';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
-import { faultyLinks, linkState } from '../message';
+import { fetchFault } from '../message';
 import { pointAlong, type Route, roundedRoute, routeVia, svgPath } from '../route';
 import { FOCUSABLE, type Interaction, type Path, type Shape } from '../shape';
 import { arrowHead, circle, linkSymbol } from '../symbols';
@@ -41,10 +41,9 @@ export function slotOf({ plan, partition, replica, grid, row }: Panel): Rect {
 
 /** The requests that this replica's broker holds for a later answer. */
 export function parkedAt({ plan, partition, broker }: Panel, kind: 'fetch' | 'produce') {
-  const { words } = plan.frame;
+  const { words, board } = plan.frame;
   const labels = boardLabels(words);
-  const { frame } = plan;
-  return frame.board.parked.flatMap((parked) => {
+  return board.parked.flatMap((parked) => {
     const part = parked.parts.find((part) => part.partition === partition.name);
     if (!part || part.abandoned || parked.broker !== broker.id || parked.kind !== kind) return [];
     const what = labels.parkedRequest({ kind, offset: part.offset });
@@ -60,7 +59,7 @@ export function arrowsOf(panels: readonly Panel[]): Arrow[] {
     const fetch = isLayerDrawn(plan.frame, 'fetches') && grid.trunkX !== null ? described.fetch : undefined;
     const leader = panels.find((panel) => panel.grid === grid && panel.broker.id === fetch?.source);
     if (!fetch || leader === undefined || leader === follower || leader.replica.role === 'offline') return [];
-    const fault = linkState({ links: faultyLinks(plan.frame) }, leader.broker.node, broker.node, 'fetch');
+    const fault = fetchFault(plan.frame, broker, leader.broker);
     return [{ ...fetch, follower, leader, fault, ...routesBetween(follower, leader) }];
   });
 }
@@ -104,7 +103,7 @@ export function connectionInteraction(
   const entity = { kind: 'connection', from: follower.node, to: leader.node } as const;
   const lines = frame.board.freePlay?.links.find((link) => link.follower === follower.id && link.leader === leader.id);
   if (lines === undefined || !hasButtons) return { entity };
-  const fault = linkState({ links: faultyLinks(frame) }, leader.node, follower.node, 'fetch');
+  const fault = fetchFault(frame, follower, leader);
   const verbs = (['heal', 'slow', 'cut'] as const).filter((verb) =>
     verb === 'heal' ? fault !== null : fault !== verb && fault !== 'cut',
   );
@@ -165,16 +164,12 @@ export function slotShapes(words: Words, arrows: readonly Arrow[], panels: reado
     return { rect, look, corners: cornersOf(slot, panel.layout) } as const;
   };
   const ofFollowers = arrows.map((arrow): Shape => {
-    const { follower, leader, offset, phase, fault } = arrow;
+    const { follower, leader, offset, phase } = arrow;
     const connection = connectionName(words, follower.broker, leader.broker);
     const label = `${stageLabels(words).fetch({ offset })[0]}: ${connection}`;
-    const attributes = { ...FOCUSABLE, 'aria-label': label, 'data-phase': phase, 'data-link': fault };
-    return {
-      part: 'fetch',
-      ...slotStyle(follower),
-      attributes,
-      interaction: { ...interactionOf(arrow), tooltip: label },
-    };
+    const attributes = { ...FOCUSABLE, 'aria-label': label, 'data-phase': phase };
+    const interaction = { ...interactionOf(arrow), tooltip: label };
+    return { part: 'fetch', ...slotStyle(follower), attributes, interaction };
   });
   const hasSlot = (panel: Panel) =>
     arrows.some(({ leader }) => leader === panel) ||

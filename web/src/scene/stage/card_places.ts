@@ -1,4 +1,9 @@
-// Places the cards of clients, groups and the controller: in the columns beside the brokers, or in lines below them.
+// Gives each card its rectangle. A card is the box of a client, a group or the controller. layout.ts has reserved areas
+// for them: a column on each side of the brokers on a wide stage, and otherwise lines below the brokers.
+//
+// The cards of a line share its width (`spread`). Those of a column share its height by their importance (`stack`). In
+// a column that is too short, a card first becomes slim, which leaves its title and a few notes, and then it is hidden
+// and counted. This file also places the send form and the tally within the producer's card. cards.ts draws the cards.
 
 import { stageLabels } from '../../text/labels/stage';
 import { LINE_HEIGHT } from '../../tokens/looks';
@@ -14,8 +19,12 @@ import { tallyHeight, tallyNotes } from './tally';
 export type PlacedCard = PlacedStage['cards'][number];
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
 
-/** In em. `form` is the height of the send button with the three choices of acks below it. */
+/**
+ * In em. `padding` is for a card beside the brokers, and `paddingBelow` for one below them. `title` is a font size,
+ * `isr` the height of the ISR's line, `form` that of the send button with the choices of acks, and `more` that of "…".
+ */
 export const CARD_SIZE = { padding: 0.9, paddingBelow: 0.5, title: 1.12, isr: 2.2, form: 12.2, more: 1.9 };
+/** In em: the title's line beside and below the brokers, and the gap after the title. */
 const TITLE = { height: 2.1, heightBelow: 1.4, gap: 0.7 };
 /** The padding above and below, as a share of that at the sides. */
 const VERTICAL_PADDING = 0.7;
@@ -23,13 +32,16 @@ const VERTICAL_PADDING = 0.7;
 const MAX_NOTES_HEIGHT = 60;
 /** In lines of text: the count of omitted notes, with the gap above it. */
 const COUNT_LINES = 1.3;
-/** A controller of a quorum stands beside a broker's row if the row is tall enough. */
+/** In em. A voter is a controller of a quorum. Each is level with a broker's row if that is at least `minRow` tall. */
 const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
+/** In em. */
 const TALLY_GAP = 0.3;
-/** In multiples of the small font size. */
+/** A phone can't show more rows than this together with both the send form and the tally. */
+const MAX_ROWS_WITH_FORM_FIRST = 3;
+/** The height of a record's chip in a card's notes, in multiples of the small font size. */
 const CHIP_SIZE = { beside: 1.85, below: 1.4 };
 
-export const paddingOf = ({ format, em }: StageLayout): number =>
+const paddingOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? CARD_SIZE.padding : CARD_SIZE.paddingBelow) * em;
 export const titleHeightOf = ({ format, em }: StageLayout): number =>
   (format === 'wide' ? TITLE.height : TITLE.heightBelow) * em;
@@ -43,12 +55,12 @@ const notesHeight = (notes: readonly Note[], width: number, layout: StageLayout)
   flow(notes, { x: 0, y: 0, width, height: MAX_NOTES_HEIGHT * layout.em }, layout, flowOptionsOf(layout)).height;
 const buttonsHeight = ({ buttons }: Card, em: number) => (buttons?.length ? buttonHeight(em) + BUTTON_GAP * em : 0);
 
-/** A slim card is set like one below the brokers. */
+/** A slim card has the smaller padding and title of a card below the brokers. */
 export const slimLayout = (layout: StageLayout): StageLayout => ({ ...layout, format: 'medium' });
 const slimHeight = (layout: StageLayout) =>
   titleHeightOf(slimLayout(layout)) + 2 * VERTICAL_PADDING * paddingOf(slimLayout(layout));
 
-/** The heights of a card beside the brokers: with only what it must have, and with everything. */
+/** The heights of a card beside the brokers: `min` with its controls and pinned notes, and `wanted` with all. */
 function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan, layout: StageLayout) {
   const { em, small } = layout;
   const line = LINE_HEIGHT * small;
@@ -69,7 +81,7 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   return { min, wanted: Math.max(min, fixed + all + tally + members.wanted) };
 }
 
-/** The two forms of a card beside the brokers, each with its heights. One with a form or an error is never slim. */
+/** A card's slim and full form, each with its heights. A card with the send button or an error is never slim. */
 function formsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout) {
   const full = { card, ...heightsBeside(card, column, plan, layout) };
   if (card.sendsTo !== undefined || card.notes.some(({ isError }) => isError)) return [full, full];
@@ -78,11 +90,12 @@ function formsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout)
   const min = slimHeight(layout);
   const notes = [...slim.notes, ...(card.tally ? tallyNotes(plan.frame.words, card.tally) : [])];
   const heightOf = (some: Note[]) => min + notesHeight(some, innerRect(column, dense).width, dense);
-  // A member that matters is the reason why its group is shown.
+  // A slim group keeps its most important members, because they are the reason why it is shown.
   const ofMembers = slim.notes.filter(({ part, isAttached }) => part === 'member' || isAttached);
   return [{ card: { ...slim, isSlim: true }, min: heightOf(ofMembers), wanted: heightOf(notes) }, full];
 }
 
+/** The controllers of a quorum share their column equally, and none is ever hidden. */
 function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layout: StageLayout): CardWithRect[] {
   const { em, rows, body, rowGap } = layout;
   const step =
@@ -98,7 +111,7 @@ function stackVoters(cards: readonly Card[], column: Rect, plan: StagePlan, layo
 export const controllerLast = (cards: readonly Card[]): Card[] =>
   cards.toSorted((a, b) => Number(a.kind === 'controller') - Number(b.kind === 'controller'));
 
-/** Stacks the cards by their importance into a column. The last one reaches down as far as the rows. */
+/** Stacks cards into a column, and returns those that don't fit. The last card reaches down as far as the rows. */
 function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: StageLayout) {
   if (cards[0]?.isVoter) return { placed: stackVoters(cards, whole, plan, layout), omitted: [] };
   const gap = layout.rowGap;
@@ -137,7 +150,7 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
   const placed = sizes.map(({ card }, index): CardWithRect => {
     const height = heights[index] ?? 0;
     const below = sum(heights.slice(index + 1).map((other) => other + gap));
-    // A card ends level with a row if it can, so that the picture keeps to its lines.
+    // A card ends level with a row if it can, so that the edges line up.
     const ends = layout.rows.map(bottom).filter((end) => end >= y + height - 1 && end + below <= lastRowEnd + 1);
     const isLast = index === heights.length - 1;
     const end = (isLast && card.kind !== 'controller' ? ends.at(-1) : ends[0]) ?? y + height;
@@ -148,7 +161,7 @@ function stack(cards: readonly Card[], whole: Rect, plan: StagePlan, layout: Sta
   return { placed, omitted };
 }
 
-/** A line of cards below the brokers. */
+/** Divides a line below the brokers among its cards, by their `widthShare`. */
 function spread(cards: readonly Card[], line: Rect, em: number): CardWithRect[] {
   const gap = CARD_GAP * em;
   const unit = (line.width + gap) / sum(cards.map(widthShare));
@@ -160,7 +173,7 @@ function spread(cards: readonly Card[], line: Rect, em: number): CardWithRect[] 
   });
 }
 
-/** A group's own notes get what its members' names leave, and at least one line. */
+/** Places a group's members in its card. Its own notes get the height that they leave, and at least one line. */
 function withMembers(card: CardWithRect, { frame: { words } }: StagePlan, layout: StageLayout): PlacedCard {
   const { members: all = [] } = card;
   const inner = innerRect(card.rect, layout);
@@ -176,7 +189,7 @@ function withMembers(card: CardWithRect, { frame: { words } }: StagePlan, layout
   return { ...card, members, omittedMembers, membersTop: y };
 }
 
-/** The words of a process's messages are notes on its card. */
+/** Adds a note to a card for each message that its process has sent, such as "→ broker 1: registered". */
 function withSpeech(card: Card, speechOf: PlacedStage['speechOf']): Card {
   if (card.members === undefined)
     return { ...card, notes: [...card.notes, ...card.nodes.flatMap((node) => speechOf(node))] };
@@ -184,7 +197,7 @@ function withSpeech(card: Card, speechOf: PlacedStage['speechOf']): Card {
   return { ...card, members };
 }
 
-/** A title that would be cut gives up its detail to the notes. That takes one line, or else the rest of the title's. */
+/** If a title such as "producer → orders-0" is too wide, its second part becomes the card's first note. */
 function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Card {
   const available = width - 2 * paddingOf(layout) - (card.popover ? CARD_SIZE.more * layout.em + 2 : 0);
   if (card.shortTitle === undefined || layout.measure(card.title, layout.small, true) < available) return card;
@@ -196,7 +209,7 @@ function withTitleThatFits(card: Card, { width }: Rect, layout: StageLayout): Ca
   return { ...card, title, notes: [note, ...card.notes] };
 }
 
-/** Where the rows leave no margin for its arrow, a consumer that the caption is about names its broker. */
+/** If there is no margin for a consumer's arrow, and the caption is about it, a note names the broker it reads. */
 function withSource(card: Card, { frame }: StagePlan, { body, columns }: StageLayout): Card {
   const { kind, isLit, broker, notes } = card;
   if (kind !== 'consumer' || !isLit || typeof broker !== 'number' || body.x > 0 || columns.length < 2) return card;
@@ -223,37 +236,35 @@ export function placeCards(plan: StagePlan, layout: StageLayout, speechOf: Place
   };
 }
 
-/** Where the page puts the send button. Below the brokers the choices of acks stand side by side. */
-export function formRect({ rect }: PlacedCard, layout: StageLayout): Rect {
-  const { em, format } = layout;
-  const inner = inflate(rect, -paddingOf(layout));
-  if (format === 'wide')
-    return {
-      ...inner,
-      y: innerRect(rect, layout).y + titleHeightOf(layout),
-      height: (CARD_SIZE.form - BUTTON_GAP) * em,
-    };
-  const height = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) - BUTTON_GAP * em;
-  return { ...inner, height };
-}
-
 /**
- * Where a pinned tally stands, and the rest of the card, for its title and notes. Below the brokers the form and the
- * tally come first, so that a phone shows them together with the rows.
+ * Divides a card among the send form, a pinned tally, and the `rest`, which has the title and the notes. Beside the
+ * brokers the form follows the title, and the tally is last. Below them the form and the tally come first, so that a
+ * phone shows them together with the rows.
  */
-export function divideCard(card: PlacedCard, layout: StageLayout) {
-  const { rect, tally, sendsTo } = card;
+export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLayout) {
+  const { em, format, rows } = layout;
   const inner = innerRect(rect, layout);
-  const gap = TALLY_GAP * layout.em;
-  const height = tally?.isPinned ? tallyHeight(tally) * layout.em + gap : 0;
-  if (sendsTo === undefined || layout.format === 'wide')
-    return { rest: { ...rect, height: rect.height - height }, tallyAt: { ...inner, y: bottom(inner) - height + gap } };
-  const y = bottom(formRect(card, layout));
-  return { rest: { ...rect, y: y + height, height: bottom(rect) - y - height }, tallyAt: { ...inner, y: y + gap } };
+  const padded = inflate(rect, -paddingOf(layout));
+  const gap = TALLY_GAP * em;
+  const ofTally = tally?.isPinned ? tallyHeight(tally) * em + gap : 0;
+  if (sendsTo === undefined || format === 'wide')
+    return {
+      formAt: { ...padded, y: inner.y + titleHeightOf(layout), height: (CARD_SIZE.form - BUTTON_GAP) * em },
+      tallyAt: { ...inner, y: bottom(inner) - ofTally + gap },
+      rest: { ...rect, height: rect.height - ofTally },
+    };
+  const ofForm = formLines(rect.width / em + CARD_GAP) * (buttonHeight(em) + BUTTON_GAP * em) - BUTTON_GAP * em;
+  const isFormFirst = rows.length <= MAX_ROWS_WITH_FORM_FIRST;
+  const end = padded.y + ofForm + ofTally;
+  return {
+    formAt: { ...padded, y: padded.y + (isFormFirst ? 0 : ofTally), height: ofForm },
+    tallyAt: { ...inner, y: padded.y + (isFormFirst ? ofForm + gap : 0) },
+    rest: { ...rect, y: end, height: bottom(rect) - end },
+  };
 }
 
 /** The place of the send button, and the partition that it sends to. Null if no card has the button. */
 export function formOf({ cards, layout }: Pick<PlacedStage, 'cards' | 'layout'>) {
   const sender = cards.find(({ sendsTo }) => sendsTo !== undefined);
-  return sender?.sendsTo === undefined ? null : { rect: formRect(sender, layout), partition: sender.sendsTo };
+  return sender?.sendsTo === undefined ? null : { rect: divideCard(sender, layout).formAt, partition: sender.sendsTo };
 }

@@ -14,7 +14,6 @@ import {
   CARD_SIZE,
   divideCard,
   flowOptionsOf,
-  formRect,
   innerRect,
   type PlacedCard,
   slimLayout,
@@ -116,7 +115,7 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   const { em, small, format } = layout;
   const { kind, nodes, rect, isrOf, members, omittedMembers, membersTop } = card;
   const isWide = format === 'wide';
-  const { rest, tallyAt } = divideCard(card, layout);
+  const { formAt, tallyAt, rest } = divideCard(card, layout);
   const inner = innerRect(rest, layout);
   const title = titleShapes({ ...card, rect: rest }, frame, layout);
   // Below the brokers height is scarce, so the first notes follow the title.
@@ -128,7 +127,7 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   // The notes get what the form, the buttons, the members and the ISR leave.
   let top = bottom(title.free);
   let end = bottom(inner);
-  if (card.sendsTo !== undefined && isWide) top = bottom(formRect(card, layout)) + GAP.belowForm * em;
+  if (card.sendsTo !== undefined && isWide) top = bottom(formAt) + GAP.belowForm * em;
   if (card.buttons?.length) end -= buttonHeight(em);
   const buttons = buttonShapes(card, { ...inner, y: end, height: buttonHeight(em) }, layout);
   if (card.buttons?.length && isWide) end -= BUTTON_GAP * em;
@@ -145,11 +144,8 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
     ...members.map((member) => memberShape(words, member, layout)),
   ];
   if (card.tally?.isPinned) {
-    const free = {
-      ...area,
-      y: top + body.height,
-      height: area.height - body.height - (isWide ? GAP.belowForm * em : 0),
-    };
+    const height = area.height - body.height - (isWide ? GAP.belowForm * em : 0);
+    const free = { ...area, y: top + body.height, height };
     children.push(...scaleShapes(frame, free, layout), tallyShape(words, card.tally, tallyAt, layout));
   }
   if (omittedMembers.length > 0) {
@@ -176,11 +172,8 @@ function omittedCardShapes({ plan, layout, omittedCards }: PlacedStage): Shape[]
     }));
     const label = `${text}: ${cards.map(({ title }) => title).join(', ')}`;
     const attributes = { 'aria-label': label, 'aria-haspopup': 'dialog', 'data-omitted': cards.length };
-    return button('omitted', rect, text, layout.small, {
-      look: 'accent',
-      attributes,
-      interaction: { popover: { label, actions } },
-    });
+    const interaction = { popover: { label, actions } };
+    return button('omitted', rect, text, layout.small, { look: 'accent', attributes, interaction });
   });
 }
 
@@ -211,10 +204,8 @@ export function clientPaths(stage: StageWithArrows): Path[] {
       x = isLeft ? 2 : width - 6;
       atCard = { x, y: rect.y - 2 };
     }
-    const line =
-      kind === 'producer'
-        ? routeVia(atCard, x, atRow, CORNER_RADIUS * em)
-        : routeVia(atRow, x, atCard, CORNER_RADIUS * em);
+    const [from, to] = kind === 'producer' ? [atCard, atRow] : [atRow, atCard];
+    const line = routeVia(from, x, to, CORNER_RADIUS * em);
     const { state, node = '' } = plan.brokers[index] ?? {};
     const link = linkState({ links: faultyLinks(plan.frame) }, nodes[0] ?? '', node);
     const fault = state === 'down' || (link === 'slow' && !isShown(plan.frame, 'knows-delays')) ? null : link;

@@ -233,16 +233,8 @@ function withSendButton(frame: Frame, card: Card, partitions: readonly Partition
   if (partition === undefined) return card;
   const why = card.entity === null ? [] : whyNotes(frame, listedRecords(frame, card.nodes[0] ?? '', partitions).at(-1));
   const popover = sendPopover(frame, partition, partitions);
-  const sender = {
-    ...card,
-    notes: card.notes.toSpliced(
-      card.notes.findIndex(({ chips }) => chips),
-      0,
-      ...why,
-    ),
-    sendsTo: partition.name,
-    popover,
-  };
+  const firstResult = card.notes.findIndex(({ chips }) => chips);
+  const sender = { ...card, notes: card.notes.toSpliced(firstResult, 0, ...why), sendsTo: partition.name, popover };
   if (userPartitions(frame).length <= 1) return sender;
   const isByKey = isSendingSteadily(frame.board) || sendsByKey(frame);
   const wordings = isByKey ? labels.byKey : labels.toPartition({ partition: partition.name });
@@ -357,16 +349,13 @@ function producerCards(frame: Frame, partitions: readonly PartitionView[], hasBu
 
 export function clientCards(frame: Frame, columns: readonly StagePartition[], hasButtons: boolean): Card[] {
   const partitions = columns.filter(({ isDeleted }) => !isDeleted);
-  const { consumers } = frame.board;
+  const consumers = frame.board.consumers.map((consumer) => consumerCard(frame, consumer, partitions));
   const drawn = (layer: LayerName, cards: Card[]) => (isLayerDrawn(frame, layer) ? cards : []);
   const cards = [
     ...drawn('producer', withTally(frame, producerCards(frame, partitions, hasButtons))),
     ...metricsCards(frame),
     ...drawn('controller', controllerCards(frame, columns)),
-    ...drawn(
-      'consumer',
-      consumers.map((consumer) => consumerCard(frame, consumer, partitions)),
-    ),
+    ...drawn('consumer', consumers),
   ];
   return cards.map((card) => {
     const { kind, nodes } = card;

@@ -53,13 +53,7 @@ export function diskShape(
     ...fillShapes(level, inflate(rect, -BORDER_PX)),
     ...flow([...label, ...notes], textBox, type, { isCentred: true, countsIn: frame.words }).shapes,
   ];
-  return {
-    part: 'disk',
-    key: path ?? '',
-    rect,
-    children,
-    attributes: { 'data-disk': path ?? true, 'data-failed': hasFailed },
-  };
+  return { part: 'disk', key: path ?? '', rect, children, attributes: { 'data-failed': hasFailed } };
 }
 
 /** The replicas on the stage that a disk holds, or that are being moved to it. A broker's only disk holds all. */
@@ -100,11 +94,8 @@ const importanceOf = ({ hasFailed, fill }: DiskNotes) =>
   hasFailed ? IMPORTANCE.trouble : (fill?.amount ?? 0) / ((fill?.of ?? 0) + 1);
 
 function rowOfDisks(stage: PlacedStage, broker: BrokerView, row: Rect): Shape[] {
-  const {
-    plan: { frame },
-    layout,
-    freeStretches,
-  } = stage;
+  const { layout, freeStretches } = stage;
+  const { frame } = stage.plan;
   const { em, diskHeight = 0 } = layout;
   const all = disksOf(frame, broker);
   const line = { y: bottom(row) - diskHeight + BOX.margin * em, height: diskHeight - 2 * BOX.margin * em };

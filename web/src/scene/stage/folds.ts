@@ -3,7 +3,7 @@
 
 import type { CompactionView } from '../../engine/view';
 import { type Rect, sum } from '../geometry';
-import type { Shape } from '../shape';
+import { chip, type Shape } from '../shape';
 import type { Type } from '../typesetting';
 
 /** The offsets from `from` up to, but not including, `to`. Unless it is a fold, it is one offset. */
@@ -41,9 +41,7 @@ const TAIL_SHARE = 0.4;
 export const foldLabel = (count: number): string => `+${count}`;
 
 export function foldShape(count: number, rect: Rect, { small }: Type, title?: string): Shape {
-  const attributes = { title, 'data-omitted': count };
-  const text = foldLabel(count);
-  return { part: 'fold', rect, look: 'fold', corners: 'chip', text, fontSize: small, align: 'middle', attributes };
+  return { ...chip('fold', rect, 'fold', foldLabel(count), small), attributes: { title, 'data-omitted': count } };
 }
 
 /** Whether compaction has removed all records from one offset up to another. */
@@ -63,12 +61,10 @@ function spansOf({ start, end }: LogToFold, cells: readonly number[], cuts: read
 function chooseSpans(log: LogToFold, widths: Widths): Span[] {
   const { start, end, wanted, compaction } = log;
   const capacity = Math.floor(widths.available / widths.cell + 0.01);
-  if (end - start <= capacity)
-    return Array.from({ length: end - start }, (_, index) => ({
-      from: start + index,
-      to: start + index + 1,
-      isFold: false,
-    }));
+  if (end - start <= capacity) {
+    const all = Array.from({ length: end - start }, (_, index) => start + index);
+    return spansOf(log, all, []);
+  }
 
   const landmarks = log.landmarks.filter((offset) => offset > start && offset < end);
   const cells: number[] = [];

@@ -68,14 +68,9 @@ function positionMarks({ frame }: StagePlan, partition: PartitionView): Mark[] {
     .map(({ node, position: offset }): Mark => {
       const wordings = stageLabels(words).position({ node: processName(words, node), offset });
       const isLit = isHighlighted(frame, node);
-      const mark: Mark = {
-        kind: 'position',
-        offset,
-        wordings,
-        isLit,
-        importance: importanceOfProcess(frame, node),
-        question: { kind: 'consumer', node },
-      };
+      const importance = importanceOfProcess(frame, node);
+      const question = { kind: 'consumer', node } as const;
+      const mark: Mark = { kind: 'position', offset, wordings, isLit, importance, question };
       if (withLags === undefined) return withLagIfSubject(frame, partition.name, node, mark);
       return withConsumerLag(frame, withLags, node, mark);
     });
@@ -95,11 +90,9 @@ function footLine(grid: Grid, layout: StageLayout, index: number): FootLine {
 export function footShapes(grids: readonly Grid[], plan: StagePlan, layout: StageLayout): Shape[] {
   const lineCount = Math.floor(layout.foot.height / (LINE_HEIGHT * layout.small));
   const markLines = { first: waterLineCount(plan), end: lineCount - Number(plan.omittedBrokers.length > 0) };
+  const firstLines = grids.map((grid) => footLine(grid, layout, 0));
   return [
-    ...waterLabelShapes(
-      plan.frame,
-      grids.map((grid) => footLine(grid, layout, 0)),
-    ),
+    ...waterLabelShapes(plan.frame, firstLines),
     ...grids.flatMap((grid) => marksShapes(grid, plan, layout, markLines)),
     ...grids.slice(0, 1).flatMap((grid) => omittedBrokersShapes(plan, footLine(grid, layout, markLines.end))),
   ];
@@ -119,17 +112,15 @@ function marksShapes(grid: Grid, plan: StagePlan, layout: StageLayout, lines: Re
     const text = `+${omitted.length}`;
     const width = layout.measure(text, layout.small) + 1;
     const rect = { ...line.rect, x: right(line.rect) - width, width };
-    const attributes = {
-      title: omitted.map(({ wordings }) => wordings[0]).join('\n'),
-      'data-omitted': omitted.length,
-    };
+    const title = omitted.map(({ wordings }) => wordings[0]).join('\n');
+    const attributes = { title, 'data-omitted': omitted.length };
     const counter: Shape = { part: 'omitted', rect, look: 'quiet', text, fontSize: layout.small, attributes };
     const rest = { ...line.rect, width: line.rect.width - width - GAP.parts * layout.em };
     return [...markShapes(words, mark, { ...line, rect: rest }), counter];
   });
 }
 
-/** Counts the brokers for which the stage is too low. A press lists them. */
+/** Counts the brokers for which the stage is too short. A press lists them. */
 function omittedBrokersShapes({ frame, omittedBrokers }: StagePlan, { rect, layout }: FootLine): Shape[] {
   if (omittedBrokers.length === 0) return [];
   const { words } = frame;
@@ -142,15 +133,10 @@ function omittedBrokersShapes({ frame, omittedBrokers }: StagePlan, { rect, layo
     return frame.canAct ? { label, menu: entity } : { label, intent: { kind: 'select', entity } as const };
   });
   const attributes = { 'aria-haspopup': 'dialog', 'data-omitted': omittedBrokers.length };
-  const rest = {
-    look: count > 0 ? 'fault' : 'accent',
-    align: 'start',
-    attributes,
-    interaction: { popover: { label: text, actions } },
-  } as const;
-  return [
-    button('omitted', { ...rect, width: layout.measure(text, layout.small, count > 0) + 1 }, text, layout.small, rest),
-  ];
+  const interaction = { popover: { label: text, actions } };
+  const place = { ...rect, width: layout.measure(text, layout.small, count > 0) + 1 };
+  const look = count > 0 ? 'fault' : 'accent';
+  return [button('omitted', place, text, layout.small, { look, align: 'start', attributes, interaction })];
 }
 
 /** The first of the places whose text lies within the line. */
@@ -189,13 +175,8 @@ function waterLabelShapes(frame: Frame, lines: readonly FootLine[]): Shape[] {
     const place = places.at(common);
     if (place === undefined) return [];
     const { text, rect, layout } = place;
-    const label: Shape = {
-      part: 'water-label',
-      text,
-      rect,
-      look: isLit ? 'strongAccent' : 'accent',
-      fontSize: layout.small,
-    };
+    const look = isLit ? 'strongAccent' : 'accent';
+    const label: Shape = { part: 'water-label', text, rect, look, fontSize: layout.small };
     return isLit ? [glow(rect, 4), label] : [label];
   });
 }
@@ -208,12 +189,8 @@ function markShapes(words: Words, mark: Mark, line: FootLine): Shape[] {
   const isBold = look === 'fault' || look === 'strong';
   const widthOf = (text: string) => layout.measure(text, layout.small, isBold) + 1;
   const x = grid.xOf(mark.offset);
-  const bar = {
-    x,
-    y: y + SPAN_BAR.top * height,
-    width: grid.xOf(mark.end ?? mark.offset) - x,
-    height: SPAN_BAR.height * height,
-  };
+  const width = grid.xOf(mark.end ?? mark.offset) - x;
+  const bar = { x, y: y + SPAN_BAR.top * height, width, height: SPAN_BAR.height * height };
   const hasBar = bar.width > 0;
   const shapes: Shape[] = hasBar ? [{ part: 'span', rect: bar, look: 'inkBar', corners: 'chip' }] : [];
   const place = hasBar ? placeBesideBar(mark, bar, line, widthOf) : placeAtPin(mark, isBold, line, widthOf);

@@ -1,6 +1,9 @@
-// The columns for one partition's offsets. All its replicas share them, so a copy stands straight below its original.
-// A long log is folded. After the longest log comes a slot for the next record, and then the trunk: the corridor in
-// which messages pass rows.
+// Works out a `Grid`: the columns for one partition's offsets. plan.ts has a diagram. All replicas share the columns,
+// so a copy is straight below its original.
+//
+// A record is a cell, and the step is the distance from one cell to the next. If a log doesn't fit, its cells shrink,
+// and then ranges of records become folds such as "+40" (folds.ts). After the longest log come an empty slot for the
+// next record, and the trunk, which is the vertical strip in which messages pass other rows.
 
 import type { CompactionView, PartitionView, ReplicaView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
@@ -19,6 +22,7 @@ import { extentOf } from './selection';
 import { isAnyCaptionAbout, isLayerRequested } from './subjects';
 import { type Columns, tightColumns } from './tight_cells';
 
+/** In em: the width kept for the notes beside a log, which is at most `maxShare` of its column. */
 const NOTES_WIDTH = { usual: 9.5, forOutcome: 15, maxShare: 0.5 };
 /** The share of its row's height that a cell takes beside the notes. */
 const INLINE_CELL_SHARE = 0.62;
@@ -34,6 +38,7 @@ export const COLUMN_PADDING = 0.45;
 const FOLD = { minWidth: 1.6, padding: 0.3, wordPadding: 0.8 };
 /** How many of the newest records are searched for one that the caption names. */
 const MAX_RECORDS_BACK = 64;
+/** The gap between two cells is at most this share of their step. */
 const MAX_GAP_SHARE = 0.14;
 /** A label such as "commit" becomes a tick if the log would otherwise show fewer cells than this. */
 const MIN_CELLS_WITH_LONG_LABELS = 5;
@@ -56,6 +61,7 @@ export const foldAt = ({ spans }: Grid, offset: number): Grid['spans'][number] |
 export const isInSight = (grid: Grid, offset: number): boolean =>
   offset >= (grid.spans[0]?.from ?? grid.endOffset) && foldAt(grid, offset) === undefined;
 
+/** The band is a line below the cells, with their leader epochs or with what is flushed to disk. */
 function bandOf(frame: Frame): Grid['band'] {
   if (frame.diskLayer || isLayerRequested(frame, 'disks')) return 'disks';
   return frame.internals || isLayerRequested(frame, 'epochs') ? 'epochs' : null;
@@ -64,7 +70,7 @@ function bandOf(frame: Frame): Grid['band'] {
 /** A row's height without its disks. */
 const logHeight = ({ rows, diskHeight = 0 }: StageLayout) => (rows[0]?.height ?? 0) - diskHeight;
 
-/** The height for a cell and its band, and whether a row has the space for the band. */
+/** The greatest height of a cell (`side`), and the band if the row has the space for it. */
 function heightsOf({ frame, noteLines }: StagePlan, layout: StageLayout) {
   const { em, small, isInline, format, rowPadding } = layout;
   const line = LINE_HEIGHT * small;
@@ -299,6 +305,7 @@ function placeVertically(
   return { cellTop, cellHeight, band, bandHeight };
 }
 
+/** Measures the log, chooses its cells and folds, and places them. */
 export function gridOf(column: Column, plan: StagePlan, layout: StageLayout): Grid {
   const { em, corridor, isInline } = layout;
   const { partition, x, width } = column;

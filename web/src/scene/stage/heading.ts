@@ -9,7 +9,7 @@ import { LINE_HEIGHT } from '../../tokens/looks';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right } from '../geometry';
 import { profileOf } from '../profile';
-import { allShapes, button, FOCUSABLE, glow, MIN_TARGET, type Shape } from '../shape';
+import { allShapes, button, chip, FOCUSABLE, glow, MIN_TARGET, type Shape } from '../shape';
 import { type Fits, fitsIn, shorten, type Type, wrap } from '../typesetting';
 import { describedPartition, shownNotes, worded } from './described';
 import { COLUMN_PADDING } from './grid';
@@ -34,7 +34,7 @@ const FAULT_WIDTH = 12;
 const INDENT = 0.2;
 const TAKE_OVER_WIDTH = 7;
 const BUTTON_PADDING = { min: 0.6, usual: 1.6 };
-/** In lines: a higher heading has one for the ISR alone. */
+/** In lines: a taller heading has one for the ISR alone. */
 const TWO_LINE_HEADING = 2.5;
 
 /**
@@ -72,10 +72,8 @@ export function isrShape(
   let barEnd = x;
   for (const [index, { broker: id, look: exact }] of tokens.entries()) {
     const look = exact === 'eligible' && !isShown(frame, 'knows-elr') ? 'outOfSync' : exact;
-    add(
-      { part: 'token', look, corners: look === 'eligible' ? 'chip' : 'round', text: `${id}`, align: 'middle' },
-      widths[index] ?? size,
-    );
+    const corners = look === 'eligible' ? 'chip' : 'round';
+    add({ part: 'token', look, corners, text: `${id}`, align: 'middle' }, widths[index] ?? size);
     if (index < needed) barEnd = x - gap;
   }
   const bar = { x: barX, y: line.y + size + 2, width: barEnd - barX, height: 2 };
@@ -85,28 +83,15 @@ export function isrShape(
   x += gap;
   // A fault is a badge if the line has the room.
   const badgeWidth = remarkWidth + TOKEN.badgePadding * small;
-  if (remark && isFault && x + badgeWidth <= right(line))
-    add(
-      {
-        part: 'note',
-        look: partition.leader === null ? 'lost' : 'anomalous',
-        corners: 'chip',
-        text: remark,
-        align: 'middle',
-      },
-      badgeWidth,
-    );
+  const badgeLook = partition.leader === null ? 'lost' : 'anomalous';
+  if (remark && isFault && x + badgeWidth <= right(line)) add(chip('note', line, badgeLook, remark, small), badgeWidth);
   else if (remark) add({ part: 'note', look: isFault ? 'fault' : 'quiet', text: remark }, remarkWidth - gap);
   const rect = { ...line, width: Math.min(line.width, x - line.x - gap) };
   if (isCaptionAbout(frame, 'isr')) children.unshift(glow(rect, 3, 1));
   // Some of the tokens would be a wrong ISR.
   const fits = tokensWidth - gap <= line.width + 1;
-  return {
-    part: 'isr',
-    rect,
-    children: fits ? children : [],
-    attributes: { role: 'img', 'aria-label': worded(frame, description)[0] },
-  };
+  const attributes = { role: 'img', 'aria-label': worded(frame, description)[0] };
+  return { part: 'isr', rect, children: fits ? children : [], attributes };
 }
 
 /** A partition's name if it fits. Otherwise, beside another column of its topic, its number is enough. */
@@ -155,13 +140,7 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const hasSibling = columns.some(
       (other) => other.partition !== partition && other.partition.topic === partition.topic,
     );
-    const lines = nameLines(
-      plan.frame.words,
-      partition,
-      fitsIn(nameWidth, layout, true, fontSize),
-      maxLines,
-      hasSibling,
-    );
+    const lines = nameLines(frame.words, partition, fitsIn(nameWidth, layout, true, fontSize), maxLines, hasSibling);
     const text = lines.join('\n');
     const textWidth = Math.max(...lines.map((line) => measure(line, fontSize, true)));
     // The link to the topic's settings has the corner's first line.
@@ -173,39 +152,20 @@ function headingsWith(isrTitles: readonly string[], plan: StagePlan, layout: Sta
     const attributes = { ...FOCUSABLE, 'aria-label': label, title: name };
     const interaction = { entity: { kind: 'partition', name } } as const;
     const isNamed = hasPartitionNames(plan);
-    const children: Shape[] = isNamed
-      ? [
-          {
-            part: 'partition',
-            rect: nameRect,
-            look: partition.isDeleted ? 'deletedName' : 'strong',
-            text,
-            fontSize,
-            attributes,
-            interaction,
-          },
-        ]
-      : [];
+    const look = partition.isDeleted ? 'deletedName' : 'strong';
+    const title: Shape = { part: 'partition', rect: nameRect, look, text, fontSize, attributes, interaction };
+    const children = isNamed ? [title] : [];
     if (lines.length === 1 && (partition.isDeleted || (!hasIsrOnCard && isLayerDrawn(frame, 'isr')))) {
       const isrX = isInline || hasOwnIsrLine || !isNamed ? left : right(nameRect) + NAME.gap * em;
       const isrEnd = isInline && profileOf(frame).keepsEmptyLines ? end - TAKE_OVER_WIDTH * em : end;
-      const line = {
-        x: isrX,
-        y: heading.y + (hasOwnIsrLine ? height : 0),
-        width: (hasOwnIsrLine ? x + width : isrEnd) - isrX,
-        height,
-      };
+      const y = heading.y + (hasOwnIsrLine ? height : 0);
+      const line = { x: isrX, y, width: (hasOwnIsrLine ? x + width : isrEnd) - isrX, height };
       const deleted = notesOf([stageLabels(frame.words).deleted], { look: 'anomalous' });
       if (partition.isDeleted) children.push(...flow(deleted, line, layout, { isCentred: true }).shapes);
       else children.push(isrShape(partition, line, frame, layout, isrTitles));
     }
-    return {
-      part: 'heading',
-      key: name,
-      rect: { ...heading, x, width },
-      children,
-      attributes: { role: 'columnheader' },
-    };
+    const rect = { ...heading, x, width };
+    return { part: 'heading', key: name, rect, children, attributes: { role: 'columnheader' } };
   });
 }
 
@@ -251,86 +211,61 @@ export const takeOverButton = (words: Words): Partial<Shape> => ({
   interaction: { intent: { kind: 'take-over' } },
 });
 
-/** The topic's settings in free play, "Take over" in a story, more partitions, and the time since the last step. */
-export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
-  const labels = stageLabels(plan.frame.words);
-  const { frame, hasButtons } = plan;
-  const { em, small, measure, heading, columns, isInline, headerWidth, format, width } = layout;
-  const height = HEADING_LINE * em;
-  const corner = { ...heading, width: headerWidth - INDENT * em };
-  const shapes = growthButtons(plan, layout);
-  const addButton = (part: string, wordings: readonly string[], area: Rect, rest: Partial<Shape>) => {
-    const fits = fitsIn(area.width - BUTTON_PADDING.min * em, layout, true);
-    const lines = wrap(wordings.find(fits) ?? wordings.at(-1) ?? '', fits);
-    const textWidth = Math.max(...lines.map((line) => measure(line, small, true)));
-    const buttonWidth = Math.min(area.width, textWidth + BUTTON_PADDING.usual * em);
-    const x = area.x === heading.x ? area.x : right(area) - buttonWidth;
-    const rect = {
-      x,
-      y: area.y,
-      width: buttonWidth,
-      height: Math.max(area.height, lines.length * LINE_HEIGHT * small + 4),
-    };
-    shapes.push(button(part, rect, lines.join('\n'), small, rest));
-  };
-  const buttonArea = { ...corner, height: Math.min(heading.height - 2, 44) };
-
-  const partition = columns.find(({ partition }) => !partition.isInternal && !partition.isDeleted)?.partition;
-  if (partition && hasButtons) shapes.push(...settingsLink(frame, partition, layout));
-
+/** Counts the partitions that have no column. A press brings the next of them onto the stage. */
+function morePartitionsButton({ frame }: StagePlan, { em, small, heading, columns }: StageLayout): Shape[] {
   const all = allPartitions(frame);
   const hidden = all.filter((name) => !columns.some(({ partition }) => partition.name === name));
-  const moreWidth = hidden.length > 0 ? MORE_WIDTH * em : 0;
   const lastShown = all.indexOf(frame.openPartition ?? columns.at(-1)?.partition.name ?? '');
   const next = hidden.find((name) => all.indexOf(name) > lastShown) ?? hidden[0];
-  if (next !== undefined) {
-    const text = labels.morePartitions({ count: hidden.length });
-    const title = labels.showPartition({ name: next });
-    const area = {
-      x: right(heading) - moreWidth,
-      y: heading.y,
-      width: moreWidth,
-      height: Math.max(MIN_TARGET, height),
-    };
-    const interaction = { intent: { kind: 'open-partition', partition: next } } as const;
-    addButton('more', [text], area, {
-      text,
-      rect: area,
-      attributes: { title, 'aria-label': `${text} ${title}` },
-      interaction,
-    });
-  }
+  if (next === undefined) return [];
+  const text = stageLabels(frame.words).morePartitions({ count: hidden.length });
+  const title = stageLabels(frame.words).showPartition({ name: next });
+  const width = MORE_WIDTH * em;
+  const rect = { x: right(heading) - width, y: heading.y, width, height: Math.max(MIN_TARGET, HEADING_LINE * em) };
+  const attributes = { title, 'aria-label': `${text} ${title}` };
+  const interaction = { intent: { kind: 'open-partition', partition: next } } as const;
+  return [button('more', rect, text, small, { attributes, interaction })];
+}
 
-  if (frame.canAct && !hasButtons) {
-    const hasRightColumn =
-      format === 'wide' && right(heading) < width - em && !plan.cards.some(({ isVoter }) => isVoter);
-    const end = hasRightColumn ? width : right(heading) - moreWidth;
-    const area =
-      hasRightColumn || isInline
-        ? { ...buttonArea, x: end - TAKE_OVER_WIDTH * em, width: TAKE_OVER_WIDTH * em }
-        : buttonArea;
-    addButton('take-over', [labels.takeOver], area, takeOverButton(frame.words));
-  }
+/** "Take over" is at the right, before `end`, if there is room. Otherwise it is above the brokers' names. */
+function takeOverShape({ frame, cards }: StagePlan, layout: StageLayout, end: number): Shape {
+  const { em, small, measure, heading, isInline, headerWidth, format } = layout;
+  const hasRightColumn = format === 'wide' && right(heading) < layout.width - em && !cards.some((it) => it.isVoter);
+  const isAtRight = hasRightColumn || isInline;
+  const maxWidth = isAtRight ? TAKE_OVER_WIDTH * em : headerWidth - INDENT * em;
+  const lines = wrap(stageLabels(frame.words).takeOver, fitsIn(maxWidth - BUTTON_PADDING.min * em, layout, true));
+  const textWidth = Math.max(...lines.map((line) => measure(line, small, true)));
+  const width = Math.min(maxWidth, textWidth + BUTTON_PADDING.usual * em);
+  const height = Math.max(Math.min(heading.height - 2, 44), lines.length * LINE_HEIGHT * small + 4);
+  const rightEdge = hasRightColumn ? layout.width : end;
+  const x = isAtRight ? rightEdge - width : heading.x;
+  return button('take-over', { x, y: heading.y, width, height }, lines.join('\n'), small, takeOverButton(frame.words));
+}
 
-  const elapsed = profileOf(frame).tellsTime ? elapsedLabel(frame) : null;
-  const hasLeftColumn = format === 'wide' && heading.x > em;
-  if (elapsed !== null && (hasLeftColumn || isInline)) {
-    const rect = {
-      x: hasLeftColumn ? 0 : heading.x + INDENT * em,
-      y: heading.y + height,
-      width: measure(elapsed, small) + 1,
-      height,
-    };
-    shapes.push({ part: 'elapsed', rect, look: 'quiet', text: elapsed, fontSize: small });
-  }
-  return shapes;
+/** The buttons of the heading: free play's, the topic's settings, more partitions, and "Take over" in a story. */
+export function headingControls(plan: StagePlan, layout: StageLayout): Shape[] {
+  const { frame, hasButtons } = plan;
+  const partition = layout.columns.find(({ partition }) => !partition.isInternal && !partition.isDeleted)?.partition;
+  const more = morePartitionsButton(plan, layout);
+  return [
+    ...growthButtons(plan, layout),
+    ...(partition && hasButtons ? settingsLink(frame, partition, layout) : []),
+    ...more,
+    ...(frame.canAct && !hasButtons ? [takeOverShape(plan, layout, more[0]?.rect.x ?? right(layout.heading))] : []),
+  ];
 }
 
 /** Such as "30 s later", where playback stops for a caption. */
-function elapsedLabel(frame: Frame): string | null {
-  const { words, timeline } = frame;
-  const stops = timeline.captions.map(captionStop);
+export function elapsedLabel({ frame }: StagePlan, layout: StageLayout): Shape[] {
+  const { em, small, measure, heading, format, isInline } = layout;
+  const stops = frame.timeline.captions.map(captionStop);
   const index = stopIndex(frame);
   const micros = index < 1 ? 0 : (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
-  return micros < MIN_ELAPSED_MICROS ? null : stageLabels(words).later({ micros: roundedMicros(micros) });
+  const hasLeftColumn = format === 'wide' && heading.x > em;
+  if (!profileOf(frame).tellsTime || micros < MIN_ELAPSED_MICROS || !(hasLeftColumn || isInline)) return [];
+  const text = stageLabels(frame.words).later({ micros: roundedMicros(micros) });
+  const height = HEADING_LINE * em;
+  const x = hasLeftColumn ? 0 : heading.x + INDENT * em;
+  const rect = { x, y: heading.y + height, width: measure(text, small) + 1, height };
+  return [{ part: 'elapsed', rect, look: 'quiet', text, fontSize: small }];
 }

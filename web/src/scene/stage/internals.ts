@@ -40,8 +40,8 @@ export const internalsExtension: Extension = {
 };
 
 /** The list below the stage: partitions, metadata, controllers, clients, groups and faulty connections. */
-export function stateEntriesOf({ plan, grids, plan: { frame } }: StageScene): ListEntry[] {
-  const { words } = plan.frame;
+export function stateEntriesOf({ plan: { frame }, grids }: StageScene): ListEntry[] {
+  const { words } = frame;
   const labels = layersLabels(words);
   const { controllers, producers, consumers } = frame.board;
   const { voters, groups } = stageOf(frame);
@@ -106,22 +106,16 @@ function producerEntry(words: Words, producer: ProducerView): ListEntry {
     state && labels.state[state],
     transaction?.state && layersLabels(words).transactionState[transaction.state],
   ];
-  return entry(
-    { kind: 'producer', node },
-    processName(words, node),
-    joinDetails(labels.acks({ acks }), ...states, ...counts),
-  );
+  const details = joinDetails(labels.acks({ acks }), ...states, ...counts);
+  return entry({ kind: 'producer', node }, processName(words, node), details);
 }
 
 function consumerEntry(words: Words, { node, state, partitions }: ConsumerView): ListEntry {
   const labels = boardLabels(words);
+  const layers = layersLabels(words);
   const partitionDetails = partitions.map(({ partition, position, saved, lag }) => {
     const committed = saved !== null && labels.savedOffset({ offset: saved });
-    const facts = [
-      layersLabels(words).position({ offset: position }),
-      committed,
-      lag !== null && layersLabels(words).lag({ lag }),
-    ];
+    const facts = [layers.position({ offset: position }), committed, lag !== null && layers.lag({ lag })];
     return `${partition}: ${facts.filter(Boolean).join(', ')}`;
   });
   return entry({ kind: 'consumer', node }, node, joinDetails(state && labels.state[state], ...partitionDetails));
@@ -131,14 +125,8 @@ function consumerEntry(words: Words, { node, state, partitions }: ConsumerView):
  * Messages in flight, then requests that wait at brokers (`parked`). Those about no partition on the stage are left
  * out.
  */
-export function messageEntriesOf({
-  plan,
-  grids,
-  plan: {
-    frame: { board, idleMessages, selected },
-  },
-}: StageScene): ListEntry[] {
-  const { words } = plan.frame;
+export function messageEntriesOf({ plan, grids }: StageScene): ListEntry[] {
+  const { words, board, idleMessages, selected } = plan.frame;
   const labels = boardLabels(words);
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => grids.some(({ partition }) => partition.name === part.partition));
@@ -152,11 +140,8 @@ export function messageEntriesOf({
   const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): ListEntry[] => {
     const part = partOnStage(parts);
     if (part === undefined) return [];
-    const name = labels.parkedDescription({
-      from: processName(words, from),
-      broker,
-      what: labels.parkedRequest({ kind, offset: part.offset }),
-    });
+    const what = labels.parkedRequest({ kind, offset: part.offset });
+    const name = labels.parkedDescription({ from: processName(words, from), broker, what });
     const micros = board.time - since;
     return [
       entry({ kind: 'parked', key }, micros < 1000 ? name : layersLabels(words).waitedFor({ request: name, micros })),

@@ -1,5 +1,11 @@
-// Divides the stage from its size and its plan alone, so that nothing is measured in the DOM and a host page may scale
-// it. Brokers are rows and partitions are columns. Constants are in em, multiples of the stage's font size.
+// Divides the stage into a heading, a row for each broker, a column for each partition, and areas for the cards.
+// plan.ts has a diagram. The result depends only on the stage's size and its plan, so nothing is measured in the DOM.
+//
+// `divideWidth` works out everything that follows from the width. From that, `heightsFor` tells the page which heights
+// the stage would like, and `stageLayout` shares out the height that it then gets.
+//
+// Constants are in em, multiples of the stage's font size. A corridor is a strip without text, in which messages
+// travel. Rows are inline if their notes are beside the log, and stacked if they are above and below it.
 
 import type { PartitionView } from '../../engine/view';
 import { LINE_HEIGHT } from '../../tokens/looks';
@@ -32,19 +38,22 @@ export const buttonHeight = (em: number): number => Math.max(MIN_BUTTON_PX, BUTT
 
 /** Text is larger than the user's font size only on a stage that exceeds this size. */
 const USUAL_STAGE = { width: 79, height: 30 };
-/** With more than this to show, text beyond `fontPx` grows only by a share of what the stage does. */
+/** A stage with more records, replicas or cards than this is crowded. Beyond `fontPx`, its text grows more slowly. */
 const MUCH = { records: 8, replicas: 9, cards: 4, fontPx: 16, growth: 0.3 };
+/** The least width of each format. The profile has that of the wide one. */
 const MIN_WIDTH = { medium: 36, narrow: 20 };
 const CORRIDOR = { usual: 2.1, narrow: 1.8 };
 /** The corridor above the cards of a figure, of a short stage, or of one with buttons. */
 const SHORT_CORRIDOR = 1.7;
 /** The height of a record in flight. */
 export const CHIP_HEIGHT = 1.55;
+/** Between the rows and the cards beside them. */
 const GUTTER = 2.9;
 /** On a stage that is not wide, the arrows of clients run in margins beside the rows. */
 const ARROW_MARGIN = 1;
 /** The arrows of a group's members also pass the cards below the rows. */
 const MEMBER_CORRIDOR = 1.1;
+/** A `share` is of the stage's width. `compact` is for figures, and a voter is a controller of a quorum. */
 const CARD_WIDTH = {
   compact: 10,
   min: 11.5,
@@ -64,6 +73,7 @@ const TAPE_HEADROOM = 0.7;
 const QUORUM_BODY = { plain: 19, withButtons: 22 };
 /** The width that the send button and the choices of acks need in one line. */
 const INLINE_FORM_WIDTH = 33;
+/** The heights of cards and of their parts. `compact` is for figures, and `form` is the card with the send button. */
 const CARD_HEIGHT = {
   below: 5,
   compact: 3.6,
@@ -78,14 +88,21 @@ const CARD_HEIGHT = {
   voterAbove: 3.3,
   voterBeside: 5,
 };
-/** A card beside the brokers, what each part adds to it, and the most that the page grows for a `column` of cards. */
+/**
+ * The heights on the full page: of a `plain` card beside the brokers, what a form, an error and buttons add to it, and
+ * the most for a `column` of cards. A line of cards `below` a story's brokers gets this much more than its least.
+ */
 const NATURAL_CARD = { plain: 6.6, form: 16, error: 4.5, buttons: 6, column: 42, below: 3 };
 const MAX_MARK_LINES = { wide: { usual: 4, short: 1 }, medium: { usual: 4, short: 3 }, narrow: { usual: 3, short: 1 } };
 export const CARD_GAP = 0.6;
 export const HEADING_LINE = 1.55;
 export const DIVIDER_HEIGHT = 2.2;
+/** A row's header has the broker's name. */
 const HEADER_WIDTH = { narrow: 5.6, narrowWithButtons: 7.25, stacked: 7, withButtons: 9.6, buttons: 7.6 };
-/** A column needs `withCorridor` for arrows, and `oneLineHeading` for its name and the ISR side by side. */
+/**
+ * A column needs `withCorridor` for arrows, `oneLineHeading` for its name and the ISR side by side, and `inline` for
+ * notes beside its log. Two columns need `ofTwo` together, and an empty partition keeps `idle` if there is room.
+ */
 export const COLUMN_WIDTH = {
   min: 6,
   minAverage: 6.6,
@@ -112,6 +129,7 @@ const BUTTONS_BESIDE = { room: 16, overlap: 3, inlineOverlap: 1.5 };
 const IDLE_COLUMN_SHARE = 0.72;
 /** From this share of their preferred height on, the rows leave part of the spare height to the cards below. */
 const COMFORTABLE_SHARE = 0.85;
+/** Each line of cards takes its share of that spare height divided by `divisor`, up to `max`. */
 const CARD_GROWTH = { divisor: 1.5, max: 3.6 };
 
 /** The height of a figure's rows when its cards are below the brokers. */
@@ -129,7 +147,7 @@ export function figureFontSize(width: number, baseSize = MIN_FONT_SIZE): number 
 export const hasPartitionNames = ({ frame, partitions }: StagePlan): boolean =>
   profileOf(frame).keepsEmptyLines || partitions.length > 1;
 
-/** The lines below the rows for the label of the water. */
+/** The lines below the rows for the label of the high watermark. */
 export const waterLineCount = ({ frame }: StagePlan): number =>
   Number(profileOf(frame).keepsEmptyLines || isLayerDrawn(frame, 'high-watermark'));
 
@@ -187,7 +205,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isShort = false
     plan.partitions.length <= 1 && plan.diskLines === 0 && bodyWidth >= inlineHeader + COLUMN_WIDTH.inline * em;
   const line = LINE_HEIGHT * smallFontSize(em);
   const corridor = (format === 'narrow' && plan.partitions.length > 2 ? CORRIDOR.narrow : CORRIDOR.usual) * em;
-  // On a wide stage, messages of clients travel between the rows, and along their top and bottom.
+  // On a wide stage, messages of clients travel between the rows, and in a street along their top and bottom.
   const rowGap = (isWide && !isShort ? ROW_GAP.usual : ROW_GAP.tight) * em;
   const street = isWide ? (rowGap + CHIP_HEIGHT * em) / 2 : EDGE_GAP * em;
   const headroom = plan.frame.isFreePlay && plan.hasButtons && !isWide ? TAPE_HEADROOM * em : 0;
@@ -204,7 +222,7 @@ function divideWidth(width: number, em: number, plan: StagePlan, isShort = false
   const footGap = isShort && lines.length > 0 ? 0 : EDGE_GAP * em;
   const waterLines = waterLineCount(plan);
   const markLines = Math.min(plan.markLines, MAX_MARK_LINES[format][isShort ? 'short' : 'usual']);
-  // Without space beside the brokers, a quorum is above them, where a story about it is in sight.
+  // Without space beside the brokers, a quorum is above them, so that it is seen without scrolling.
   const votersAbove = isWide ? [] : voters;
   const voterStep = (CARD_HEIGHT.voterAbove + CARD_GAP / 2) * em;
   return {
@@ -298,7 +316,7 @@ function cardLines({ cards, frame }: StagePlan, format: Format, widthEm: number,
   return isShort ? byImportance(lines, importanceOf) : lines;
 }
 
-/** In em. A pinned tally takes no line from the errors, or from the newest result. */
+/** In em: the height of a card whose tally is always shown, with room for its errors or its newest result. */
 function heightWithTally(card: Card): number {
   if (!card.tally?.isPinned) return 0;
   // The buttons of a transaction go with a line for its state.
@@ -307,6 +325,7 @@ function heightWithTally(card: Card): number {
   return CARD_HEIGHT.title + tallyHeight(card.tally) + results;
 }
 
+/** In px: the least height of one line of cards below the brokers. */
 function heightBelow(cards: readonly Card[], width: number, em: number, isShort: boolean): number {
   const hasForm = cards.some(({ sendsTo }) => sendsTo !== undefined);
   const heightOf = (card: Card) => {
@@ -324,7 +343,10 @@ function heightBelow(cards: readonly Card[], width: number, em: number, isShort:
   return height + buttonLines * (buttonHeight(em) + BUTTON_GAP * em);
 }
 
-/** As many partitions as fit. One that stays empty or, on a narrow stage, not spoken of, leaves its space to others. */
+/**
+ * A column for as many partitions as fit. A partition that stays empty gets a narrower one. If the width is tight, so
+ * does one that the caption doesn't mention.
+ */
 function columnsOf({ partitions, frame }: StagePlan, x: number, width: number, em: number): StageLayout['columns'] {
   const fitting = width < COLUMN_WIDTH.ofTwo * em ? 1 : Math.floor(width / (COLUMN_WIDTH.minAverage * em));
   const shown = partitions.slice(0, fitting);
@@ -363,6 +385,7 @@ function minRowHeight(
   return Math.max(forLog + (isInline ? 0 : notesHeight), plan.hasButtons ? forButtons : 0) + diskHeight;
 }
 
+/** In px: the stage's height if its rows are `rowHeight` px tall. */
 function heightWith(rowHeight: number, division: Division, { brokers }: StagePlan): number {
   const { headingHeight, footHeight, belowHeight, dividersHeight, rowGap, minSideHeight } = division;
   const bodyHeight = brokers.length * (rowHeight + rowGap) - rowGap + dividersHeight;
@@ -434,7 +457,7 @@ function naturalHeight(width: number, em: number, plan: StagePlan): number {
 }
 
 /** The heights that a stage asks for, in px. They don't depend on the height it has, so they cause no resize loop. */
-export interface StageHeights {
+interface StageHeights {
   /** In a box of fixed size. A shorter box scrolls. */
   minimum: number;
   /** On the full page, which scrolls if its window is shorter. The default is `minimum`. */
@@ -458,7 +481,7 @@ export function heightsFor({ width, fontSize }: Pick<StageSize, 'width' | 'fontS
   };
 }
 
-/** Whether a large stage has better use for its room than large type. Free play's log never counts: it has a tape. */
+/** Whether a large stage has better use for its room than large type. A long log of free play becomes a tape. */
 function hasMuchToShow({ frame, partitions, brokers, cards }: StagePlan): boolean {
   const hasLongLog = !frame.isFreePlay && frame.timeline.extents?.some(({ length }) => length > MUCH.records);
   const cardCount = sum(cards.map(({ members = [] }) => 1 + members.length));

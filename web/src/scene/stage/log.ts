@@ -7,7 +7,7 @@ import { stageLabels } from '../../text/labels/stage';
 import { type BoxLook, LINE_HEIGHT } from '../../tokens/looks';
 import { isSelected } from '../frame';
 import { bottom, inflate, type Rect } from '../geometry';
-import { FOCUSABLE, type Shape } from '../shape';
+import { chip, FOCUSABLE, type Shape } from '../shape';
 import { type Fits, fitsIn, printable, shorten, type Type } from '../typesetting';
 import { CELL_PADDING_PX, halvesOf, recordLabel, recordLook } from './cell';
 import { isNoteShown } from './described';
@@ -62,45 +62,36 @@ export function recordShapes(panel: Panel): Shape[] {
   const { words } = panel.plan.frame;
   const { plan, layout, partition, replica, grid, row } = panel;
   return visibleRecords(panel).map((record): Shape => {
-    const { offset, name = '', epoch, mark, nature } = record;
+    const { offset, name = '', epoch, mark } = record;
     const rect = cellRect(grid, row, offset);
     const entity = { kind: 'record', partition: partition.name, broker: replica.broker, offset } as const;
     const facts = recordFacts(words, record);
-    const text = cellText(name, recordLabel(plan, panel.described, record), rect, layout);
+    const { text, fontSize } = cellText(name, recordLabel(plan, panel.described, record), rect, layout);
     const attributes = {
       ...FOCUSABLE,
       // Users of voice control say the text that they see, so that is part of the label.
-      'aria-label': `${facts.join(', ')}; ${stageLabels(words).shownAs} ${text.text}`,
+      'aria-label': `${facts.join(', ')}; ${stageLabels(words).shownAs} ${text}`,
       'data-name': record.name,
       'data-record-mark': mark,
-      'data-nature': nature,
       'data-selected': isSelected(plan.frame, entity),
     };
     const interaction = { entity, tooltip: facts.join('\n') };
-    const style = { look: recordLook(plan.frame, panel.described, offset), corners: cornersOf(rect, layout), epoch };
-    return {
-      part: 'record',
-      key: grid.spans.findIndex(({ from }) => from === offset),
-      rect,
-      ...style,
-      ...text,
-      align: 'middle',
-      attributes,
-      interaction,
-    };
+    const cell = chip('record', rect, recordLook(plan.frame, panel.described, offset), text, fontSize);
+    const key = grid.spans.findIndex(({ from }) => from === offset);
+    return { ...cell, key, corners: cornersOf(rect, layout), epoch, attributes, interaction };
   });
 }
 
 export const cornersOf = ({ width }: Rect, { em }: Type): 'chip' | 'cell' =>
   width < MIN_WIDTH_FOR_ROUND_CORNERS * em ? 'chip' : 'cell';
 
-/** The worst first. */
+/** The worst first. None is bold, because a fold's width is that of its count in regular type. */
 const FOLD_LOOKS: [BoxLook, BoxLook][] = [
   ['lost', 'lostFold'],
   ['lostAndTruncated', 'lostFold'],
   ['diverging', 'divergingFold'],
   ['truncated', 'divergingFold'],
-  ['atRisk', 'atRiskCount'],
+  ['atRisk', 'atRiskFold'],
   ['uncommitted', 'uncommittedFold'],
 ];
 
@@ -152,17 +143,7 @@ function holeShapes({ plan, layout, described, grid, row }: Panel): Shape[] {
     if (isFold || !isHole(from)) return [];
     const rect = cellRect(grid, row, from);
     const text = stageLabels(plan.frame.words).hole.find(fitsIn(rect.width - CELL_PADDING_PX, layout, true)) ?? '';
-    return [
-      {
-        part: 'hole',
-        rect,
-        look: 'hole',
-        corners: cornersOf(rect, layout),
-        text,
-        fontSize: layout.small,
-        align: 'middle',
-      },
-    ];
+    return [{ ...chip('hole', rect, 'hole', text, layout.small), corners: cornersOf(rect, layout) }];
   });
 }
 
@@ -180,17 +161,10 @@ export function logDecorations(panel: Panel): Shape[] {
   for (const [index, record] of truncatedRecords(frame, partition, replica).entries()) {
     if (!isInSight(grid, record.offset)) continue;
     const rect = cellRect(grid, row, record.offset);
-    const look = truncatedLook(panel, index);
-    const style = { look, corners: cornersOf(rect, layout), rotation: TRUNCATED_TILT_DEGREES } as const;
+    const { text, fontSize } = cellText(record.name, [], rect, layout);
+    const cell = chip('truncated', rect, truncatedLook(panel, index), text, fontSize);
     const attributes = { 'data-name': record.name };
-    shapes.push({
-      part: 'truncated',
-      rect,
-      ...style,
-      ...cellText(record.name, [], rect, layout),
-      align: 'middle',
-      attributes,
-    });
+    shapes.push({ ...cell, corners: cornersOf(rect, layout), rotation: TRUNCATED_TILT_DEGREES, attributes });
   }
   const first = cellRect(grid, row, 0);
   const own = ownHighWatermark(panel);
@@ -229,6 +203,6 @@ function bandShapes(panel: Panel): Shape[] {
     const wordings = grid.band === 'epochs' ? [boardLabels(words).epoch(start), `${start.epoch}`] : ofDisk;
     const text = wordings.find(fitsIn(width - 4, layout)) ?? '';
     const look = segmentOf(start) % 2 === 0 ? 'band' : 'otherBand';
-    return { part: 'band', rect, look, corners: 'chip', text, fontSize: layout.small, align: 'middle' };
+    return chip('band', rect, look, text, layout.small);
   });
 }

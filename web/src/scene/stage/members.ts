@@ -12,7 +12,7 @@ import { arrowPaths } from './arrows';
 import { flow, moreNote, type Note, notesOf, PRIORITY } from './notes';
 import type { Card, Member, PlacedStage, StageLayout } from './plan';
 
-export type PlacedMember = Member & { rect: Rect };
+type PlacedMember = Member & { rect: Rect };
 
 /** In em. */
 const PADDING = { x: 0.45, y: 0.2 };
@@ -38,7 +38,7 @@ function heightsOf(words: Words, { brief, notes, read }: Member, width: number, 
   return [Math.min(usual, heightOf(brief)), usual, wanted] as const;
 }
 
-/** The count of those that are left out is as high as a brief member, so it does not stand for a single one. */
+/** The count of those that are left out is as tall as a brief member, so it does not stand for a single one. */
 const countHeight = ({ small, em }: StageLayout) => LINE_HEIGHT * small + (2 * PADDING.y + GAP) * em;
 
 /** The height for the members that a card must have, for all with their states, and for everything. */
@@ -56,12 +56,7 @@ export function membersHeights(words: Words, members: readonly Member[], width: 
 }
 
 /** As many as fit into `area`, by their importance. */
-export function placeMembers(
-  words: Words,
-  members: readonly Member[],
-  area: Rect,
-  layout: StageLayout,
-): PlacedMember[] {
+export function placeMembers(words: Words, members: Member[], area: Rect, layout: StageLayout): PlacedMember[] {
   const all = members.map((member) => ({ ...member, heights: heightsOf(words, member, area.width, layout) }));
   const steps = allot(all, ({ heights }) => heights, area.height + 0.5, countHeight(layout));
   let { y } = area;

@@ -8,7 +8,7 @@ import { bottom, middle, overlaps, type Point, type Rect, rectAround, right } fr
 import { describeMessage, endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
 import { profileOf } from '../profile';
 import { CORNER_RADIUS, roundedRoute, routeVia, svgPath, trimRoute } from '../route';
-import { FOCUSABLE, type Path, type Shape } from '../shape';
+import { chip, FOCUSABLE, type Path, type Shape } from '../shape';
 import { type Glyph, glyphPaths, glyphRadius } from '../symbols';
 import { fitsIn, printable, shorten } from '../typesetting';
 import { routesBetween, slotOf } from './arrows';
@@ -56,7 +56,7 @@ export function spriteOf(
   const { frame } = plan;
   const { em, small, measure, corridor } = layout;
   const entity = { kind: 'message', key: view.key } as const;
-  const description = describeMessage(stage.plan.frame.words, view, part);
+  const description = describeMessage(frame.words, view, part);
   const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
   const isRefusal = part ? part.error !== null : (speechOfMessage(frame, view)?.isRefusal ?? false);
   const hasRecords = !isRefusal && part !== null && part.records > 0 && /^produce$|fetch-answer/.test(view.kind);
@@ -67,7 +67,6 @@ export function spriteOf(
     'aria-label': `${description} ${text}`.trim(),
     'data-glyph': glyph ?? 'records',
     'data-name': hasRecords && part.records === 1 && text === part.names?.[0] && text,
-    'data-held': view.held,
     'data-selected': isSelected(frame, entity),
   };
   const interaction = { entity, tooltip: [description, ...fields].join('\n') };
@@ -75,15 +74,8 @@ export function spriteOf(
   const width = glyph === null ? Math.min(corridor - 1, Math.max(side, measure(text, small, true) + 8)) : side;
   const rect = { x: 0, y: 0, width, height: side };
   const look = view.kind === 'consumer-fetch-answer' ? 'committed' : 'uncommitted';
-  const chip = {
-    look,
-    corners: 'chip',
-    epoch: part?.leaderEpoch ?? null,
-    text,
-    fontSize: small,
-    align: 'middle',
-  } as const;
-  const shape = { part: 'mover', rect, attributes, interaction, ...(glyph === null && chip) };
+  const records = { ...chip('mover', rect, look, text, small), epoch: part?.leaderEpoch ?? null };
+  const shape = { ...(glyph === null ? records : { part: 'mover', rect }), attributes, interaction };
   return { ...flight, view, boardTime: frame.board.time, shape, glyph, em, hasTrail };
 }
 
@@ -227,8 +219,9 @@ export function trailPaths(stage: StageWithArrows, sprites: readonly Sprite[]): 
     return anchor && y !== undefined && y === cardAreas[0]?.rect.y ? [roundedRoute([anchor, { ...anchor, y }], 0)] : [];
   };
   return sprites.flatMap(({ hasTrail, route, em, view }) => {
-    const pieces = hasTrail ? [trimRoute(route, 0, TRAIL_GAP * em), ...[view.from, view.to].flatMap(toCard)] : [];
-    return hasTrail ? { d: pieces.map(svgPath).join(''), look: 'trail' as const } : [];
+    if (!hasTrail) return [];
+    const pieces = [trimRoute(route, 0, TRAIL_GAP * em), ...[view.from, view.to].flatMap(toCard)];
+    return { d: pieces.map(svgPath).join(''), look: 'trail' as const };
   });
 }
 

@@ -1,6 +1,9 @@
-// A note is a short phrase on the stage, which may begin with chips: small boxes with the names of records. `flow` sets
-// notes into a box that holds nothing else, so no text ever has to dodge. If they do not all fit, it uses shorter
-// wordings, and then leaves out the least important. A card counts what it has left out.
+// A note is a short phrase on the stage, such as "2 behind". It may begin with chips, which are small boxes with the
+// names of records. `flow` sets notes into a box that holds nothing else, so no text ever has to move out of the way.
+//
+// Each note has variants, from its longest wording to its shortest. A variant that is set at a given width is a block.
+// `fitNotes` chooses the variants, `typeset` arranges their blocks in lines, and `setNote` makes the shapes of one
+// block. If the shortest variants don't fit, notes are left out by their priority, and `withCount` counts them.
 
 import type { Question } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
@@ -8,7 +11,7 @@ import type { Words } from '../../text/words';
 import { type BoxLook, boxLooks, LINE_HEIGHT, type Look } from '../../tokens/looks';
 import { bottom, inflate, type Rect, right, sum } from '../geometry';
 import { IMPORTANCE } from '../importance';
-import { FOCUSABLE, type Shape } from '../shape';
+import { chip, FOCUSABLE, type Shape } from '../shape';
 import { fitsIn, printable, shorten, type Type, wrap } from '../typesetting';
 
 export interface Chip {
@@ -28,6 +31,7 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   chips?: readonly Chip[];
   /** How many records came before its chips. They are counted with the chips that are left out. */
   earlier?: number;
+  /** See `PRIORITY`. */
   priority?: number;
   /** It is shown together with the note before it, or neither is. */
   isAttached?: boolean;
@@ -37,9 +41,9 @@ export interface Note extends Pick<Partial<Shape>, 'part' | 'attributes' | 'inte
   isError?: boolean;
   /** Without this, it follows the note before it if it fits on that line. */
   startsLine?: boolean;
-  /** An outcome, which is set in large type if there is space. */
+  /** Whether the note is set in large type if there is space, as an outcome such as a lost record is. */
   isLarge?: boolean;
-  /** It is set as a badge if there is space: see stress.ts. */
+  /** Whether the note is set as a badge, which is a filled box, if there is space. See stress.ts. */
   isStressed?: boolean;
   /** The question that pressing the note asks *Why*. */
   question?: Question;
@@ -73,7 +77,7 @@ interface Variant {
   note: Note;
   text: string;
   isLarge: boolean;
-  /** With 0, the chips get only what the text leaves of one line. */
+  /** The most lines that the chips may take. With 0, they get only what the text leaves of one line. */
   chipLines: number;
   /** A cache of this variant's blocks, by their left edge. The key null means the start of a line. */
   blocks: Map<number | null, Block | null>;
@@ -151,7 +155,7 @@ export const moreNote = (words: Words, count: number, title?: string): Note => (
 export const inFull = ({ chips = [], wordings }: Note): string =>
   [...chips.map(({ name }) => name), wordings[0]].join(' ');
 
-/** A note counts as its records, or else as one. */
+/** The number in "+2 more". A note with chips counts as its records, and any other as one. */
 const countOf = (notes: readonly Note[]) =>
   sum(
     notes.map(({ wordings, chips, earlier = 0, isAttached, isHeading }) =>
@@ -178,7 +182,7 @@ export function withCount(
   counterOf: (omitted: readonly Note[]) => Note | null,
   uncounted = set(notes),
 ): Flow {
-  // With the count in its place, other notes may fit than without it. So the first round has them all.
+  // The count may change which notes fit, so the first round tries all of them again.
   const omitted: Note[] = [];
   for (let counter = counterOf(uncounted.omitted); counter !== null; counter = counterOf(omitted)) {
     const result = set([...notes.filter((note) => !omitted.includes(note)), counter]);
@@ -198,23 +202,15 @@ export function counterOf(words: Words, omitted: readonly Note[]): Note | null {
 }
 
 /**
- * What a card tries, in this order, before it counts notes. Each is tried if a note that it `isFor` is left out, and
- * is kept if less is lost that way.
+ * What a card tries before it counts notes. Each is tried if a note that it `isFor` is left out, and is kept if less is
+ * lost that way. A note may give up a line of its own, and a pinned one may use its last resorts.
  */
-const FALLBACKS: { isFor(note: Note): boolean | undefined; variantsOf(note: Note): Variant[] }[] = [
-  // What only lacks a line of its own may fit where the count would stand.
-  { isFor: ({ startsLine }) => startsLine, variantsOf: (note) => variantsOf({ ...note, startsLine: false }) },
-  // To make room for a pinned note, errors go without their records, and other notes use their last resorts.
-  {
-    isFor: isPinned,
-    variantsOf: (note) => [
-      ...variantsOf(note),
-      ...variantsOf(note.isError ? { ...note, chips: [] } : { ...note, wordings: note.lastResorts ?? [] }),
-    ],
-  },
+const FALLBACKS: { isFor(note: Note): boolean | undefined; change(note: Note): Note }[] = [
+  { isFor: ({ startsLine }) => startsLine, change: (note) => ({ ...note, startsLine: false }) },
+  { isFor: isPinned, change: (note) => ({ ...note, wordings: [...note.wordings, ...(note.lastResorts ?? [])] }) },
 ];
 
-/** An error weighs more than other pinned notes. The rest costs one count, however much it is. */
+/** How bad it is to leave these notes out. An error is worst, then other pinned notes. The rest share one count. */
 const lossOf = ({ omitted }: Flow) =>
   Math.sign(omitted.length) + sum(omitted.filter(isPinned).map(({ isError }) => (isError ? 100 : 2)));
 
@@ -234,15 +230,14 @@ const lossOf = ({ omitted }: Flow) =>
  */
 export function flow(notes: readonly Note[], box: Rect, type: Type, options: FlowOptions = {}): Flow {
   const { countsIn } = options;
-  const setterWith = (variants: typeof variantsOf) => (some: readonly Note[]) =>
-    setVariants(some, some.map(variants), box, type, options);
-  let set = setterWith(variantsOf);
+  const setterWith = (change: (note: Note) => Note) => (some: readonly Note[]) =>
+    fitNotes(some, some.map(change).map(variantsOf), box, type, options);
+  let set = setterWith((note) => note);
   let result = set(notes);
   if (countsIn) {
-    for (const fallback of FALLBACKS) {
-      const other = setterWith(fallback.variantsOf);
-      const tried = result.omitted.some(fallback.isFor) ? other(notes) : result;
-      if (lossOf(tried) < lossOf(result)) [set, result] = [other, tried];
+    for (const { isFor, change } of FALLBACKS) {
+      const tried = result.omitted.some(isFor) ? setterWith(change)(notes) : result;
+      if (lossOf(tried) < lossOf(result)) [set, result] = [setterWith(change), tried];
     }
     result = withCount(notes, set, (omitted) => counterOf(countsIn, omitted), result);
   }
@@ -250,8 +245,8 @@ export function flow(notes: readonly Note[], box: Rect, type: Type, options: Flo
   return result;
 }
 
-/** Each note has its variants, the best first. */
-function setVariants(notes: readonly Note[], variants: Variant[][], box: Rect, type: Type, options: FlowOptions): Flow {
+/** Chooses a variant of each note, or none, so that together they fit the box. */
+function fitNotes(notes: readonly Note[], variants: Variant[][], box: Rect, type: Type, options: FlowOptions): Flow {
   const set = (chosen: readonly (Variant | undefined)[]) => typeset(chosen, box, type, options);
   let chosen = variants.map((list): Variant | undefined => list[0]);
   let result = set(chosen);
@@ -269,15 +264,14 @@ function setVariants(notes: readonly Note[], variants: Variant[][], box: Rect, t
     rows.sort(([a = 0], [b = 0]) => priorityOf(b) - priorityOf(a));
     for (const row of rows) {
       for (const index of row) {
-        // Shorter wordings come first where a longer one could displace an error, or the rest of its row.
+        // An outcome takes its longest wording at once. Errors and all other notes start with their shortest.
         const isGreedy = priorityOf(index) >= PRIORITY.outcome && Number.isFinite(priorityOf(index));
-        choose(
-          index,
-          isGreedy && row.length === 1 && !notes[index]?.isError ? variants[index] : variants[index]?.toReversed(),
-        );
+        const takesLongest = isGreedy && row.length === 1 && !notes[index]?.isError;
+        choose(index, takesLongest ? variants[index] : variants[index]?.toReversed());
       }
       if (row.some((index) => chosen[index] === undefined)) for (const index of row) chosen[index] = undefined;
     }
+    // Any room that is left goes to longer wordings.
     for (const index of rows.flat())
       if (chosen[index] !== undefined && variants[index]?.[0] !== chosen[index]) choose(index, variants[index]);
     result = set(chosen) ?? { placed: [], height: 0 };
@@ -288,6 +282,7 @@ function setVariants(notes: readonly Note[], variants: Variant[][], box: Rect, t
   return { shapes, height: result.height, omitted: notes.filter((_, index) => chosen[index] === undefined) };
 }
 
+/** The best variant first. */
 function variantsOf(note: Note): Variant[] {
   const look = note.isStressed && badgeLookOf(note);
   if (!look) return sizesOf(note);
@@ -310,6 +305,7 @@ function sizesOf(note: Note): Variant[] {
 }
 
 const hasChips = ({ chips = [] }: Note) => chips.length > 0;
+/** Whether a variant can share a line with other notes. */
 const isSimple = ({ note, isLarge }: Variant) => !isLarge && note.bar === undefined;
 
 /** Null if a word is wider than the box. */
@@ -401,30 +397,22 @@ function setNote({ note, text, isLarge, chipLines }: Variant, box: Rect, chipSiz
     const lines = wrap(text, fits);
     const width = Math.max(...lines.map((line) => measure(line, fontSize, isBold))) + padding + 1;
     const rect = { x, y, width, height: Math.max(minHeight, lines.length * LINE_HEIGHT * fontSize) };
-    const shape = {
-      part,
-      rect,
-      look,
-      text: lines.join('\n'),
-      fontSize,
-      attributes,
-      ...(interaction && { interaction }),
-      ...(padding > 0 && ({ align: 'middle', corners: 'chip' } as const)),
-    };
-    return lines.every(fits) ? shape : null;
+    const shape = { part, rect, look, text: lines.join('\n'), fontSize, attributes };
+    if (!lines.every(fits)) return null;
+    return { ...shape, ...(interaction && { interaction }), ...(padding > 0 && { align: 'middle', corners: 'chip' }) };
   };
   // The text stands beside the chips if it fits on their line. Beside an outcome's chip it may take several.
-  const chip = chips.at(-1)?.rect;
-  const beside = chip && textFrom(right(chip) + (isLarge ? GAP.largeText : GAP.text) * small, chip.y, chip.height);
+  const last = chips.at(-1)?.rect;
+  const beside = last && textFrom(right(last) + (isLarge ? GAP.largeText : GAP.text) * small, last.y, last.height);
   const isOneLine = !beside?.text?.includes('\n');
-  if (chip && beside && (note.isLarge || isOneLine)) {
-    if (isLarge) chip.y += (beside.rect.height - chip.height) / 2;
+  if (last && beside && (note.isLarge || isOneLine)) {
+    if (isLarge) last.y += (beside.rect.height - last.height) / 2;
     return [...chips, beside];
   }
-  const below = textFrom(box.x, chip ? bottom(chip) : box.y, 0);
+  const below = textFrom(box.x, last ? bottom(last) : box.y, 0);
   // A text that needs several lines anyway stands beside a single chip if that saves height, unless it is an error.
-  const isLower = beside && below?.text?.includes('\n') && bottom(beside.rect) < bottom(below.rect) - 1;
-  if (isLower && chips.length === 1 && !note.isError) return [...chips, beside];
+  const isShorter = beside && below?.text?.includes('\n') && bottom(beside.rect) < bottom(below.rect) - 1;
+  if (isShorter && chips.length === 1 && !note.isError) return [...chips, beside];
   return below && [...chips, below];
 }
 
@@ -480,18 +468,7 @@ function setChips({ chips = [], earlier = 0 }: Note, line: Rect, maxLines: numbe
       const rect = { ...line, width: Math.max(line.height, measure(text, fontSize, true) + padding) };
       const rotation = look === 'refused' && line.height > CHIP.minTiltedSize * small ? REFUSAL_TILT_DEGREES : 0;
       const attributes = { 'data-name': name };
-      return {
-        part: 'chip',
-        rect,
-        look,
-        corners: 'chip',
-        epoch,
-        text,
-        fontSize,
-        align: 'middle',
-        rotation,
-        attributes,
-      };
+      return { ...chip('chip', rect, look, text, fontSize), epoch, rotation, attributes };
     });
   const place = (all: Shape[], gone: readonly number[]) => {
     const kept: Shape[] = [];

@@ -43,7 +43,7 @@ function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: r
   const above = { ...box, y: Math.max(box.y, row.y + grid.cellTop - line - GAP.role * layout.em), height: line };
   const y = row.y + grid.cellTop + grid.cellHeight + grid.bandHeight + 4;
   const below = { ...box, y, height: bottom(box) + 2 - y };
-  // A figure's rows are so low that a countdown would never fit with its bar.
+  // A figure's rows are so short that a countdown would never fit with its bar.
   const sameLine = ({ bar, ...note }: Note): Note => ({
     ...note,
     ...(note.chips?.length === 1 && { isLarge: false }),
@@ -55,6 +55,7 @@ function stackedNotes({ plan, grid, row, layout }: Panel, role: Note[], notes: r
   const leftOver = rest.omitted.filter((note) => notes.includes(note));
   const kept = role.filter((note) => !roleLine.omitted.includes(note) || rest.omitted.includes(note));
   const given = [...kept, ...leftOver];
+  // The notes that have no room below the cells follow the role on its line.
   const afterRole = (moved: readonly Note[], isDense: boolean) => {
     const all = [...kept, ...moved.map(sameLine)];
     const { shapes, omitted } = moved.length === 0 ? roleLine : flow(all, above, layout, { isDense });
@@ -77,11 +78,8 @@ export function panelTexts(panel: Panel, role: Note[], notes: Note[]): Shape[] {
   const set = (all: readonly Note[]) => {
     if (layout.isInline) return flow(all, box, layout, { isCentred: true });
     const isRole = (note: Note) => role.includes(note);
-    return stackedNotes(
-      panel,
-      all.filter(isRole),
-      all.filter((note) => !isRole(note)),
-    );
+    const others = all.filter((note) => !isRole(note));
+    return stackedNotes(panel, all.filter(isRole), others);
   };
   const counter = (omitted: readonly Note[]) => {
     const note = profileOf(plan.frame).isComplete ? counterOf(words, omitted.filter(isWorthMoving)) : null;
@@ -95,13 +93,6 @@ export function panelTexts(panel: Panel, role: Note[], notes: Note[]): Shape[] {
   const notesInTheWay = shapes.filter(({ rect }) => overlaps(rect, corner));
   const rect = { ...corner, y: Math.max(corner.y, ...notesInTheWay.map(({ rect }) => bottom(rect))) };
   const dots = [1, 3, 5].map((sixths) => circle({ x: (sixths * DOTS.width) / 6, y: DOTS.height / 3 }, DOTS.height / 4));
-  return [
-    ...shapes,
-    {
-      part: 'omitted',
-      rect,
-      paths: [{ d: dots.join(''), look: 'faint' }],
-      attributes: { ...attributes, 'aria-hidden': 'true' },
-    },
-  ];
+  const paths = [{ d: dots.join(''), look: 'faint' } as const];
+  return [...shapes, { part: 'omitted', rect, paths, attributes: { ...attributes, 'aria-hidden': 'true' } }];
 }

@@ -1,5 +1,11 @@
-// The stage is made in three steps: the plan says what a frame puts on it, the layout gives each part a place, and then
-// the parts are turned into shapes. Extensions add what few clusters have; each is a script of its own on the page.
+// The types that pass between the three steps of making the stage, which is the picture of the cluster:
+//
+// 1. `stagePlan` (scene.ts) turns a frame into a `StagePlan`: which brokers, partitions and cards there are.
+// 2. `stageLayout` (layout.ts) gives them their places in a `StageLayout`. Each partition then gets a `Grid` of columns
+//    for its offsets, and each replica is a `Panel`, where its broker's row meets that grid.
+// 3. `stageScene` (scene.ts) turns this `PlacedStage` into shapes.
+//
+// An `Extension` adds what few clusters have, such as racks or groups. The page loads it only when it is needed.
 
 import type { MarkKind, ReplicaNotes } from '../../engine/explain';
 import type { BrokerView, PartitionView, Question, ReplicaView } from '../../engine/view';
@@ -17,16 +23,18 @@ import type { Tally } from './tally';
 /** The partition of a deleted topic keeps its column, and has no replicas. */
 export type StagePartition = PartitionView & { isDeleted?: boolean };
 
-/** A client, a group, a controller or the metrics. It stands beside the brokers on a wide stage, and else below. */
+/** The box of a client, a group, a controller or the metrics. A wide stage has cards beside the brokers. */
 export interface Card {
   kind: 'producer' | 'consumer' | 'controller' | 'group' | 'metrics';
   /** The processes whose messages begin and end here. */
   nodes: string[];
   title: string;
+  /** What a press on the title selects. */
   entity: Entity | null;
   notes: Note[];
-  /** The broker that its arrow joins it to. */
+  /** The broker at the other end of the card's arrow. */
   broker?: number | null;
+  /** Whether the caption mentions the card. */
   isLit?: boolean;
   isDown?: boolean;
   /** See importance.ts. The plan sets it once all cards are there. */
@@ -38,6 +46,7 @@ export interface Card {
   /** If this card holds the send button, the partition that it sends to. */
   sendsTo?: string;
   popover?: Popover;
+  /** Each button runs its `line` of the story language. */
   buttons?: { label: string; description: string; line: string }[];
   /** The partition whose ISR it shows. */
   isrOf?: PartitionView | undefined;
@@ -53,9 +62,9 @@ export interface Card {
 export interface Member {
   node: string;
   importance: number;
-  /** Its name, and what is wrong with it. */
+  /** The member's name, and what is wrong with it. */
   brief: Note[];
-  /** Its name and state, which are never separated. */
+  /** The member's name and whole state, which are never separated. */
   notes: Note[];
   /** The records that it has read, and what its messages say. */
   read: Note[];
@@ -93,15 +102,16 @@ export interface StagePlan {
   brokers: BrokerView[];
   /** Brokers that are hidden because the stage is in a fixed box that isn't tall enough. */
   omittedBrokers: BrokerView[];
-  /** Brokers have buttons, and there is one to send a record. */
+  /** Whether the brokers have buttons such as *Crash*, and a producer has the send button. */
   hasButtons: boolean;
   cards: Card[];
-  /** The lines to keep free for marks below the logs, and for further notes in each row. */
+  /** The lines of text to keep free below the logs, for marks. */
   markLines: number;
+  /** The extra lines to keep free in each row, for the notes of extensions. */
   noteLines: number;
   /** The lines at the bottom of each row for its disks. */
   diskLines: number;
-  /** For each row, the number of headings above it. */
+  /** For each row, the number of headings above it, for racks and network splits. */
   dividers: number[];
   extensions: readonly Extension[];
   /** The label files that the extensions need. */
@@ -132,9 +142,9 @@ export interface StageLayout extends Type {
   format: Format;
   width: number;
   height: number;
-  /** There is one partition and much space, so roles stand with the brokers' names, and notes beside the logs. */
+  /** With one partition and enough width, notes are beside the logs. Otherwise they are stacked above and below. */
   isInline: boolean;
-  /** The rows are too short for a button below a broker's name. */
+  /** Whether the rows are too short for a button below a broker's name. */
   hasButtonsBeside: boolean;
   /** The width of a corridor. */
   corridor: number;
@@ -170,11 +180,11 @@ export interface StageLayout extends Type {
  */
 export interface Grid {
   partition: StagePartition;
-  /** The column of the stage that the partition has. */
+  /** The partition's column of the stage. The main column has the notes about whole brokers. */
   x: number;
   width: number;
   isMain: boolean;
-  /** From left to right, up to `endOffset`. */
+  /** The cells and folds from left to right, up to `endOffset`. */
   spans: readonly (Span & { x: number; width: number })[];
   /** How many of the newest records of each log the board must have. */
   recordsNeeded: number;
@@ -190,7 +200,7 @@ export interface Grid {
   cellHeight: number;
   bandHeight: number;
   band: 'epochs' | 'disks' | null;
-  /** The middle of the trunk; null if the column is too narrow for one. */
+  /** The middle of the trunk, which is the corridor where messages pass rows. Null if the column is too narrow. */
   trunkX: number | null;
   /** The left edge of an offset's column, or of the fold that it is in. */
   xOf(offset: number): number;
@@ -208,6 +218,7 @@ export interface Panel {
   grid: Grid;
 }
 
+/** Everything has its place, and only the shapes are missing. */
 export interface PlacedStage {
   plan: StagePlan;
   layout: StageLayout;
@@ -226,13 +237,14 @@ export interface PlacedStage {
   omittedCards: readonly { cards: Card[]; rect: Rect }[];
   /** The stretches of the rows' width that no arrow or message crosses. */
   freeStretches: readonly Pick<Rect, 'x' | 'width'>[];
-  /** The words of the messages that a process has sent. A broker says each in the panel of its partition. */
+  /** A note for each message that a process has sent. A broker has each note in the panel of its partition. */
   speechOf(node: string, partition?: string, isMain?: boolean): Note[];
 }
 
 export interface Extension {
   /** For the labels of records, marks and messages. */
   labelFiles?: LabelFiles;
+  /** Returns the plan with the extension's cards, and with room for its shapes. */
   plan?(plan: StagePlan): StagePlan;
   notes?(subject: Subject, plan: StagePlan): Note[];
   /** The route between two of its cards. */

@@ -56,21 +56,14 @@ function heartbeatNotes({ plan: { frame }, broker, grid }: Panel): Note[] {
 
 /** The words for the fetch arrow, and for the requests that wait at this replica. */
 function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
-  const labels = stageLabels(panel.plan.frame.words);
-  const { plan, layout } = panel;
-  const { frame } = plan;
+  const { frame } = panel.plan;
+  const labels = stageLabels(frame.words);
   const notes: Note[] = [];
   const [produce] = parkedAt(panel, 'produce');
   if (produce && isLayerDrawn(frame, 'producer') && !frame.hidesForecasts) {
     const attributes = { ...FOCUSABLE, 'aria-description': produce.tooltip };
-    notes.push({
-      part: 'wait',
-      wordings: labels.ackWaits,
-      look: 'plain',
-      startsLine: true,
-      attributes,
-      interaction: produce,
-    });
+    const style = { look: 'plain', startsLine: true } as const;
+    notes.push({ ...style, part: 'wait', wordings: labels.ackWaits, attributes, interaction: produce });
   }
   // A message that is held has a note of its own, which says more.
   const isHolding = frame.board.messages.some(({ held, from, to }) => held && [from, to].includes(panel.broker.node));
@@ -78,7 +71,7 @@ function waitNotes(panel: Panel, arrow: Arrow | undefined): Note[] {
     notes.push(...notesOf([labels.linksBriefly[arrow.fault]], FAULT));
   const isSubject = isCaptionAbout(frame, 'fetches');
   const hasArrows = isLayerDrawn(frame, 'fetches') && panel.grid.trunkX !== null;
-  if (!hasArrows || !(layout.isInline || isSubject)) return notes;
+  if (!hasArrows || !(panel.layout.isInline || isSubject)) return notes;
   const style = isSubject ? ({ look: 'strong', priority: PRIORITY.important } as const) : { priority: PRIORITY.aside };
   const count = frame.isFreePlay ? 0 : parkedAt(panel, 'fetch').length;
   if (count > 0) notes.push({ ...style, wordings: labels.fetchesWait({ count }), startsLine: true });

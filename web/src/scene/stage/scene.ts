@@ -13,7 +13,7 @@ import { clientCards } from './clients';
 import { describedReplica } from './described';
 import { footShapes, markedConsumers } from './foot';
 import { gridOf } from './grid';
-import { headingControls, headingShapes } from './heading';
+import { elapsedLabel, headingControls, headingShapes } from './heading';
 import { drawsLags } from './lags';
 import { withMoves, withoutLosses } from './lesson';
 import { memberPaths } from './members';
@@ -47,26 +47,15 @@ export function shapesInMotion(
 }
 
 /**
- * What a stage keeps, the most first. One that is too short for all brokers keeps those that hold its partitions and
- * those of the `least` importance, and at last only its first partition.
+ * The plans for a fixed box that is too short for the `whole` one. The first hides the brokers that hold none of its
+ * partitions and are not in trouble. The second keeps one partition, and the brokers that the caption names.
  */
-const EXTENTS = [
-  { least: IMPORTANCE.rest, isSingle: false },
-  { least: IMPORTANCE.trouble, isSingle: false },
-  { least: IMPORTANCE.named, isSingle: false },
-  { least: IMPORTANCE.trouble, isSingle: true },
-  { least: IMPORTANCE.named, isSingle: true },
-] as const;
-type Extent = (typeof EXTENTS)[number];
-
-/** The plans for a fixed box that is too short for the `whole` one. Each has fewer brokers than the one before. */
 export function shorterPlans(frame: Frame, whole: StagePlan): StagePlan[] {
-  const { extensions } = whole;
   const plans = [whole];
-  for (const extent of EXTENTS) {
-    const partitions = extent.isSingle ? whole.partitions.slice(0, 1) : whole.partitions;
-    const count = brokersInUse(frame, whole.brokers, partitions, extent.least).length;
-    if (count < (plans.at(-1)?.brokers.length ?? 0)) plans.push(stagePlan(frame, extensions, extent));
+  for (const least of [IMPORTANCE.trouble, IMPORTANCE.named]) {
+    const partitions = least === IMPORTANCE.named ? whole.partitions.slice(0, 1) : whole.partitions;
+    const count = brokersInUse(frame, whole.brokers, partitions, least).length;
+    if (count < (plans.at(-1)?.brokers.length ?? 0)) plans.push(stagePlan(frame, whole.extensions, least));
   }
   return plans.slice(1);
 }
@@ -83,15 +72,15 @@ function importanceOfCard(frame: Frame, { kind, nodes, notes, members = [], isLi
   );
 }
 
-/** In a cluster with more brokers than rows, the stage shows a single partition. */
-export function stagePlan(given: Frame, extensions: readonly Extension[] = [], extent: Extent = EXTENTS[0]): StagePlan {
+/** In a cluster with more brokers than rows, the stage shows a single partition. For `least`, see `shorterPlans`. */
+export function stagePlan(given: Frame, extensions: readonly Extension[] = [], least = IMPORTANCE.rest): StagePlan {
   const frame = given.hidesForecasts ? { ...given, board: withoutLosses(given.board) } : given;
   const { board, timeline, canAct, isFreePlay, hasTakenOver } = frame;
   const names = partitionsOnStage(frame);
-  const isSingle = board.brokers.length > MAX_STAGE_BROKERS || extent.isSingle;
+  const isSingle = board.brokers.length > MAX_STAGE_BROKERS || least === IMPORTANCE.named;
   const partitions = partitionViews(frame, isSingle ? names.slice(0, 1) : names);
   const offered = brokersOnStage(frame, partitions);
-  const brokers = brokersInUse(frame, offered, partitions, extent.least);
+  const brokers = brokersInUse(frame, offered, partitions, least);
   const isReadersTurn =
     isFreePlay || hasTakenOver || timeline.captions.length === 0 || timeline.acts.some(({ byHand }) => byHand);
   const hasButtons = canAct && isReadersTurn;
@@ -160,7 +149,11 @@ export function stageScene(plan: StagePlan, layout: StageLayout): StageScene {
     layer(layout, rulers, { 'aria-hidden': 'true' }),
     cardLayer(stage),
     tableShape(plan.frame.words, layout, headingShapes(plan, layout, hasIsrOnCard), rowShapes(stage)),
-    layer(layout, [...headingControls(plan, layout), ...footShapes(grids, plan, layout)]),
+    layer(layout, [
+      ...headingControls(plan, layout),
+      ...elapsedLabel(plan, layout),
+      ...footShapes(grids, plan, layout),
+    ]),
     layer(layout, above),
     lineLayer(layout, paths),
     layer(layout, slotShapes(plan.frame.words, stage.arrows, panels)),

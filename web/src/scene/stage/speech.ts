@@ -36,9 +36,9 @@ export function isRoutine(message: MessageView, { frame }: StagePlan): boolean {
 }
 
 export function speechOf(plan: StagePlan): PlacedStage['speechOf'] {
-  const { words } = plan.frame;
-  const labels = stageLabels(words);
   const { frame } = plan;
+  const { words } = frame;
+  const labels = stageLabels(words);
   const remarks = new Map<string, { node: string; partition: string | undefined; to: string[]; note: Note }>();
   const add = (node: string, partition: string | undefined, to: string[], label: string, style: Partial<Note>) => {
     const key = `${node} ${partition} ${label}`;

@@ -13,7 +13,7 @@ import { bottom, clamp, inflate, middle, type Rect, right } from '../../geometry
 import { linkState } from '../../message';
 import { profileOf } from '../../profile';
 import { CORNER_RADIUS, type Route, routeVia } from '../../route';
-import { FOCUSABLE, glow, layer, lineLayer, type Path, type Shape } from '../../shape';
+import { chip, FOCUSABLE, glow, layer, lineLayer, type Path, type Shape } from '../../shape';
 import { fitsIn, shorten } from '../../typesetting';
 import { arrowPaths } from '../arrows';
 import { stageOf, worded } from '../described';
@@ -94,14 +94,8 @@ function sharedCard(words: Words, { controllers }: Board, quorum: QuorumView): C
     }),
   ];
   const nodes = controllers.map(({ node }) => node);
-  return {
-    kind: 'controller',
-    nodes,
-    title: labels.controllers,
-    entity: null,
-    notes,
-    isDown: quorum.state === 'no-majority',
-  };
+  const isDown = quorum.state === 'no-majority';
+  return { kind: 'controller', nodes, title: labels.controllers, entity: null, notes, isDown };
 }
 
 const QUORUM_LOOKS = { active: 'quiet', electing: 'anomalous', 'no-majority': 'lost' } as const;
@@ -125,13 +119,8 @@ function cellsOf(frame: Frame, member: QuorumMemberView) {
     const { index, epoch, committed, diverges } = batch;
     let look: BoxLook = committed ? 'committed' : 'uncommitted';
     if (committed === null) look = 'dormant';
-    return {
-      index,
-      epoch,
-      look: diverges ? ('diverging' as const) : look,
-      lines: cellLines(words, batch),
-      description: batchDescription(words, batch),
-    };
+    if (diverges) look = 'diverging';
+    return { index, epoch, look, lines: cellLines(words, batch), description: batchDescription(words, batch) };
   });
   const last = cells.at(-1);
   if (last?.look !== 'committed' || !describedVoter(frame, member.node)?.isStuck) return cells;
@@ -170,17 +159,7 @@ function logShapes(frame: Frame, member: QuorumMemberView, log: Rect, layout: St
         intent: { kind: 'select', entity: { kind: 'controller', node: member.node } },
       } as const;
       // A quorum's first epoch is 1, and gets the colour of a partition's epoch 0.
-      return {
-        part: 'batch',
-        rect,
-        look,
-        corners: 'chip',
-        epoch: epoch - 1,
-        text,
-        fontSize: small,
-        align: 'middle',
-        interaction,
-      };
+      return { ...chip('batch', rect, look, text, small), epoch: epoch - 1, interaction };
     });
   const omitted = cells.find(({ index }) => index >= first)?.index ?? 0;
   return omitted === 0 ? batches : [foldShape(omitted, { ...log, width: foldWidth - 3 }, layout), ...batches];
@@ -208,19 +187,11 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const logHeight = Math.min(CELL.height * em, inner.height - (isWide ? LINE_HEIGHT * small + 2 : 0));
   const headWidth = isWide ? inner.width - buttonWidth : HEAD_WIDTH[format] * em;
   const head = { ...inner, width: headWidth - GAP * em, height: isWide ? inner.height - logHeight - 2 : inner.height };
-  const buttonArea = {
-    x: right(inner) - buttonWidth,
-    y: middle(rect).y - buttonHeight(em) / 2,
-    width: buttonWidth,
-    height: buttonHeight(em),
-  };
+  const height = buttonHeight(em);
+  const buttonArea = { x: right(inner) - buttonWidth, y: middle(rect).y - height / 2, width: buttonWidth, height };
   const logX = isWide ? inner.x : inner.x + headWidth;
-  const log = {
-    x: logX,
-    y: isWide ? bottom(inner) - logHeight : middle(inner).y - logHeight / 2,
-    width: buttonArea.x - logX,
-    height: logHeight,
-  };
+  const logY = isWide ? bottom(inner) - logHeight : middle(inner).y - logHeight / 2;
+  const log = { x: logX, y: logY, width: buttonArea.x - logX, height: logHeight };
 
   const entity = { kind: 'controller', node } as const;
   const [role = ''] = described ? worded(frame, described.role, files) : [];
@@ -228,12 +199,8 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
   const faults = described?.faults.flatMap((fault) => worded(frame, fault, files)) ?? [];
   const logEnd = labels.metadataLogEnd({ offset: controller.metadataOffset });
   const summary = [role, epoch, logEnd, ...faults].filter(Boolean).join(', ');
-  const description = [
-    `${words.nodeName(node)}: ${summary}`,
-    ...cellsOf(frame, member)
-      .slice(-2)
-      .map((cell) => cell.description),
-  ].join('. ');
+  const newest = cellsOf(frame, member).slice(-2);
+  const description = [`${words.nodeName(node)}: ${summary}`, ...newest.map((cell) => cell.description)].join('. ');
   const attributes = {
     ...FOCUSABLE,
     'aria-description': description,
@@ -262,24 +229,15 @@ function voterShape(stage: PlacedStage, { rect: place, nodes, notes: speech }: P
     children.push({ part: 'out-of-sync', rect, look: 'outOfSyncTint', corners: 'card' });
   if (isWorking) children.push({ part: 'outline', rect, look: 'leader', corners: 'card' });
   if (isHighlighted(frame, node)) children.push(glow(nameRect, 3));
-  children.push(...texts, {
-    part: 'layer',
-    rect,
-    children: logShapes(frame, member, log, layout),
-    attributes: { 'aria-hidden': 'true' },
-  });
+  const cells = logShapes(frame, member, log, layout);
+  children.push(...texts, { part: 'layer', rect, children: cells, attributes: { 'aria-hidden': 'true' } });
   if (buttonWidth > 0) children.push(...commandButtons(words, controller.controls, node, buttonArea, layout));
   const data = { 'data-controller': node, 'data-state': state, 'data-role': member.role, 'data-active': isWorking };
   return { part: 'voter', key: node, rect, children, attributes: data };
 }
 
 /** Between two controllers, in the corridor to the right of their cards. */
-function voterRoute(
-  from: string | null,
-  to: string | null,
-  { cards, layout }: PlacedStage,
-  inset: number,
-): Route | undefined {
+function voterRoute(from: string, to: string | null, { cards, layout }: PlacedStage, inset: number): Route | undefined {
   const [one, other] = [from, to].map((node) => cards.find(({ isVoter, nodes }) => isVoter && nodes[0] === node)?.rect);
   if (!one || !other) return undefined;
   const at = (rect: Rect) => ({ x: right(rect) - inset, y: middle(rect).y });
@@ -297,9 +255,8 @@ function headingShapes({ plan: { frame }, layout }: PlacedStage, quorum: QuorumV
     ...(!isActive && frame.canAct ? [whyNote(stageLabels(words).why, { kind: 'quorum' }, labels.whyState)] : []),
   ];
   const y = (layout.format === 'wide' ? bottom(layout.heading) : first.y) - height;
-  return flow(notes, { x: first.x + GAP * layout.em, y, width: first.width - layout.em, height }, layout, {
-    isCentred: true,
-  }).shapes;
+  const line = { x: first.x + GAP * layout.em, y, width: first.width - layout.em, height };
+  return flow(notes, line, layout, { isCentred: true }).shapes;
 }
 
 export const quorumExtension: Extension = {
