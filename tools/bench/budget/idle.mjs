@@ -1,7 +1,7 @@
 // @ts-check
 // Processor time of the whole browser while free play is open and nobody acts, drawn in software.
 
-import { engineReady, withSite } from './site.mjs';
+import { browserClock, engineReady, withSite } from './site.mjs';
 
 /** Until the downloads and the engine's warm-up are over. */
 const SETTLE_MS = 4_000;
@@ -17,11 +17,7 @@ export const figures = (build) =>
     await tab.goto(site.address);
     await engineReady(tab);
     await tab.waitForTimeout(SETTLE_MS);
-    const session = await site.browser.newBrowserCDPSession();
-    const seconds = async () => {
-      const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-      return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-    };
+    const seconds = await browserClock(site);
     const percentUsed = async () => {
       const before = await seconds();
       const began = performance.now();

@@ -2,7 +2,7 @@
 // Processor time per second while a busy cluster plays, drawn in software: of the page's thread, and of the browser.
 
 import { playingTab } from './frames.mjs';
-import { engineReady, withSite } from './site.mjs';
+import { browserClock, engineReady, withSite } from './site.mjs';
 import { busyCluster } from './stories.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -32,14 +32,13 @@ async function threeRacks(site) {
 /** @param {Site} site @param {string} name @param {Page} tab */
 async function measure(site, name, tab) {
   const page = await tab.context().newCDPSession(tab);
-  const browser = await site.browser.newBrowserCDPSession();
+  const browserSeconds = await browserClock(site);
   await page.send('Performance.enable');
   const secondsUsed = async () => {
     const { metrics } = await page.send('Performance.getMetrics');
-    const { processInfo } = await browser.send('SystemInfo.getProcessInfo');
     return {
       thread: metrics.find((metric) => metric.name === 'ThreadTime')?.value ?? Number.NaN,
-      browser: processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0),
+      browser: await browserSeconds(),
       wall: performance.now() / 1000,
     };
   };

@@ -89,6 +89,18 @@ export async function toggleDetails(tab) {
 }
 
 /**
+ * Returns a function that reads the processor time which all of the browser's processes have used, in seconds.
+ * @param {Site} site
+ */
+export async function browserClock({ browser }) {
+  const session = await browser.newBrowserCDPSession();
+  return async () => {
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+  };
+}
+
+/**
  * The processor time in ms of each trace event of this name on the page's thread during `work`.
  * @param {Site} site
  * @param {Page} tab
