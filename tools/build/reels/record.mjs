@@ -10,8 +10,6 @@ import { formatted, formatterOf, narrationWithText } from './sentences.mjs';
 
 /** What the stage's *Send* button asks for at first, but for acks. web/test/core/first_acts.test.ts checks it. */
 const FIRST_RECORD = { topic: 'orders', partition: '0', key: '', value: 'OrderPlaced' };
-/** µs after `begin` at which they are done: half a second on the screen. */
-const FIRST_ACT_AT = 50_000;
 /** Within this many µs everything that follows from one of them is over. */
 const FIRST_ACT_HORIZON = 12_000_000;
 /** µs around each of their moments that free play shows in slow motion, also beside a shortened wait. */
@@ -65,24 +63,22 @@ function firstActs(engine, story) {
   const session = engine.open(story);
   const { position } = session.timeline(0).begin;
   const answered = (request) => [request, session.actionLines(position, request)];
-  const [, wait] = answered({ kind: 'wait-until', micros: FIRST_ACT_AT });
   const sends = ['all', '1', '0'].map((acks) => {
     const records = { ...FIRST_RECORD, acks, headers: '', count: '', rate: '', size: '' };
     const send = answered({ kind: 'produce', records, losesAnswer: false });
-    return { line: send[1], wait, requests: [send] };
+    return { line: send[1], requests: [send] };
   });
   const buttons = session.board(position, wholeBoard([])).brokers.flatMap(({ controls }) => controls);
   session.free();
-  return [...sends, ...buttons.map(({ line }) => ({ line, wait, requests: [] }))];
+  return [...sends, ...buttons.map(({ line }) => ({ line, requests: [] }))];
 }
 
-function recordedAct(engine, story, { line, wait, requests }) {
+function recordedAct(engine, story, { line, requests }) {
   const session = engine.open(story);
-  const time = session.timeline(0).begin.time + FIRST_ACT_AT;
-  const at = { position: session.positionAt(time).position, time };
+  const at = session.timeline(0).begin;
   const format = formatterOf(session);
   const start = { ...explainedFrame(session, at.position, session.timeline(0).partitions, format), narration: null };
-  const end = session.act(at.position, `${wait}\n${line}`);
+  const end = session.act(at.position, line);
   const ahead = session.fork();
   ahead.extendBy(FIRST_ACT_HORIZON);
   const lastMoment = Math.max(end.time, ahead.timeline(0).moments.at(-3));

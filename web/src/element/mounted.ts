@@ -256,6 +256,7 @@ export class MountedPlayground implements MountedElement {
     const engineHost = reel ?? (await this.#awaitEngine(loadNumber, name, () => void this.#openStory(request, at)));
     if (engineHost === null) return this.#prefetchWhenIdle(loadNumber);
     this.#ensureStore(engineHost).open(request, at, engineHost);
+    if (!this.#isMinimal) this.store?.holdFreePlayOnReel();
     this.#finishLoad(loadNumber);
   }
 

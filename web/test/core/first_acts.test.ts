@@ -18,9 +18,6 @@ import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 
-/** Every recorded act happens this long after the run begins, in model time, whenever the user presses the button. */
-const RECORDED_ACT_MICROS = 50_000;
-
 let host: EngineHost;
 let reelText = '';
 let actsText = '';
@@ -39,11 +36,12 @@ function freePlayOnReel() {
   const reel = parseReel(reelText);
   const store = new Store(englishWords, hostForReel(reel, [], { requestEngine() {}, requestStory() {} }), () => {});
   store.open({ text: FREE_PLAY });
+  store.holdFreePlayOnReel();
   const finishRecordingsDownload = () => {
     reel.precomputedActs = parsePrecomputedActs(actsText, reel);
     store.precomputedActsLoaded();
   };
-  return { store, reel, finishRecordingsDownload };
+  return { store, finishRecordingsDownload };
 }
 
 /** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
@@ -71,12 +69,12 @@ test.each([
     const { store, finishRecordingsDownload } = freePlayOnReel();
     finishRecordingsDownload();
     playFor(msBeforeAct);
+    const pressedAt = placeOf(store).time;
     for (const intent of intents) store.send(intent);
     // `[{}]` matches exactly one branch: the act has not forked the run.
     expect(store.state).toMatchObject({ isWaitingForDownload: false, playing: 'forwards', branches: [{}] });
     expect(userActsOf(store)).toHaveLength(1);
-    const { time } = placeOf(store);
-    expect(time - runOnScreen(store).timeline.begin.time).toBe(RECORDED_ACT_MICROS);
+    expect(userActsOf(store)[0]?.time).toBe(pressedAt);
     playFor(msAfterAct);
 
     const onReel = runOnScreen(store);
@@ -102,8 +100,6 @@ test.each([
     // For comparison: the same act at the same time, on the engine from the start.
     const engineOnly = new Store(englishWords, host, () => {});
     engineOnly.open({ text: FREE_PLAY });
-    // 50 ms is `RECORDED_ACT_MICROS`.
-    engineOnly.send({ kind: 'at', at: '50ms' });
     for (const intent of intents) engineOnly.send(intent);
     // `go-past-end` computes the run up to that time; `go` then shows the same position.
     engineOnly.send({ kind: 'go-past-end', time: runOnScreen(store).time });
@@ -113,6 +109,17 @@ test.each([
     store.close();
     engineOnly.close();
   }
+});
+
+test('without an act, the clock starts when the engine takes over', () => {
+  const { store } = freePlayOnReel();
+  const start = placeOf(store);
+  playFor(1_000);
+  expect(placeOf(store)).toEqual(start);
+  store.engineLoaded(host);
+  playFor(1_000);
+  expect(placeOf(store).time).toBeGreaterThan(start.time);
+  store.close();
 });
 
 test('an act that comes before the recordings starts when they arrive', () => {
@@ -197,7 +204,7 @@ const seeds = Array.from({ length: Number(import.meta.env.HIGHWATER_SEEDS ?? 20)
 
 test.each(seeds)('seed %i: first presses have the same outcome with the engine delayed', async (seed) => {
   const random: (below: number) => number = seeded(seed);
-  const { store: delayed, reel, finishRecordingsDownload } = freePlayOnReel();
+  const { store: delayed, finishRecordingsDownload } = freePlayOnReel();
   if (random(4) > 0) finishRecordingsDownload();
   /** `place` is where the press took effect. It is null if the picture was waiting at an earlier press. */
   const presses: { intents: Intent[]; place: Place | null }[] = [];
@@ -209,11 +216,8 @@ test.each(seeds)('seed %i: first presses have the same outcome with the engine d
     playFor(random(4_000));
     const place = placeOf(delayed);
     if (isWaiting) expect(place).toEqual(before);
-    const actCount = userActsOf(delayed).length;
     for (const intent of intents) delayed.send(intent);
-    // A recorded act is the exception: it starts at `RECORDED_ACT_MICROS`, and the picture goes there.
-    const start = userActsOf(delayed).length > actCount ? (reel.precomputedActs?.[0]?.at as Place) : place;
-    presses.push({ intents, place: isWaiting ? null : start });
+    presses.push({ intents, place: isWaiting ? null : place });
   }
   if (delayed.state.queuedActCount > 0) playFor(5_000);
   delayed.engineLoaded(host);

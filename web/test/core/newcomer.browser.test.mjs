@@ -150,16 +150,19 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
   });
 }
 
-test('free play moves before the engine is there; the first act plays at once, and the second waits', async () => {
+test('before the engine is there, the first act plays at once from the start, and the second waits', async () => {
   const { page, problems } = await openPage(site, { ...desktop, driven: true });
   const held = new Promise((resolve) => page.route('**/*.wasm*', resolve));
   await page.goto(site.address);
   await recordOn(page, 1, 2).waitFor();
   const position = await of(page, 'position');
   await playFor(page, 2000);
-  assert.ok((await of(page, 'position')) > position);
+  assert.equal(await of(page, 'position'), position);
   await page.getByRole('button', { name: 'Crash: broker 1' }).click();
   await headline(page, 'You crashed the leader.').waitFor();
+  const crashedAt = await of(page, 'position');
+  await playFor(page, 2000);
+  assert.ok((await of(page, 'position')) > crashedAt);
   await page.getByRole('button', { name: 'Crash: broker 3' }).click();
   assert.ok(await isInViewport(page.getByText('Loading the engine')));
   const pressedAt = await of(page, 'position');

@@ -4,6 +4,7 @@
 
 import type { EngineHost } from '../../engine/engine';
 import { type PrecomputedAct, precomputedActFor } from '../../engine/reel';
+import type { Place } from '../../engine/view';
 import { ReelRun } from '../run/reel_run';
 import { type Draft, produceRequest, singleRecordDraft } from '../subjects/draft';
 import type { Intent } from './intent';
@@ -40,13 +41,14 @@ export class Handover extends StorePart {
 
   /**
    * The reel's recording of this act, and the record that it sends. Null if there is none, or an earlier act waits.
-   * A recording starts at a fixed moment of the idle cluster, so it is not used once the user has chosen a moment.
+   * A recording starts where free play begins, so an act at any other moment needs the engine.
    */
   precomputedActFor(intent: Intent): { act: PrecomputedAct; sent: Draft | null } | null {
     const { run, shownRun, state } = this.presenter;
-    const hasChosenMoment = state.hasInteracted || state.playing === null;
-    if (!(run instanceof ReelRun) || this.hasQueuedAct || hasChosenMoment) return null;
-    const found = (act: PrecomputedAct | undefined, sent: Draft | null) => (act ? { act, sent } : null);
+    if (!(run instanceof ReelRun) || this.hasQueuedAct) return null;
+    const isHere = ({ position, time }: Place) => position === shownRun?.position && time === shownRun.time;
+    const found = (act: PrecomputedAct | undefined, sent: Draft | null) =>
+      act && isHere(act.at) ? { act, sent } : null;
     if (intent.kind === 'act') return found(precomputedActFor(run.reel, intent.line), null);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
     const partition = shownRun?.board.partitions.find(({ name }) => name === intent.partition);

@@ -171,6 +171,11 @@ export class Store {
     }, host);
   }
 
+  /** Keeps free play at its start, for which the reel has the likely first acts, until the engine takes over. */
+  holdFreePlayOnReel(): void {
+    if (!this.hasEngine && this.state.shownRun?.isFreePlay) this.#player.suspend();
+  }
+
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
   openLink(host: EngineHost, link: OpenedLink): void {
     this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startStoryOn(host)), host);
