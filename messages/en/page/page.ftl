@@ -52,6 +52,7 @@ nextStep = Next step
 next = Next: { $what }
 skipTo = Skip to: { $what }
 tryThis = Try: { $what }
+watch = Watch what happens…
 nextStory = Next story
 nextLevel = Next level
 playOn = Play on

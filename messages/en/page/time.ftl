@@ -49,6 +49,7 @@ leads = { $leader ->
 inSync = { $count } in sync
 moments =
     .refused = rejected
+    .retried = write retried
     .failed = send failed
     .truncated = truncated
 acts =

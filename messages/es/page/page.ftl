@@ -74,6 +74,8 @@ next = Sigue: { $what }
 skipTo = Saltar a: { $what }
 # en: 780bc763
 tryThis = Prueba: { $what }
+# en: 6d7d4888
+watch = Observa lo que pasa…
 # en: 68dd19dd
 nextStory = Otra historia
 # en: 3b5e4c1f

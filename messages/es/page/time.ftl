@@ -63,9 +63,10 @@ leads = { $leader ->
 }
 # en: 799aa4ce
 inSync = { $count } en el ISR
-# en: 028d4d93
+# en: 890f986f
 moments =
     .refused = rechazo
+    .retried = reintento
     .failed = envío fallido
     .truncated = log truncado
 # en: 4eabde1a

@@ -71,6 +71,8 @@ next = 下一步：{ $what }
 skipTo = 跳到：{ $what }
 # en: 780bc763
 tryThis = 试试：{ $what }
+# en: 6d7d4888
+watch = 看看会发生什么…
 # en: 68dd19dd
 nextStory = 下个故事
 # en: 3b5e4c1f

@@ -60,9 +60,10 @@ leads = { $leader ->
 }
 # en: 799aa4ce
 inSync = { $count } 个同步
-# en: 028d4d93
+# en: 890f986f
 moments =
     .refused = 被拒绝
+    .retried = 写入已重试
     .failed = 发送失败
     .truncated = 日志截断
 # en: 4eabde1a

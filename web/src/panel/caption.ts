@@ -36,7 +36,7 @@ export function caption(state: StateWithRun, isMinimal: boolean, send: Send): Te
       ${shownRun.nextAction === 'story' && !isMinimal ? answerToStory(state) : nothing}
     </div>
     <div class="caption-way">
-      ${nextButton(state, send)}
+      ${nextButton(state, send)}${watchCue(state)}
       <div class="caption-links">
         ${state.playing === null ? secondaryButton(words, shownRun, send) : nothing}${changesPopover(words, shownRun)}
         ${offersWhatIf ? button(whatIf, openWhatIf, 'plain suggestion what-if-button') : nothing}
@@ -70,6 +70,16 @@ function answerToStory({ stories, story }: State): OptionalTemplate {
 export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
   const label = nextButtonLabel(state);
   return label === null ? nothing : button(label, () => send({ kind: 'next' }), 'primary onward');
+}
+
+/** Free play suggests nothing while an act is taking effect. This stands in the suggestion's place meanwhile. */
+export function watchCue({
+  words,
+  playing,
+  shownRun: { isFreePlay, narration, suggestion },
+}: StateWithRun): OptionalTemplate {
+  const isUnfolding = isFreePlay && playing === 'forwards' && narration !== null && suggestion === null;
+  return isUnfolding ? html`<p class="watch-cue quiet">${pageLabels(words).watch}</p>` : nothing;
 }
 
 function nextButtonLabel({ words, shownRun, story }: StateWithRun): string | null {

@@ -16,7 +16,7 @@ import { timeLabels } from '../text/labels/time';
 import { eventBurstNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
 import type { Words } from '../text/words';
-import { nextButton } from './caption';
+import { nextButton, watchCue } from './caption';
 import { iconButton, inputValue, type StateWithRun } from './controls';
 import { type Icon, icon } from './icon';
 import type { OnDemand } from './on_demand';
@@ -56,7 +56,7 @@ export function timeBar(
       @keydown=${(event: KeyboardEvent) => handleKey(event, state, isExpanded, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, isExpanded, send))}</div>
     <div class="time-axis">${timeLine(state, send, onDemand)}<p class="fold-note">${playbackNote(state)}</p></div>
-    <div class="time-way">${nextButton(state, send)}</div>
+    <div class="time-way">${nextButton(state, send)}${state.skipNotice ? nothing : watchCue(state)}</div>
     <div class="views">
       ${
         offersOverview(state)

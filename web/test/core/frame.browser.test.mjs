@@ -95,6 +95,18 @@ test('the lists of Internals are in their tab, and stay beside what is selected 
     assert.equal(await page.locator('.side .st-internals [role=button][tabindex="0"]').count(), 1);
   }));
 
+test('a suggestion moves the choice of acks', () =>
+  inFreePlay(async (page) => {
+    await control(page, 'Send a record').click();
+    for (const what of ['crash the leader', 'start broker 1 again', 'keep sending with acks=all', 'switch to acks=1']) {
+      await playUntil(page, control(page, `Try: ${what}`));
+      assert.ok(await page.getByRole('radio', { name: /acks=all/ }).isChecked());
+      await control(page, `Try: ${what}`).click();
+    }
+    assert.ok(await page.getByRole('radio', { name: /acks=1/ }).isChecked());
+    assert.ok(!(await names(page).allTextContents()).includes('rejected'), 'a retry at the new leader is no failure');
+  }));
+
 test('a suggested loss is named on the time line, and shows no internal name', () =>
   inFreePlay(async (page) => {
     await control(page, 'Send a record').click();

@@ -2,7 +2,7 @@
 // and truncations.
 
 import { captionStop } from '../../engine/timeline';
-import type { ActView, NamedSend, PartitionMoment, Place } from '../../engine/view';
+import type { ActView, ClientMark, NamedSend, PartitionMoment, Place } from '../../engine/view';
 import { labelFor } from '../../text/label_file';
 import { stageLabels } from '../../text/labels/stage';
 import { timeLabels } from '../../text/labels/time';
@@ -20,6 +20,8 @@ export interface NamedMoment extends Place {
 }
 
 const RANKS = { step: 0, isr: 1, send: 2, act: 3, leader: 4, fault: 5, loss: 6 };
+/** A write that is rejected, but acknowledged within this time, has only needed a retry. */
+const RETRY_MICROS = 2_000_000;
 
 const named = ({ position, time }: Place, name: string, tone: NamedMoment['tone'], rank: keyof typeof RANKS) => ({
   position,
@@ -41,7 +43,7 @@ export function namedMoments(
   const all = [
     ...timeline.captions.map((caption) => named(captionStop(caption), '', 'plain', 'step')),
     ...withFaultsJoined(timeline.acts.flatMap((act) => momentOfAct(words, act, board.sends ?? []) ?? [])),
-    ...inView.map((moment) => momentOfPartition(words, moment)),
+    ...inView.map((moment) => momentOfPartition(words, moment, lanes.clients)),
     ...truncations.map((moment) => named(moment, labels.moments.truncated, 'plain', 'act')),
   ];
   return all.filter(({ position }) => position >= timeline.begin.position).sort((a, b) => a.position - b.position);
@@ -74,10 +76,21 @@ function momentOfAct(words: Words, act: ActView, sends: readonly NamedSend[]): N
   return moment.kind === 'repair' ? named(act, name, 'plain', 'act') : named(act, name, 'fault', 'fault');
 }
 
-function momentOfPartition(words: Words, { change, ...place }: PartitionMoment): NamedMoment {
+function momentOfPartition(
+  words: Words,
+  { change, partition, ...place }: PartitionMoment,
+  marks: readonly ClientMark[],
+): NamedMoment {
   const labels = timeLabels(words);
   if (change.kind === 'leader')
     return named(place, labels.leads(change), change.leader === null ? 'fault' : 'plain', 'leader');
   if (change.kind === 'isr') return named(place, labels.inSync({ count: change.size }), 'plain', 'isr');
+  // After a failover, a producer often tries the old leader first. That is routine, unless the retry doesn't succeed.
+  const soonAfter = marks.filter(
+    (mark) => mark.partition === partition && mark.time >= place.time && mark.time < place.time + RETRY_MICROS,
+  );
+  const signs = soonAfter.map(({ sign }) => sign);
+  if (change.kind === 'refused' && signs.includes('acknowledged') && !signs.includes('failed'))
+    return named(place, labels.moments.retried, 'plain', 'isr');
   return named(place, labels.moments[change.kind], 'loss', 'loss');
 }
