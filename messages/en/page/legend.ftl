@@ -16,12 +16,13 @@ tapes =
     .behind = This replica has fallen behind or diverged, so its row has stopped and shows the end of its own log.
     .countdown = This replica is still in the ISR, and will be removed when the countdown ends.
     .told = The top row is the producer’s view. It shows every record sent, including those still waiting for a
-        response.
+        response. Each broker that has a record repeats its mark, but the tally counts it once.
     .stalled = Stalled: records have been waiting 2 s to be written or committed, or the leader is rejecting them. The
         line, its offset and the partition’s name change colour, and a pause sign appears after the offset.
     .overflow = The number of additional records that don’t fit. The box is amber if most of them are at risk. A red box
         counts lost records. Narrow columns omit the plus sign.
-    .leader = The partition’s leader. It is also outlined.
+    .leader = The partition’s leader. It is also outlined. A dashed outline without a star is a former leader that hasn’t
+        heard of the election yet.
     .arrow = A follower fetching from the leader. A dot is a response carrying records. A dashed arrow means the link is
         blocked or slow.
 meanings =

@@ -57,8 +57,8 @@ truncatedLost = { $count ->
     [1] truncated { $count } lost record
    *[other] truncated { $count } lost records
 }
-    .short = truncated { $count }
-    .shorter = truncated
+truncatedSomeLost = truncated { $count } records, { $lost } of them lost
+    .short = truncated { $count } ({ $lost } lost)
 leavesIsr = leaves the ISR in { $seconds } s
     .short = out in { $seconds } s
     .shorter = { $seconds }s

@@ -34,20 +34,23 @@ marks =
     .fetchArrow = Un seguidor hace fetch a su líder. Los registros viajan contra la flecha, en la respuesta.
     .arrow = El camino de los registros de un cliente.
     .faultyArrow = Este camino está cortado o ralentizado, o lleva a un broker caído.
-# en: e84b80f2
+# en: 93802b92
 tapes =
     .safe = A salvo: con ack, confirmado y en al menos dos brokers. En un broker caído, es gris.
     .waiting = En espera: el productor aún no tiene el ack. Con acks=all, todo registro a la derecha de la línea está en espera.
     .atRisk = En riesgo: con ack, pero aún sin confirmar o en un solo broker, como ocurre con acks=1. El modo libre ralentiza la red. Un clúster real tiene la misma ventana de riesgo, pero mucho más corta.
-    .lost = Perdido: un nuevo líder tomó el relevo sin estos registros. El recuento queda junto al nombre de la partición.
+    .lost = Perdido: un nuevo líder tomó el relevo sin estos registros. Siguen en la fila del broker que los tiene
+        hasta que los trunca. El recuento queda junto al nombre de la partición.
     .line = El high watermark. Los registros lo cruzan cuando todas las réplicas sincronizadas los tienen. El agua y la
         línea solo cubren la fila superior y las réplicas del ISR, así que una réplica sin ellas está fuera del ISR.
     .behind = Esta réplica se ha retrasado o ha divergido, así que su fila se ha detenido y muestra el final de su
         propio log.
     .countdown = Esta réplica sigue en el ISR, y saldrá cuando termine la cuenta atrás.
     .told = La fila superior es lo que ve el productor: todos los registros que ha enviado, incluidos los que aún no tienen respuesta.
+        Cada broker que tiene un registro repite su marca, pero el recuento lo cuenta una sola vez.
     .stalled = Atascada: hay registros que llevan 2 s esperando a escribirse o confirmarse, o el líder los rechaza. La línea, su número y el nombre de la partición cambian de color, y un signo de pausa sigue al número.
     .overflow = Cuántos registros más no caben. La caja es ámbar si la mayoría está en riesgo. Una caja roja cuenta
         registros perdidos. Las columnas estrechas omiten el signo más.
-    .leader = El líder de la partición, que además tiene un contorno.
+    .leader = El líder de la partición, que además tiene un contorno. Un contorno discontinuo sin estrella es un antiguo
+        líder que aún no se ha enterado de la elección.
     .arrow = Un seguidor hace fetch al líder, y un punto es una respuesta con registros. Una flecha discontinua no logra pasar, o está ralentizada.

@@ -67,13 +67,17 @@ holdsLost = registros perdidos en su disco: { $count }
 # en: abe85b02
 truncated = truncó { $count }
     .short = truncó
-# en: 1d9c9582
+# en: 891308ba
 truncatedLost = { $count ->
     [1] truncó { $count } registro perdido
    *[other] truncó { $count } registros perdidos
 }
-    .short = truncó { $count }
-    .shorter = truncó
+# en: 84438029
+truncatedSomeLost = { $lost ->
+    [1] truncó { $count } registros, { $lost } de ellos perdido
+   *[other] truncó { $count } registros, { $lost } de ellos perdidos
+}
+    .short = truncó { $count } (perdidos: { $lost })
 # en: a10294de
 leavesIsr = sale del ISR en { $seconds } s
     .short = sale en { $seconds } s

@@ -64,10 +64,11 @@ holdsLost = 其磁盘上已丢失的记录：{ $count } 条
 # en: abe85b02
 truncated = 已截断 { $count } 条
     .short = 已截断
-# en: 1d9c9582
+# en: 891308ba
 truncatedLost = 已截断 { $count } 条丢失的记录
-    .short = 截断 { $count }
-    .shorter = 已截断
+# en: 84438029
+truncatedSomeLost = 已截断 { $count } 条记录，其中 { $lost } 条已丢失
+    .short = 截断 { $count }（丢失 { $lost }）
 # en: a10294de
 leavesIsr = { $seconds } 秒后移出 ISR
     .short = { $seconds } 秒后移出

@@ -64,7 +64,13 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
       if (wantsOverview) void loadOverview();
     }
     const time = store.motionTime ?? state.shownRun.time;
-    const frame = { ...frameOf(state, state.shownRun, canAct()), ...store.lessonStage, picture, time };
+    const frame = {
+      ...frameOf(state, state.shownRun, canAct()),
+      ...store.lessonStage,
+      picture,
+      time,
+      pixelRatio: devicePixelRatio,
+    };
     stage.placeLists(state.internals ? root.querySelector('.internals-lists') : null);
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then

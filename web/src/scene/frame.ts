@@ -5,6 +5,7 @@ import type { DescribedBoard } from '../engine/explain';
 import type { StageTimeline } from '../engine/timeline';
 import type { Board } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
+import { speedOf } from '../model/playback/pacing';
 import type { PlaybackSchedule } from '../model/playback/schedule';
 import type { ShownRun, State } from '../model/store/state';
 import type { Acks } from '../model/subjects/draft';
@@ -26,7 +27,8 @@ const OPTIONS = [
   'hasTakenOver',
 ] as const;
 
-type FromRun = Pick<ShownRun, 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
+type FromRun = Pick<ShownRun, 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'> &
+  Partial<Pick<ShownRun, 'arrivals'>>;
 
 /**
  * `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions.
@@ -43,7 +45,9 @@ export interface Frame extends FromRun, LessonStage, Pick<State, 'words' | (type
   /** Whether CSS transitions are on: only while playing, never while scrubbing. */
   animates: boolean;
   /** Relates places in the run to time on screen. `speed` is how much faster than its schedule playback runs. */
-  playback?: { schedule: PlaybackSchedule; speed: number } | undefined;
+  playback?: { schedule: PlaybackSchedule; speed: number; from: State['playedFrom'] } | undefined;
+  /** The screen's pixels for each px of the stage. */
+  pixelRatio?: number;
   /** Whether playback is fast-forwarding through a long wait. */
   skipsWait: boolean;
   /** The stage is a figure in an article: see profile.ts. */
@@ -56,7 +60,7 @@ export function frameOf(state: State, shownRun: ShownRun, canAct = true): Frame 
   const board = state.isOpenedAtSetup && !state.hasInteracted ? withoutSetUpTraffic(shownRun.board) : shownRun.board;
   const animates = state.playing !== null && !state.reducedMotion;
   const skipsWait = state.skipNotice?.waitMicros != null;
-  const playback = { schedule: shownRun.schedule, speed: state.pace.kind === 'event' ? state.pace.speed : 1 };
+  const playback = { schedule: shownRun.schedule, speed: speedOf(state.pace), from: state.playedFrom };
   const picture = fixedPictureOf(shownRun);
   return { ...state, ...shownRun, board, canAct, acks: state.draft.acks, animates, skipsWait, playback, picture };
 }
@@ -107,6 +111,7 @@ const PICTURE_INPUTS = [
   'canAct',
   'acks',
   'queuedSending',
+  'animates',
   'skipsWait',
   'moves',
   'picture',

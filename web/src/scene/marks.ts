@@ -12,6 +12,8 @@ export type MarkLook = PathLook & `${string}Mark`;
 const MIN_OUTLINE_WIDTH = 4;
 const OUTLINE_INSET = 0.6;
 const CORNER_SHARE = 0.25;
+/** A smaller rounding is hardly seen, but curves take much longer to draw. */
+const MIN_RADIUS = 1.5;
 /** The dot of a record at risk, and the gap above it: as shares of the height, and at least. */
 const DOT = { share: 0.2, min: 3.5, gapShare: 0.12, minGap: 2.5 };
 
@@ -58,7 +60,7 @@ function lostPath(rect: Rect): string {
 
 function box(x: number, y: number, width: number, height: number): string {
   const r = roundPx(CORNER_SHARE * width);
-  if (r < 1) return `M${roundPx(x)} ${roundPx(y)}h${roundPx(width)}v${roundPx(height)}h${-roundPx(width)}Z`;
+  if (r < MIN_RADIUS) return `M${roundPx(x)} ${roundPx(y)}h${roundPx(width)}v${roundPx(height)}h${-roundPx(width)}Z`;
   const w = roundPx(width - 2 * r);
   const h = roundPx(height - 2 * r);
   const corners = `h${w}q${r} 0 ${r} ${r}v${h}q0 ${r} ${-r} ${r}h${-w}q${-r} 0 ${-r} ${-r}v${-h}q0 ${-r} ${r} ${-r}`;

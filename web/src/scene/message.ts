@@ -2,16 +2,19 @@
 // pure function of the time, so seeking is exact. A message's part is its content for one partition.
 
 import type { Board, BrokerView, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
-import { USUAL_DELAY_MICROS } from '../model/playback/free_play';
+import { BOARD_INTERVAL_MS } from '../model/playback/board_pacer';
+import { isLive, USUAL_DELAY_MICROS } from '../model/playback/free_play';
+import { timeBefore } from '../model/playback/schedule';
+import { isOverview } from '../model/subjects/picture';
 import { recordRange } from '../text/board';
 import { boardLabels } from '../text/labels/board';
 import { processName } from '../text/process_name';
 import type { Words } from '../text/words';
 import type { Frame } from './frame';
+import { clamp } from './geometry';
 import { isFromFreePlay } from './profile';
 import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
-import { remainingShare } from './timer';
 
 /** A message on its way. `view` is the engine's description of it. */
 export interface Flight {
@@ -35,11 +38,26 @@ export function endpointsOf(message: MessageView) {
  * A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit it starts from `transfer.progress`, in
  * thousandths.
  */
-export function routeProgress(flight: Flight, time: number, reducedMotion: boolean): number {
+export function routeProgress(flight: Omit<Flight, 'route'>, time: number, reducedMotion: boolean): number {
   const { transfer, sentAt, deliverAt, held } = flight.view;
   const [since, startProgress] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
   if (reducedMotion || held || deliverAt === null) return transfer ? startProgress : (flight.restingProgress ?? 0.5);
-  return 1 - (1 - startProgress) * remainingShare({ since, until: deliverAt }, time);
+  return deliverAt <= since ? 1 : clamp(1 - ((1 - startProgress) * (deliverAt - time)) / (deliverAt - since), 0, 1);
+}
+
+/** Those of the board, and those that are still on their way at `messageTime`. */
+export const messagesInMotion = ({ board, animates, arrivals = [] }: Frame): MessageView[] =>
+  animates ? [...board.messages, ...arrivals] : board.messages;
+
+/**
+ * The time at which messages are drawn. While tapes or tiles play, their board may not have the newest messages yet. So
+ * all are drawn that much later, and each is seen to set out.
+ */
+export function messageTime(frame: Frame): number {
+  const { animates, playback, picture, board, time } = frame;
+  if (!animates || playback?.from == null || !isOverview(picture) || !isLive(frame)) return time;
+  const earlier = timeBefore(playback.schedule, { position: board.position, time }, BOARD_INTERVAL_MS * playback.speed);
+  return Math.max(earlier, playback.from);
 }
 
 export function positionAt(flight: Flight, time: number, reducedMotion: boolean): ReturnType<typeof pointAlong> {

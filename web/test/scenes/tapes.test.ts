@@ -150,10 +150,6 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
   let frameCount = 0;
 
   const play = (ms: number, check: (picture: Picture) => string[] = () => []) => {
-    // As after a press, playback starts again on the schedule that includes the last act.
-    store.send({ kind: 'play', direction: 'forwards' });
-    // An act may cancel one countdown just before another begins, as a crash of the controller does.
-    for (const label of lastSeen.keys()) if (label.includes('/countdown')) lastSeen.delete(label);
     const wrongCountdowns = countdownWatcher(() => seenLooks.add('countdown'));
     for (const end = frameCount + ms / FRAME_MS; frameCount < end; ) {
       if (store.state.playing === null) store.send({ kind: 'play', direction: 'forwards' });

@@ -88,7 +88,10 @@ export function countdownWatcher(onKept: () => void): (picture: Picture) => stri
       const { board, time } = picture.frame;
       const key = `${picture.screen.name} ${name}`;
       const tape = board.tapes?.partitions.find((it) => it.partition === partition.name);
-      const at = tape?.replicas.find((it) => it.broker === broker)?.isrExit?.at;
+      const exit = tape?.replicas.find((it) => it.broker === broker)?.isrExit;
+      const at = exit?.at;
+      const label = column.find((it) => it.part === 'countdown' && it.key === broker);
+      if (exit && !label) return `${name} is about to leave the ISR, and does not say so`;
       const state = `${partition.partitionEpoch} ${caughtUpAt}`;
       const promised = running.get(key);
       if (at === null || promised?.state !== state) running.delete(key);
@@ -98,7 +101,7 @@ export function countdownWatcher(onKept: () => void): (picture: Picture) => stri
         return Math.abs(time - promised.at) <= 1e6 ? [] : `${name} left the ISR at another time than shown`;
       }
       if (time > (running.get(key)?.at ?? time) + 1e6) return `${name} is still in the ISR after its countdown`;
-      const seconds = column.find((it) => it.part === 'countdown' && it.key === broker)?.text?.match(/\d+/);
+      const seconds = label?.text?.match(/\d+/);
       return seconds && Math.abs(time + Number(seconds) * 1e6 - Number(at)) > 1e6
         ? `the countdown of ${name} is wrong`
         : [];

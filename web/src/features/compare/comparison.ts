@@ -102,6 +102,7 @@ export class Comparison {
       time,
       board,
       recentEvents,
+      arrivals: [],
       focus,
       caption: null,
       narration: null,

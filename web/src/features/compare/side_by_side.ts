@@ -140,7 +140,7 @@ function createStage(store: Store, comparer: Comparer, side: number, element: HT
       const shownRun = { ...state.shownRun, ...compared.sideAt(side, time, viewport, openPartition) };
       const plain = { selected: null, alsoSelected: [], internals: false, skipNotice: null, isOpenedAtSetup: false };
       const canAct = false;
-      return frameOf({ ...state, ...plain, playing, openPartition }, shownRun, canAct);
+      return frameOf({ ...state, ...plain, playing, playedFrom: null, openPartition }, shownRun, canAct);
     });
     if (frame !== null) stage.update(frame);
   }

@@ -3,14 +3,34 @@
 // straight to the stage, which moves its marks and messages to their time.
 
 import type { Place } from '../../engine/view';
-import type { State } from '../store/state';
+import type { ShownRun, State } from '../store/state';
 import { hasOverview } from '../subjects/picture';
-import type { SchedulePoint } from './schedule';
+import { type Pace, speedOf } from './pacing';
+import { type SchedulePoint, timeBefore } from './schedule';
 
-/** Just under six frames at 60 Hz, so that the sixth reads a board even if it is early. */
-const BOARD_INTERVAL_MS = 95;
+/** The stage learns of an event at most this late. It draws movements as late, so that none begins with a jump. */
+export const BOARD_INTERVAL_MS = 100;
+/** The sixth frame at 60 Hz reads a board even if it is this early. */
+const JITTER_MS = 5;
 /** A screen of 120 Hz or more gets every second or third frame. */
 const MIN_FRAME_MS = 10;
+
+/** Only forwards, because a board has no marks for earlier times. */
+const isPaced = (state: State) =>
+  state.playing === 'forwards' && !state.reducedMotion && state.whatIf === null && hasOverview(state);
+
+/** The messages that have left the board by `now`, but that a stage which draws them late still has on their way. */
+export function arrivalsSince(
+  before: ShownRun,
+  now: Pick<ShownRun, 'board' | 'schedule' | 'position' | 'time'>,
+  pace: Pace,
+) {
+  const since = timeBefore(now.schedule, now, BOARD_INTERVAL_MS * speedOf(pace));
+  const gone = before.board.messages.filter(({ key }) => !now.board.messages.some((other) => other.key === key));
+  return [...before.arrivals, ...gone].filter(
+    ({ deliverAt }) => deliverAt !== null && since < deliverAt && deliverAt <= now.time,
+  );
+}
 
 export class BoardPacer {
   /** Moves the stage to a time. Without it, every frame reads a board. */
@@ -18,14 +38,15 @@ export class BoardPacer {
   #boardReadMs = Number.NEGATIVE_INFINITY;
   #drawnMs = Number.NEGATIVE_INFINITY;
   #ahead: { point: SchedulePoint; of: Place } | null = null;
+  #judged: { state: State; isPaced: boolean } | null = null;
 
   /** Handles the frame at `now` if it can do without a new board. Returns false if it can't. */
   moveOnly(state: State, point: SchedulePoint, now: number): boolean {
-    const { shownRun, playing, reducedMotion, whatIf } = state;
-    // A board has no marks for earlier times, and a hold must show its own moment.
-    const isGliding = playing === 'forwards' && point.segment.mode !== 'hold' && !reducedMotion;
-    const isBoardRecent = now - this.#boardReadMs < BOARD_INTERVAL_MS;
-    if (!(this.onMove && shownRun && isGliding && isBoardRecent && whatIf === null && hasOverview(state))) {
+    const { shownRun } = state;
+    if (this.#judged?.state !== state) this.#judged = { state, isPaced: isPaced(state) };
+    const isBoardRecent = now - this.#boardReadMs < BOARD_INTERVAL_MS - JITTER_MS;
+    // A hold must show its own moment.
+    if (!(this.onMove && shownRun && this.#judged.isPaced && isBoardRecent && point.segment.mode !== 'hold')) {
       this.#boardReadMs = this.#drawnMs = now;
       this.#ahead = null;
       return false;

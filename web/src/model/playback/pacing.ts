@@ -13,6 +13,9 @@ import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export type Pace = { kind: 'event'; speed: number } | { kind: 'steady'; rate: number };
 
+/** How many times faster than its schedule playback runs. */
+export const speedOf = (pace: Pace): number => (pace.kind === 'event' ? pace.speed : 1);
+
 /** Speed factors of event pace. */
 export const EVENT_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4];
 /** Rates of steady pace, in model seconds per second. */

@@ -17,23 +17,27 @@ export class Playback {
     return this.#current?.direction ?? null;
   }
 
+  /** The wall time that is left until the target. */
+  get remainingMs(): number {
+    return this.#current === null ? 0 : Math.abs(this.#current.targetWallMs - this.#current.wallMs);
+  }
+
   /** Plays from `from` to `until`, or else to the schedule's end. A pause scheduled at `from` is left out. */
   start(schedule: PlaybackSchedule, from: Place, direction: Direction, until?: Place): void {
     const isForwards = direction === 'forwards';
     const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
     const endMs = isForwards ? schedule.durationMs : 0;
+    // If it is playing already, the time since the last frame still counts.
+    if (this.#current === null) this.#lastFrameMs = null;
     this.#current = { schedule, direction, wallMs, targetWallMs: until ? wallMsAt(schedule, until) : endMs };
-    this.#lastFrameMs = null;
   }
 
-  /**
-   * Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's
-   * time.
-   */
-  switchSchedule(schedule: PlaybackSchedule, at: Place): void {
-    const lastFrameMs = this.#lastFrameMs;
-    if (this.#current !== null) this.start(schedule, at, this.#current.direction);
-    this.#lastFrameMs = lastFrameMs;
+  /** Switches to a rebuilt schedule, and plays on in the same direction: from `at`, or else from where it is. */
+  switchSchedule(schedule: PlaybackSchedule, at?: Place): void {
+    if (this.#current === null) return;
+    const point = pointAt(this.#current.schedule, this.#current.wallMs);
+    const reached = { position: point?.minPosition ?? 0, time: point?.time ?? 0 };
+    this.start(schedule, at ?? reached, this.#current.direction);
   }
 
   stop(): void {

@@ -10,7 +10,7 @@ import type { Run } from '../run/run';
 import type { SearchResult } from '../run/search_past_end';
 import type { Presenter } from '../store/presenter';
 import type { ShownRun, State } from '../store/state';
-import { BoardPacer } from './board_pacer';
+import { BOARD_INTERVAL_MS, BoardPacer } from './board_pacer';
 import {
   frameDelayMs,
   hasSeveralRecordsUnderWay,
@@ -26,6 +26,7 @@ import {
   MIN_HEADLINE_MS,
   type Pace,
   STEADY_RATES,
+  speedOf,
   stepSchedule,
 } from './pacing';
 import { extendAtSteadyPace, idleNoticeAt, searchNextMoment } from './play_past_end';
@@ -37,6 +38,8 @@ import { pointAt, type SchedulePoint, type Segment, wallMsAt } from './schedule'
 const REDUCED_MOTION_INTERVAL_MS = 250;
 /** One press of *Next* plays for at most this long, however much lies between two captions. */
 const MAX_NEXT_MS = 7000;
+/** Steady sending is extended this long before its end is on screen, so that its marks never have to wait. */
+const EXTENSION_MARGIN_MS = 2 * BOARD_INTERVAL_MS;
 
 /** The change of state after the user has moved: playback ends, and its notices are cleared. */
 export const PAUSED: Partial<State> = { playing: null, skipNotice: null, idleNotice: null, hasInteracted: true };
@@ -97,15 +100,29 @@ export class Player {
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
     this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
+    if (direction !== this.presenter.state.playing) this.#finishMovements(direction);
     this.presenter.set({ playing: direction, idleNotice: null, hasInteracted: true });
-    if (this.#playsPastEnd && startMs >= schedule.durationMs) {
+    this.#nextFrameOnlyPaints = this.#playsPastEnd && startMs >= schedule.durationMs;
+    if (this.#nextFrameOnlyPaints && !this.#isEndless) {
       this.#playback.stop();
-      this.#nextFrameOnlyPaints = true;
       this.onEndReached();
     } else {
       this.#playback.start(schedule, shownRun, direction, until);
       this.#frames.request();
     }
+  }
+
+  /** Only what happens from here on is animated. Otherwise marks would jump back after a pause or at a new pace. */
+  #finishMovements(direction: Direction | null): void {
+    this.presenter.set({ playedFrom: direction === 'forwards' ? (this.presenter.shownRun?.time ?? null) : null });
+  }
+
+  /** Whether playback follows steady sending, whose run can always be extended. */
+  get #isEndless(): boolean {
+    const { liveRun, shownRun } = this.presenter;
+    return (
+      this.#playsPastEnd && liveRun?.cannotExtend === false && shownRun !== null && isSendingSteadily(shownRun.board)
+    );
   }
 
   /** Plays forwards, and ends exactly at a place: within `maxWallMs`, or without that at the user's pace. */
@@ -230,6 +247,7 @@ export class Player {
   }
 
   setPace(pace: Pace): void {
+    this.#finishMovements(this.presenter.state.playing);
     this.presenter.set({ pace });
     this.presenter.replanAndShow();
     const { shownRun } = this.presenter;
@@ -255,10 +273,9 @@ export class Player {
   #onFrame(now: number, delayMs: number): void {
     const onlyPaints = this.#nextFrameOnlyPaints;
     this.#nextFrameOnlyPaints = false;
-    if (now < this.#waitsUntilMs) this.#frames.request();
-    else if (!this.#isSearchingPastEnd) this.#advance(now, delayMs);
-    else if (onlyPaints) this.#frames.request();
-    else this.#computeNextSlice();
+    if (onlyPaints || now < this.#waitsUntilMs) this.#frames.request();
+    else if (this.#isSearchingPastEnd) this.#computeNextSlice();
+    else this.#advance(now, delayMs);
   }
 
   /** One frame of playback. At the end of the schedule it stops, or extends the run if it has no target. */
@@ -267,6 +284,7 @@ export class Player {
     const speedFactor = lastFrame?.isFreePlay ? speedUpFactor(lastFrame) : this.#speedFactor;
     const fixedSpeed = this.#destination?.speed ?? null;
     const speed = fixedSpeed ?? (pace.kind === 'event' ? pace.speed * speedFactor : 1);
+    const isExtended = this.#extendAhead();
     const frame = this.#playback.advance(now, speed, delayMs);
     if (frame?.isLast && this.#destination !== null) {
       this.goTo(this.#destination.place);
@@ -277,7 +295,7 @@ export class Player {
       return;
     }
     const { point, isLast } = frame;
-    if (!isLast && this.presenter.liveRun && this.pacer.moveOnly(this.presenter.state, point, now)) {
+    if (!isLast && !isExtended && this.presenter.liveRun && this.pacer.moveOnly(this.presenter.state, point, now)) {
       this.#requestNextFrame(now);
       return;
     }
@@ -301,6 +319,17 @@ export class Player {
     } else if (!isLast) this.#requestNextFrame(now);
     else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();
+  }
+
+  /** Extends steady sending if its end is near. Returns whether there is a new plan, which the state still lacks. */
+  #extendAhead(): boolean {
+    const { liveRun: run, shownRun, state } = this.presenter;
+    const isEndNear = this.#playback.remainingMs < EXTENSION_MARGIN_MS * speedOf(state.pace);
+    if (!(isEndNear && state.playing === 'forwards' && this.#isEndless && run && shownRun)) return false;
+    this.#extendRun(run, shownRun);
+    this.presenter.replan();
+    if (this.presenter.plan !== null) this.#playback.switchSchedule(this.presenter.plan.schedule);
+    return true;
   }
 
   /** Whether the frame at `now` has replaced the headline of `lastFrame` too soon. If so, notes how long to wait. */

@@ -99,6 +99,10 @@ export function wallMsAt(schedule: PlaybackSchedule, place: Place, when: 'arrivi
   return startMs + clampFraction(fraction) * (endMs - startMs);
 }
 
+/** The model time that playback showed `wallMs` before it leaves a place. */
+export const timeBefore = (schedule: PlaybackSchedule, place: Place, wallMs: number): number =>
+  pointAt(schedule, wallMsAt(schedule, place, 'leaving') - wallMs)?.time ?? place.time;
+
 /** Compares by time, then by position. */
 function isAfter(a: Place, b: Place): boolean {
   return a.time > b.time || (a.time === b.time && a.position > b.position);

@@ -92,12 +92,9 @@ export class Actions extends StorePart {
     this.player.play('forwards');
   }
 
-  /**
-   * Plays an act that the reel has, from the place that it was computed for, so that the engine later agrees. `sent` is
-   * its record, if it sends one.
-   */
+  /** Plays an act that the reel has for the place on screen. `sent` is its record, if it sends one. */
   playPrecomputed(act: PrecomputedAct, sent: Draft | null): void {
-    this.player.goTo(act.at);
+    this.player.halt();
     this.branches.adoptPrecomputedAct(act);
     this.#showEndOfAct(act.end);
     if (sent === null) this.#playAfterAct();
@@ -131,6 +128,7 @@ export class Actions extends StorePart {
   }
 
   *#runOnCopy(line: string): Computation<ActResult> {
+    this.player.catchUp();
     const { liveRun: run, shownRun } = this.presenter;
     if (run === null || shownRun === null) return { error: null };
     const micros = timeToAdvanceTo(shownRun);
@@ -160,6 +158,9 @@ export class Actions extends StorePart {
     if (creation !== undefined && !this.presenter.shownRun?.board.freePlay?.canAddBroker)
       this.presenter.set({ openPartition: `${creation.newTopic}-0` });
     this.#showEndOfAct(end);
+    // The schedule that was being played leads through steps that the act has replaced.
+    const { playing } = this.presenter.state;
+    if (playing !== null) this.player.play(playing);
     return null;
   }
 

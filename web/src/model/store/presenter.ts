@@ -11,6 +11,8 @@ import { translatedMenu } from '../../text/help_texts';
 import { spokenMoment } from '../../text/playback';
 import type { Problem } from '../../text/problem';
 import type { Words } from '../../text/words';
+import { arrivalsSince } from '../playback/board_pacer';
+import { isLive } from '../playback/free_play';
 import { captionAt, focusAt, hasManyPartitions } from '../playback/grouping';
 import { nextStop, type PlaybackPlan, planPlayback } from '../playback/playback_plan';
 import { wallMsAt } from '../playback/schedule';
@@ -164,6 +166,7 @@ export class Presenter {
     const partition = this.partitionInView({ board, focus });
     const lanes = this.#lanes(run, plan, partition);
     const recentEvents = reusable?.recentEvents ?? frames.latestEvents(position, eventsNeeded(timeline, board));
+    const isGliding = previous !== null && this.state.playing === 'forwards' && isLive(previous);
     const shownRun: Omit<ShownRun, 'suggestion'> = {
       ...plan,
       ...lanes,
@@ -177,6 +180,7 @@ export class Presenter {
       caption: narratedCaption ?? captionAt(timeline, position),
       focus,
       recentEvents,
+      arrivals: isGliding ? arrivalsSince(previous, { board, schedule, position, time }, this.state.pace) : [],
       menu: run instanceof Run ? this.#menu(run, position) : null,
       nextAction: this.#nextAction(plan, position),
     };

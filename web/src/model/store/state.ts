@@ -10,6 +10,7 @@ import type {
   Lanes,
   MenuEntry,
   MenuView,
+  MessageView,
   Question,
   RuleListing,
   StoryError,
@@ -53,6 +54,8 @@ export interface ShownRun extends PlaybackPlan {
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
   recentEvents: TimedEvent[];
+  /** The messages that playback has just delivered, which tapes and tiles still have on their way. */
+  arrivals: readonly MessageView[];
   /** Null while no menu is open. */
   menu: ShownMenu | null;
   /** What *Next* does: play to the next stop, open the next story, or play past the end. */
@@ -94,6 +97,8 @@ export class State {
   /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
   linkToReproducePanic: string | null = null;
   playing: Direction | null = null;
+  /** The time at which playback forwards last began or changed its pace. Whatever had happened by then is at rest. */
+  playedFrom: number | null = null;
   pace: Pace = { kind: 'event', speed: 1 };
   /** Tells the user what playback is skipping: a long wait, or a group of moments that are shown as one. */
   skipNotice: { waitMicros: number | null; group: MomentGroup | null } | null = null;

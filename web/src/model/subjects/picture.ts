@@ -51,7 +51,8 @@ export function pictureOf({ overview, openPartition, internals, shownRun }: Stat
   return logs && (openPartition !== null || isCaptionAboutLogs ? logs : whole);
 }
 
-export const hasOverview = (state: State): boolean => ['cluster', 'tape'].includes(pictureOf(state) ?? '');
+export const isOverview = (picture: Picture | undefined): boolean => picture === 'cluster' || picture === 'tape';
+export const hasOverview = (state: State): boolean => isOverview(pictureOf(state));
 
 /** Whether the picture has a bar above it: a strip for the rest of the cluster, or the pages of its tiles. */
 export const hasBar = (picture: Picture | undefined): boolean => picture !== undefined && picture !== 'tape';

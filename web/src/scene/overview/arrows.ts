@@ -2,7 +2,7 @@
 
 import type { BrokerView, PartitionView } from '../../engine/view';
 import type { Rect } from '../geometry';
-import { endpointsOf, fetchFault } from '../message';
+import { endpointsOf, fetchFault, messagesInMotion } from '../message';
 import { type Route, roundedRoute, svgPath, trimRoute } from '../route';
 import type { Path } from '../shape';
 import { arrowPaths } from '../stage/arrows';
@@ -83,7 +83,7 @@ export function focusArrows(
   const { street } = placement;
   const ways = [...clientWays(stage, brokers, street), ...fetchWays(stage, focus, brokers, placement)];
   // In narrow streets a message would hide the tiles, and while a wait is shortened it would only flicker.
-  const messages = street < layout.small || frame.skipsWait ? [] : frame.board.messages;
+  const messages = street < layout.small || frame.skipsWait ? [] : messagesInMotion(frame);
   const sprites = messages.flatMap((message) => {
     if (!isAboutRecords(message) || isRoutine(message, plan)) return [];
     const { requester, responder } = endpointsOf(message);

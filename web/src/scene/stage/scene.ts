@@ -5,6 +5,7 @@ import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { type Rect, right } from '../geometry';
 import { IMPORTANCE, importanceOfProcess } from '../importance';
+import { messageTime } from '../message';
 import { layer, lineLayer, type Shape } from '../shape';
 import { arrowsOf, fetchPaths, slotShapes } from './arrows';
 import { formOf, placeCards } from './card_places';
@@ -43,7 +44,7 @@ export function shapesInMotion(
   { time, animates, playback } = plan.frame,
 ): Shape[] {
   const frame = { ...plan.frame, time, animates, playback };
-  return [...(moving?.(frame) ?? []), ...movingShapes(sprites, frame)];
+  return [...(moving?.(frame) ?? []), ...movingShapes(sprites, { ...frame, time: messageTime(frame) })];
 }
 
 /**

@@ -2,13 +2,13 @@
 
 import type { Frame } from '../frame';
 import { middle, type Rect } from '../geometry';
-import { routeProgress } from '../message';
 import { pointAlong, routeVia, svgPath } from '../route';
 import type { Path, Shape } from '../shape';
 import { connectionInteraction } from '../stage/arrows';
 import type { StagePlan } from '../stage/plan';
 import { arrowHead, circle, linkSymbol } from '../symbols';
 import type { TapeLayout } from './layout';
+import { responsesUnderWay } from './motion';
 import type { PlacedTape } from './placed';
 
 /** In em, for a usual column and for a narrow one. */
@@ -26,6 +26,7 @@ export function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, in
     x: Math.min(Math.max(column.line, inkEnds[index] ?? 0) + sizes.gap * em, column.trunk - minLength) - column.x,
     y: middle(cells[index]?.row as Rect).y,
   });
+  const responses = responsesUnderWay(frame, tape.partition);
   // They change in every frame, and each path costs the browser a style and a layout. So there is one for each look.
   const drawn = { faultyWire: '', wire: '', faultDisc: '', faultStroke: '', disc: '' };
   for (const [index, { broker, replica, fault, isFetching }] of cells.entries()) {
@@ -43,12 +44,9 @@ export function arrowPaths(frame: Frame, { tape, column, cells }: PlacedTape, in
       drawn.faultDisc += circle(sign, FAULT.radius * em);
       drawn.faultStroke += linkSymbol(fault, sign, FAULT.symbol * em);
     }
-    for (const view of frame.skipsWait ? [] : frame.board.messages) {
-      if (view.kind !== 'fetch-answer' || view.from !== source.node || view.to !== broker.node || view.held) continue;
-      if (!view.parts.some(({ partition, records }) => partition === tape.partition && records > 0)) continue;
-      const progress = routeProgress({ view, boardTime: frame.board.time, route }, frame.time, frame.reducedMotion);
-      if (progress < 1) drawn.disc += circle(pointAlong(route, progress), sizes.dot * em);
-    }
+    for (const { view, progress } of responses)
+      if (view.from === source.node && view.to === broker.node)
+        drawn.disc += circle(pointAlong(route, progress), sizes.dot * em);
   }
   const looks = Object.keys(drawn) as (keyof typeof drawn)[];
   return looks.flatMap((look) => (drawn[look] === '' ? [] : { d: drawn[look], look: look === 'wire' ? wire : look }));

@@ -1,7 +1,8 @@
 // The cards beside the tapes. They list no records, which pass too quickly to be read. The first producer's card has
 // the tally.
 
-import type { BrokerView } from '../../engine/view';
+import type { BrokerView, Tally } from '../../engine/view';
+import { isSendingSteadily } from '../../model/playback/free_play';
 import { acksInUse } from '../../model/subjects/draft';
 import { boardLabels } from '../../text/labels/board';
 import { overviewLabels } from '../../text/labels/overview';
@@ -14,6 +15,8 @@ import { type Note, notesOf, PRIORITY, whyNote } from '../stage/notes';
 import type { Card, StagePlan } from '../stage/plan';
 import { priceOf } from '../stage/price';
 import { countNotes } from '../stage/tally';
+import { offsetAtLine, stateBeforeLine } from './motion';
+import { eachRun } from './strip';
 
 /** The errors that hold records up, or with which a producer's newest sends have failed. */
 function errorNotes({ board }: Frame, { nodes }: Card, isFirst: boolean): Note[] {
@@ -107,6 +110,18 @@ function controllerNotes({ frame, brokers }: StagePlan, card: Card): Note[] {
   return notes.length > 0 ? notes : notesOf([isHealthy && overviewLabels(words).allInSync]);
 }
 
+/** While steady sending plays, a record changes its count when its mark crosses the line, so that the two agree. */
+function statesAsDrawn(frame: Frame, tally: Tally): Tally['states'] {
+  const states = { ...tally.states };
+  for (const tape of isSendingSteadily(frame.board) ? (frame.board.tapes?.partitions ?? []) : [])
+    eachRun(tape, Math.round(offsetAtLine(tape, frame)), tape.line, (run, from, to) => {
+      if (run.isLost || run.isRepeat || run.state === 'failed') return;
+      states[run.state] -= to - from;
+      states[stateBeforeLine(run)] += to - from;
+    });
+  return states;
+}
+
 /** The stage's usual cards, with the notes that they have beside tapes. */
 export function tapeCards(plan: StagePlan): Card[] {
   const sender = plan.cards.find(({ kind }) => kind === 'producer');
@@ -118,7 +133,9 @@ export function tapeCards(plan: StagePlan): Card[] {
         ...card,
         title: shortTitle?.title ?? card.title,
         notes: producerNotes(plan, card, true),
-        ...(tally && { tally: { ...tally, isShared: false, isPinned: true } }),
+        ...(tally && {
+          tally: { ...tally, states: statesAsDrawn(plan.frame, tally), isShared: false, isPinned: true },
+        }),
       };
     if (card.kind === 'producer') return { ...card, notes: producerNotes(plan, card, false) };
     if (card.kind === 'consumer') return { ...card, notes: consumerNotes(plan, card) };

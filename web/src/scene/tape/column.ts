@@ -9,7 +9,7 @@ import { isLayerDrawn } from '../stage/subjects';
 import { arrowPaths } from './arrows';
 import { nameLabels, type RowLabel } from './labels';
 import type { Column, TapeLayout } from './layout';
-import { offsetAtLine, progressSince } from './motion';
+import { offsetAtLine, progressSince, stateBeforeLine } from './motion';
 import type { Cell, PlacedTape } from './placed';
 import { addMarks, drawStrip, endOf, type Strip } from './strip';
 import { tagHeight, tagShape } from './tags';
@@ -31,14 +31,11 @@ function restingLook({ hidesForecasts }: Frame, { isLost, state }: TapeRun): Mar
   return state === 'safe' || state === 'failed' ? 'dormantMark' : `${state}Mark`;
 }
 
-/**
- * A mark keeps the look that it had before its commit until it has crossed the line. Otherwise acks=all would seem to
- * be acknowledged early. After that, only those from `waitsFrom` on show that their acknowledgement is on its way.
- */
-function movingLooks(frame: Frame, line: number, waitsFrom: number, safeLook: MarkLook): Strip['lookOf'] {
+/** Once they have crossed the line, only marks from `waitsFrom` on show that their acknowledgement is on its way. */
+function movingLooks(frame: Frame, firstUncrossed: number, waitsFrom: number, safeLook: MarkLook): Strip['lookOf'] {
   return (run, at) => {
     if (run.isLost || run.state === 'failed') return restingLook(frame, run);
-    if (at + 0.5 >= line) return run.isAcknowledgedEarly ? 'atRiskMark' : 'waitingMark';
+    if (at >= firstUncrossed) return `${stateBeforeLine(run)}Mark`;
     return run.state === 'atRisk' || (run.state === 'waiting' && at >= waitsFrom) ? restingLook(frame, run) : safeLook;
   };
 }
@@ -48,14 +45,18 @@ const restingLine = (line: number, tailStart: number, column: Column) =>
   Math.min(line, tailStart + marksBeforeLine(column));
 
 /** A replica moves with the tape while its log is a part of the leader's, and ends in sight. */
-function stripOf(frame: Frame, { tape, column }: PlacedTape, cell: Cell, line: number, band: Rect) {
-  const { broker, replica, view, isInIsr, isFetching } = cell;
+function stripOf(
+  frame: Frame,
+  { tape, column }: PlacedTape,
+  cell: Cell,
+  moving: Pick<Strip, 'line' | 'band' | 'lookOf'>,
+) {
+  const { replica, view, isInIsr, isFetching } = cell;
   const { own, end, diverged } = replica;
   const { start, runs } = own ?? tape;
-  const lookOf = movingLooks(frame, line, tape.copied, broker.state === 'down' ? 'dormantMark' : 'safeMark');
-  const strip: Strip = { start, runs, line, column, from: view.logStartOffset, to: end + diverged, band, lookOf };
+  const strip: Strip = { ...moving, start, runs, column, from: view.logStartOffset, to: end + diverged };
   // One that cannot fetch would only slide out of sight, so it stops as soon as the line passes its end.
-  const isLeftBehind = end < line - (isFetching ? marksBeforeLine(column) : 0);
+  const isLeftBehind = end < moving.line - (isFetching ? marksBeforeLine(column) : 0);
   // After an election, a follower in the ISR may be ahead of its new leader. The line waits for it to truncate.
   if (own === undefined || !(isLeftBehind || (diverged > 0 && !isInIsr))) return { strip, hasLeft: false };
   const resting = restingLine(own.line, end, column);
@@ -70,7 +71,7 @@ function breakPath({ x, start }: Column, { y, height }: Rect): string {
 
 /**
  * A label stands below the marks if the row is tall enough, and otherwise after them. In a short, narrow row it may
- * have to cover their lower half, unless they are red.
+ * have to cover their lower half. Only a countdown may cover red marks.
  */
 function labelShape({ part, look, wordings }: RowLabel, strip: Strip, row: Rect, inkEnd: number, layout: TapeLayout) {
   const { column, band, runs } = strip;
@@ -81,17 +82,28 @@ function labelShape({ part, look, wordings }: RowLabel, strip: Strip, row: Rect,
     return tag(column.line + 3, y, end) ?? tag(column.start, y, end);
   }
   const after = tag((part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2, middle(band).y, end);
-  if (after !== undefined || part === 'name' || part === 'just-truncated' || runs.some(({ isLost }) => isLost))
-    return after;
+  const mayCover = part === 'countdown' || (part === 'behind' && !runs.some(({ isLost }) => isLost));
+  if (after !== undefined || !mayCover) return after;
   const y = bottom(row) - tagHeight(layout) / 2 - 1;
-  const over = tagShape(part, look, wordings.slice(-1), { x: 0, y }, end - column.start, layout);
+  const over = tagShape(
+    part,
+    look,
+    part === 'countdown' ? wordings : wordings.slice(-1),
+    { x: 0, y },
+    end - column.start,
+    layout,
+  );
   return over && { ...over, rect: { ...over.rect, x: end - over.rect.width } };
 }
 
 export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout): Shape {
   const { tape, partition, column, cells } = placed;
   const { em, told, height } = layout;
-  const line = offsetAtLine(tape, frame);
+  // Marks on whole pixels are sharp, and a column costs the browser nothing in a frame that doesn't move it by one.
+  const pixelsPerMark = column.pitch * (frame.pixelRatio ?? 1);
+  const gliding = tape.line - offsetAtLine(tape, frame);
+  const line = tape.line - Math.round(gliding * pixelsPerMark) / pixelsPerMark;
+  const firstUncrossed = Math.round(tape.line - gliding);
   // A healthy backlog comes and goes several times a second. A count would flicker, so its marks run to the edge.
   const countsBacklog = !frame.animates || partition.stalledSince !== undefined;
   const texts: Shape[] = [];
@@ -107,8 +119,10 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
     const { box, inkEnd } = drawStrip(paths, strip, isCounted, layout);
     const words = label && labelShape(label, strip, row, inkEnd, layout);
     const isInLine = words !== undefined && words.rect.y < middle(strip.band).y;
-    if (box) texts.push({ ...box, key });
-    if (words && !(box && overlaps(box.rect, words.rect))) texts.push({ ...words, key });
+    // In a short row the box moves up to make room for the label.
+    if (box && words && overlaps(box.rect, words.rect))
+      box.rect = { ...box.rect, y: words.rect.y - words.rect.height, height: words.rect.height };
+    for (const text of [box, words]) if (text) texts.push({ ...text, key });
     return isInLine ? Math.max(inkEnd, right(words.rect)) : inkEnd;
   };
 
@@ -121,7 +135,7 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
     from: 0,
     to: endOf(tape),
     band,
-    lookOf: movingLooks(frame, line, 0, 'safeMark'),
+    lookOf: movingLooks(frame, firstUncrossed, 0, 'safeMark'),
   };
   drawRow(toldMarks, ofProducer, told, 'told', countsBacklog, nameLabels(tape.lastName)[0]);
 
@@ -136,7 +150,9 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
       labels,
     } = cell;
     const band = bandIn(row, Math.min(MARK.share * row.height, MARK.max * em, MARK.maxPitches * column.pitch));
-    const { strip, hasLeft } = stripOf(frame, placed, cell, line, band);
+    const safeLook = broker.state === 'down' ? 'dormantMark' : 'safeMark';
+    const lookOf = movingLooks(frame, firstUncrossed, tape.copied, safeLook);
+    const { strip, hasLeft } = stripOf(frame, placed, cell, { line, band, lookOf });
     if (hasLeft && strip.to > strip.from) breaks += breakPath(column, band);
     const fall = truncation ? progressSince(truncation, frame) : 1;
     if (truncation && fall < 1) {
@@ -144,7 +160,14 @@ export function columnShape(frame: Frame, placed: PlacedTape, layout: TapeLayout
       const place = { line: restingLine(tail.line, tail.start, column), from: tail.start, to: endOf(tail) };
       addMarks(falling, { ...tail, ...place, column, band, lookOf: (run) => restingLook(frame, run) }, fall);
     }
-    return drawRow(marks, strip, row, broker.id, countsBacklog || hasLeft, fall < 1 ? undefined : labels[0]);
+    return drawRow(
+      marks,
+      strip,
+      row,
+      broker.id,
+      countsBacklog || hasLeft,
+      labels.find(({ part }) => fall === 1 || part === 'countdown'),
+    );
   });
   const rect = { x: column.x, y: 0, width: column.width, height };
   const arrows = isLayerDrawn(frame, 'fetches') ? arrowPaths(frame, placed, inkEnds, em) : [];

@@ -1,4 +1,4 @@
-// The words in a replica's row: what it has truncated, when it will leave the ISR, or how far it is behind. A healthy
+// The words in a replica's row: when it will leave the ISR, what it has truncated, or how far it is behind. A healthy
 // replica has none.
 
 import type { ReplicaView, Tape, TapeReplica } from '../../engine/view';
@@ -37,17 +37,18 @@ export function rowLabels(
   const { truncation, isrExit, own } = replica;
   const texts = overviewLabels(words);
   const labels: RowLabel[] = [];
+  if (isrExit && !hidesForecasts) {
+    const { at } = isrExit;
+    const seconds = secondsLeft({ until: at ?? time }, time);
+    const wordings = at === null ? texts.awaitsController : [...texts.leavesIsr({ seconds }), ...numerals(seconds)];
+    labels.push({ part: 'countdown', look: 'countdown', wordings });
+  }
   if (truncation) {
     const count = endOf(truncation.tail) - truncation.tail.start;
     const lost = hidesForecasts ? 0 : sum(truncation.tail.runs.map(({ isLost, records }) => (isLost ? records : 0)));
-    const wordings = lost > 0 ? texts.truncatedLost({ count: lost }) : texts.truncated({ count });
+    const ofLoss = lost === count ? [texts.truncatedLost({ count })] : texts.truncatedSomeLost({ count, lost });
+    const wordings = [...(lost > 0 ? ofLoss : []), ...texts.truncated({ count })];
     labels.push({ part: 'just-truncated', look: lost > 0 ? 'lossLabel' : 'lag', wordings });
-  }
-  if (isrExit && !hidesForecasts) {
-    const { at } = isrExit;
-    const wordings =
-      at === null ? texts.awaitsController : texts.leavesIsr({ seconds: secondsLeft({ until: at }, time) });
-    labels.push({ part: 'countdown', look: 'countdown', wordings });
   }
   labels.push(...nameLabels(replica.lastName));
   const records = tape.logEnd - replica.end;

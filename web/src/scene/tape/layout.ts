@@ -76,8 +76,24 @@ export interface TapeLayout extends StageLayout {
 }
 
 /** What differs between a stage with cards beside the brokers, and one with cards below them. */
-const BESIDE = { told: 2, toldGap: 0.4, rowGap: 0.5, tightRowGap: 0.25, rackGap: 0.7, rack: 1.5 };
-const BELOW = { told: 1.85, toldGap: 0.35, rowGap: 0.3, tightRowGap: 0.14, rackGap: 0.45, rack: 1.2 };
+const BESIDE = {
+  told: 2,
+  toldGap: 0.4,
+  rowGap: 0.5,
+  tightRowGap: 0.25,
+  rackGap: 0.7,
+  rack: 1.5,
+  headingAllowance: 2.4,
+};
+const BELOW = {
+  told: 1.85,
+  toldGap: 0.35,
+  rowGap: 0.3,
+  tightRowGap: 0.14,
+  rackGap: 0.45,
+  rack: 1.2,
+  headingAllowance: 1.8,
+};
 /** The height above the producer's row, by the number of its lines. */
 const HEADING = { oneLine: 2, twoLines: 3.4, isr: 1.75 };
 /** On a heading's only line: the most for a name with its count of lost records, and the least for the ISR. */
@@ -89,7 +105,7 @@ const ROW = { min: 2.5, ofMany: 3.6, max: 8.6, paddingPx: 2 };
 const FEW_BROKERS = 4;
 const CARD = { others: 11.5, controller: 10, count: 2.6, line: 3.6, maxLine: 5.4, minWidth: 8.2 };
 /** The height of the producer's card without its form: the title, the tally, and the lines for notes. */
-const SENDER = { beside: 9.5, below: 5.3, notesBelow: 1.5 };
+const SENDER = { beside: 9.5, below: 5.3, notesBelow: 1.5, allowance: 4.75 };
 const HEADER = { padding: 0.8, tightPadding: 0.3, buttonPadding: 0.6, roomyButton: 4.4, more: 2.75, gap: 0.4 };
 export const NAME_SIZE = 1.06;
 /** A column is roomy from `roomy`, and narrow below `narrow`. `starless` is too narrow for the names of brokers. */
@@ -166,6 +182,8 @@ function divide(width: number, em: number, plan: StagePlan) {
     gaps,
     heading,
     senderBelow,
+    /** By how much the heading, the producer's row and its card exceed their allowance. */
+    excess: heading - sizes.headingAllowance * em + (sender && !isWide ? SENDER.below - SENDER.allowance : 0) * em,
     /** The height of everything but the rows. */
     fixedHeight: around + (isWide ? 0 : Number(sender !== undefined) * senderBelow + othersBelow),
     minSideHeight: sender && isWide ? heading + senderBeside * em : 0,
@@ -231,7 +249,9 @@ export function tapeHeights({ width, fontSize }: Pick<StageSize, 'width' | 'font
   const em = fillsHeight ? largestFontSize({ width, height: Number.POSITIVE_INFINITY, fontSize }, plan) : fontSize;
   const division = divide(width, em, plan);
   const rowHeight = Math.max(division.minRow, (brokers.length > FEW_BROKERS ? ROW.ofMany : tapeRowHeight) * em);
-  const preferred = heightWith(rowHeight, division);
+  // A figure or an exported picture has a fixed allowance around its rows. They give up whatever more is needed there.
+  const excess = frame.canAct ? 0 : division.excess / brokers.length;
+  const preferred = heightWith(Math.max(division.minRow, rowHeight - excess), division);
   if (!fillsHeight) return { minimum: preferred, preferred };
   const natural = minHeight(width, largestFontSize({ width, height: 0, fontSize }, plan), plan);
   return { minimum: minHeight(width, MIN_FONT_SIZE, plan), natural, preferred };

@@ -54,7 +54,8 @@ export function waterShapes(placed: PlacedTape, layout: TapeLayout): Shape[] {
     const look = outlineLook(view, underMinIsr);
     if (!look) return [];
     const outline: Shape = { ...boxIn(row), part: 'outline', look };
-    if (column.isNarrow) return [outline];
+    // A former leader may not have heard of the election yet. It keeps its dashed outline, but not the star.
+    if (column.isNarrow || view.broker !== partition.leader) return [outline];
     const zone = { ...row, x: column.x + 1, width: column.start - column.x - 1 };
     const d = star({ x: zone.width / 2, y: zone.height / 2 }, Math.min(STAR.share * zone.width, STAR.maxRadius * em));
     return [outline, { part: 'star', rect: zone, paths: [{ d, look: view.standing === 'leads' ? 'solid' : 'faint' }] }];

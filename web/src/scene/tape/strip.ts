@@ -18,8 +18,8 @@ export interface Strip extends LogEnd {
   lookOf(run: TapeRun, offset: number): MarkLook;
 }
 
-/** In px. */
-const GAP = { min: 1.5, share: 0.25 };
+/** The gap between two marks, as a share of their pitch. */
+const GAP_SHARE = 0.27;
 /** In px: a mark that is cut narrower than this at the column's edge is left out. */
 const MIN_WIDTH = 0.6;
 /** In em: the box that counts marks. */
@@ -32,7 +32,7 @@ const xOf = ({ column, line }: Strip, offset: number) => column.line + (offset -
 const offsetAt = ({ column, line }: Strip, x: number) => line + (x - column.line) / column.pitch;
 
 /** Calls `visit` with the part of each run that lies between two offsets. */
-function eachRun(
+export function eachRun(
   { start, runs }: LogEnd,
   from: number,
   to: number,
@@ -53,7 +53,7 @@ function eachRun(
 export function addMarks(paths: Path[], strip: Strip, fall = 0): void {
   const { x: left, pitch, start, end } = strip.column;
   const { y, height } = strip.band;
-  const gap = Math.max(GAP.min, GAP.share * pitch);
+  const gap = Math.round(GAP_SHARE * pitch);
   const first = Math.max(strip.from, Math.floor(offsetAt(strip, start)));
   const last = Math.min(strip.to, Math.ceil(offsetAt(strip, end)));
   eachRun(strip, first, last, (run, from, to) => {
@@ -61,8 +61,8 @@ export function addMarks(paths: Path[], strip: Strip, fall = 0): void {
       const delay = (FALL.stagger * (last - 1 - at)) / (last - first);
       const fallen = clamp((fall - delay) / (1 - FALL.stagger), 0, 1) ** 2;
       const size = 1 - fallen ** 2;
-      const x = Math.max(start, xOf(strip, at) + gap / 2);
-      const width = size * (Math.min(end, xOf(strip, at + 1) - gap / 2) - x);
+      const x = Math.max(start, xOf(strip, at) + Math.ceil(gap / 2));
+      const width = size * (Math.min(end, xOf(strip, at + 1) - Math.floor(gap / 2)) - x);
       if (width < MIN_WIDTH) continue;
       const look = strip.lookOf(run, at);
       const epoch = look === 'safeMark' ? run.epoch : null;

@@ -31,7 +31,7 @@ export function comparisonCamera(
   const { headline, summary, differenceTime } = compared.report;
   const sides = compared.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
   // The selection and the playback of the single run do not apply to a comparison.
-  const clearedFields = { selected: null, skipNotice: null, isOpenedAtSetup: false };
+  const clearedFields = { selected: null, skipNotice: null, playedFrom: null, isOpenedAtSetup: false };
   const state: State = { ...pageState, ...clearedFields, openPartition: partition };
   const paneAt = (time: number, side: (typeof sides)[number], animates: boolean) => {
     const sideAtTime = () => ({
