@@ -1,5 +1,6 @@
 // What `copy` prints once the files are in place: which file to edit, the lines to add, and how to preview the site.
 
+import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 import { type Generator, option, pathBelow } from './generators';
 
@@ -88,6 +89,8 @@ function recipeFor({ name, root, file, config, published }: Generator, path: str
         !/^html_static_path\b.*=\s*\[\s*['"]/m.test(active) && append('html_static_path', '"_static"'),
         unless(SCRIPT, append('html_js_files', `("${path}", {"type": "module"})`)),
         unless('misc.highlighting_failure', append('suppress_warnings', '"misc.highlighting_failure"')),
+        // Sphinx would make pages of the packages' documentation.
+        existsSync(join(root, 'node_modules')) && unless('node_modules', append('exclude_patterns', '"node_modules"')),
       );
       return {
         edits: [edit],

@@ -48,7 +48,8 @@ for (const [name, generator] of Object.entries(generators)) {
     const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
     const forms = formsOf(generator);
     const checked = shell(`npx highwater-playground check "${pages}/*.${generator.dialect.extension}"`, project);
-    assert.match(checked, new RegExp(`^${forms.length + 2} stories in . files, 0 problems`));
+    // In MkDocs a warning comes first, about the page that tests the element's second try at a `src`.
+    assert.match(checked, new RegExp(`^${forms.length + 2} stories in . files, 0 problems`, 'm'));
 
     await visit(output, generator, async (page, address) => {
       const isSlides = name === 'reveal';

@@ -33,6 +33,8 @@ test('copy prints the file to edit, all the lines that it lacks, and a command f
   for (const part of ['my docs/conf.py', lines, "cd 'my docs' && sphinx-build"])
     assert.ok(sphinx.includes(part), sphinx);
   assert.match(command(folderWith({ 'conf.py': lines }), 'copy').stdout, /already loads/);
+  const besidePackages = folderWith({ 'conf.py': lines, 'node_modules/a/README.md': '' });
+  assert.match(command(besidePackages, 'copy').stdout, /^exclude_patterns = \["node_modules"\]$/m);
   const mdBook = command(folderWith({ 'book.toml': '' }), 'copy').stdout;
   const head = readFileSync('web/test/docs/sites/mdbook/theme/head.hbs', 'utf8');
   for (const part of ['theme/head.hbs', head, 'mdbook serve']) assert.ok(mdBook.includes(part), mdBook);
