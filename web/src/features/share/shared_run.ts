@@ -105,7 +105,9 @@ export class SharedRun implements Subject {
 
   preview(hasMinimalControls: boolean) {
     const controls = hasMinimalControls ? 'minimal' : nothing;
-    return this.link && html`<highwater-playground link=${this.link} controls=${controls}></highwater-playground>`;
+    const element = html`<highwater-playground link=${this.link} controls=${controls}
+      lang=${this.store.words.language?.code ?? nothing}></highwater-playground>`;
+    return this.link && element;
   }
 
   embed() {

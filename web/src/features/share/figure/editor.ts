@@ -37,10 +37,11 @@ export class FigureEditor extends WorkerClient<RunToReplay, FigureRequest> {
     void this.#make();
   }
 
-  /** The caption that is open for editing. The preview and the picture show it. */
+  /** The caption that is open for editing, at first the one on screen. The preview and the picture show it. */
   get selected(): Mark | undefined {
     const marks = this.draft.marksInRange;
-    return marks.find((mark) => mark === this.#selected) ?? marks.at(-1);
+    const onScreen = marks.findLast(({ position }) => position <= this.shared.onScreen.position);
+    return marks.find((mark) => mark === this.#selected) ?? onScreen ?? marks[0];
   }
 
   select(mark: Mark | undefined): void {
