@@ -14,13 +14,14 @@ const USUAL_ROWS = 3;
 const ONE_PARTITION = { frame: [139, 139, 88, 93], row: [61, 54, 59, 64] };
 const MORE_PARTITIONS = { frame: [161, 161, 109, 116], row: [61, 61, 66, 71] };
 const MINIMUM = { oneRow: [245, 245, 208, 220], moreRows: [288, 288, 266, 285] };
-/** A `draw` line usually leaves out the lines above and below the rows. */
-const SAVED_BY_DRAW = 50;
+/** A `draw` line without these layers leaves out the lines above the rows. */
+const WITHOUT_HEADING = { pattern: /draw (?![a-z -]*(offsets|isr))/, saved: 50 };
 const SLIDER = 40;
 /** What each match in a story adds to the stage, and to the controls. */
 type Additions = [RegExp, number | number[]][];
 const TO_STAGE: Additions = [
-  [/ controllers=/, [182, 182, 20, 20]],
+  // A quorum is drawn only if the story is about it.
+  [/ controllers=.*(?:controller|quorum|voter|majority|\bc\d\b)/is, [182, 182, 20, 20]],
   [/ group[.id]*=/, [60, 30, 30, 30]],
   [/ racks=/, 110],
 ];
@@ -62,7 +63,7 @@ const added = (story: string, all: Additions, range = 0) =>
 
 function estimatedHeights(story: string, rowCount: number): number[] {
   const { frame, row } = SEVERAL_PARTITIONS.test(story) ? MORE_PARTITIONS : ONE_PARTITION;
-  const saved = story.includes('draw ') ? SAVED_BY_DRAW : 0;
+  const saved = WITHOUT_HEADING.pattern.test(story) ? WITHOUT_HEADING.saved : 0;
   return (rowCount > 1 ? MINIMUM.moreRows : MINIMUM.oneRow).map((minimum, range) => {
     const needed = inRange(frame, range) + rowCount * inRange(row, range) - saved;
     return Math.max(minimum, needed) + added(story, TO_STAGE, range);

@@ -177,9 +177,9 @@ test('a sweep without a recording is computed by the engine, and `at` moves its 
 
 const { html: madeFigure } = JSON.parse(readFileSync('web/test/fixtures/released_figures/95b65844.json', 'utf8'));
 /** @param {string} cluster @param {number} partitions */
-const handWritten = (cluster, partitions) =>
+const handWritten = (cluster, partitions, headline = 'Empty.') =>
   `<highwater-playground controls="figure"><pre class="language-highwater">cluster ${cluster}
-topic t partitions=${partitions} replication-factor=3\nbegin\nsay a "Empty."\nproduce t A\nsettle\nsay b "Written."
+topic t partitions=${partitions} replication-factor=3\nbegin\nsay a "${headline}"\nproduce t A\nsettle\nsay b "Written."
 </pre></highwater-playground>`;
 
 for (const [name, html, width] of [
@@ -187,7 +187,8 @@ for (const [name, html, width] of [
   ['from Share', madeFigure, 740],
   ['of eight brokers', handWritten('brokers=8', 6), 740],
   ['of twelve brokers', handWritten('brokers=12', 1), 740],
-  ['with a quorum', handWritten('brokers=3 controllers=3', 1), 390],
+  ['about a quorum', handWritten('brokers=3 controllers=3', 1, 'The quorum has a leader.'), 390],
+  ['that ignores its quorum', handWritten('brokers=3 controllers=3', 1), 390],
 ]) {
   test(`a loading figure ${name} shows its first caption at about its height: ${width} px`, async () => {
     let release = () => {};
