@@ -1,19 +1,57 @@
-// Scrolls the full page in the two cases where its content changes under the reader.
+// Scrolls the playground where its content changes under the reader.
 
-import type { State } from '../model/store/state';
+import type { ShownRun, State } from '../model/store/state';
 
 const pageOf = ({ story, coursePage, clusterPage, lossSearch, whatIf }: State) =>
   [story?.title, coursePage, clusterPage === null, lossSearch === null, whatIf === null].join();
 
+/** After a tap, `:hover` stays on its target. */
+const STAGE_IN_USE = '.board:hover:has(.st-verb)';
+
 /**
- * Calls `draw`. Another story or page starts at its top. A caption that outgrows its reserved room pushes the header
- * up instead of the stage down, so the button under the pointer stays there. After a tap, `:hover` stays on its target.
+ * Calls `draw` so that a new caption doesn't move the full page's stage. A shorter caption keeps the height of the last
+ * one, and a longer one lengthens the page and pushes the header up.
  */
-export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
-  const isNewCaption = before.shownRun?.caption !== state.shownRun?.caption || before.draft !== state.draft;
-  const stage = isNewCaption ? root.querySelector('.full-page .board:hover:has(.st-verb)') : null;
-  const top = stage?.getBoundingClientRect().top ?? 0;
+function drawKeepingStage(page: HTMLElement, caption: HTMLElement, stage: Element, draw: () => void): void {
+  const { top, height } = stage.getBoundingClientRect();
+  caption.style.minHeight = `${caption.getBoundingClientRect().height}px`;
   draw();
-  if (before.shownRun && pageOf(before) !== pageOf(state)) root.querySelector('.full-page')?.scrollIntoView();
-  else if (stage) scrollBy(0, stage.getBoundingClientRect().top - top);
+  const taken = height - stage.getBoundingClientRect().height;
+  if (taken > 0) page.style.minHeight = `calc(100dvh + ${page.offsetHeight + taken - innerHeight}px)`;
+  scrollBy(0, stage.getBoundingClientRect().top - top);
+}
+
+/** Scrolls a short embed to the broker that the caption names, and as far towards *Send* as that allows. */
+function followCaption(root: ShadowRoot, { caption, focus, board }: ShownRun): void {
+  const main = root.querySelector('.playground:not(.full-page) > .main');
+  const nodes = [...focus, ...(caption?.subjects.processes ?? [])];
+  const [id] = nodes.flatMap((node) => board.brokers.find((broker) => broker.node === node)?.id ?? []);
+  const row = main?.querySelector(`[data-broker="${id}"]`);
+  const words = main?.querySelector('.caption');
+  if (!main || !row || !words || main.scrollHeight <= main.clientHeight) return;
+  const room = main.getBoundingClientRect();
+  const top = getComputedStyle(words).position === 'sticky' ? words.getBoundingClientRect().bottom : room.top;
+  const last = main.querySelector('.st-stage:not([data-format=wide]) .st-sender') ?? row;
+  main.scrollTop += Math.min(last.getBoundingClientRect().bottom - room.bottom, row.getBoundingClientRect().top - top);
+}
+
+/** Calls `draw`. Another story or page starts at its top, and a new caption moves no button from under the pointer. */
+export function drawAndScroll(root: ShadowRoot, before: State, state: State, draw: () => void): void {
+  const { shownRun } = state;
+  const isNewPage = before.shownRun !== null && pageOf(before) !== pageOf(state);
+  const isNewCaption = before.shownRun?.caption !== shownRun?.caption || before.draft !== state.draft;
+  const page = isNewPage || isNewCaption ? root.querySelector<HTMLElement>('.full-page') : null;
+  const caption = page?.querySelector<HTMLElement>('.caption');
+  const stage = isNewCaption && !isNewPage ? root.querySelector(STAGE_IN_USE) : null;
+  if (page && caption && stage) {
+    drawKeepingStage(page, caption, stage, draw);
+    return;
+  }
+  if (isNewPage || !page?.matches(':hover')) for (const kept of [page, caption]) kept?.removeAttribute('style');
+  draw();
+  if (isNewPage) page?.scrollIntoView();
+  const isNewHeadline = before.shownRun?.caption?.headline !== shownRun?.caption?.headline;
+  // The stage is drawn after the page.
+  if (shownRun && ((isNewHeadline && !stage) || before.hasTakenOver !== state.hasTakenOver))
+    requestAnimationFrame(() => followCaption(root, shownRun));
 }

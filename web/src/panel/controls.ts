@@ -144,13 +144,12 @@ export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
   else if (!dialog.open) dialog.showModal();
 }
 
-/** Resolves to false if the browser does not allow copying. The caller goes on in its element's language. */
+/** Resolves to false if the browser does not allow copying. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
     return false;
-  } finally {
   }
 }

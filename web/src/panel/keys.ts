@@ -15,10 +15,7 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/**
- * Elements that use those keys themselves: drop-downs, the dock, the overview (`.ov`), broker details,
- * popovers.
- */
+/** Elements that use those keys themselves: drop-downs, the dock, the overview, the lists of Internals, popovers. */
 const KEY_USING_ELEMENTS = 'select, .side, .ov, .st-internals, [popover]';
 /** In these an arrow key moves a slider or the focus. It must not press *Next*, which may crash a broker. */
 const ARROW_USING_ELEMENTS = `${KEY_USING_ELEMENTS}, input, .st-stage, .cluster-switch`;

@@ -61,7 +61,7 @@ function computeLaneData(state: StateWithRun): LaneData {
       // The sign 'by-hand' is for the user's acts, 'told' for the story's, and 'finding' for a violated invariant.
       ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', labels.act(act))),
       ...timeline.findings.map((violation) => mark(violation, 'finding', labels.violation(violation))),
-      ...forks(state).map(({ point, name }) => mark(point, 'fork', labels.fork({ name: name, time: point.time }))),
+      ...forks(state).map(({ point, name }) => mark(point, 'fork', labels.fork({ name, time: point.time }))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
     otherPartitions: drawnLanes(laneRows).map(({ index, row }) => ({ ...partitionAt(index), row })),
     xOf,

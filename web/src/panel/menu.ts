@@ -214,7 +214,7 @@ function trafficFilter(
   return html`<div class="ways">
     ${choiceButtons(
       labels.direction,
-      Object.entries(labels.directions({ from: from, to: to })),
+      Object.entries(labels.directions({ from, to })),
       [formValues[directionKey] ?? 'both'],
       setField(directionKey),
     )}

@@ -9,6 +9,7 @@ import { pageLabels } from '../text/labels/page';
 import { type Correction, type Problem, problemText } from '../text/problem';
 import type { Words } from '../text/words';
 import { button, copyText, iconButton, type OptionalTemplate } from './controls';
+import { withCode } from './terms';
 
 /** An error or notice with a button for recovery. `panicLink` is a link that reproduces a panic of the engine. */
 export function problemBanner(
@@ -29,8 +30,6 @@ export function problemBanner(
 }
 
 function correctionList(words: Words, corrections: Correction[]): TemplateResult {
-  const withCode = (text: string) =>
-    text.split('`').map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
   const item = ({ runs, text }: Correction) => html`<dt>${withCode(runs)}</dt><dd>${withCode(text)}</dd>`;
   return html`<details class="corrections">
     <summary>${pageLabels(words).corrections}</summary>

@@ -16,7 +16,7 @@ const HEADROOM = 1.5;
 const MIN_LABELLED_WIDTH = 0.02;
 
 /** SVG path data in a box of 1 × 1, up to `untilMicros`. */
-export function curvePath({ answered, periods }: SteadySending, untilMicros: number, xOf: (micros: number) => number) {
+function curvePath({ answered, periods }: SteadySending, untilMicros: number, xOf: (micros: number) => number) {
   const fromMicros = periods[0]?.from ?? 0;
   const first = Math.max(0, Math.floor(fromMicros / SECOND));
   const counts = answered.slice(first, Math.max(first, Math.ceil(untilMicros / SECOND)));
