@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { desktop, phone } from '../browser/controls.mjs';
+import { laptop, phone } from '../browser/controls.mjs';
 import { click, tap } from '../browser/input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 import { collisions, headline, isInViewport } from '../browser/visibility.mjs';
@@ -16,7 +16,7 @@ before(async () => {
 after(() => site.close());
 
 for (const [device, options, use] of [
-  ['a laptop', desktop, click],
+  ['a laptop', laptop, click],
   ['a phone', phone, tap],
 ]) {
   test(`a busy cluster on ${device}`, async (t) => {
@@ -57,7 +57,7 @@ for (const [device, options, use] of [
       await playFor(page, 3000);
       await press('Crash: broker 1');
       await see('Broker 1 is down. Broker 2 is now the leader of orders-0.');
-      await playUntil(page, async () => (await page.locator('.writes span').count()) > 0);
+      await playUntil(page, page.locator('.writes span'));
       assert.match(await page.locator('.writes span').textContent(), /^([7-9]|\d\d)\ss$/);
       assert.match(await captionText(), /Nothing was lost\./);
       assert.deepEqual(await collisions(page), []);

@@ -14,7 +14,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', driven: true };
+const desktop = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce', driven: true };
 
 /** Presses Tab until the focus is on a button of this name. */
 async function tabTo(page, name) {
@@ -189,7 +189,7 @@ test('in forced colours every control has a frame or is seen by its text, and no
 });
 
 for (const [width, height] of [
-  [1280, 800],
+  [1366, 650],
   [390, 664],
 ]) {
   test(`with text of twice the size every control is whole and the story goes on, ${width} px`, async () => {

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { control, desktop, phone } from '../browser/controls.mjs';
+import { control, laptop, phone } from '../browser/controls.mjs';
 import { openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
+import { isInViewport } from '../browser/visibility.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -22,7 +23,7 @@ for (const [what, attributes, content] of [
   ['a comparison', COMPARISON, '.what-if-stage .st-stage'],
 ]) {
   test(`${what} is at most 700 px high in a column of 688 px`, async (t) => {
-    const { page, problems } = await openEmbed(site, inColumn(attributes), desktop);
+    const { page, problems } = await openEmbed(site, inColumn(attributes), laptop);
     t.after(() => page.close());
     await page.locator(content).first().waitFor();
     await waitForEngine(page);
@@ -35,7 +36,7 @@ for (const [what, attributes, content] of [
 
 test('an embed with a fixed height keeps the client that its caption names', async (t) => {
   const attributes = 'story="replication_factor_one" controls="minimal" style="height:420px"';
-  const { page } = await openEmbed(site, inColumn(attributes), desktop);
+  const { page } = await openEmbed(site, inColumn(attributes), laptop);
   t.after(() => page.close());
   await page.locator('.st-client').first().waitFor();
   const [producer] = await boxesOf(page.locator('.st-client[data-kind=producer]'));
@@ -43,8 +44,25 @@ test('an embed with a fixed height keeps the client that its caption names', asy
   assert.ok(producer.bottom <= room.bottom, `${producer.bottom} px of ${room.bottom}`);
 });
 
+test('at 200 % zoom, Send and acks are in sight with the broker that the caption names', async (t) => {
+  const story =
+    'cluster brokers=3\ntopic orders assignment=1,2,3\nbegin\nsay start "Broker 3 follows." "It fetches."\nrun 1s';
+  const script = `<script type="text/x-highwater">${story}</script>`;
+  const body = `<body style="margin:0"><highwater-playground style="height:100vh">${script}</highwater-playground>`;
+  const { page } = await openEmbed(site, body, { ...laptop, viewport: { width: 683, height: 384 } });
+  t.after(() => page.close());
+  await control(page, 'Take over').dispatchEvent('click');
+  await control(page, 'Send a record').waitFor();
+  await page.waitForFunction(() => {
+    const root = document.querySelector('highwater-playground').shadowRoot;
+    const { x, y, height } = root.querySelector('[data-broker="3"] .st-who').getBoundingClientRect();
+    return root.elementFromPoint(x + 2, y + height / 2)?.matches('.st-who');
+  });
+  assert.ok(await isInViewport(page.locator('.st-send, .st-acks')));
+});
+
 test('in a column the figures of a comparison are one press away', async (t) => {
-  const { page } = await openEmbed(site, inColumn(COMPARISON), desktop);
+  const { page } = await openEmbed(site, inColumn(COMPARISON), laptop);
   t.after(() => page.close());
   await control(page, 'Figures').click();
   assert.equal(await page.getByText('Successful sends').filter({ visible: true }).count(), 2);
@@ -66,7 +84,7 @@ test('on a phone both verdicts come before the stages, and only the loss is red'
 });
 
 test('printed from a wide window, the whole stage is on one A4 page', async (t) => {
-  const { page } = await openPage(site, { ...desktop, viewport: { width: 1920, height: 1080 } });
+  const { page } = await openPage(site, { ...laptop, viewport: { width: 1920, height: 1080 } });
   t.after(() => page.close());
   await page.goto(site.firstStory);
   await waitForEngine(page);

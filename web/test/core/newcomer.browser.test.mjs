@@ -23,7 +23,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 } };
+const desktop = { viewport: { width: 1366, height: 650 } };
 const phone = { viewport: { width: 390, height: 664 }, hasTouch: true };
 
 const newcomers = {
@@ -76,7 +76,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       );
       assert.equal(await page.getByRole('button', { name: /^fetching offset 3: / }).count(), 2);
       assert.ok((await page.locator('.st-stage :is(button, input)').count()) <= 14);
-      if (options.viewport.width === 1280 && !hasLargeText)
+      if (options.viewport.width === 1366 && !hasLargeText)
         assert.ok((await recordOn(page, 1, 2).boundingBox()).width >= 48);
       const messages = () =>
         page.locator('.st-mover').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y));

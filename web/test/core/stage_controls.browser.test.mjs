@@ -49,7 +49,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
     const lesson = (name, work) =>
       t.test(name, async () => {
         // The button appears with the first action. A phone shows it only beside the dock.
-        for (const button of await page.locator('.start-over').all()) await button.dispatchEvent('click');
+        const steps = device === 'touch' ? ['Inspect', 'Start over'] : ['Start over'];
+        if (await page.locator('.start-over').count()) for (const step of steps) await press(step);
+        if (await page.locator('.details-button[aria-expanded=true]').count()) await press('Inspect');
         presses = 0;
         await work();
         assert.ok(presses <= 5, `${presses} presses`);

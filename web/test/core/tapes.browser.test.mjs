@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor } from '../browser/clock.mjs';
-import { control, desktop, menu, phone } from '../browser/controls.mjs';
+import { control, laptop, menu, phone } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, waitForEngine } from '../browser/site.mjs';
 import { collisions, isInViewport, recordOn } from '../browser/visibility.mjs';
 
@@ -29,7 +29,7 @@ const fillOf = (page, selector) =>
     .first()
     .evaluate((node) => getComputedStyle(node).fill);
 
-for (const [device, options] of Object.entries({ desktop, phone }))
+for (const [device, options] of Object.entries({ laptop, phone }))
   test(`tapes can be read, and a column opened with the keyboard: ${device}`, async (t) => {
     const { page, problems } = await openEmbed(site, element(racks), options);
     t.after(() => page.close());
@@ -67,7 +67,7 @@ test('on the site, a phone has the switch in one place, and three racks with the
   assert.ok(await isInViewport(page.getByRole('button', { name: /^Crash: broker/ })));
   const tally = await page.locator('.st-tally').boundingBox();
   const form = await page.locator('.st-sender').boundingBox();
-  assert.ok(tally && form && form.y + form.height <= tally.y + 1, 'the send button does not cover the tally');
+  assert.ok(tally && form && tally.y + tally.height <= form.y + 1, 'the send button does not cover the tally');
   await control(page, /^rack b/).tap();
   await menu(page)
     .getByRole('button', { name: /^Crash/ })
@@ -77,7 +77,7 @@ test('on the site, a phone has the switch in one place, and three racks with the
 
 test('a split is healed from the corner, and a connection is cut at its arrow while records pass', async (t) => {
   const split = racks.replace('crash b1', 'split b1,b2,b3 b4,b5,b6');
-  const { page, problems } = await openEmbed(site, element(split), desktop);
+  const { page, problems } = await openEmbed(site, element(split), laptop);
   t.after(() => page.close());
   await control(page, /^split ▾/).click();
   await control(page, 'Heal').click();
@@ -100,7 +100,7 @@ test('a split is healed from the corner, and a connection is cut at its arrow wh
 
 test("a record's value is read when it is pointed at, or gets the focus", async (t) => {
   const story = 'cluster brokers=1\ntopic t replication-factor=1\nproduce t key=k value=socks\nsettle\nbegin\nrun 1s';
-  const { page } = await openEmbed(site, element(story), desktop);
+  const { page } = await openEmbed(site, element(story), laptop);
   t.after(() => page.close());
   const record = recordOn(page, 1, 0);
   const label = async () => `${await record.getAttribute('aria-label')}`;
@@ -114,7 +114,7 @@ test("a record's value is read when it is pointed at, or gets the focus", async 
 });
 
 test("marks take a host page's colours, and the system's in forced colours", async (t) => {
-  const { page } = await openEmbed(site, element(racks), desktop);
+  const { page } = await openEmbed(site, element(racks), laptop);
   t.after(() => page.close());
   const usualAmber = await fillOf(page, '.st-marks .path-atRiskMark');
   await page.addStyleTag({ content: 'highwater-playground { --hw-epoch-0: rgb(1, 2, 3); --hw-warning: purple }' });
@@ -133,7 +133,7 @@ test('a figure of steady sending has tapes, and describes them', async (t) => {
   const story =
     'cluster brokers=3\ntopic orders assignment=1,2,3\nproducer shop acks=1\nrun 6s\nslow b1-b2 by=170ms\n' +
     'produce orders key=a{n} rate=15 endless=true from=shop\nrun 2s\nbegin\nsay busy "Records pass."\nrun 500ms';
-  const { page, problems } = await openEmbed(site, element(story, 'controls="figure"'), desktop);
+  const { page, problems } = await openEmbed(site, element(story, 'controls="figure"'), laptop);
   t.after(() => page.close());
   await page
     .getByRole('img', { name: /orders-0: high watermark \d+, \d+ waiting, [1-9]\d* at risk/ })
@@ -144,7 +144,7 @@ test('a figure of steady sending has tapes, and describes them', async (t) => {
 });
 
 test('another story is drawn although it reuses the tab stop’s node for a plain shape', async (t) => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   t.after(() => page.close());
   await page.goto(site.firstStory);
   await waitForEngine(page);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { broker, control, desktop, openDetails, phone, slider, withDetails } from '../browser/controls.mjs';
+import { broker, control, laptop, openDetails, phone, slider, withDetails } from '../browser/controls.mjs';
 import { of, openSite, serveEmbed, withBorrowedPage, withPage } from '../browser/site.mjs';
 
 let site;
@@ -15,7 +15,7 @@ after(() => site.close());
 const seconds = async (page) => Number.parseFloat(await page.locator('.clock').textContent());
 
 /** An embedding page with an inline story, ready to play. */
-async function withStory(lines, work, options = desktop) {
+async function withStory(lines, work, options = laptop) {
   const story =
     '# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 ' +
     `min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
@@ -72,7 +72,7 @@ test('under the pointer one reads what was so there; a press goes there, and dra
 });
 
 test('by keyboard alone: a mark, a band, the legend, the other run at the same time', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const focused = () =>
       page.evaluate(() => {
         const inner = document.activeElement?.shadowRoot?.activeElement;
@@ -136,8 +136,7 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
   await withPage(site, phone, async (page) => {
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
     const rail = await page.locator('.rail').boundingBox();
-    const line = await page.locator('.rail-played').evaluate((played) => played.getBoundingClientRect().y);
-    await page.touchscreen.tap(rail.x + rail.width * 0.75, line);
+    await page.touchscreen.tap(rail.x + rail.width * 0.75, rail.y + rail.height / 2);
     await control(page, 'Inspect').tap();
     await control(page, 'Lanes').tap();
     assert.ok((await seconds(page)) > 0.01);

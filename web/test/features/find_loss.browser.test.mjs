@@ -15,7 +15,7 @@ after(() => site.close());
 
 const TOOL = 'Would our settings lose a record?';
 const SEARCH = 'Search for the worst case';
-const still = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
+const still = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' };
 
 /** @param {Page} page @param {string} group @param {string} name */
 const choose = (page, group, name) => control(page.getByRole('group', { name: group, exact: true }), name).click();

@@ -7,7 +7,7 @@ import { after, test } from 'node:test';
 import { course } from '../../../tools/build/course.mjs';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor, playUntil } from '../browser/clock.mjs';
-import { broker, control, desktop, openTool, phone, playToRest, runText } from '../browser/controls.mjs';
+import { broker, control, laptop, openTool, phone, playToRest, runText } from '../browser/controls.mjs';
 import { tap, type } from '../browser/input_devices.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from '../browser/site.mjs';
 import { buttonsOfSolution } from '../browser/solution_buttons.mjs';
@@ -141,7 +141,7 @@ test('on a phone every challenge is solved through Let it run, with goal and mov
   }));
 
 test('a move is made on the stage, and a miss is explained, watched slowly and followed into Why', () =>
-  visit({ ...desktop, reducedMotion: 'no-preference' }, '?learn=alive_but_out', async (page) => {
+  visit({ ...laptop, reducedMotion: 'no-preference' }, '?learn=alive_but_out', async (page) => {
     await levelShown(page, 'alive_but_out');
     await broker(page, 3).click();
     await control(page.locator('.st-popover'), 'Cut broker 3 off from broker 1').click();
@@ -163,7 +163,7 @@ test('a move is made on the stage, and a miss is explained, watched slowly and f
   }));
 
 test('a design that falls is attacked on the stage, and one that holds is stored', () =>
-  visit(desktop, '?learn=design_on_a_budget', async (page) => {
+  visit(laptop, '?learn=design_on_a_budget', async (page) => {
     await levelShown(page, 'design_on_a_budget');
     /** @type {(choice: string, option: string | RegExp) => Promise<void>} */
     const choose = (choice, option) =>
@@ -197,7 +197,7 @@ test('on a phone a long reason covers no broker', () =>
   }));
 
 test('the list is a page that survives a reload, and a solution for an earlier version of a level says so', () =>
-  visit(desktop, '?learn=three_copies', async (page) => {
+  visit(laptop, '?learn=three_copies', async (page) => {
     await levelShown(page, 'three_copies');
     const { progressLink } = JSON.parse(readFileSync('web/test/fixtures/released_work/5f4190f3.json', 'utf8'));
     await page.evaluate((link) => location.assign(link), progressLink);
@@ -235,7 +235,7 @@ async function watchStory(page, press) {
 
 for (const [device, options, press] of /** @type {const} */ ([
   ['touch', phone, tap],
-  ['keyboard', desktop, type],
+  ['keyboard', laptop, type],
 ])) {
   test(`the first chapter by ${device}`, () =>
     visit(options, '', async (page) => {
@@ -262,7 +262,7 @@ for (const [device, options, press] of /** @type {const} */ ([
 }
 
 test('Start follows the main route to its last level, also after a reload', () =>
-  visit(desktop, '?learn', async (page) => {
+  visit(laptop, '?learn', async (page) => {
     const route = chapters.flatMap(({ levels }) => levels.filter(({ route }) => route));
     await control(page, /^Start: /).click();
     for (let place = 1; place < route.length; place++) {
@@ -276,7 +276,7 @@ test('Start follows the main route to its last level, also after a reload', () =
 test('a shown solution does not count; a try outlives a reload; progress moves by a link and is merged', async () => {
   const [one, other] = /** @type {[Level, Level]} */ (challenges);
   let link = '';
-  await visit(desktop, `?learn=${one.name}`, async (page) => {
+  await visit(laptop, `?learn=${one.name}`, async (page) => {
     await levelShown(page, one.name);
     for (const _ of one.text?.match(/^hint /gm) ?? []) await control(page, /hint$/).click();
     await control(page, 'Show me a solution').click();
@@ -300,7 +300,7 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
     await control(page, 'Move to another browser').click();
     link = await page.locator('.course input').inputValue();
   });
-  await visit(desktop, `?learn=${other.name}`, async (page) => {
+  await visit(laptop, `?learn=${other.name}`, async (page) => {
     await levelShown(page, other.name);
     assert.match((await pressInSight(page, buttonsOfSolution(other.text))).verdict, /^Solved in/);
     await page.goto(link.slice(0, -5));
@@ -319,7 +319,7 @@ test('a shown solution does not count; a try outlives a reload; progress moves b
 });
 
 test("a trainer's challenge and question, from the editor and as a link", async () => {
-  await visit(desktop, '?story=replication_factor_one', async (page) => {
+  await visit(laptop, '?story=replication_factor_one', async (page) => {
     await runText(page, OWN_QUESTION);
     // A clicker stops at the question however often it was pressed on the way, and then goes on without an answer.
     await page.locator('.questions').waitFor();
@@ -372,7 +372,7 @@ test('embeds report answers and solved goals, and download nothing of this befor
   const { page, problems, asked } = await openEmbed(
     site,
     '<highwater-playground story="acks_1_record_is_lost_when_its_leader_dies">',
-    desktop,
+    laptop,
   );
   const ofLearning = () => asked.filter((file) => /learn|course/.test(file));
   await waitForEngine(page);

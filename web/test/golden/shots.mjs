@@ -4,7 +4,7 @@
 import { useBundledFonts } from '../browser/fonts.mjs';
 import { openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 
-const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 664] };
+const sizes = { desktop: [1366, 650], tablet: [768, 1024], phone: [390, 664] };
 const moments = ['start', 'appended', 'committed', 'crash', 'elected'];
 
 async function settled(page) {
@@ -77,9 +77,9 @@ say many "Thirty-two brokers, thirty-two partitions." "Each partition has three 
 run 1s`;
   const { page } = await openEmbed(
     site,
-    '<body style="margin:0"><highwater-playground style="height:800px"><script type="text/x-highwater">' +
+    '<body style="margin:0"><highwater-playground style="height:650px"><script type="text/x-highwater">' +
       `${story}</script></highwater-playground>`,
-    { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', prepare: useBundledFonts },
+    { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);
   await page.locator('.st-tile').first().waitFor();

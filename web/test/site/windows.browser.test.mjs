@@ -18,6 +18,11 @@ after(() => site.close());
 const atHome = (device, work, query = '') => withBorrowedPage(site, device, site.siteAddress + query, work);
 /** @param {Page} page */
 const brokers = (page) => page.locator('.st-stage [data-broker]');
+/** The stage adapts to a new width, and then to the height that it has asked for. @param {Page} page */
+const untilLaidOut = (page) =>
+  page.evaluate(async () => {
+    for (const _ of [1, 2, 3, 4]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  });
 
 /**
  * Sends steadily with acks=1, and crashes broker 1. Calls `look` every 2 s, until after the election.
@@ -65,26 +70,41 @@ for (const cluster of ['1 log', '3 logs'])
       }),
     ));
 
-test('a phone keeps the Why link in three racks, and Undo', () =>
+test('a phone keeps the tally and the Why link in three racks, and has Undo and a time line for a finger', () =>
   atHome(phone, async (page) => {
-    await failOver(page, '3 racks', async () => {});
+    await failOver(page, '3 racks', async (when) => {
+      assert.ok(await isInViewport(page.locator('.st-stage [data-broker], .st-tally')), when);
+    });
+    const [bar, track] = await Promise.all(['.time-bar', '.track'].map((part) => page.locator(part).boundingBox()));
+    assert.ok(Number(track?.height) >= 44 && Number(bar?.height) < 2 * 44);
     assert.ok(await page.locator('.st-client[data-kind=producer] .st-why').isVisible());
     await control(page, 'Undo').tap();
     await control(page, 'Crash: broker 1').waitFor();
     assert.match(await of(page, 'text'), /endless=true/);
   }));
 
-test('a caption that outgrows its room leaves the button under the finger in its place', () =>
-  atHome({ ...phone, viewport: { width: 320, height: 560 } }, async (page) => {
-    await page.locator('.caption-words').evaluate((words) => words.style.setProperty('min-height', '0'));
-    const boxes = () => Promise.all([page.locator('.caption').boundingBox(), brokers(page).first().boundingBox()]);
-    const [caption, row] = await boxes();
-    await control(page, 'Crash: broker 1').tap();
-    await playFor(page, 500);
-    const [newCaption, newRow] = await boxes();
-    assert.ok(Number(newCaption?.height) > Number(caption?.height) + 10);
-    assert.ok(Math.abs(Number(newRow?.y) - Number(row?.y)) < 1);
-  }));
+for (const [name, device] of Object.entries({ laptop, phone }))
+  test(`on a ${name}, neither a longer nor a shorter caption moves the button under the pointer`, () =>
+    atHome(device, async (page) => {
+      // In a narrow column and without reserved room, each caption has its own height.
+      await page.locator('.caption-words').evaluate((words) => {
+        words.style.cssText = 'min-height: 0; max-width: 18em';
+      });
+      await untilLaidOut(page);
+      const heightOfWords = async () => Number((await page.locator('.caption-words').boundingBox())?.height);
+      const places = async () => (await control(page, 'Crash: broker 3').boundingBox())?.y;
+      const place = Number(await places());
+      const heights = [await heightOfWords()];
+      await control(page, 'Crash: broker 1').click();
+      for (let seconds = 0; seconds < 12; seconds += 1) {
+        await playFor(page, 1000);
+        await untilLaidOut(page);
+        heights.push(await heightOfWords());
+        assert.ok(Math.abs(Number(await places()) - place) <= 1, `after ${seconds} s`);
+      }
+      const changes = heights.map((height, index) => Math.sign(height - (heights[index - 1] ?? height)));
+      assert.ok(changes.includes(1) && changes.includes(-1), `${heights}`);
+    }));
 
 /**
  * Runs in the page: the controls that scrolling the window doesn't uncover, and the parts with their own scroll bar.
@@ -121,10 +141,7 @@ async function checkShortWindows(page) {
     for (const size of SHORT_WINDOWS) {
       const where = `${await cluster.textContent()} at ${size.width} × ${size.height}`;
       await setViewport(page, size);
-      // The stage adapts to its new width, and then to the height that it has asked for.
-      await page.evaluate(async () => {
-        for (const _ of [1, 2, 3, 4]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-      });
+      await untilLaidOut(page);
       assert.deepEqual(await page.locator('.playground').evaluate(obstacles), [], where);
       assert.equal((await page.locator('.header').boundingBox())?.height, 44, where);
       await scrollToTop(brokers(page));
