@@ -6,6 +6,7 @@
 // and counted. This file also places the send form and the tally within the producer's card. cards.ts draws the cards.
 
 import { stageLabels } from '../../text/labels/stage';
+import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { bottom, clamp, inflate, type Rect, right, sum } from '../geometry';
 import { allot } from '../importance';
@@ -14,7 +15,7 @@ import { BUTTON_GAP, buttonHeight, CARD_GAP, formLines, widthShare } from './lay
 import { membersHeights, placeMembers, withoutMembers } from './members';
 import { flow, type Note, PRIORITY } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
-import { tallyHeight, tallyNotes } from './tally';
+import { fitsTally, outcomeNotes, tallyHeight } from './tally';
 
 export type PlacedCard = PlacedStage['cards'][number];
 type CardWithRect = Card & Pick<PlacedCard, 'rect' | 'isSlim'>;
@@ -36,6 +37,8 @@ const COUNT_LINES = 1.3;
 const VOTER_HEIGHT = { usual: 7, minRow: 4.5 };
 /** In em. */
 const TALLY_GAP = 0.3;
+/** In em: the most that a tally takes at the right of a card. */
+const TALLY_WIDTH = 20;
 /** A phone can't show more rows than this together with both the send form and the tally. */
 const MAX_ROWS_WITH_FORM_FIRST = 3;
 /** The height of a record's chip in a card's notes, in multiples of the small font size. */
@@ -74,7 +77,7 @@ function heightsBeside(card: Card, column: Rect, { frame: { words } }: StagePlan
   const members = membersHeights(words, card.members ?? [], inner.width, layout);
   const tally = card.tally ? (tallyHeight(card.tally) + TALLY_GAP) * em : 0;
   const smallTally =
-    card.tally?.isPinned === false ? notesHeight(tallyNotes(words, card.tally), inner.width, layout) : tally;
+    card.tally?.isPinned === false ? notesHeight(outcomeNotes(words, card.tally), inner.width, layout) : tally;
   // The tally and the pinned notes stay, and a line counts the rest.
   const kept = notesHeight(pinned, inner.width, layout) + smallTally;
   const min = fixed + members.min + Math.min(all + smallTally, Math.max(2 * line, kept + COUNT_LINES * line));
@@ -88,7 +91,7 @@ function formsOf(card: Card, column: Rect, plan: StagePlan, layout: StageLayout)
   const { isrOf: _, ...slim } = withoutMembers(plan.frame.words, card);
   const dense = slimLayout(layout);
   const min = slimHeight(layout);
-  const notes = [...slim.notes, ...(card.tally ? tallyNotes(plan.frame.words, card.tally) : [])];
+  const notes = [...slim.notes, ...(card.tally ? outcomeNotes(plan.frame.words, card.tally) : [])];
   const heightOf = (some: Note[]) => min + notesHeight(some, innerRect(column, dense).width, dense);
   // A slim group keeps its most important members, because they are the reason why it is shown.
   const ofMembers = slim.notes.filter(({ part, isAttached }) => part === 'member' || isAttached);
@@ -261,6 +264,29 @@ export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLa
     tallyAt: { ...inner, y: padded.y + (isFormFirst ? ofForm + gap : 0) },
     rest: { ...rect, y: end, height: bottom(rect) - end },
   };
+}
+
+/**
+ * The places where a card could have a tally that isn't pinned, the best first: at its bottom, on one line or two, or at
+ * its right. `rest` is what each leaves of the card.
+ */
+export function tallyPlaces(words: Words, { rect, tally }: PlacedCard, layout: StageLayout) {
+  if (tally === undefined || tally.isPinned) return [];
+  const { em } = layout;
+  const inner = innerRect(rect, layout);
+  const atBottom = [1, 2].map((lines) => {
+    const height = tallyHeight(tally, lines) * em;
+    const rest = { ...rect, height: rect.height - height - TALLY_GAP * em };
+    return { lines, tallyAt: { ...inner, y: bottom(inner) - height }, rest };
+  });
+  const width = Math.min(TALLY_WIDTH * em, inner.width / 2);
+  const tallyAt = { ...inner, x: right(inner) - width, width };
+  const atRight = { lines: 1, tallyAt, rest: { ...rect, width: rect.width - width - paddingOf(layout) } };
+  const hasRoom = ({ lines, tallyAt, rest }: typeof atRight) =>
+    tallyHeight(tally, lines) * em <= inner.height + 1 &&
+    innerRect(rest, layout).height >= titleHeightOf(layout) &&
+    fitsTally(words, tally, tallyAt.width, lines, layout);
+  return [...atBottom, atRight].filter(hasRoom);
 }
 
 /** The place of the send button, and the partition that it sends to. Null if no card has the button. */

@@ -1,7 +1,6 @@
 // Draws the cards of clients, groups and the controller, and their arrows to the brokers.
 
 import { stageLabels } from '../../text/labels/stage';
-import type { Words } from '../../text/words';
 import { LINE_HEIGHT } from '../../tokens/looks';
 import { type Frame, isSelected } from '../frame';
 import { bottom, clamp, middle, type Rect, right } from '../geometry';
@@ -17,6 +16,7 @@ import {
   innerRect,
   type PlacedCard,
   slimLayout,
+  tallyPlaces,
   titleHeightOf,
 } from './card_places';
 import { isrShape } from './heading';
@@ -27,7 +27,7 @@ import { flow, inFull, moreNote, type Note } from './notes';
 import type { Card, PlacedStage, StageLayout, StagePlan } from './plan';
 import type { StageWithArrows } from './rows';
 import { isShown } from './subjects';
-import { fitsTally, otherCountNotes, tallyHeight, tallyNotes, tallyShape } from './tally';
+import { otherCountNotes, outcomeNotes, tallyShape } from './tally';
 
 /** In em: after the title, below the send button's form, and above the ISR. */
 const GAP = { title: 0.5, belowForm: 0.5, isr: 0.45 };
@@ -51,9 +51,9 @@ function leadingNotes(notes: readonly Note[], line: Rect, layout: StageLayout) {
     if (notes[count]?.isAttached) continue;
     const leading = notes.slice(0, count).map((note) => ({ ...note, startsLine: false }));
     const { shapes, omitted } = flow(leading, line, layout, { isCentred: true });
-    if (omitted.every(({ wordings }) => wordings.length === 0)) return { shapes, count };
+    if (omitted.every(({ wordings }) => wordings.length === 0)) return { shapes, count, omitted: [] };
   }
-  return { shapes: [], count: 0 };
+  return { shapes: [], count: 0, omitted: [] };
 }
 
 /** The title, the button of the card's popover, and the part of their line that is still free. */
@@ -87,20 +87,6 @@ function titleShapes(card: PlacedCard, frame: Frame, layout: StageLayout) {
   return { shapes, free: { ...rect, x: right(rect) + GAP.title * em, width: width - rect.width - GAP.title * em } };
 }
 
-/** The notes, and below them a tally that has no place of its own. Returns the notes' height too. */
-function bodyShapes(words: Words, { tally }: PlacedCard, notes: Note[], area: Rect, layout: StageLayout) {
-  const { em, format } = layout;
-  const set = (all: Note[], height = area.height) =>
-    flow(all, { ...area, height }, layout, { ...flowOptionsOf(layout), countsIn: words });
-  if (tally === undefined || tally.isPinned) return set(notes);
-  const room = area.height - tallyHeight(tally) * em + 1;
-  const fits = format === 'wide' && room >= 0 && fitsTally(words, tally, area.width, layout);
-  const above = fits ? set([...notes, ...otherCountNotes(words, tally)], room) : undefined;
-  if (!above?.omitted.every(({ isHeading }) => isHeading)) return set([...notes, ...tallyNotes(words, tally)]);
-  const y = area.y + Math.min(room, above.height + em);
-  return { ...above, shapes: [...above.shapes, tallyShape(words, tally, { ...area, y }, layout)] };
-}
-
 /** Free play's slow network lengthens the waits and the window of risk. That is said once there are times to read. */
 function scaleShapes({ words, board, isFreePlay }: Frame, free: Rect, layout: StageLayout): Shape[] {
   const notes = isFreePlay && board.ackTimes ? [{ part: 'scale', wordings: stageLabels(words).scale }] : [];
@@ -109,13 +95,12 @@ function scaleShapes({ words, board, isFreePlay }: Frame, free: Rect, layout: St
   return shapes;
 }
 
-function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
+/** Sets a card's title, notes and buttons in `rest`. `area` is that of the notes below the title. */
+function contentOf(card: PlacedCard, rest: Rect, frame: Frame, layout: StageLayout) {
   const { words } = frame;
-  const layout = card.isSlim ? slimLayout(stageLayout) : stageLayout;
   const { em, small, format } = layout;
-  const { kind, nodes, rect, isrOf, members, omittedMembers, membersTop } = card;
+  const { isrOf, membersTop } = card;
   const isWide = format === 'wide';
-  const { formAt, tallyAt, rest } = divideCard(card, layout);
   const inner = innerRect(rest, layout);
   const title = titleShapes({ ...card, rect: rest }, frame, layout);
   // Below the brokers height is scarce, so the first notes follow the title.
@@ -127,33 +112,62 @@ function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLay
   // The notes get what the form, the buttons, the members and the ISR leave.
   let top = bottom(title.free);
   let end = bottom(inner);
-  if (card.sendsTo !== undefined && isWide) top = bottom(formAt) + GAP.belowForm * em;
+  if (card.sendsTo !== undefined && isWide) top = bottom(divideCard(card, layout).formAt) + GAP.belowForm * em;
   if (card.buttons?.length) end -= buttonHeight(em);
   const buttons = buttonShapes(card, { ...inner, y: end, height: buttonHeight(em) }, layout);
   if (card.buttons?.length && isWide) end -= BUTTON_GAP * em;
   if (isrOf && isWide) end -= CARD_SIZE.isr * em;
   const area = { ...inner, y: top, height: (membersTop ?? end) - top };
-  const body = bodyShapes(words, card, card.notes.slice(lead.count), area, layout);
+  const body = flow(card.notes.slice(lead.count), area, layout, { ...flowOptionsOf(layout), countsIn: words });
+  const omitted = [...lead.omitted, ...body.omitted];
+  const isComplete = area.height >= 0 && omitted.every(({ isHeading }) => isHeading);
+  return { shapes: [...title.shapes, ...lead.shapes, ...body.shapes], buttons, area, height: body.height, isComplete };
+}
+
+/** A tally that isn't pinned is drawn only where it takes no note's place. */
+function contentWithTally(card: PlacedCard, frame: Frame, layout: StageLayout) {
+  const { words } = frame;
+  const { tally, notes, rect } = card;
+  if (tally === undefined) return contentOf(card, rect, frame, layout);
+  const beside = (place: { rest: Rect; tallyAt: Rect; lines?: number }, added: Note[]) => {
+    const content = contentOf({ ...card, notes: [...notes, ...added] }, place.rest, frame, layout);
+    content.shapes.push(tallyShape(words, tally, place.tallyAt, place.lines ?? 1, layout));
+    return content;
+  };
+  if (tally.isPinned) return beside(divideCard(card, layout), []);
+  for (const place of tallyPlaces(words, card, layout)) {
+    const content = beside(place, otherCountNotes(words, tally));
+    if (content.isComplete) return content;
+  }
+  return contentOf({ ...card, notes: [...notes, ...outcomeNotes(words, tally)] }, rect, frame, layout);
+}
+
+function cardShape(card: PlacedCard, { frame }: StagePlan, stageLayout: StageLayout): Shape {
+  const { words } = frame;
+  const layout = card.isSlim ? slimLayout(stageLayout) : stageLayout;
+  const { em, small, format } = layout;
+  const { kind, nodes, rect, isrOf, members, omittedMembers } = card;
+  const isWide = format === 'wide';
+  const content = contentWithTally(card, frame, layout);
+  const { area, buttons } = content;
+  const notesEnd = area.y + content.height;
 
   const usualLook = card.isLit ? 'litCard' : 'card';
   const children: Shape[] = [
     { part: 'card', rect, look: card.isDown ? 'downCard' : usualLook, corners: 'card' },
-    ...title.shapes,
-    ...lead.shapes,
-    ...body.shapes,
+    ...content.shapes,
     ...members.map((member) => memberShape(words, member, layout)),
   ];
   if (card.tally?.isPinned) {
-    const height = area.height - body.height - (isWide ? GAP.belowForm * em : 0);
-    const free = { ...area, y: top + body.height, height };
-    children.push(...scaleShapes(frame, free, layout), tallyShape(words, card.tally, tallyAt, layout));
+    const height = bottom(area) - notesEnd - (isWide ? GAP.belowForm * em : 0);
+    children.push(...scaleShapes(frame, { ...area, y: notesEnd, height }, layout));
   }
   if (omittedMembers.length > 0) {
     const y = Math.max(bottom(area), ...members.map((member) => bottom(member.rect)));
-    const line = { ...inner, y, height: LINE_HEIGHT * small };
+    const line = { ...area, y, height: LINE_HEIGHT * small };
     children.push(...flow([moreNote(words, omittedMembers.length)], line, layout).shapes);
   }
-  const isrLine = { ...inner, y: top + body.height + GAP.isr * em, height: ISR_HEIGHT * em };
+  const isrLine = { ...area, y: notesEnd + GAP.isr * em, height: ISR_HEIGHT * em };
   if (isrOf && isWide) children.push(isrShape(isrOf, isrLine, frame, layout));
   // A group's members have cards of their own.
   const clients = kind === 'producer' || kind === 'consumer' ? nodes.join(' ') : null;

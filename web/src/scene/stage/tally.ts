@@ -1,5 +1,5 @@
 // Draws the tally of the run's records on a producer's card. Its entries are also the legend of the records' looks. A
-// crowded card without the send button lists the counts among its notes instead.
+// card that has no room for it keeps only its notes about records that were lost, aborted or stored twice.
 
 import type { Tally as RunTally } from '../../engine/view';
 import { stageLabels } from '../../text/labels/stage';
@@ -64,38 +64,46 @@ export const otherCountNotes = (words: Words, tally: RunTally): Note[] =>
     startsLine: index === 0,
   }));
 
-export function tallyNotes(words: Words, tally: Tally): Note[] {
-  const counts = countNotes(words, tally, [...STATES, ...OTHERS]);
+/** What a card says even without its tally. */
+export function outcomeNotes(words: Words, tally: Tally): Note[] {
+  const counts = countNotes(words, tally, ['lost', ...OTHERS]);
   const notes = counts.length === 0 ? [] : [...headingNotes(words, tally), ...counts];
-  const hasOutcome = (['lost', ...OTHERS] as const).some((name) => countOf(tally, name) > 0);
-  const priority = hasOutcome ? PRIORITY.outcome : PRIORITY.important;
-  return notes.map((note, index) => ({ ...note, priority, startsLine: index === 0, isAttached: index > 0 }));
+  return notes.map((note, index) => ({
+    ...note,
+    priority: PRIORITY.outcome,
+    startsLine: index === 0,
+    isAttached: index > 0,
+  }));
 }
 
-/** In em. The stage's height is settled before any text is measured. */
-export const tallyHeight = ({ isShared }: Tally): number => SIZE.height + Number(isShared) * LINE_HEIGHT;
+/** In em, with its entries on so many lines. The stage's height is settled before any text is measured. */
+export const tallyHeight = ({ isShared }: Tally, lines = 1): number =>
+  lines * SIZE.height + Number(isShared) * LINE_HEIGHT;
 
 const swatchRoom = ({ em }: Type) => (SWATCH.width + SWATCH.gap) * em;
 
 /**
  * The widths of the entries, which don't depend on the numbers, so that nothing moves. Spare width goes to those with
- * short names. A card that is too narrow for the marks has only the numbers and the names.
+ * short names. A card that is too narrow for the marks has only the numbers and the names. On two lines, each entry has
+ * half of the width.
  */
-function divideTally(words: Words, width: number, type: Type) {
+function divideTally(words: Words, width: number, lines: number, type: Type) {
   const names = STATES.map((name) => type.measure(stageLabels(words).tally[name], type.small) + ENTRY_GAP_PX);
-  const indent = sum(names) + STATES.length * swatchRoom(type) <= width ? swatchRoom(type) : 0;
-  const spare = width - sum(names) - STATES.length * indent;
-  const wishes = names.map((name) => (spare < 0 ? name : Math.max(1, width / STATES.length - name - indent)));
+  const needs = lines === 1 ? names : names.map(() => Math.max(...names));
+  const total = lines * width;
+  const indent = sum(needs) + STATES.length * swatchRoom(type) <= total ? swatchRoom(type) : 0;
+  const spare = total - sum(needs) - STATES.length * indent;
+  const wishes = needs.map((need) => (spare < 0 ? need : Math.max(1, total / STATES.length - need - indent)));
   return {
     indent,
     spare,
-    widths: names.map((name, index) => indent + name + (spare * (wishes[index] ?? 0)) / sum(wishes)),
+    widths: needs.map((need, index) => indent + need + (spare * (wishes[index] ?? 0)) / sum(wishes)),
   };
 }
 
 /** Whether `tallyShape` can write every name and number in full. */
-export function fitsTally(words: Words, { states }: Tally, width: number, type: Type): boolean {
-  const { indent, spare, widths } = divideTally(words, width, type);
+export function fitsTally(words: Words, { states }: Tally, width: number, lines: number, type: Type): boolean {
+  const { indent, spare, widths } = divideTally(words, width, lines, type);
   return (
     spare >= 0 &&
     STATES.every((name, index) => fitsIn((widths[index] ?? 0) - indent - ENTRY_GAP_PX, type, true)(`${states[name]}`))
@@ -133,20 +141,19 @@ function entryShape(
   return { part: 'legend-entry', rect, children, attributes: { 'data-state': name } };
 }
 
-/** The four states side by side, from the top of `area`. */
-export function tallyShape(words: Words, tally: Tally, area: Omit<Rect, 'height'>, type: Type): Shape {
-  const rect = { ...area, width: Math.min(area.width, SIZE.maxWidth * type.em), height: tallyHeight(tally) * type.em };
+/** The four states side by side, on one line or two, from the top of `area`. */
+export function tallyShape(words: Words, tally: Tally, area: Omit<Rect, 'height'>, lines: number, type: Type): Shape {
+  const width = Math.min(area.width, SIZE.maxWidth * type.em);
+  const rect = { ...area, width, height: tallyHeight(tally, lines) * type.em };
   const height = SIZE.height * type.em;
-  const { indent, widths } = divideTally(words, rect.width, type);
+  const top = bottom(rect) - lines * height;
+  const { indent, widths } = divideTally(words, width, lines, type);
   const entries = STATES.map((name, index) => {
-    const place = {
-      x: rect.x + sum(widths.slice(0, index)),
-      y: bottom(rect) - height,
-      width: widths[index] ?? 0,
-      height,
-    };
+    const line = Math.floor((index * lines) / STATES.length);
+    const x = rect.x + sum(widths.slice(0, index)) - line * width;
+    const place = { x, y: top + line * height, width: widths[index] ?? 0, height };
     return entryShape(words, name, tally.states[name], place, indent, type);
   });
-  const heading = flow(headingNotes(words, tally), { ...rect, height: rect.height - height + 1 }, type);
+  const heading = flow(headingNotes(words, tally), { ...rect, height: top - rect.y + 1 }, type);
   return { part: 'tally', rect, children: [...heading.shapes, ...entries] };
 }
