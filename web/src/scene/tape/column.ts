@@ -73,26 +73,20 @@ function breakPath({ x, start }: Column, { y, height }: Rect): string {
  * A label stands below the marks if the row is tall enough, and otherwise after them. In a short, narrow row it may
  * have to cover their lower half. Only a countdown may cover red marks.
  */
-function labelShape({ part, look, wordings }: RowLabel, strip: Strip, row: Rect, inkEnd: number, layout: TapeLayout) {
+function labelShape(label: RowLabel, strip: Strip, row: Rect, inkEnd: number, layout: TapeLayout) {
   const { column, band, runs } = strip;
-  const tag = (x: number, y: number, end: number) => tagShape(part, look, wordings, { x, y }, end - x, layout);
+  const { part, look, wordings, lastResorts = [] } = label;
   const end = column.trunk - 2;
+  const tag = (x: number, y: number, texts = wordings) => tagShape(part, look, texts, { x, y }, end - x, layout);
   if (part !== 'name' && bottom(row) - bottom(band) >= tagHeight(layout) + 1) {
     const y = (bottom(band) + bottom(row)) / 2;
-    return tag(column.line + 3, y, end) ?? tag(column.start, y, end);
+    return tag(column.line + 3, y) ?? tag(column.start, y, [...wordings, ...lastResorts]);
   }
-  const after = tag((part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2, middle(band).y, end);
+  const after = tag((part === 'name' ? inkEnd : Math.max(column.line, inkEnd)) + 2, middle(band).y);
   const mayCover = part === 'countdown' || (part === 'behind' && !runs.some(({ isLost }) => isLost));
   if (after !== undefined || !mayCover) return after;
   const y = bottom(row) - tagHeight(layout) / 2 - 1;
-  const over = tagShape(
-    part,
-    look,
-    part === 'countdown' ? wordings : wordings.slice(-1),
-    { x: 0, y },
-    end - column.start,
-    layout,
-  );
+  const over = tag(column.start, y, [...wordings.slice(-1), ...lastResorts]);
   return over && { ...over, rect: { ...over.rect, x: end - over.rect.width } };
 }
 

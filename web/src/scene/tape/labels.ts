@@ -16,6 +16,8 @@ export interface RowLabel {
   look: BoxLook;
   /** From the longest to the shortest. */
   wordings: readonly string[];
+  /** For a column in which not even the shortest fits. */
+  lastResorts?: readonly string[];
 }
 
 /** A follower that fetches has to be behind for this long before that is said. */
@@ -40,8 +42,8 @@ export function rowLabels(
   if (isrExit && !hidesForecasts) {
     const { at } = isrExit;
     const seconds = secondsLeft({ until: at ?? time }, time);
-    const wordings = at === null ? texts.awaitsController : [...texts.leavesIsr({ seconds }), ...numerals(seconds)];
-    labels.push({ part: 'countdown', look: 'countdown', wordings });
+    const wordings = at === null ? texts.awaitsController : texts.leavesIsr({ seconds });
+    labels.push({ part: 'countdown', look: 'countdown', wordings, lastResorts: at === null ? [] : numerals(seconds) });
   }
   if (truncation) {
     const count = endOf(truncation.tail) - truncation.tail.start;
