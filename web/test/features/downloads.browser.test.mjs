@@ -81,6 +81,7 @@ const onDemand = [
   {
     async start(page) {
       await control(page, 'Share').click();
+      await control(page, 'Link').click();
       await page.getByLabel('A figure with captions you can edit').check();
     },
     isDone: sees((page) => page.locator('.share-preview .figure-caption')),
