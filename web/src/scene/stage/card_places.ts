@@ -267,8 +267,8 @@ export function divideCard({ rect, tally, sendsTo }: PlacedCard, layout: StageLa
 }
 
 /**
- * The places where a card could have a tally that isn't pinned, the best first: at its bottom, on one line or two, or at
- * its right. `rest` is what each leaves of the card.
+ * The places where a card could have a tally that isn't pinned, the best first: at its bottom, on one line or two, or
+ * at its right. `rest` is what each leaves of the card.
  */
 export function tallyPlaces(words: Words, { rect, tally }: PlacedCard, layout: StageLayout) {
   if (tally === undefined || tally.isPinned) return [];
