@@ -113,6 +113,8 @@ export const COLUMN_WIDTH = {
   inline: 23,
 };
 const ROW_HEIGHT = { minInline: 3.5, besideNotes: 2, inline: 7.4, figure: 4.6, stacked: 7.6, ofMany: 5.2, max: 10.5 };
+/** Free play has a tall card below its rows, so they are shorter, and an embed still fits its place in an article. */
+const ROW_ABOVE_FORM = { inline: ROW_HEIGHT.minInline, stacked: 7.35 };
 /** The natural height that a row has for notes below its cells. In a narrow row they wrap sooner. */
 const NOTES_BELOW = { wide: 1.5, medium: 1.5, narrow: 2.2 };
 /** The height that the boxes of disks add to their lines of text. */
@@ -396,10 +398,10 @@ function heightWith(rowHeight: number, division: Division, { brokers }: StagePla
 
 function preferredRowHeight(division: Division, em: number, plan: StagePlan): number {
   const { format, isInline, notesHeight } = division;
-  // Free play has a tall card below its rows, and must still fit an article.
-  const aboveCards = plan.frame.isFreePlay && plan.hasButtons ? ROW_HEIGHT.minInline : ROW_HEIGHT.figure;
-  const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : aboveCards;
-  const ofFew = isInline ? inlineHeight : ROW_HEIGHT.stacked;
+  const isAboveForm = format !== 'wide' && plan.frame.isFreePlay && plan.hasButtons;
+  const inlineHeight = format === 'wide' ? ROW_HEIGHT.inline : ROW_HEIGHT.figure;
+  const heights = isAboveForm ? ROW_ABOVE_FORM : { inline: inlineHeight, stacked: ROW_HEIGHT.stacked };
+  const ofFew = isInline ? heights.inline : heights.stacked;
   const usual = (plan.brokers.length > 4 ? Math.min(ofFew, ROW_HEIGHT.ofMany) : ofFew) * em;
   return Math.max(usual + (isInline ? 0 : notesHeight / 2) + division.diskHeight, minRowHeight(division, em, plan));
 }
