@@ -38,9 +38,16 @@ restart-broker)
   case ${0##*/} in
   kafka-topics.sh)
     printf 'Topic: orders\tPartitionCount: 3\tReplicationFactor: 3\tConfigs: min.insync.replicas=%s\n' "$MIN_ISR"
-    row 0 1 2 3; row 1 2 3 1; row 2 3 1 2 ;;
+    row 0 1 2 3; row 1 2 3 1; row 2 3 1 2
+    if [ "$SOLE_REPLICA" != none ]; then
+      printf 'Topic: notes\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=1\n'
+      printf '\tTopic: notes\tPartition: 0\tLeader: %s\tReplicas: %s\tIsr: %s\n' "$SOLE_REPLICA" "$SOLE_REPLICA" "$SOLE_REPLICA"
+    fi ;;
   kafka-broker-api-versions.sh)
-    for id in $(seq "$BROKERS"); do before "$id" listed || echo "node$id:9092 (id: $id rack: null isFenced: false) -> ("; done ;;
+    for id in $(seq "$BROKERS"); do
+      if [ "$id" = "$UNREACHABLE" ]; then versions='ERROR: org.apache.kafka.common.errors.DisconnectException'; else versions='('; fi
+      before "$id" listed || echo "node$id:9092 (id: $id rack: null isFenced: false) -> $versions"
+    done ;;
   kafka-metadata-quorum.sh)
     printf 'NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus\n'
     printf '%s\t7\t0\t1770000000500\t1770000000500\t%s\n' 91 Leader 92 Follower 93 Follower 1 Observer 2 Observer 3 Observer ;;

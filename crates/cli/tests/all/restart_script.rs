@@ -7,10 +7,11 @@ use std::process::Command;
 const MANUAL: &str = include_str!("../../../../docs/your-cluster.md");
 const STAND_INS: [&str; 5] =
     ["kafka-topics.sh", "kafka-broker-api-versions.sh", "kafka-metadata-quorum.sh", "sleep", "restart-broker"];
-/// In seconds, except for the first three. `FAILING` is the broker for which the restart command fails, a stop is
-/// `UNNOTICED` until the broker's session ends, and during the outage every tool times out.
-const USUAL_CLUSTER: &str = "BROKERS=3 MIN_ISR=1 FAILING=none DELAY=0 UNNOTICED=0 DOWNTIME=40 RECOVERY=10 \
-                             RETURNS_AFTER=0 REBALANCE=300 OUTAGE_FROM=0 OUTAGE_TO=0";
+/// The restart command fails for the `FAILING` broker, the `UNREACHABLE` one is listed but doesn't respond, and one may
+/// host a topic's `SOLE_REPLICA`. The second line is in seconds: a stop is `UNNOTICED` until the broker's session ends,
+/// and during the outage every tool times out.
+const USUAL_CLUSTER: &str = "BROKERS=3 MIN_ISR=1 FAILING=none UNREACHABLE=none SOLE_REPLICA=none \
+    DELAY=0 UNNOTICED=0 DOWNTIME=40 RECOVERY=10 RETURNS_AFTER=0 REBALANCE=300 OUTAGE_FROM=0 OUTAGE_TO=0";
 
 fn script_with(words: &str) -> &'static str {
     let block = MANUAL.split("```").skip(1).step_by(2).find(|block| block.contains(words)).unwrap();
@@ -82,6 +83,8 @@ fn it_fails_unless_each_broker_is_restarted_and_catches_up() {
     for (cluster, restarted) in [
         ("FAILING=1", &[][..]),
         ("OUTAGE_TO=9999", &[]),
+        ("UNREACHABLE=2", &[]),
+        ("SOLE_REPLICA=3", &[]),
         ("FAILING=3", &[1, 2]),
         ("RECOVERY=9999", &[1]),
         ("DOWNTIME=9999", &[1]),

@@ -220,15 +220,22 @@ async function forgottenThrottle(kafka) {
   );
 }
 
-/** The restart command returns as soon as the new process has been started. @param {Kafka} kafka */
+/**
+ * The restart command returns as soon as the new process has been started. It kills broker 2, as systemd does when a
+ * shutdown takes too long.
+ * @param {Kafka} kafka
+ */
 async function restartScriptOfTheManual(kafka) {
   await kafka.add([1, 2, 3]);
-  kafka.tool('topics', '--create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2');
+  kafka.tool('topics', '--create --topic orders --replica-assignment 1:2:3,2:3:1,3:1:2 --config min.insync.replicas=2');
   produce(kafka, 'orders', 'seq 100');
+  const consume = (/** @type {string} */ group) =>
+    kafka.tool('console-consumer', `--topic orders --group ${group} --from-beginning --max-messages 100 | sort -n`);
+  const records = consume('billing');
   const restartBroker = `#!/bin/sh
     cd "node$1"
     kafka-topics.sh --bootstrap-server ${kafka.servers} --describe > before_the_stop.txt
-    kafka-server-stop.sh
+    if [ "$1" = 2 ]; then kill -9 "$(cat pid)"; else kafka-server-stop.sh; fi
     while ps -o stat= -p "$(cat pid)" | grep -qv Z; do sleep 1; done
     kafka-server-start.sh -daemon config/server.properties`;
   writeFileSync(join(kafka.folder, 'bin/restart-broker'), restartBroker, { mode: 0o755 });
@@ -247,7 +254,8 @@ async function restartScriptOfTheManual(kafka) {
   );
   const lastSeen = readFileSync(join(kafka.folder, 'cluster.txt'), 'utf8');
   for (const rows of [...ofEachNode('before_the_stop.txt'), lastSeen])
-    assert.equal(rows.match(/Isr: \d,\d,\d\t/g)?.length, 3, rows);
+    assert.equal(rows.match(/Isr: \d,\d,\d\t/g)?.length, 4, `orders and __consumer_offsets are in sync:\n${rows}`);
+  assert.equal(consume('audit'), records);
 }
 
 const runs = [
