@@ -6,7 +6,6 @@
     reason = "a recording takes real time; no run depends on it"
 )]
 
-use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use indicatif::ProgressBar;
@@ -16,7 +15,7 @@ use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
 use real_kafka::error::{LabError, LabResult};
 
-use super::files::{RECORDINGS, name_of, read_recording, recorded_names, save, story_text};
+use super::files::{find_recording, name_of, read_recording, save, story_text};
 use crate::progress;
 
 /// Started only when the first line of the recording (what was observed on Kafka) arrives, because the code that starts
@@ -184,19 +183,7 @@ pub fn compare(files: &[String], lists_all: bool) -> LabResult<()> {
     let mut failures = Vec::new();
     let progress = progress::bar(files.len() as u64, "recordings");
     for file in files {
-        let path = match PathBuf::from(file) {
-            path if path.is_file() => path,
-            _ => PathBuf::from(RECORDINGS).join(format!("{file}.jsonl")),
-        };
-        if !path.is_file() {
-            let names = recorded_names().map_err(|error| {
-                LabError(format!(
-                    "there is no file {file}, and recordings are found by name only in a checkout: {error}"
-                ))
-            })?;
-            return Err(LabError(crate::suggestions::unknown_name_error("recording", file, &names)));
-        }
-        let recording = read_recording(&path)?;
+        let recording = read_recording(&find_recording(file)?)?;
         let header = &recording.header;
         outln!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
         let comparison = with_engine(&recording, None).map_err(|error| LabError(format!("{file}: {}", error.0)))?;

@@ -25,15 +25,28 @@ pub fn name_of(story: &str) -> String {
 
 /// The text of a story. Looks among the lab's stories, then the test cases, then files and shipped stories.
 pub fn story_text(story: &str) -> LabResult<String> {
-    let paths = [LAB_STORIES, STEADY_RUNS, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
+    let folders = [LAB_STORIES, STEADY_RUNS, CASES];
+    let paths = folders.map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
     match paths.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
         None => {
-            let names_to_suggest =
-                [LAB_STORIES, STEADY_RUNS, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
+            let names_to_suggest = folders.map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
             read_story(story, &names_to_suggest).map_err(LabError)
         }
     }
+}
+
+/// The file of a recording: the one given, or else the one of that name, such as `clean_stop.1` for a steady run.
+pub fn find_recording(file: &str) -> LabResult<PathBuf> {
+    let by_name = [RECORDINGS, STEADY_RUNS].map(|folder| Path::new(folder).join(format!("{file}.jsonl")));
+    if let Some(path) = [PathBuf::from(file)].into_iter().chain(by_name).find(|path| path.is_file()) {
+        return Ok(path);
+    }
+    let mut names = recorded_names().map_err(|error| {
+        LabError(format!("there is no file {file}, and recordings are found by name only in a checkout: {error}"))
+    })?;
+    names.extend(names_in(STEADY_RUNS, "jsonl").unwrap_or_default());
+    Err(LabError(crate::suggestions::unknown_name_error("recording", file, &names)))
 }
 
 pub fn read_recording(path: &Path) -> LabResult<Recording> {

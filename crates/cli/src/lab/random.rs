@@ -64,7 +64,10 @@ pub async fn random(args: &Args) -> LabResult<()> {
     );
     match same == args.count {
         true => Ok(()),
-        false => Err(LabError(format!("list the differences with `lab compare {}/seed_N.jsonl`", args.into.display()))),
+        false => Err(LabError(format!(
+            "list a seed's differences with `lab compare {}/seed_N.jsonl`, or delete its file there to run it again",
+            args.into.display()
+        ))),
     }
 }
 

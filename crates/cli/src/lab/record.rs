@@ -15,6 +15,8 @@ use lab::compare::{compare, with_engine};
 use real_kafka::error::{LabError, LabResult};
 use real_kafka::kafka::Kafka;
 use real_kafka::load::Load;
+use real_kafka::record::runnable_story;
+use real_kafka::support::is_steady_run;
 use tokio::task::JoinSet;
 
 use super::compare::require_fields;
@@ -62,7 +64,7 @@ pub async fn record(args: &Args) -> LabResult<()> {
         let _load = (!args.no_load).then(Load::on_every_core);
         failed.extend(for_each_story(&kafka, &stories, record_again).await?);
     }
-    outln!("{} stories, {} s", stories.len(), begin.elapsed().as_secs());
+    outln!("recorded {} of {} in {} s", stories.len() - failed.len(), stories.len(), begin.elapsed().as_secs());
     match failed.is_empty() {
         true => Ok(()),
         false => Err(LabError(format!("not recorded: {}", failed.join(", ")))),
@@ -124,10 +126,11 @@ async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
     let path = if recording.header.steady_story.is_some() { next_steady_path(&story) } else { path_of(&story) };
+    let compared = with_engine(&recording, /* rule switched off */ None);
+    compared.iter().try_for_each(require_fields)?;
     save(&path, &recording)?;
-    Ok(match with_engine(&recording, /* rule switched off */ None) {
+    Ok(match compared {
         Ok(comparison) => {
-            require_fields(&comparison)?;
             for difference in comparison.differences.iter().take(MAX_DIFFERENCES_SHOWN) {
                 outln!("  {difference}");
             }
@@ -141,11 +144,15 @@ async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     })
 }
 
-/// Runs a recorded story again and notes the differences in its recording.
+/// Runs a recorded story again and notes the differences in its recording. A steady run is saved as one more run instead.
 async fn record_again(kafka: Kafka, story: String) -> LabResult<String> {
+    let (name, text) = (name_of(&story), story_text(&story)?);
+    if is_steady_run(&runnable_story(&name, &text)?) {
+        return record_one(kafka, story).await;
+    }
     let path = path_of(&story);
     let mut recording = read_recording(&path)?;
-    let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
+    let again = real_kafka::record::record(&kafka, &name, &text).await?;
     // With a quorum, two real runs may elect different controllers. So the second run is compared with the engine,
     // which can follow either election, instead of with the first run.
     let has_quorum = again.header.properties.contains_key(lab::quorum::KRAFT_VERSION);

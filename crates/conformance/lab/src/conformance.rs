@@ -67,7 +67,7 @@ pub fn page(results: &[StoryResult], steady: &[SteadyResult], trials: &Trials) -
         "<h1>How closely Highwater matches Kafka</h1>\n{}{}{}<h2>Recorded stories</h2>\n\
          <p>The engine matches {} of the {} recorded on Apache Kafka {}. We corrected it until it did, so these are \
          regression tests. The first tries above tell you more about a story that nobody has run yet.</p>\n{}",
-        chart::section(steady, &trials.steady_conditions),
+        chart::section(steady, trials),
         trials.sections(),
         example::example(results),
         regression_tests(results),
@@ -223,6 +223,12 @@ fn with_separators(number: u32) -> String {
 fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
+}
+
+/// Escapes a text, and turns what it has between backticks into code.
+fn prose(text: &str) -> String {
+    let parts = text.split('`').map(escaped).enumerate();
+    parts.map(|(index, part)| if index % 2 == 0 { part } else { format!("<code>{part}</code>") }).collect()
 }
 
 fn escaped(text: &str) -> String {

@@ -17,4 +17,3 @@ produce tall k{n} rate=15 count=780 from=pall
 run 3s
 cut b3-b1
 run 49s
-settle

@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-use super::escaped;
+use super::trials::{Trials, difference_list};
+use super::{escaped, prose};
 use crate::recording::Recording;
 use crate::steady::{Measure, Prediction, SEEDS, TOLERANCE_MS};
 
@@ -35,8 +36,8 @@ pub(super) fn score(results: &[SteadyResult]) -> (usize, usize) {
     rows.fold((0, 0), |(agreeing, all), agrees| (agreeing + usize::from(agrees), all + 1))
 }
 
-/// The whole section. `conditions` says how the runs were recorded.
-pub(super) fn section(results: &[SteadyResult], conditions: &str) -> String {
+/// The chart, why some of its cases differ, and how they were measured.
+pub(super) fn section(results: &[SteadyResult], trials: &Trials) -> String {
     let (agreeing, rows) = score(results);
     let mut html = format!(
         "<p>We caused the same faults under steady traffic on a real Kafka cluster and in Highwater. The outcomes agree in \
@@ -54,15 +55,16 @@ pub(super) fn section(results: &[SteadyResult], conditions: &str) -> String {
         }
         html.push_str("</tbody>\n");
     }
-    let (conditions, tolerance) = (escaped(conditions), Measure::LongestWait.print_range(&[TOLERANCE_MS]));
+    let (differences, conditions) = (difference_list(&trials.steady_differences), prose(&trials.steady_conditions));
+    let tolerance = Measure::LongestWait.print_range(&[TOLERANCE_MS]);
     html + &format!(
-        "</table>\n<p>{conditions}</p>\n\
+        "</table>\n<h2>The cases that differ</h2>\n{differences}<h2>How we measured</h2>\n<p>{conditions}</p>\n\
          <p>A record is lost if its producer reported success but the final leader's log doesn't have it. The wait runs from \
-         <code>send()</code> to the result. Highwater played each story with {SEEDS} seeds, which move the fault between \
-         heartbeats and lag checks.</p>\n\
+         <code>send()</code> to the result. Highwater ran each fault {SEEDS} times, at different points between two heartbeats \
+         and two lag checks.</p>\n\
          <p>A case agrees if every Kafka run is within {tolerance} of Highwater's range, which allows for one more retry by the \
-         producer and one by a follower. A count can be off by the records sent in that time, but never by more than \
-         Highwater's highest count, so zero must match exactly. We set these tolerances before recording.</p>\n\
+         producer and one by a follower. A count can be off by the number of records sent in that time, but never by more \
+         than Highwater's highest count. If Highwater loses nothing, Kafka must therefore lose nothing too. We set these tolerances before recording.</p>\n\
          <p>The two networks fail differently. On the real cluster, <code>cut</code> and <code>isolate</code> close the \
          connections, so both sides notice at once. In the playground, and in Highwater's runs above, a cut is silent and \
          requests wait until they time out.</p>\n"

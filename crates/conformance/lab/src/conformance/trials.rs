@@ -2,17 +2,18 @@
 //! to differ. `trials.json` keeps that. Whoever runs a trial edits the file; a repeat never counts as a first try.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 use serde::Deserialize;
 
-use super::escaped;
+use super::{escaped, prose};
 
 #[derive(Deserialize, Clone, Debug)]
 #[serde(deny_unknown_fields)]
 pub struct Trials {
     /// The cluster and the machine on which the steady runs were recorded.
     pub steady_conditions: String,
+    /// One for each case that the chart marks.
+    pub steady_differences: Vec<KnownDifference>,
     pub random: RandomTrial,
     /// Stories that were written to find differences.
     pub new_stories: Trial,
@@ -38,6 +39,16 @@ pub struct Trial {
 pub struct KnownDifference {
     pub what: String,
     pub details: String,
+}
+
+pub(super) fn difference_list(differences: &[KnownDifference]) -> String {
+    definition_list(differences.iter().map(|KnownDifference { what, details }| (prose(what), details)))
+}
+
+/// Each entry has a term in HTML, and a text.
+fn definition_list<'a>(entries: impl Iterator<Item = (String, &'a String)>) -> String {
+    let items = entries.map(|(term, text)| format!("<dt>{term}</dt><dd>{}</dd>\n", prose(text)));
+    format!("<dl>\n{}</dl>\n", String::from_iter(items))
 }
 
 /// Consecutive seeds of `lab random`.
@@ -73,19 +84,17 @@ impl RandomTrial {
         let RandomTrial { first_seed, count, exact, .. } = self;
         let not_run = match self.not_run.len() {
             0 => "The lab was able to run every story.".into(),
-            number => format!("The lab could not run {number}, which we count as not matching."),
+            number => format!("Our test tool, the lab, failed to run {number}, and we count those as mismatches."),
         };
         let mut html = format!(
-            "<h3>Random stories: {} of {count} ended the same</h3>\n<p>{} In {exact}, every compared field along the way agreed too. \
+            "<h3>Random stories: {} of {count} ended the same</h3>\n<p>{} In {exact} of them, everything we compared along the way agreed too. \
              {not_run} To repeat the trial, run <code>npm run lab -- random --seed {first_seed} --count {count}</code>.</p>\n",
             self.matched(),
             self.headline()
         );
-        html.extend(self.method.iter().map(|paragraph| format!("<p>{}</p>\n", escaped(paragraph))));
+        html.extend(self.method.iter().map(|paragraph| format!("<p>{}</p>\n", prose(paragraph))));
         let others = self.differed.iter().chain(&self.not_run);
-        let others =
-            String::from_iter(others.map(|(seed, why)| format!("<dt>Seed {seed}</dt><dd>{}</dd>\n", escaped(why))));
-        html + &format!("<dl>\n{others}</dl>\n")
+        html + &definition_list(others.map(|(seed, why)| (format!("Seed {seed}"), why)))
     }
 }
 
@@ -97,24 +106,25 @@ impl Trial {
     fn html(&self) -> String {
         let name = |story: &str| format!("<code>{}</code>", escaped(story).replace('_', "_<wbr>"));
         let (title, count, tried) = (escaped(&self.title), self.matched.len(), self.tried());
-        let mut html =
-            format!("<h3>{title}: {count} of {tried} matched</h3>\n<p>{}</p>\n<dl>\n", escaped(&self.chosen));
-        for (story, what) in &self.differed {
-            let _ = writeln!(html, "<dt>{}</dt><dd>{}</dd>", name(story), escaped(what));
-        }
+        let differed = definition_list(self.differed.iter().map(|(story, what)| (name(story), what)));
         let matched = String::from_iter(self.matched.iter().map(|story| format!("<li>{}</li>", name(story))));
-        html + &format!("</dl>\n<details><summary>The {count} that matched</summary><ul>{matched}</ul></details>\n")
+        format!(
+            "<h3>{title}: {count} of {tried} matched</h3>\n<p>{}</p>\n{differed}\
+             <details><summary>The {count} that matched</summary><ul>{matched}</ul></details>\n",
+            prose(&self.chosen)
+        )
     }
 }
 
 impl Trials {
     pub(super) fn sections(&self) -> String {
         let trials = [self.random.html(), self.new_stories.html(), self.replays.html()];
-        let mut html = format!("<h2>First tries</h2>\n{}", trials.concat());
-        html.push_str("<h2 id=\"known-differences\">Known differences</h2>\n<dl>\n");
-        for KnownDifference { what, details } in &self.known_differences {
-            let _ = writeln!(html, "<dt>{}</dt><dd>{}</dd>", escaped(what), escaped(details));
-        }
-        html + "</dl>\n"
+        format!(
+            "<h2>First tries</h2>\n<p>A story is a script of faults and writes. Only its first run on Kafka can show how well \
+             Highwater predicts something new, because we then fix what differed.</p>\n{}\
+             <h2 id=\"known-differences\">Other known differences</h2>\n{}",
+            trials.concat(),
+            difference_list(&self.known_differences)
+        )
     }
 }

@@ -91,8 +91,8 @@ pub struct Replay {
     /// Each request to the engine has a tag, under which its answer arrives in `answers`.
     next_tag: u32,
     answers: BTreeMap<u32, Answer>,
-    /// The tags of Produce requests that are still pending, by act number.
-    pending_produces: BTreeMap<u32, u32>,
+    /// The tags of Produce requests, by act number.
+    produce_tags: BTreeMap<u32, u32>,
     /// The number of metadata records that earlier snapshots have covered.
     metadata_records_read: usize,
     /// The one request that is being let through a held link (one that queues its messages), and its response once it
@@ -181,7 +181,7 @@ impl Replay {
             partitions: BTreeMap::new(),
             next_tag: 0,
             answers: BTreeMap::new(),
-            pending_produces: BTreeMap::new(),
+            produce_tags: BTreeMap::new(),
             metadata_records_read: 0,
             stepped: None,
             fetch_session: SessionId::NONE,

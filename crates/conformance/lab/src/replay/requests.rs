@@ -54,16 +54,16 @@ impl Replay {
                     return Ok(json!({"connection_closed": self.disconnected.contains(&NodeId::Client(client))}));
                 }
                 self.run_until_answered(tag, Millis((*patience_ms).into()));
-                if self.answers.contains_key(&tag) {
-                    return Ok(produce_result(self.answers.remove(&tag)));
-                }
-                // The request stays pending, until an `Act::Answer` with this act's number collects its response.
-                self.pending_produces.insert(act_number, tag);
-                Ok(json!({"open": true}))
+                // If Kafka took longer, an `Act::Answer` asks for the response later, even if the engine has it now.
+                self.produce_tags.insert(act_number, tag);
+                Ok(match self.answers.get(&tag).cloned() {
+                    None => json!({"open": true}),
+                    answer => produce_result(answer),
+                })
             }
             Act::Answer { of } => {
-                let tag = self.pending_produces.remove(of);
-                let tag = tag.ok_or_else(|| Unsupported(format!("request {of} is answered already")))?;
+                let tag = self.produce_tags.remove(of);
+                let tag = tag.ok_or_else(|| Unsupported(format!("act {of} is not an open Produce request")))?;
                 self.run_until_answered(tag, super::WAIT_TIMEOUT);
                 Ok(produce_result(self.answers.remove(&tag)))
             }

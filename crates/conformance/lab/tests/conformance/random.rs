@@ -1,27 +1,33 @@
 //! Checks the published trial of random stories against its recordings.
 
 use std::fs;
+use std::path::Path;
 
 use lab::random::ends_the_same;
 use lab::recording::{Line, Partition, Recording};
 
 use crate::page::trials;
 
-fn recording_of(seed: u64) -> Option<Recording> {
-    let text = fs::read_to_string(format!("{}/random/seed_{seed}.jsonl", env!("CARGO_MANIFEST_DIR"))).ok()?;
-    Some(Recording::parse(&text).expect("a valid recording"))
+/// The first tries. Its folder `again` has the later runs of seeds that failed because of the lab.
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/random");
+
+fn read(path: impl AsRef<Path>) -> Recording {
+    Recording::parse(&fs::read_to_string(path).expect("a recording")).expect("a valid recording")
 }
 
-fn matching_seeds() -> impl Iterator<Item = u64> {
+fn first_tries_that_matched() -> impl Iterator<Item = Recording> {
     let trial = trials().random;
     let seeds = (trial.first_seed..).take(trial.count);
-    seeds.filter(move |seed| !trial.differed.contains_key(seed) && !trial.not_run.contains_key(seed))
+    let matched = seeds.filter(move |seed| !trial.differed.contains_key(seed) && !trial.not_run.contains_key(seed));
+    matched.map(|seed| read(format!("{FOLDER}/seed_{seed}.jsonl")))
 }
 
 #[test]
 fn the_seeds_that_matched_still_do() {
-    for seed in matching_seeds() {
-        assert_eq!(recording_of(seed).as_ref().map(ends_the_same), Some(Ok(true)), "seed {seed}");
+    let again =
+        fs::read_dir(format!("{FOLDER}/again")).expect("a folder").map(|file| read(file.expect("a file").path()));
+    for recording in first_tries_that_matched().chain(again) {
+        assert_eq!(ends_the_same(&recording), Ok(true), "{}", recording.header.story);
     }
 }
 
@@ -34,7 +40,7 @@ fn another_leader_isr_log_or_high_watermark_is_another_ending() {
         |partition| partition.on.values_mut().for_each(|replica| replica.hw = 99.into()),
     ];
     for edit in edits {
-        let mut recording = matching_seeds().find_map(recording_of).expect("a recording");
+        let mut recording = first_tries_that_matched().next().expect("a recording");
         let last = recording.lines.iter_mut().rev().find_map(|line| match line {
             Line::Snapshot(snapshot) => snapshot.partitions.values_mut().next(),
             _ => None,

@@ -5,8 +5,10 @@ use std::sync::LazyLock;
 
 use lab::compare::with_engine;
 use lab::conformance::chart::SteadyResult;
-use lab::recording::Recording;
+use lab::recording::{Line, Recording};
 use lab::steady::predict;
+
+use crate::page::trials;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/steady");
 /// In the order of the chart.
@@ -31,38 +33,64 @@ fn runs_of(story: &str) -> Vec<Recording> {
     texts.map(|text| Recording::parse(&text).expect("a valid recording")).collect()
 }
 
+/// The lab settles at the end of every story, so that line makes no difference to a run.
+fn without_last_settle(story: &str) -> &str {
+    story.trim_end_matches("settle\n")
+}
+
 #[test]
 fn each_story_was_recorded_at_least_three_times_with_default_timers() {
     for story in STORIES {
         let (runs, text) = (runs_of(story), fs::read_to_string(format!("{FOLDER}/{story}.story")).expect("a story"));
         assert!(runs.len() >= 3, "{story}");
         for Recording { header, .. } in runs {
-            assert_eq!(header.steady_story.as_ref(), Some(&text));
+            assert_eq!(header.steady_story.as_deref().map(without_last_settle), Some(without_last_settle(&text)));
             assert!(header.properties.keys().all(|name| !name.ends_with(".ms")), "{story}");
         }
     }
 }
 
-#[test]
-fn the_outcomes_agree_except_for_the_known_differences() {
-    let mut differing = Vec::new();
-    for (story, result) in STORIES.iter().zip(&*STEADY) {
-        let cells = result.predictions.iter().filter(|cell| !result.agrees(cell));
-        differing.extend(cells.map(|cell| format!("{story}, acks={}, {}", cell.acks, cell.measure.label())));
-    }
-    assert_eq!(differing, KNOWN_DIFFERENCES);
+/// The cells of the chart in which a run on Kafka is outside the engine's range.
+fn differing_cells(story: &str, result: &SteadyResult) -> Vec<String> {
+    let cells = result.predictions.iter().filter(|cell| !result.agrees(cell));
+    cells.map(|cell| format!("{story}, acks={}, {}", cell.acks, cell.measure.label())).collect()
 }
 
 #[test]
-fn an_engine_with_a_doubled_timer_differs() {
-    for (story, setting, doubled, field) in [
-        ("crashed_leader", "broker.session.timeout.ms", "18000", "pall, longest wait"),
-        ("isolated_leader", "broker.session.timeout.ms", "18000", "p1, records lost"),
-        ("cut_follower", "replica.lag.time.max.ms", "60000", "pall, longest wait"),
+fn the_outcomes_agree_except_for_the_known_differences() {
+    let differing = STORIES.iter().zip(&*STEADY).flat_map(|(story, result)| differing_cells(story, result));
+    assert_eq!(Vec::from_iter(differing), KNOWN_DIFFERENCES);
+    assert_eq!(trials().steady_differences.len(), KNOWN_DIFFERENCES.len(), "the page explains each");
+}
+
+/// Kafka's runs stay as they were recorded. Only the engine gets the setting, in place of its default.
+#[test]
+fn a_doubled_timer_in_the_engine_fails_that_test() {
+    for (story, setting, doubled, cell) in [
+        ("crashed_leader", "broker.session.timeout.ms", "18000", "acks=all, longest wait"),
+        ("isolated_leader", "broker.session.timeout.ms", "18000", "acks=1, records lost"),
+        ("cut_follower", "replica.lag.time.max.ms", "60000", "acks=all, longest wait"),
     ] {
-        let mut run = runs_of(story).remove(0);
-        run.header.properties.insert(setting.into(), doubled.into());
-        let differences = with_engine(&run, None).expect("the engine plays it").differences;
-        assert!(differences.iter().any(|difference| difference.field == field), "{story}: {differences:?}");
+        let runs = runs_of(story);
+        let mut header = runs[0].header.clone();
+        header.properties.insert(setting.into(), doubled.into());
+        let result = SteadyResult { predictions: predict(&header, None).expect("the engine plays it"), runs };
+        let (cell, differing) = (format!("{story}, {cell}"), differing_cells(story, &result));
+        assert!(differing.contains(&cell) && !KNOWN_DIFFERENCES.contains(&cell.as_str()), "{cell}: {differing:?}");
     }
+}
+
+/// `lab run` and `lab compare` judge a single run.
+#[test]
+fn a_single_run_differs_if_it_is_out_of_range_or_was_not_measured() {
+    let mut run = runs_of("crashed_leader").remove(0);
+    for line in &mut run.lines {
+        if let Line::Snapshot(snapshot) = line {
+            snapshot.facts.entry("p1".into()).or_default().remove("duplicated");
+            snapshot.facts.entry("pall".into()).or_default().insert("lost".into(), "1".into());
+        }
+    }
+    let differences = with_engine(&run, None).expect("the engine plays it").differences;
+    let fields = Vec::from_iter(differences.iter().map(|difference| &difference.field));
+    assert_eq!(fields, ["p1, records duplicated", "pall, records lost"]);
 }

@@ -24,7 +24,7 @@ fn needs_the_lab(text: &str) -> bool {
 }
 
 fn lab_stories() -> Vec<(PathBuf, String)> {
-    files(&Path::new(CRATE_DIR).join("stories"), "story")
+    files(Path::new(CRATE_DIR), "story")
 }
 
 #[test]

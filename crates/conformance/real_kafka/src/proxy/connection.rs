@@ -98,7 +98,8 @@ impl Connection {
         let mut pending = self.pending.lock().expect("no task panics while it holds this");
         match header.api {
             Some(ApiKey::Fetch) if route.to < FIRST_CONTROLLER => pending.session.on_request(header),
-            Some(ApiKey::AlterPartition) => {
+            // A replay can't see what the engine sends on a cut link either.
+            Some(ApiKey::AlterPartition) if !self.state.lock().rules.is_cut(route) => {
                 let mut inner = self.state.lock();
                 let proposed = proposals(header, &inner.names);
                 inner.proposals.extend(proposed);

@@ -79,7 +79,7 @@ impl LinkRules {
 
     /// Decides on a message. This uses up a step permit or a pending `lose`.
     pub fn decide(&mut self, route: Route) -> Verdict {
-        if self.cut.iter().any(|link| route.is_on(link)) {
+        if self.is_cut(route) {
             return Verdict::Break;
         }
         if self.is_held(route) {
@@ -99,6 +99,10 @@ impl LinkRules {
     pub fn is_broken(&self, route: Route, connection: u64) -> bool {
         let covers = |link: &Link| route.is_on(link) || route.back().is_on(link);
         self.cut.iter().any(covers) || self.resets.iter().any(|(link, before)| connection <= *before && covers(link))
+    }
+
+    pub fn is_cut(&self, route: Route) -> bool {
+        self.cut.iter().any(|link| route.is_on(link))
     }
 
     pub fn is_held(&self, route: Route) -> bool {
