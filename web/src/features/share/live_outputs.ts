@@ -36,7 +36,9 @@ export function embedOutput(form: Form, subject: Subject, format: EmbedFormat): 
   const folder = normaliseFolder(choices.folder);
   const playgroundControls = choices.bare ? 'minimal' : null;
   const controls = isFigure ? 'figure' : playgroundControls;
-  const warning = isLocalAddress(folder) ? labels.onlyLocal : folder.includes('//') && !isFrame && labels.otherOrigin;
+  const hasHost = folder.includes('//');
+  const hostWarning = isFrame ? !hasHost && labels.noHost : hasHost && labels.otherOrigin;
+  const warning = isLocalAddress(folder) ? labels.onlyLocal : hostWarning;
   const folderField = html`<label class="share-field">${labels.folder}
     <input class="input" spellcheck="false" autocapitalize="off" .value=${choices.folder}
       @input=${(event: Event) => choose({ folder: inputValue(event) })} /></label>`;
