@@ -76,8 +76,11 @@ compare-fact-acknowledged = Successful sends
 compare-acknowledged = { $acknowledged } of { $sent }
 compare-fact-wait = Slowest send
 compare-longest-wait = { $is_waiting ->
-    [true] over { DURATION($longest) }, for record { $name }
-   *[false] { DURATION($longest) }, for record { $name }
+    [true] over { DURATION($longest) }
+   *[false] { DURATION($longest) }
+}{ $name ->
+    [none] { "" }
+   *[other] , for record { $name }
 }
 compare-waits = { $median ->
     [none] { $longest }

@@ -78,10 +78,13 @@ compare-fact-acknowledged = Envíos con éxito
 compare-acknowledged = { $acknowledged } de { $sent }
 # en: 55321a8f
 compare-fact-wait = Mayor espera de un envío
-# en: a9da002c
+# en: ef338f53
 compare-longest-wait = { $is_waiting ->
-    [true] más de { DURATION($longest) }, para el registro { $name }
-   *[false] { DURATION($longest) }, para el registro { $name }
+    [true] más de { DURATION($longest) }
+   *[false] { DURATION($longest) }
+}{ $name ->
+    [none] { "" }
+   *[other] , para el registro { $name }
 }
 # en: 0dabb8de
 compare-waits = { $median ->

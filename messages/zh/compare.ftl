@@ -63,10 +63,13 @@ compare-fact-acknowledged = 成功的发送
 compare-acknowledged = { $acknowledged } / { $sent }
 # en: 55321a8f
 compare-fact-wait = 发送的最长等待
-# en: a9da002c
+# en: ef338f53
 compare-longest-wait = { $is_waiting ->
-    [true] 超过 { DURATION($longest) }（记录 { $name }）
-   *[false] { DURATION($longest) }（记录 { $name }）
+    [true] 超过 { DURATION($longest) }
+   *[false] { DURATION($longest) }
+}{ $name ->
+    [none] { "" }
+   *[other] （记录 { $name }）
 }
 # en: 0dabb8de
 compare-waits = { $median ->

@@ -7,6 +7,7 @@ use replication::base::sort::sort;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger};
+use view::board::viewport::Viewport;
 use view::name;
 use view::record::name::Names;
 use view::session::SessionView;
@@ -35,7 +36,7 @@ pub struct Outcome {
     /// How long each record waited for its answer (µs), in ascending order. Records that were answered before the
     /// story's `begin` line are left out.
     waits: Vec<u64>,
-    /// The name of the record that waited longest, and whether it still does.
+    /// The name of the record that waited longest, and whether it is still waiting.
     slowest: Option<(String, bool)>,
     /// The longest that a partition was without a leader in total (µs), and whether it still is.
     leaderless: (u64, bool),
@@ -44,13 +45,17 @@ pub struct Outcome {
 impl Outcome {
     pub fn of(view: &mut SessionView) -> Outcome {
         view.seek(u64::MAX);
+        let has_tape = view
+            .board(u64::MAX, &Viewport { records: 1, ..Viewport::default() })
+            .tapes
+            .is_some_and(|tapes| tapes.is_busy);
         let (history, begin) = (view.session().history(), view.session().begin().time);
         let (world, names) = (history.world(), Names::new(history));
         let ledger = Ledger::new(world, history.track());
         let mut outcome = Outcome {
             broken_invariant: history.track().violations().first().map(|(_, violation)| violation.invariant),
             leaderless: leaderless(history, begin),
-            has_tape: view::steady::is_live(view.session()),
+            has_tape,
             ..Outcome::default()
         };
         // The longest wait so far, its record, and whether that still waits.
@@ -132,6 +137,7 @@ impl Outcome {
             facts.push((message!("compare-fact-acknowledged"), message!("compare-acknowledged", acknowledged, sent)));
             let waited = match (&self.slowest, self.waits.last()) {
                 (Some((name, is_waiting)), Some(longest)) => {
+                    let name = (!self.has_tape).then(|| name.clone());
                     let longest = message!("compare-longest-wait", longest, name, is_waiting);
                     message!("compare-waits", longest, median = (sent > 2).then(|| self.waits[(sent - 1) / 2]))
                 }

@@ -96,6 +96,15 @@ produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
 }
 
 #[test]
+fn a_record_on_a_tape_is_not_named() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproducer app acks=1
+begin\nproduce t key=b{n} rate=50 count=100 from=app\nrun 3s";
+    for wait in fact(&report(story, "acks=all"), "Slowest send") {
+        assert!(wait.contains(" ms (median ") && !wait.contains("record"), "{wait}");
+    }
+}
+
+#[test]
 fn min_insync_replicas_decides_whether_a_lone_leader_takes_a_record() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=?\nproducer app retries=0
 begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
