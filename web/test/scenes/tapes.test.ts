@@ -14,7 +14,7 @@ import { type BusyCluster, randomBusyCluster, startingClusters } from './busy_cl
 import { illegibleParts } from './legibility';
 import { nameOf, newStore, type Picture, picturesOf, picturesOn, type Screen, shownRunOf } from './picture';
 import screens from './screens.json';
-import { countdownWatcher, wrongIsr, wrongLosses, wrongPrices } from './trade_off';
+import { countdownWatcher, wrongIsr, wrongLosses, wrongPrices, wrongSigns } from './trade_off';
 
 const isLongRun = import.meta.env.HIGHWATER_TAPES !== undefined;
 const range = `${import.meta.env.HIGHWATER_TAPES ?? 1}`.split('-').map(Number);
@@ -61,10 +61,10 @@ function marksOf(shapes: readonly Shape[], part: string, look?: string): number[
   );
 }
 
-/** Each label with the shapes that it is in. Its number may change. */
+/** Each label with the shapes that it is in. Its number may change. A red count is not the same label as another. */
 function labelsOf(shapes: readonly Shape[], parent = ''): string[] {
-  return shapes.flatMap(({ part, key = '', children = [] }) => {
-    const path = `${parent}/${part}${key}`;
+  return shapes.flatMap(({ part, key = '', look, children = [] }) => {
+    const path = `${parent}/${part}${key}${look === 'lostCount' ? ' lost' : ''}`;
     return LABEL_PARTS.includes(part) ? path : labelsOf(children, path);
   });
 }
@@ -183,6 +183,7 @@ function watch({ story, fault, secondFault, isReplicated, name }: BusyCluster, r
           ...wrongStalls(picture),
           ...wrongLosses(picture, ledger),
           ...wrongIsr(picture),
+          ...wrongSigns(picture),
           ...wrongPrices(picture, ledger),
         ]);
     }

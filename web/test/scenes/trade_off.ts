@@ -63,6 +63,19 @@ export function wrongIsr(picture: Picture): string[] {
   });
 }
 
+/** A column has at most one star, and a row that has truncated its log counts all records that it has removed. */
+export function wrongSigns(picture: Picture): string[] {
+  const stars = partsOf(picture.shapes, 'star').map(({ rect }) => rect.x);
+  const miscounted = cellsOf(picture).flatMap(({ partition, replica: { broker }, column, name }) => {
+    const tape = picture.frame.board.tapes?.partitions.find((it) => it.partition === partition.name);
+    const runs = tape?.replicas.find((it) => it.broker === broker)?.truncation?.tail.runs ?? [];
+    const [count] = column.find((it) => it.part === 'just-truncated' && it.key === broker)?.text?.match(/\d+/) ?? [];
+    const removed = runs.reduce((total, { records }) => total + records, 0);
+    return count === undefined || Number(count) === removed ? [] : `${name} has truncated ${removed}, not ${count}`;
+  });
+  return [...(new Set(stars).size === stars.length ? [] : ['a column has two stars']), ...miscounted];
+}
+
 /** The median of the last 15 acknowledged records, or the age of one that has been waiting for 2 s. */
 export function wrongPrices({ frame }: Picture, ledger: readonly LedgerRow[]): string[] {
   return (['1', 'all'] as const).flatMap((acks) => {
