@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { broker, desktop, entry, menu, openTool, phone, playUntilLogged, withDetails } from '../browser/controls.mjs';
+import { broker, entry, laptop, menu, openTool, phone, playUntilLogged, withDetails } from '../browser/controls.mjs';
 import { of, openSite, withPage } from '../browser/site.mjs';
 
 let site;
@@ -21,7 +21,7 @@ const focused = (page) =>
   });
 
 test('by keyboard alone the leader is crashed, the new one is seen, the old one is brought back', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     for (let i = 0; i < 60 && !/^st-(who|panel|partition)/.test(await focused(page)); i++)
       await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Home');
@@ -43,7 +43,7 @@ test('by keyboard alone the leader is crashed, the new one is seen, the old one 
 });
 
 test('a menu is walked by arrows, and closes where it was opened', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     await broker(page, 2).focus();
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
@@ -61,7 +61,7 @@ test('a menu is walked by arrows, and closes where it was opened', async () => {
 });
 
 test('a click selects or opens a menu, as the second button does on a replica; Enter accepts a form', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const replica = page.locator('.st-panel').first();
     await replica.click({ position: { x: 60, y: 15 } });
     await page.getByRole('region', { name: 'orders.placed-0 on broker 1' }).waitFor();
@@ -116,7 +116,7 @@ test('by touch: a tap on a broker, a long press on a replica', async () => {
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe has nothing serious to say of menu, form, inspector and console, ${colorScheme}`, async () => {
-    await withDetails(site, { ...desktop, colorScheme }, async (page) => {
+    await withDetails(site, { ...laptop, colorScheme }, async (page) => {
       await openTool(page, 'Console');
       const check = async (where) => assert.equal(await seriousViolations(page), '', where);
       await broker(page, 1).click();

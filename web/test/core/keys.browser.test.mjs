@@ -4,14 +4,14 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { playUntil } from '../browser/clock.mjs';
-import { control, desktop, editor, openTool, phone } from '../browser/controls.mjs';
+import { control, editor, laptop, openTool, phone } from '../browser/controls.mjs';
 import { of, openEmbed, openSite, waitForEngine, withBorrowedPage } from '../browser/site.mjs';
 
 const site = await openSite();
 after(() => site.close());
 
 test('the shortcuts of the full page work while nothing has the focus', () =>
-  withBorrowedPage(site, desktop, site.address, async (page) => {
+  withBorrowedPage(site, laptop, site.address, async (page) => {
     await page.keyboard.press('?');
     await page.getByRole('dialog').waitFor();
     await page.keyboard.press('Escape');
@@ -22,7 +22,7 @@ test('the shortcuts of the full page work while nothing has the focus', () =>
   }));
 
 test('keys reach an embed after a click that, as in Safari, does not focus the button', async (t) => {
-  const { page } = await openEmbed(site, '<highwater-playground data-free-play></highwater-playground>', desktop);
+  const { page } = await openEmbed(site, '<highwater-playground data-free-play></highwater-playground>', laptop);
   t.after(() => page.close());
   await waitForEngine(page);
   await page.evaluate(() => addEventListener('mousedown', (event) => event.preventDefault()));
@@ -38,7 +38,7 @@ test('keys reach an embed after a click that, as in Safari, does not focus the b
 });
 
 test('an arrow key on the stage never presses Try, and pressing Try keeps the focus in the caption', () =>
-  withBorrowedPage(site, desktop, site.address, async (page) => {
+  withBorrowedPage(site, laptop, site.address, async (page) => {
     const keepSending = page.getByRole('switch', { name: 'Keep sending' });
     await keepSending.click();
     await playUntil(page, control(page, /^Try/));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, desktop, menu, phone } from '../browser/controls.mjs';
+import { control, laptop, menu, phone } from '../browser/controls.mjs';
 import { openEmbed, openSite } from '../browser/site.mjs';
 import { isInViewport } from '../browser/visibility.mjs';
 
@@ -44,7 +44,7 @@ const logsOf = (page, name) => page.locator(`.st-panel[data-partition="${name}"]
 const range = (page) => page.locator('.ov-pager [role=status]').textContent();
 
 test('brokers hold tiles, which come in pages, and a press shows the logs in place of them', async (t) => {
-  const page = await openMany(t, desktop);
+  const page = await openMany(t, laptop);
   assert.equal(await page.locator('.st-host').count(), 12);
   assert.equal(await page.locator('.st-row').count(), 0);
   assert.ok(await isInViewport(control(page, 'Send a record')));
@@ -71,7 +71,7 @@ test('brokers hold tiles, which come in pages, and a press shows the logs in pla
 });
 
 test('a partition is found by its trouble, and opened with the keyboard', async (t) => {
-  const page = await openMany(t, desktop);
+  const page = await openMany(t, laptop);
   await page.getByRole('checkbox', { name: 'unhealthy only' }).check();
   assert.equal(await range(page), '1–2 of 2');
   const focused = () => page.locator('.st-stage :focus').getAttribute('aria-label');

@@ -6,7 +6,7 @@ import { setViewport } from '../browser/chromium.mjs';
 import { playFor } from '../browser/clock.mjs';
 import {
   control,
-  desktop,
+  laptop,
   openTab,
   phone,
   playToRest,
@@ -23,7 +23,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const moving = { ...desktop, reducedMotion: 'no-preference' };
+const moving = { ...laptop, reducedMotion: 'no-preference' };
 
 test('everything is reached and done by keyboard alone', async () => {
   await withDetails(site, moving, async (page) => {
@@ -97,7 +97,7 @@ test('everything is reached and done by keyboard alone', async () => {
 });
 
 test('with reduced motion nothing is drawn between two moments', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     await page.evaluate(() => {
       const clock = document.querySelector('highwater-playground').shadowRoot.querySelector('.clock');
       globalThis.times = [];
@@ -115,8 +115,8 @@ test('with reduced motion nothing is drawn between two moments', async () => {
 });
 
 test('nothing scrolls sideways at any width, nor with text of twice the size', async () => {
-  await withDetails(site, { viewport: { width: 1280, height: 664 } }, async (page) => {
-    for (const width of [1280, 768, 390, 320]) {
+  await withDetails(site, { viewport: { width: 1366, height: 650 } }, async (page) => {
+    for (const width of [1366, 768, 390, 320]) {
       await setViewport(page, { width, height: 664 });
       for (const size of ['100%', '200%']) {
         const overflow = await page.evaluate(async (size) => {

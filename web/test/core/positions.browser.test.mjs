@@ -22,7 +22,7 @@ const places = (page) =>
 
 test('beside the board it is whole and stays in its place at every moment of a story', async () => {
   const { page, problems } = await openPage(site, {
-    viewport: { width: 1280, height: 800 },
+    viewport: { width: 1366, height: 650 },
     reducedMotion: 'reduce',
   });
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records`);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { broker, control, desktop, entry, menu, phone, unfold, withDetails } from '../browser/controls.mjs';
+import { broker, control, entry, laptop, menu, phone, unfold, withDetails } from '../browser/controls.mjs';
 import { of, openSite, withPage } from '../browser/site.mjs';
 
 let site;
@@ -13,7 +13,7 @@ before(async () => {
 after(() => site.close());
 
 test('with shift a click, or Enter, chooses one more', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const head = (n) => broker(page, n + 1);
     await head(0).click({ modifiers: ['Shift'] });
     await head(2).click({ modifiers: ['Shift'] });
@@ -31,7 +31,7 @@ test('with shift a click, or Enter, chooses one more', async () => {
 });
 
 test('by keyboard alone two brokers are chosen and stopped, which is undone and redone', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const told = await of(page, 'text');
     await broker(page, 1).focus();
     await page.keyboard.press('Enter');
@@ -75,7 +75,7 @@ test('by touch two brokers are chosen and slowed', async () => {
 });
 
 test('a connection is dragged aside, and its messages take longer', async () => {
-  await withDetails(site, desktop, async (page) => {
+  await withDetails(site, laptop, async (page) => {
     const wire = page.locator('.path-target').first();
     const from = await wire.evaluate((path) => {
       const at = path.getPointAtLength(path.getTotalLength() * 0.3).matrixTransform(path.getScreenCTM());

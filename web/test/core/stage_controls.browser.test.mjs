@@ -50,8 +50,9 @@ for (const [device, { options, use }] of Object.entries(devices)) {
       t.test(name, async () => {
         // The button appears with the first action. A phone shows it only beside the dock.
         const steps = device === 'touch' ? ['Inspect', 'Start over'] : ['Start over'];
-        if (await page.locator('.start-over').count()) for (const step of steps) await press(step);
-        if (await page.locator('.details-button[aria-expanded=true]').count()) await press('Inspect');
+        for (const name of (await page.locator('.start-over').count()) ? steps : [])
+          await page.getByRole('button', { name, exact: true }).click();
+        for (const button of await page.locator('.details-button[aria-expanded=true]').all()) await button.click();
         presses = 0;
         await work();
         assert.ok(presses <= 5, `${presses} presses`);

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
 import { playFor } from '../browser/clock.mjs';
-import { control, desktop, openTool, phone } from '../browser/controls.mjs';
+import { control, laptop, openTool, phone } from '../browser/controls.mjs';
 import { of, openEmbed, openPage, openSite, shown } from '../browser/site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
@@ -30,7 +30,7 @@ const stageBoxes = (page) =>
   page.locator('.what-if-stage').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
 test('a change is chosen from the menu; its link and embeds show the same comparison, stacked on a phone', async () => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   await page.goto(`${site.address}?story=${STORY}`);
   await shown(page);
   const caption = await page.locator('#headline').textContent();
@@ -96,7 +96,7 @@ test('a change is chosen from the menu; its link and embeds show the same compar
 
   const element = `<highwater-playground story="${STORY}" what-if="acks=all" at="2s"
     controls="minimal"></highwater-playground>`;
-  const embed = await openEmbed(site, element, desktop);
+  const embed = await openEmbed(site, element, laptop);
   assert.deepEqual(await outcomes(embed.page), OUTCOMES);
   assert.match(await clock(embed.page), /^2\.000/);
   assert.deepEqual(embed.problems, []);

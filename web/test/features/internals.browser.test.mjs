@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from '../browser/accessibility.mjs';
-import { control, desktop, headline, menu, openTool, phone, toggleLayer } from '../browser/controls.mjs';
+import { control, headline, laptop, menu, openTool, phone, toggleLayer } from '../browser/controls.mjs';
 import { openSite, waitForEngine, withBorrowedPage, withPage } from '../browser/site.mjs';
 import { collisions, isInViewport } from '../browser/visibility.mjs';
 
@@ -23,7 +23,7 @@ const focused = (page) =>
     .evaluate((one) => one.ariaLabel ?? one.querySelector('.st-description')?.ariaLabel ?? one.textContent);
 
 test('the tab Internals shows what the leader knows, the metadata and each message, which opens in the inspector', () =>
-  withPage(site, desktop, async (page) => {
+  withPage(site, laptop, async (page) => {
     await waitForEngine(page);
     await seek(page, 'one-of-two');
     await openTool(page, 'Internals');
@@ -65,7 +65,7 @@ test('the tab Internals shows what the leader knows, the metadata and each messa
   }));
 
 test('arrows walk the stage and its records, Enter selects, and the focus stays when what had it is gone', () =>
-  withPage(site, desktop, async (page) => {
+  withPage(site, laptop, async (page) => {
     await waitForEngine(page);
     await seek(page, 'pulled');
     await replica(page, 2).press('Enter');
@@ -86,7 +86,7 @@ test('arrows walk the stage and its records, Enter selects, and the focus stays 
   }));
 
 test('between two positions only messages change', () =>
-  withPage(site, { ...desktop, reducedMotion: 'no-preference' }, async (page) => {
+  withPage(site, { ...laptop, reducedMotion: 'no-preference' }, async (page) => {
     await seek(page, 'sending');
     await toggleLayer(page);
     await page.locator('.st-internals').waitFor();
@@ -125,7 +125,7 @@ test('on a phone the other partition is a column beside the log, and the layer f
   }));
 
 test('the metrics of an outage rise in the order of its severity, and a peak leads to its moment', () =>
-  withBorrowedPage(site, desktop, `${site.address}?story=metrics_follow_an_outage&at=start`, async (page) => {
+  withBorrowedPage(site, laptop, `${site.address}?story=metrics_follow_an_outage&at=start`, async (page) => {
     await openTool(page, 'Metrics');
     const chart = (name) => page.locator('.charts li', { has: page.getByRole('heading', { name }) });
     await chart('PreferredReplicaImbalanceCount').waitFor();

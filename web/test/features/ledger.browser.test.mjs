@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { loadAxe } from '../browser/accessibility.mjs';
 import { setViewport } from '../browser/chromium.mjs';
-import { control, desktop, openTool, slider } from '../browser/controls.mjs';
+import { control, laptop, openTool, slider } from '../browser/controls.mjs';
 import { openSite, withBorrowedPage } from '../browser/site.mjs';
 
 let site;
@@ -46,7 +46,7 @@ test('on a phone the ledger is whole, with time in reach', async () => {
     const wide = await ledger(page).evaluate((panel) => panel.scrollWidth - panel.clientWidth);
     assert.equal(wide, 0, 'nothing scrolls sideways');
     assert.deepEqual(await faults(page), []);
-    await setViewport(page, desktop.viewport);
+    await setViewport(page, laptop.viewport);
     await page.emulateMedia({ colorScheme: 'light' });
     assert.deepEqual(await faults(page), []);
     await setViewport(page, options.viewport);

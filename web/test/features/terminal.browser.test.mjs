@@ -44,12 +44,12 @@ async function assertBrokersInSight(page) {
 }
 
 test('the brokers and their logs stay in sight beside the console, on every screen', async () => {
-  await withConsole({ viewport: { width: 1280, height: 800 } }, async ({ page, prompt, log }) => {
+  await withConsole({ viewport: { width: 1366, height: 650 } }, async ({ page, prompt, log }) => {
     await prompt.fill('kafka-topics --describe');
     await prompt.press('Enter');
     await log.getByText('Leader: 1').waitFor();
     for (const [width, height] of [
-      [1280, 800],
+      [1366, 650],
       [1024, 768],
       [390, 664],
     ]) {
@@ -69,7 +69,7 @@ test('the brokers and their logs stay in sight beside the console, on every scre
 });
 
 test("a tool's output wraps, explains the field that has the focus, and is copied", async () => {
-  const options = { viewport: { width: 1280, height: 800 }, permissions: ['clipboard-read', 'clipboard-write'] };
+  const options = { viewport: { width: 1366, height: 650 }, permissions: ['clipboard-read', 'clipboard-write'] };
   await withConsole(options, async ({ page, button }) => {
     const output = page.locator('.output');
     await output.getByText('Isr: 1,2,3').first().focus();
@@ -82,7 +82,7 @@ test("a tool's output wraps, explains the field that has the focus, and is copie
 });
 
 test('by keyboard: completion, history, undo, and a record from producer to consumer', async () => {
-  await withConsole({ viewport: { width: 1280, height: 800 } }, async ({ page, button, prompt, log }) => {
+  await withConsole({ viewport: { width: 1366, height: 650 } }, async ({ page, button, prompt, log }) => {
     const type = async (text, key = 'Enter') => {
       await page.keyboard.insertText(text);
       await page.keyboard.press(key);

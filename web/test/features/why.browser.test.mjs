@@ -6,9 +6,9 @@ import { playFor, playUntil } from '../browser/clock.mjs';
 import {
   broker,
   control,
-  desktop,
   entry,
   headline,
+  laptop,
   openDetails,
   phone,
   slider,
@@ -42,7 +42,7 @@ async function goTo(page, words) {
 const unfoldSteps = (why) => why.getByText('Step by step').click();
 
 test('by keyboard a term opens its meaning, a sentence its rule, and a refusal its answer', async () => {
-  await withBorrowedPage(site, desktop, `${site.address}?story=min_isr_refuses_before_the_append`, async (page) => {
+  await withBorrowedPage(site, laptop, `${site.address}?story=min_isr_refuses_before_the_append`, async (page) => {
     const term = page.locator('.caption .term').first();
     const word = await term.textContent();
     assert.equal(await page.getByRole('button', { name: word, exact: true }).first().textContent(), word);
@@ -103,7 +103,7 @@ test('beside the stage a long answer is shown from its top, folded between its s
   const story =
     '<body style="margin:0"><highwater-playground style="height:800px" at="real" ' +
     'story="isolated_leader_is_a_zombie_until_it_learns"></highwater-playground></body>';
-  const { page, problems } = await openEmbed(site, story, desktop);
+  const { page, problems } = await openEmbed(site, story, laptop);
   await waitForEngine(page);
   await page
     .getByRole('button', { name: /^Offset 3, / })
@@ -135,7 +135,7 @@ test('beside the stage a long answer is shown from its top, folded between its s
 });
 
 test('Why starts with the cause and a fix, and one press undoes the fault', async (t) => {
-  const { page, problems } = await openPage(site, desktop);
+  const { page, problems } = await openPage(site, laptop);
   t.after(() => page.close());
   await page.goto(site.address);
   await waitForEngine(page);

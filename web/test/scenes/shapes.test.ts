@@ -101,7 +101,7 @@ describe('a compacted log', () => {
       store.send({ kind: 'send-record', partition: 't-0' });
       store.act('run 1s');
     });
-    expect(textsOf(firstRow(laptop), 'record').at(-1)).toMatch(/^k1\b/);
+    expect(textsOf(firstRow(laptop), 'record').at(-1)).toBe('k1');
   });
 });
 

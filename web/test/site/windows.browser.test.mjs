@@ -72,12 +72,15 @@ for (const cluster of ['1 log', '3 logs'])
 
 test('a phone keeps the tally and the Why link in three racks, and has Undo and a time line for a finger', () =>
   atHome(phone, async (page) => {
+    const why = page.locator('.st-client[data-kind=producer] .st-why');
     await failOver(page, '3 racks', async (when) => {
+      // Broker 1's partitions are stalled until its session ends. After that, only a loss has the link.
+      const hasLoss = (await page.locator('[data-count=lost]').textContent()) !== '0';
+      if (hasLoss || when.startsWith('after 4 s')) assert.ok(await why.isVisible(), when);
       assert.ok(await isInViewport(page.locator('.st-stage [data-broker], .st-tally')), when);
     });
     const [bar, track] = await Promise.all(['.time-bar', '.track'].map((part) => page.locator(part).boundingBox()));
     assert.ok(Number(track?.height) >= 44 && Number(bar?.height) < 2 * 44);
-    assert.ok(await page.locator('.st-client[data-kind=producer] .st-why').isVisible());
     await control(page, 'Undo').tap();
     await control(page, 'Crash: broker 1').waitFor();
     assert.match(await of(page, 'text'), /endless=true/);
