@@ -30,7 +30,7 @@ export async function type(target) {
         const to = wanted.getBoundingClientRect();
         if (to.top >= from.bottom) return 'ArrowDown';
         if (to.bottom <= from.top) return 'ArrowUp';
-        return to.left > from.left ? 'ArrowRight' : 'ArrowLeft';
+        return to.left + to.right > from.left + from.right ? 'ArrowRight' : 'ArrowLeft';
       }
       const stop = wanted.matches('[tabindex="-1"]')
         ? wanted.closest('.st-stage')?.querySelector('[tabindex="0"]')

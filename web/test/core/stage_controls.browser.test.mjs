@@ -15,7 +15,7 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 } };
+const desktop = { viewport: { width: 1366, height: 650 } };
 const devices = {
   mouse: { options: desktop, use: click },
   touch: { options: { viewport: { width: 390, height: 664 }, hasTouch: true }, use: tap },
