@@ -8,7 +8,7 @@ use lab::recording::{Line, Partition, Recording};
 
 use crate::page::trials;
 
-/// The first tries. Its folder `again` has the later runs of seeds that failed because of the lab.
+/// The first tries. Its folder `again` has the second runs that ended the same.
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/random");
 
 fn read(path: impl AsRef<Path>) -> Recording {
