@@ -5,11 +5,11 @@
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
 import { hostForReel, type ReelHost } from '../engine/host';
+import { loadEngineModule } from '../engine/module_order';
 import { parsePrecomputedActs, parseReel, type Reel } from '../engine/reel';
 import type { ReelFiles } from '../engine/reel_files';
 import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
-import { compileEngine } from '../engine/wasm_modules';
 import { FREE_PLAY_REEL } from '../model/playback/free_play';
 import type { Problem } from '../text/problem';
 import { withTranslatedFiles, withTranslatedTitles } from '../text/translation';
@@ -33,9 +33,6 @@ interface LoaderCallbacks {
   onPrecomputedActsLoaded(): void;
 }
 
-/** Cached separately, so that the module is not downloaded again if only the engine's script fails. */
-const loadModule = loadOnce(compileEngine);
-
 const loadScript = loadOnce(() => withTimeout("the engine's script", import('../engine/start')));
 
 /**
@@ -43,7 +40,7 @@ const loadScript = loadOnce(() => withTimeout("the engine's script", import('../
  */
 const loadEngine = loadOnce(async () => {
   if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');
-  const [module, { startEngine }] = await Promise.all([loadModule(), loadScript()]);
+  const [module, { startEngine }] = await Promise.all([loadEngineModule(), loadScript()]);
   return startEngine(module);
 });
 

@@ -2,11 +2,11 @@
 
 import { loadOnce } from './download';
 import type { LossCall, LossInput } from './loss_service';
+import { loadLossModule } from './module_order';
 import type { CheckReport, Decision, Incident, IncidentRuns } from './plan';
-import { compileLossSearch } from './wasm_modules';
 import { loadWorker, WorkerClient } from './worker_client';
 
-export const loadLossSearch = loadOnce(() => loadWorker(compileLossSearch(), () => import('./loss_worker')));
+export const loadLossSearch = loadOnce(() => loadWorker(loadLossModule(), () => import('./loss_worker')));
 
 export class LossClient extends WorkerClient<LossInput, LossCall> {
   protected load = loadLossSearch;

@@ -1,0 +1,20 @@
+// The order in which the engine and the module of *Check* are downloaded. Side by side, both would arrive late, and the
+// xz decoder takes only one file at a time anyway.
+
+import { loadOnce } from './download';
+import { compileEngine, compileLossSearch } from './wasm_modules';
+
+let downloadAhead: Promise<unknown> | undefined;
+
+export const loadLossModule = loadOnce(compileLossSearch);
+
+/** Cached apart from the engine's script, so that the module is not downloaded again if only that fails. */
+export const loadEngineModule = loadOnce(async () => {
+  await downloadAhead;
+  return compileEngine();
+});
+
+/** For a page that opens on *Check*, whose answer needs no engine. A failure is reported when the module is needed. */
+export function loadLossModuleFirst(): void {
+  downloadAhead = loadLossModule().catch(() => {});
+}
