@@ -44,6 +44,11 @@ change = { $count ->
     [1] Change one setting.
    *[other] Change { $count } settings.
 }
+moveToVolumes = { $count ->
+    [0] Switch to persistent storage.
+    [1] Switch to persistent storage, and change one setting.
+   *[other] Switch to persistent storage, and change { $count } settings.
+}
 concerns = This applies to { $topics }.
 moreTopics = { $count } more
 othersToChange = Other topics or producers need the changes listed further down.
@@ -73,24 +78,29 @@ misspelt = Not understood in the URL: { AND($parameters) }. The main parameters 
 ## The change.
 
 places =
-    .replicas = For a new topic. Reassign an existing one.
+    .replicas = Needs { $value } brokers. For an existing topic, reassign its partitions.
     .minimum = On the topic, once { $value } replicas are in sync.
-    .unclean = On the topic.
+    .topic = On the topic.
     .acks = On every producer that writes to the topic.
 useVolumes = Use persistent volumes
-placeOfVolumes = For every broker and controller.
+placeOfVolumes = { $line ->
+    [none] For every broker and controller.
+   *[other] For every broker and controller. See line { $line } of your text.
+}
+placeInStrimzi = Under storage, with a size, in a new node pool. Strimzi can’t change the type of an existing pool.
+addBrokers = { $count ->
+    [1] Add a broker
+   *[other] Add { $count } brokers
+}, if you have only { $brokers }
 price = The price:
 costs =
-    .replicas = You need at least { $value } brokers, and each record is stored { $value } times.
+    .replicas = Each record is stored { $value } times.
     .minimum = While brokers are down, a record may have only { $value } copies.
     .unclean = After an outage, the partition waits for an up-to-date replica.
     .acks = Each write waits for the followers.
-fewBrokers = { $brokers ->
-    [1] Your input shows only one broker.
-   *[other] Your input shows only { $brokers } brokers.
-}
+fewBrokers = Your input shows no others, and each replica needs its own broker.
 costOfVolumes = Each node needs its own volume.
-writesStop = Writes wait while { $down } of the { $copies } replicas are down.
+writesStop = Writes stop while { $down } of the { $copies } replicas are down.
 assumedValues = Assumed: { $assumed }.
 copy = Copy
 copied = Copied
@@ -108,17 +118,19 @@ incidents =
     .leader-cut-off = The leader is cut off
     .disk-dies = A disk dies
     .disk-dies-in-maintenance = A disk dies during maintenance
-    .leader-alone = Followers fall behind, then the leader loses power
+    .leader-alone = Only the leader is in sync, then it loses power
     .stale-broker-first = After an outage, a stale broker returns first
     .last-replica-standing = The last in-sync replica loses power
     .all-lose-power = All brokers lose power together
+# No-break spaces keep a narrow cell to two lines.
 outcomes =
     .kept = ✓ kept
-    .waits = writes wait
+    .kept-as-assumed = kept
+    .waits = no loss, writes stop
     .lost = ✕ lost
     .lost-earlier = ✕ older records lost
     .offline = ✕ stays offline
-notApplicable = n/a
+notApplicable = n/a with one replica
 phases =
     .hand-over = The leader starts to shut down
     .send-during-handover = A record is sent meanwhile
@@ -139,12 +151,13 @@ phases =
     .recover = Every broker is back
 needsElr = Older records can still be lost if the last in-sync replica loses power before flushing them. Eligible leader
     replicas prevent that, and are on in clusters created with Kafka 4.1 or later.
-needsZones = If all brokers lose power together, unflushed records are lost, so put them in separate zones.
+needsZones = Unflushed records can still be lost if all brokers lose power at once. Running the brokers in different
+    availability zones makes that unlikely.
 needsBackups = Replication is no backup against a deleted topic or the loss of every disk.
 assumptions = What this assumes
 incidentMethod = Every cell comes from a simulated run with default timers and a controller that stays up. “Kept” means
-    that the record was acknowledged during the incident, and is in the leader’s log at the end. “Writes wait” means
-    that it was not acknowledged in that time. With acks=0 or 1, the record is sent at the worst moment.
+    that the record was acknowledged during the incident, and is in the leader’s log at the end. “Writes stop” means
+    that it was not acknowledged in that time, so the producer had to retry or report a failure. With acks=0 or 1, the record is sent at the worst moment.
 notChecked = Racks, controllers, internal topics and duplicates are not checked here. For those, use Your cluster.
 
 ## The search. `$failures` is a list of the phrases of `counted`.

@@ -211,6 +211,12 @@ change = { $count ->
     [1] Cambia un ajuste.
    *[other] Cambia { $count } ajustes.
 }
+# en: 51d9b260
+moveToVolumes = { $count ->
+    [0] Pasa a almacenamiento persistente.
+    [1] Pasa a almacenamiento persistente y cambia un ajuste.
+   *[other] Pasa a almacenamiento persistente y cambia { $count } ajustes.
+}
 # en: 88c05bd2
 concerns = Esto afecta a { $topics }.
 # en: 7522a766
@@ -248,33 +254,40 @@ whyUnknown = Una parte no se ha entendido, y podría cambiar la respuesta.
 # en: ba68fde1
 misspelt = No se ha entendido en la URL: { AND($parameters) }. Los parámetros principales son replication.factor,
     min.insync.replicas, unclean.leader.election.enable y acks.
-# en: 11f3784b
+# en: f6b99f83
 places =
-    .replicas = Para un topic nuevo. Si ya existe, reasígnalo.
+    .replicas = Requiere { $value } brokers. Si el topic ya existe, reasigna sus particiones.
     .minimum = En el topic, con { $value } réplicas ya sincronizadas.
-    .unclean = En el topic.
+    .topic = En el topic.
     .acks = En cada productor que escribe en el topic.
 # en: 0634be5b
 useVolumes = Usa volúmenes persistentes
-# en: a8baf565
-placeOfVolumes = En cada broker y controlador.
+# en: 08d1155c
+placeOfVolumes = { $line ->
+    [none] En cada broker y controlador.
+   *[other] En cada broker y controlador. Mira la línea { $line } de tu texto.
+}
+# en: a818b810
+placeInStrimzi = Bajo storage, con un size, en un node pool nuevo. Strimzi no puede cambiar el tipo de uno existente.
+# en: 80975464
+addBrokers = { $count ->
+    [1] Añade un broker
+   *[other] Añade { $count } brokers
+} si solo tienes { $brokers }
 # en: 7e78ab98
 price = El precio:
-# en: 2c2c6909
+# en: 7fd860a5
 costs =
-    .replicas = Necesitas al menos { $value } brokers, y cada registro se guarda { $value } veces.
+    .replicas = Cada registro se guarda { $value } veces.
     .minimum = Mientras haya brokers caídos, un registro puede tener solo { $value } copias.
     .unclean = Tras una caída, la partición espera a una réplica completa.
     .acks = Cada escritura espera a los seguidores.
-# en: a2519745
-fewBrokers = { $brokers ->
-    [1] Tus datos solo muestran un broker.
-   *[other] Tus datos solo muestran { $brokers } brokers.
-}
+# en: 94e77f28
+fewBrokers = Tus datos no muestran más, y cada réplica necesita su propio broker.
 # en: 75da5d32
 costOfVolumes = Cada nodo necesita su propio volumen.
-# en: 83026eda
-writesStop = Las escrituras esperan mientras { $down } de las { $copies } réplicas están caídas.
+# en: d04f27e3
+writesStop = Las escrituras se detienen mientras { $down } de las { $copies } réplicas están caídas.
 # en: 27a4017a
 assumedValues = Se supone: { $assumed }.
 # en: ff03211d
@@ -285,25 +298,26 @@ givenColumn = Ahora
 assumedColumn = Según lo supuesto
 # en: 63afba10
 changedColumn = Con el cambio
-# en: 56869e62
+# en: 84f6e738
 incidents =
     .restart = Se reinicia un broker
     .leader-cut-off = El líder queda aislado
     .disk-dies = Falla un disco
     .disk-dies-in-maintenance = Falla un disco durante un mantenimiento
-    .leader-alone = Los seguidores se atrasan y el líder sufre un corte de luz
+    .leader-alone = Solo el líder está sincronizado, y sufre un corte de luz
     .stale-broker-first = Tras una caída, vuelve primero un broker atrasado
     .last-replica-standing = La última réplica sincronizada sufre un corte de luz
     .all-lose-power = Todos los brokers sufren un corte de luz a la vez
-# en: 146045e0
+# en: 72ff531f
 outcomes =
     .kept = ✓ a salvo
-    .waits = la escritura espera
+    .kept-as-assumed = a salvo
+    .waits = sin pérdida, no se escribe
     .lost = ✕ perdido
     .lost-earlier = ✕ se pierden los anteriores
     .offline = ✕ sigue sin líder
-# en: 1eded11d
-notApplicable = no aplica
+# en: bfd12577
+notApplicable = no aplica con una réplica
 # en: 64077a5c
 phases =
     .hand-over = El líder empieza a apagarse
@@ -326,17 +340,18 @@ phases =
 # en: 59859677
 needsElr = Aún pueden perderse registros anteriores si la última réplica sincronizada sufre un corte de luz antes de
     volcarlos a disco. El ELR lo evita, y está activo en los clústeres creados con Kafka 4.1 o posterior.
-# en: fb84eb08
-needsZones = Si todos los brokers sufren un corte de luz a la vez, se pierde lo no volcado a disco: ponlos en zonas
-    distintas.
+# en: 1f715a4b
+needsZones = Lo no volcado a disco aún puede perderse si todos los brokers sufren un corte de luz a la vez. Repartir los
+    brokers entre zonas de disponibilidad lo hace improbable.
 # en: e6a40b2e
 needsBackups = La replicación no protege de un topic borrado ni de la pérdida de todos los discos.
 # en: c322537e
 assumptions = Qué se supone
-# en: c91d0cc5
+# en: 46593cd5
 incidentMethod = Cada celda sale de una ejecución simulada con los tiempos por defecto y un controlador que no falla. «A
-    salvo» significa que el registro recibió el ack durante el incidente y acaba en el log del líder. «La escritura
-    espera» significa que no lo recibió en ese tiempo. Con acks=0 o 1, el registro se envía en el peor momento.
+    salvo» significa que el registro recibió el ack durante el incidente y acaba en el log del líder. «No se
+    escribe» significa que no lo recibió en ese tiempo, así que el productor tuvo que reintentar o notificar un fallo.
+    Con acks=0 o 1, el registro se envía en el peor momento.
 # en: 89fe92c1
 notChecked = Aquí no se comprueban racks, controladores, topics internos ni duplicados. Para eso, usa Tu clúster.
 # en: decb8cc8

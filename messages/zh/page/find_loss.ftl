@@ -176,6 +176,11 @@ change = { $count ->
     [0] 这些配置还不够。
    *[other] 请修改 { $count } 项配置。
 }
+# en: 51d9b260
+moveToVolumes = { $count ->
+    [0] 请改用持久存储。
+   *[other] 请改用持久存储，并修改 { $count } 项配置。
+}
 # en: 88c05bd2
 concerns = 适用于 { $topics }。
 # en: 7522a766
@@ -207,30 +212,37 @@ unknown = 请先更正输入。
 whyUnknown = 有一部分无法识别，可能会改变答案。
 # en: ba68fde1
 misspelt = URL 中无法识别：{ AND($parameters) }。主要参数是 replication.factor、min.insync.replicas、unclean.leader.election.enable 和 acks。
-# en: 11f3784b
+# en: f6b99f83
 places =
-    .replicas = 用于新主题。已有主题需要重分配。
+    .replicas = 需要 { $value } 个 Broker。已有主题需要重分配分区。
     .minimum = 有 { $value } 个同步副本后，在主题上设置。
-    .unclean = 在主题上设置。
+    .topic = 在主题上设置。
     .acks = 在写入该主题的每个生产者上设置。
 # en: 0634be5b
 useVolumes = 使用持久卷
-# en: a8baf565
-placeOfVolumes = 用于每个 Broker 和控制器。
+# en: 08d1155c
+placeOfVolumes = { $line ->
+    [none] 用于每个 Broker 和控制器。
+   *[other] 用于每个 Broker 和控制器。见你的文本第 { $line } 行。
+}
+# en: a818b810
+placeInStrimzi = 写在新节点池的 storage 下，并指定 size。Strimzi 无法更改已有节点池的存储类型。
+# en: 80975464
+addBrokers = 如果只有 { $brokers } 个 Broker，请再增加 { $count } 个
 # en: 7e78ab98
 price = 代价：
-# en: 2c2c6909
+# en: 7fd860a5
 costs =
-    .replicas = 至少需要 { $value } 个 Broker，每条记录存 { $value } 份。
+    .replicas = 每条记录存 { $value } 份。
     .minimum = 有 Broker 宕机时，记录可能只有 { $value } 份。
     .unclean = 故障之后，分区要等待数据完整的副本。
     .acks = 每次写入都要等待 Follower。
-# en: a2519745
-fewBrokers = 你的输入中只有 { $brokers } 个 Broker。
+# en: 94e77f28
+fewBrokers = 你的输入中没有其他 Broker，而每个副本都需要单独的 Broker。
 # en: 75da5d32
 costOfVolumes = 每个节点都需要自己的卷。
-# en: 83026eda
-writesStop = { $copies } 个副本中有 { $down } 个宕机时，写入会等待。
+# en: d04f27e3
+writesStop = { $copies } 个副本中有 { $down } 个宕机时，写入会停止。
 # en: 27a4017a
 assumedValues = 假设：{ $assumed }。
 # en: ff03211d
@@ -241,25 +253,26 @@ givenColumn = 当前
 assumedColumn = 按假设
 # en: 63afba10
 changedColumn = 修改后
-# en: 56869e62
+# en: 84f6e738
 incidents =
     .restart = 重启一个 Broker
     .leader-cut-off = Leader 被孤立
     .disk-dies = 一块磁盘损坏
     .disk-dies-in-maintenance = 维护期间一块磁盘损坏
-    .leader-alone = Follower 滞后，随后 Leader 断电
+    .leader-alone = 只有 Leader 同步，随后它断电
     .stale-broker-first = 故障之后，数据陈旧的 Broker 先恢复
     .last-replica-standing = 最后一个同步副本断电
     .all-lose-power = 所有 Broker 同时断电
-# en: 146045e0
+# en: 72ff531f
 outcomes =
     .kept = ✓ 保留
-    .waits = 写入等待
+    .kept-as-assumed = 保留
+    .waits = 不丢失，写入停止
     .lost = ✕ 丢失
     .lost-earlier = ✕ 较早的记录丢失
     .offline = ✕ 持续离线
-# en: 1eded11d
-notApplicable = 不适用
+# en: bfd12577
+notApplicable = 单副本时不适用
 # en: 64077a5c
 phases =
     .hand-over = Leader 开始关闭
@@ -281,14 +294,14 @@ phases =
     .recover = 所有 Broker 都已恢复
 # en: 59859677
 needsElr = 如果最后一个同步副本在刷盘前断电，较早的记录仍可能丢失。ELR 可以避免这种情况，用 Kafka 4.1 或更高版本创建的集群默认启用。
-# en: fb84eb08
-needsZones = 所有 Broker 同时断电时，未刷盘的记录会丢失，因此请把它们放在不同的可用区。
+# en: 1f715a4b
+needsZones = 所有 Broker 同时断电时，未刷盘的记录仍可能丢失。把 Broker 分布在不同的可用区可以大大降低这种可能。
 # en: e6a40b2e
 needsBackups = 复制不是备份，无法应对主题被删除或所有磁盘损坏。
 # en: c322537e
 assumptions = 所作的假设
-# en: c91d0cc5
-incidentMethod = 每个单元格都来自一次模拟运行，使用默认的超时设置，且控制器始终正常。“保留”表示记录在事故期间得到确认，且最终在 Leader 的日志中。“写入等待”表示在此期间没有得到确认。acks=0 或 1 时，记录在最不利的时刻发送。
+# en: 46593cd5
+incidentMethod = 每个单元格都来自一次模拟运行，使用默认的超时设置，且控制器始终正常。“保留”表示记录在事故期间得到确认，且最终在 Leader 的日志中。“写入停止”表示在此期间没有得到确认。acks=0 或 1 时，记录在最不利的时刻发送。
 # en: 89fe92c1
 notChecked = 这里不检查机架、控制器、内部主题和重复记录。这些请使用“你的集群”。
 # en: decb8cc8

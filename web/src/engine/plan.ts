@@ -395,7 +395,11 @@ writesStopWith: [number, number],
 /**
  * How many brokers the input shows, if it shows any.
  */
-brokers: number | null, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
+brokers: number | null, 
+/**
+ * Strimzi runs the brokers, so its resources say what storage they get.
+ */
+isStrimzi: boolean, facts: Array<Basis>, warnings: Array<string>, notes: Array<string>, };
 
 export type Verdict = "keep" | "change" | "ask" | "unknown";
 

@@ -33,18 +33,23 @@ test('the page opens with its answer, plays both runs, and keeps the settings in
     release = resolve;
   });
   await page.route('**/*.loss.wasm*', (route) => released.then(() => route.continue()));
+  /** @type {string[]} */
+  const engineRequests = [];
+  page.on('request', (request) => engineRequests.push(...(request.url().match(/playground\.wasm/) ?? [])));
   await page.goto(`${site.address}?check`);
   await answerHas(page, 'Change one setting.');
   assert.deepEqual(await page.locator('.check-line code').allTextContents(), ['min.insync.replicas=2']);
-  await answerHas(page, 'Writes wait while 2 of the 3 replicas are down.');
+  await answerHas(page, 'Writes stop while 2 of the 3 replicas are down.');
   const openRow = page.locator('.check-incidents tr:has([aria-pressed=true]) td');
-  assert.deepEqual(await openRow.allTextContents(), ['✕ lost', 'writes wait']);
+  assert.deepEqual(await openRow.allTextContents(), ['✕ lost', 'no\u00a0loss, writes\u00a0stop']);
+  // The module that answers is downloaded first.
+  assert.deepEqual(engineRequests, []);
+  release();
   await page.locator('.attack-run').last().locator('.st-row').first().waitFor();
-  await control(page, /Only the leader is in sync/).click();
+  await control(page, /Only the leader is in sync$/).click();
   const states = await page.locator('.attack-foot b').allTextContents();
   assert.deepEqual(states, ['Reported as written.', 'Not acknowledged yet.']);
   assert.equal(await seriousViolations(page), '');
-  release();
 
   await control(page, 'Check the new settings').click();
   await answerHas(page, 'Keep these settings.');
@@ -102,8 +107,13 @@ test('the stage and a paste are searched, and only their settings reach the addr
   await check('default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=false');
   await answerHas(page, 'One more value is needed.');
   assert.doesNotMatch(query(page), /acks/);
+  assert.equal(await page.locator('.check [data-outcome]').count(), 0);
   await control(page.locator('.check-ask'), 'all').click();
   await answerHas(page, 'Keep these settings.');
+
+  await check('kind: KafkaNodePool\nspec:\n  replicas: 3\n  roles: [broker]\n  storage:\n    type: ephemeral');
+  await answerHas(page, 'Switch to persistent storage');
+  assert.doesNotMatch((await page.locator('.check-incidents').textContent()) ?? '✓', /✓/);
 
   const listing =
     'Topic: secret\tPartitionCount: 1\tReplicationFactor: 2\tConfigs:\r\n' +
@@ -111,6 +121,7 @@ test('the stage and a paste are searched, and only their settings reach the addr
   const buffer = Buffer.from(`\ufeff${listing}`, 'utf16le');
   await page.getByLabel('Open files').setInputFiles({ name: 'topics.txt', mimeType: 'text/plain', buffer });
   await answerHas(page, 'secret: 2 replicas, acks=1');
+  await answerHas(page, 'Add a broker, if you have only 2');
   await page.waitForURL(/replication\.factor=2&.*acks=1&.*max-failures=1$/);
   assert.doesNotMatch(page.url() + (await page.evaluate(() => JSON.stringify(sessionStorage))), /secret/);
   assert.equal(await seriousViolations(page), '');

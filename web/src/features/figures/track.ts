@@ -52,6 +52,8 @@ function withHeartbeats(frame: Frame): Frame {
 interface Uncaptioned {
   stops: readonly number[];
   layers: LayerName[];
+  /** Frames between stops take long to read, so only those on the way to the stop with this index are. */
+  nextStop: number;
 }
 
 /** Reads all frames of a run. Throws if it is too long. */
@@ -73,7 +75,7 @@ export function trackOf(words: Words, run: AnyRun, uncaptioned?: Uncaptioned): T
     const rest = { start: index - STOP_MARGIN, end: index + STOP_MARGIN, frame: stop, endTime: stop.time };
     const next = stops[index + 1];
     if (next === undefined) return [rest];
-    const between = positions
+    const between = (uncaptioned && uncaptioned.nextStop !== index + 1 ? [] : positions)
       .filter((position) => position > stop.board.position && position <= next.board.position)
       .map((position) => frameAt(position, captionAt(timeline, position)));
     return [rest, ...stretch([stop, ...between], next.time, rest.end, 1 - 2 * STOP_MARGIN)];

@@ -2,7 +2,7 @@
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Basis, Decision, Recommendation, SettingChange, Verdict } from '../../engine/plan';
+import type { Basis, Decision, LossCase, Recommendation, SettingChange, Verdict } from '../../engine/plan';
 import { asOptions, button, choiceField, collapsible, copyText } from '../../panel/controls';
 import { findLossLabels } from '../../text/labels/find_loss';
 import { yourClusterLabels } from '../../text/labels/your_cluster';
@@ -20,12 +20,18 @@ const MAX_NAMED_TOPICS = 3;
 export const verdictOf = ({ decision: { verdict }, request }: Answer): Verdict =>
   request.settings?.misspelt && verdict !== 'change' ? 'unknown' : verdict;
 
+/** Until then, a table of incidents or a list of the settings would pass for an answer. */
+export const isDecided = (answer: Answer): boolean => ['keep', 'change'].includes(verdictOf(answer));
+
 const asLine = ({ name, value }: SettingChange): string => `${name}=${value}`;
 
 /** Lets a long name of a setting wrap between its words. */
 const breakingAtDots = (text: string): unknown => text.split(/(?<=\.)/).map((part) => html`${part}<wbr />`);
 
 const isEphemeral = ({ weaknesses }: Recommendation) => weaknesses.includes('ephemeral-storage');
+
+const replicasAfter = (weakest: Recommendation): number =>
+  Number(weakest.changes.find(({ name }) => name === 'replication.factor')?.value ?? weakest.case.copies);
 
 function topicsInWords(words: Words, { topics }: Recommendation): string {
   const count = topics.length - MAX_NAMED_TOPICS;
@@ -43,13 +49,12 @@ export function verdictView(answer: Answer): TemplateResult {
   if (verdict === 'keep') return say('good', labels.keep, labels.whyKeep, labels.keepAssumes);
   if (verdict === 'ask') return say('caution', labels.ask({ count: assumed.length }), labels.whyAsk);
   if (verdict === 'unknown') return say('caution', labels.unknown, labels.whyUnknown);
-  const count = weakest.changes.length + Number(isEphemeral(weakest));
   const causes = weakest.weaknesses.slice(0, MAX_CAUSES).map((weakness) => labels.weaknesses[weakness]);
   const hasSeveralTopics = others.length > 0 || weakest.topics.length > 1;
   const othersToChange = others.some(({ changes }) => changes.length > 0);
   return say(
     'bad',
-    labels.change({ count }),
+    (isEphemeral(weakest) ? labels.moveToVolumes : labels.change)({ count: weakest.changes.length }),
     ...(hasSeveralTopics ? [labels.concerns({ topics: topicsInWords(words, weakest) })] : []),
     ...(causes.length > 0 ? causes : [labels.otherCause]),
     ...(othersToChange ? [labels.othersToChange] : []),
@@ -84,69 +89,75 @@ function questions({ words, decision, supply }: Answer): TemplateResult {
   return html`<div class="check-ask">${fields}</div>`;
 }
 
-const SHORT_NAMES: Record<string, 'replicas' | 'minimum' | 'unclean'> = {
-  'replication.factor': 'replicas',
-  'min.insync.replicas': 'minimum',
-  'unclean.leader.election.enable': 'unclean',
-};
-const shortName = ({ name }: SettingChange) => SHORT_NAMES[name] ?? 'acks';
-
 function changeView({ words, decision, set }: Answer): unknown {
   const labels = findLossLabels(words);
-  const { weakest } = decision;
-  const { changes } = weakest;
-  if (changes.length === 0 && !isEphemeral(weakest)) return nothing;
-  const apply = () => set({ ...Object.fromEntries(changes.map(({ name, value }) => [name, value])), storage: '' });
+  const { weakest, writesStopWith } = decision;
+  const steps = stepsOf(words, decision);
+  if (steps.length === 0) return nothing;
+  const changes = Object.fromEntries(weakest.changes.map(({ name, value }) => [name, value]));
   const values = settingsOfCase(weakest.case);
   const assumed = assumedFields(decision).map(({ name }) => `${name}=${values[name] ?? 'persistent'}`);
-  const storage = html`<li class="check-line"><b>${labels.useVolumes}</b><small>${labels.placeOfVolumes}</small></li>`;
+  const [before, down] = writesStopWith;
+  // Writes that survive as many failures as before are no price.
+  const stop = down < before ? labels.writesStop({ down, copies: replicasAfter(weakest) }) : undefined;
+  const price = [...steps.map(({ cost }) => cost), stop].filter(Boolean).join(' ');
   return html`<div class="check-fix">
-    <ol>${isEphemeral(weakest) ? storage : nothing}${changes.map((change) => lineToCopy(words, change))}</ol>
-    <div><p><b>${labels.price}</b> ${priceOf(words, decision).join(' ')}</p>
+    <ol>${steps.map((step) => stepView(words, step))}</ol>
+    <div>${price === '' ? nothing : html`<p><b>${labels.price}</b> ${price}</p>`}
       ${assumed.length > 0 ? html`<p class="quiet">${labels.assumedValues({ assumed })}</p>` : nothing}
-      ${button(labels.applyChange, apply, 'plain')}</div>
+      ${button(labels.applyChange, () => set({ ...changes, storage: '' }), 'plain')}</div>
   </div>`;
 }
 
-function lineToCopy(words: Words, change: SettingChange): unknown {
+/** One part of the change: a line to copy or else a task, where it goes, and what it costs. */
+type Step = ({ line: string } | { task: string }) & { place: string; cost?: string };
+
+function stepsOf(words: Words, decision: Decision): Step[] {
   const labels = findLossLabels(words);
+  const { weakest, facts, brokers, isStrimzi } = decision;
+  const line = facts.find(({ fact }) => fact === 'storage')?.line ?? null;
+  const storage = isStrimzi
+    ? { line: 'type: persistent-claim', place: labels.placeInStrimzi }
+    : { task: labels.useVolumes, place: labels.placeOfVolumes({ line }) };
+  const count = brokers === null ? 0 : replicasAfter(weakest) - brokers;
+  return [
+    ...(isEphemeral(weakest) ? [{ ...storage, cost: labels.costOfVolumes }] : []),
+    ...(brokers && count > 0 ? [{ task: labels.addBrokers({ count, brokers }), place: labels.fewBrokers }] : []),
+    ...weakest.changes.map((change) => stepOf(words, change, weakest.case)),
+  ];
+}
+
+function stepOf(words: Words, change: SettingChange, given: LossCase): Step {
+  const { name, value } = change;
+  const places = findLossLabels(words).places({ value });
+  const costs = findLossLabels(words).costs({ value });
+  const line = asLine(change);
   // A topic has no setting for its replication factor.
-  const line = change.name === 'replication.factor' ? `--replication-factor ${change.value}` : asLine(change);
+  if (name === 'replication.factor')
+    return { line: `--replication-factor ${value}`, place: places.replicas, cost: costs.replicas };
+  if (name === 'acks') return { line, place: places.acks, cost: costs.acks };
+  if (name !== 'min.insync.replicas') return { line, place: places.topic, cost: costs.unclean };
+  // Kafka caps the minimum at the replication factor. The price of a higher one is that writes stop sooner.
+  const isLowered = Number(value) < Math.min(Number(settingsOfCase(given)[name]), given.copies);
+  return isLowered ? { line, place: places.topic, cost: costs.minimum } : { line, place: places.minimum };
+}
+
+function stepView(words: Words, step: Step): unknown {
+  const labels = findLossLabels(words);
+  const place = html`<small>${step.place}</small>`;
+  if ('task' in step) return html`<li class="check-line"><b>${step.task}</b>${place}</li>`;
   const copy = async ({ currentTarget }: Event) => {
     const copyButton = currentTarget as HTMLElement;
-    const isCopied = await copyText(line);
+    const isCopied = await copyText(step.line);
     copyButton.textContent = isCopied ? labels.copied : labels.selected;
     if (!isCopied) getSelection()?.selectAllChildren(copyButton.previousElementSibling as Element);
   };
   // Another line gets new elements, so that its button does not still say "Copied".
   return keyed(
-    line,
-    html`<li class="check-line"><code>${breakingAtDots(line)}</code>
-      <button type="button" class="plain" .textContent=${labels.copy} @click=${copy}></button>
-      <small>${labels.places({ value: change.value })[shortName(change)]}</small></li>`,
+    step.line,
+    html`<li class="check-line"><code>${breakingAtDots(step.line)}</code>
+      <button type="button" class="plain" .textContent=${labels.copy} @click=${copy}></button>${place}</li>`,
   );
-}
-
-function priceOf(words: Words, { weakest, brokers, writesStopWith: [before, down] }: Decision): string[] {
-  const labels = findLossLabels(words);
-  const now = settingsOfCase(weakest.case);
-  const copies = Number(
-    weakest.changes.find(({ name }) => name === 'replication.factor')?.value ?? weakest.case.copies,
-  );
-  const costOf = (change: SettingChange) => {
-    const name = shortName(change);
-    const cost = labels.costs({ value: change.value })[name];
-    // The price of a higher minimum is that writes stop sooner.
-    if (name === 'minimum')
-      return Number(change.value) < Math.min(Number(now[change.name]), weakest.case.copies) ? cost : [];
-    return name === 'replicas' && brokers !== null && brokers < copies ? [cost, labels.fewBrokers({ brokers })] : cost;
-  };
-  return [
-    ...(isEphemeral(weakest) ? [labels.costOfVolumes] : []),
-    ...weakest.changes.flatMap(costOf),
-    // Writes that survive as many failures as before are no price.
-    ...(down < before ? [labels.writesStop({ down, copies })] : []),
-  ];
 }
 
 /** Where each value of a paste came from, and what the runs take for granted. */
@@ -166,7 +177,7 @@ export function assumptionsView(answer: Answer): TemplateResult {
   const { client, kafka } = { ...DEFAULTS, ...request.settings };
   const sourceNote = html`<div class="check-source">
     <p><b>${labels.sources[source?.kind ?? 'paste']}</b>
-      ${verdictOf(answer) === 'unknown' ? nothing : `${labels.searchedSettings(shown)}. ${labels.linkHolds(shown)}`}</p>
+      ${isDecided(answer) ? `${labels.searchedSettings(shown)}. ${labels.linkHolds(shown)}` : nothing}</p>
     ${decision.facts.length > 0 ? html`<dl>${decision.facts.map(fact)}</dl>` : nothing}</div>`;
   // The notes on a paste or the stage name the software too.
   const software = source

@@ -17,7 +17,7 @@ import { readTextFiles } from '../../text/file_text';
 import { findLossLabels } from '../../text/labels/find_loss';
 import { pageLabels } from '../../text/labels/page';
 import { partLoading } from '../../text/problem';
-import { adviceView, assumptionsView, verdictOf, verdictView } from './decision_view';
+import { adviceView, assumptionsView, isDecided, verdictOf, verdictView } from './decision_view';
 import defaultAnswer from './default_answer.json';
 import style from './find_loss.css?inline';
 import { type Form, limitsForm, settingsForm, settingsSummary } from './form';
@@ -138,7 +138,7 @@ export class CheckPage implements Driver {
     this.#addressError = typeof input === 'string' ? input : null;
     this.#inquiry = typeof input === 'string' ? null : new Inquiry(this.#client, input, () => this.#takeNews());
     if (this.#inquiry === null || this.#request.level) return;
-    if (hasDefaultAnswer(this.#request)) this.#inquiry.decision = defaultAnswer as unknown as Decision;
+    if (hasDefaultAnswer(this.#request)) this.#inquiry.take(defaultAnswer as unknown as Decision);
     else void this.#inquiry.decide();
   }
 
@@ -189,8 +189,7 @@ export class CheckPage implements Driver {
       (slot) => before.find(({ container }) => container === slot) ?? new RunPlayer(slot, this.store),
     );
     for (const player of before) if (!this.#players.includes(player)) player.destroy();
-    // The words of the answer are painted first.
-    setTimeout(() => this.update());
+    this.update();
   }
 
   #template(): TemplateResult {
@@ -236,11 +235,9 @@ export class CheckPage implements Driver {
       await this.#inquiry?.play(incident);
       this.#element.querySelector('.check-incident')?.scrollIntoView({ block: 'nearest' });
     };
-    // A column of ticks would reassure, whatever the verdict says.
-    const isUnderstood = verdictOf(answer) !== 'unknown';
-    const incidents = isUnderstood ? incidentsView(answer, pressed ?? decision.opened, press) : nothing;
+    const incidents = isDecided(answer) ? incidentsView(answer, pressed ?? decision.opened, press) : nothing;
     const body = [adviceView(answer), incidents, assumptionsView(answer)];
-    return { verdict: verdictView(answer), body, hasLink: isUnderstood };
+    return { verdict: verdictView(answer), body, hasLink: verdictOf(answer) !== 'unknown' };
   }
 
   #searchFold(form: Form): TemplateResult {

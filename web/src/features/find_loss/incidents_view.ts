@@ -1,11 +1,11 @@
 // The table of incidents, with the result for the reader's settings beside the result after the change.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Incident, IncidentOutcome, IncidentRow, IncidentRuns, Phase } from '../../engine/plan';
+import type { Incident, IncidentOutcome, IncidentRow, IncidentRun, IncidentRuns, Phase } from '../../engine/plan';
 import { findLossLabels } from '../../text/labels/find_loss';
 import type { Words } from '../../text/words';
 import type { Answer } from './decision_view';
-import { outcomeBadge, type Playlist, playerSlot } from './run_player';
+import { outcomeBadge, type Playlist, playerSlot, type ShownOutcome } from './run_player';
 
 const FAILURES: Phase[] = ['isolate-leader', 'cut-followers', 'lose-disk', 'lose-power', 'crash-others'];
 
@@ -13,15 +13,19 @@ export function incidentsView(answer: Answer, open: IncidentRuns, press: (incide
   const { words, decision } = answer;
   const labels = findLossLabels(words);
   const hasChange = open.changed !== null;
+  const isAssumed = decision.assumed.length > 0;
+  // A run with assumed values earns no tick.
+  const earned = (outcome: IncidentOutcome) => (isAssumed && outcome === 'kept' ? 'kept-as-assumed' : outcome);
+  const notApplicable = html`<span class="quiet">${labels.notApplicable}</span>`;
   const cell = (outcome: IncidentOutcome | null) =>
-    html`<td>${outcome ? outcomeBadge(words, outcome) : html`<span class="quiet">${labels.notApplicable}</span>`}</td>`;
+    html`<td>${outcome ? outcomeBadge(words, earned(outcome)) : notApplicable}</td>`;
   // The button's click reaches the row.
   const row = ({ incident, given, changed }: IncidentRow) => html`<tr @click=${() => press(incident)}>
     <th scope="row"><button type="button" aria-pressed=${incident === open.incident}
       >${labels.incidents[incident]}</button></th>${cell(given)}${hasChange ? cell(changed) : nothing}</tr>`;
   return html`<table class="check-incidents">
       <thead><tr><th scope="col">${labels.pressRow}</th>
-        <th scope="col">${decision.assumed.length > 0 ? labels.assumedColumn : labels.givenColumn}</th>
+        <th scope="col">${isAssumed ? labels.assumedColumn : labels.givenColumn}</th>
         ${hasChange ? html`<th scope="col">${labels.changedColumn}</th>` : nothing}</tr></thead>
       <tbody>${decision.incidents.map(row)}</tbody>
     </table>
@@ -30,17 +34,17 @@ export function incidentsView(answer: Answer, open: IncidentRuns, press: (incide
       <p>${decision.remaining.includes('all-lose-power') ? labels.needsZones : nothing} ${labels.needsBackups}</p>
     </div>
     <section class="check-incident"><h4>${labels.incidents[open.incident]}</h4>
-      ${playerSlot(open, playlistOf(words, open))}</section>`;
+      ${playerSlot(open, playlistOf(words, open, earned))}</section>`;
 }
 
-function playlistOf(words: Words, { incident, phases, given, changed }: IncidentRuns): Playlist {
+function playlistOf(words: Words, runs: IncidentRuns, earned: (outcome: IncidentOutcome) => ShownOutcome): Playlist {
+  const { incident, phases, given, changed } = runs;
   const labels = findLossLabels(words);
+  const played = (run: IncidentRun | null, heading: string) =>
+    run ? [{ ...run, heading, outcome: earned(run.outcome) }] : [];
   return {
     title: labels.incidents[incident],
     steps: phases.map((phase) => ({ name: labels.phases[phase], isFailure: FAILURES.includes(phase) })),
-    runs: [
-      ...(given ? [{ ...given, heading: labels.asGiven }] : []),
-      ...(changed ? [{ ...changed, heading: labels.withChange }] : []),
-    ],
+    runs: [...played(given, labels.asGiven), ...played(changed, labels.withChange)],
   };
 }

@@ -30,6 +30,12 @@ export class Inquiry {
     });
   }
 
+  /** Takes a recorded decision. The worker still computes it, to be warm for the next question. */
+  take(decision: Decision): void {
+    this.decision = decision;
+    this.client.decide(this.input).catch(() => {});
+  }
+
   play(incident: Incident): Promise<void> {
     return this.#attempt(async () => {
       this.pressed = await this.client.play(this.input, incident);

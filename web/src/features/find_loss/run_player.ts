@@ -21,7 +21,9 @@ const PACE = { move: 1300, hold: 1300 };
 /** Playback does not jump after a hidden tab or a long task. */
 const MAX_FRAME_MS = 100;
 
-type PlayedRun = IncidentRun & { heading: string };
+export type ShownOutcome = IncidentOutcome | 'kept-as-assumed';
+
+type PlayedRun = Omit<IncidentRun, 'outcome'> & { heading: string; outcome: ShownOutcome };
 
 export interface Playlist {
   /** The title of a run that is opened on the full stage. */
@@ -36,7 +38,7 @@ export type PlayerSlot = HTMLElement & { playlist: Playlist };
 export const playerSlot = (key: object, playlist: Playlist): unknown =>
   keyed(key, html`<div class="attack" .playlist=${playlist}></div>`);
 
-export const outcomeBadge = (words: Words, outcome: IncidentOutcome): TemplateResult =>
+export const outcomeBadge = (words: Words, outcome: ShownOutcome): TemplateResult =>
   html`<b data-outcome=${outcome}>${findLossLabels(words).outcomes[outcome]}</b>`;
 
 export class RunPlayer {
@@ -46,7 +48,10 @@ export class RunPlayer {
     { threshold: 0.5 },
   );
   readonly #frames = new FrameScheduler((now) => this.#advance(now));
-  #stages: { track: Track; stage: FigureStage }[] = [];
+  #stages: FigureStage[] = [];
+  /** They have the motion of only one step: the one that leads to `#nextStop`. */
+  #tracks: Track[] = [];
+  #nextStop = 0;
   #phase: 'no-engine' | 'loading' | 'shown' | 'destroyed' = 'no-engine';
   #value: number;
   /** The time into the whole playback and that of its last frame, in ms. Null while paused. */
@@ -69,23 +74,20 @@ export class RunPlayer {
     const { store } = this;
     if (this.#phase !== 'no-engine' || !store.hasEngine) return;
     this.#phase = 'loading';
-    const { runs } = this.container.playlist;
-    const tracks = store.read(({ engine }) => runs.map((run) => this.#trackOf(new Run(engine, run.story), run)));
-    if (tracks === null) return;
+    // The words of the answer are painted first.
+    await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)));
+    if (this.#phase !== 'loading' || !this.#readTracks(0)) return;
+    const stops = this.#tracks.flatMap(({ stops }) => stops);
     const retry = () => {
       if (this.#phase === 'loading') this.#phase = 'no-engine';
       void this.loadStages();
     };
-    const loading = FigureStage.loadExtensions(tracks.flatMap(({ stops }) => stops));
-    const scripts = await store.download('extension', loading, retry);
+    const scripts = await store.download('extension', FigureStage.loadExtensions(stops), retry);
     if (scripts === null || this.#phase !== 'loading') return;
     this.#phase = 'shown';
     const elements = [...this.container.querySelectorAll<HTMLElement>('.attack-stage')];
-    this.#stages = elements.map((element, index) => {
-      const stage = new FigureStage(element, scripts);
-      stage.reserve(tracks.flatMap(({ stops }) => stops));
-      return { track: tracks[index] as Track, stage };
-    });
+    this.#stages = elements.map((element) => new FigureStage(element, scripts));
+    for (const stage of this.#stages) stage.reserve(stops);
     this.#draw();
     if (!store.state.reducedMotion && elements[0]) this.#onceInSight.observe(elements[0]);
   }
@@ -98,16 +100,24 @@ export class RunPlayer {
     this.#phase = 'destroyed';
     this.#onceInSight.disconnect();
     this.#frames.cancel();
-    for (const { stage } of this.#stages) stage.destroy();
+    for (const stage of this.#stages) stage.destroy();
   }
 
-  #trackOf(run: Run, { steps }: PlayedRun): Track {
-    const stops = [run.timeline.begin.position, ...steps.map(({ position }) => position)];
-    try {
-      return trackOf(this.store.words, run, { stops, layers: LAYERS });
-    } finally {
-      run.free();
-    }
+  /** Returns false if the engine has failed. */
+  #readTracks(nextStop: number): boolean {
+    const read = (run: Run, { steps }: PlayedRun) => {
+      const stops = [run.timeline.begin.position, ...steps.map(({ position }) => position)];
+      try {
+        return trackOf(this.store.words, run, { stops, layers: LAYERS, nextStop });
+      } finally {
+        run.free();
+      }
+    };
+    const { runs } = this.container.playlist;
+    const tracks = this.store.read(({ engine }) => runs.map((run) => read(new Run(engine, run.story), run)));
+    this.#nextStop = nextStop;
+    this.#tracks = tracks ?? this.#tracks;
+    return tracks !== null;
   }
 
   #goTo(value: number): void {
@@ -139,6 +149,9 @@ export class RunPlayer {
       return;
     }
     this.#frames.request();
+    // This reads each step while the result of the one before stands still.
+    const nextStop = Math.floor(this.#value) + 1;
+    if (this.#phase === 'shown' && nextStop !== this.#nextStop) this.#readTracks(nextStop);
     if (value === this.#value) return;
     this.#value = value;
     this.#draw();
@@ -146,7 +159,7 @@ export class RunPlayer {
 
   #draw(): void {
     render(this.#template(), this.container);
-    for (const { track, stage } of this.#stages) stage.show(frameAt(track, this.#value));
+    for (const [index, track] of this.#tracks.entries()) this.#stages[index]?.show(frameAt(track, this.#value));
   }
 
   #template(): TemplateResult {

@@ -38,6 +38,8 @@ pub struct Decision {
     pub writes_stop_with: (usize, usize),
     /// How many brokers the input shows, if it shows any.
     pub brokers: Option<usize>,
+    /// Strimzi runs the brokers, so its resources say what storage they get.
+    pub is_strimzi: bool,
     // As in `LossReport`.
     pub facts: Vec<Basis>,
     pub warnings: Vec<String>,
@@ -112,6 +114,7 @@ impl LossSearch {
             remaining: Incident::BEYOND_SETTINGS.into_iter().filter(still_loses).collect(),
             writes_stop_with: (stops_now, stops_then),
             brokers: reading.brokers,
+            is_strimzi: reading.is_strimzi,
             facts: reading.all_facts.clone(),
             warnings: reading.warnings.clone(),
             notes: reading.notes.clone(),

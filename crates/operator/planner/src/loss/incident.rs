@@ -119,7 +119,7 @@ impl Incident {
             Incident::LeaderCutOff => "The leader is cut off.",
             Incident::DiskDies => "A disk dies.",
             Incident::DiskDiesInMaintenance => "A disk dies during maintenance.",
-            Incident::LeaderAlone => "The followers fall behind, and then the leader loses power.",
+            Incident::LeaderAlone => "Only the leader is in sync, and then it loses power.",
             Incident::StaleBrokerFirst => "After an outage, a stale broker returns first.",
             Incident::LastReplicaStanding => "The last in-sync replica loses power.",
             Incident::AllLosePower => "All brokers lose power together.",

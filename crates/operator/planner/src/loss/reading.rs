@@ -2,7 +2,7 @@
 
 use paste::basis::{Basis, EPHEMERAL, Fact, Origin};
 use paste::choices::Choices;
-use paste::facts::FROM_THE_PASTE;
+use paste::facts::{FROM_THE_PASTE, Manager};
 use paste::layout::{Describes, Layout};
 
 use super::configuration::MAIN_SETTINGS;
@@ -28,6 +28,7 @@ pub(super) struct Reading {
     pub brokers: Option<usize>,
     /// A broker that goes down can lose its disk.
     pub is_ephemeral: bool,
+    pub is_strimzi: bool,
 }
 
 impl Reading {
@@ -61,6 +62,7 @@ impl Reading {
         self.all_facts = self.facts.clone();
         self.brokers = layout.brokers.iter().all(|broker| !broker.made_up).then_some(layout.brokers.len());
         self.is_ephemeral = layout.value(Fact::Storage) == EPHEMERAL;
+        self.is_strimzi = layout.manager == Manager::Strimzi;
         self.facts.retain(|basis| basis.fact != Fact::Storage || request.depends_on_storage());
         if self.is_ephemeral && request.depends_on_storage() {
             self.notes.push("The storage is ephemeral, so the search also tries losing a disk.".into());

@@ -151,3 +151,11 @@ fn settings_are_kept_only_if_none_of_the_four_is_assumed() {
         assert_eq!((decision.verdict, &decision.assumed[..]), (verdict, assumed), "{text}");
     }
 }
+
+#[test]
+fn the_decision_says_whether_strimzi_provides_the_storage() {
+    let pool = "kind: KafkaNodePool\nspec:\n  replicas: 3\n  roles: [broker]\n  storage:\n    type: ephemeral\n---\n\
+                kind: Kafka\nspec:\n  kafka:\n    config:\n      default.replication.factor: 3";
+    assert!(decide(pool, pasted(&[])).is_strimzi);
+    assert!(!decide("acks=1", pasted(&[(Fact::Storage, "ephemeral")])).is_strimzi);
+}
