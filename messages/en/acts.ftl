@@ -46,14 +46,14 @@ narration-resume-text = { COUNT($nodes) ->
     [1] The broker's metadata dates from before the pause. Watch how it finds out what has changed.
    *[other] The brokers' metadata dates from before the pause. Watch how they find out what has changed.
 }
-narration-power-loss = { CAPITAL_NODE($nodes) } lost power, so any unflushed records are gone.
+narration-power-loss = { SUBJECT($nodes) } lost power, so any unflushed records are gone.
 narration-power-loss-text = Kafka rarely flushes to disk, and relies on replication for durability. { COUNT($nodes) ->
     [1] Watch where the broker's log ends after a restart.
    *[other] Watch where the brokers' logs end after a restart.
 }
 narration-lose-disk = { COUNT($nodes) ->
-    [1] { CAPITAL_NODE($nodes) } lost its disk and all the data on it.
-   *[other] { CAPITAL_NODE($nodes) } lost their disks and all the data on them.
+    [1] { SUBJECT($nodes) } lost its disk and all the data on it.
+   *[other] { SUBJECT($nodes) } lost their disks and all the data on them.
 }
 narration-lose-disk-text = { COUNT($nodes) ->
     [1] After a restart, the broker has to copy everything from the leaders.
@@ -115,9 +115,9 @@ narration-reset-text = TCP only loses a message when the connection breaks. Both
 
 ## Clients. $every is the time between two records of a stream.
 
-narration-add-producer = You added { $node }, a producer with acks={ $acks }.
+narration-add-producer = You added “{ $node }”, a producer with acks={ $acks }.
 narration-add-producer-text = Before sending a batch, it waits up to { DURATION($linger) } for more records (linger.ms).
-narration-add-consumer = You added { $node }, a consumer.
+narration-add-consumer = You added “{ $node }”, a consumer.
 narration-add-consumer-text = It won't read anything until it's assigned a partition or subscribes to a topic.
 narration-produce = { $count ->
     [1] Your record is being sent to { $topic } with acks={ $acks }
@@ -143,9 +143,9 @@ narration-rate-text = { $every ->
     [none] The application will send the rest when you set a new rate.
    *[other] Watch whether the replicas can keep up.
 }
-narration-consume = You told { $node } to read { $name }.
+narration-consume = You told { NODE($node) } to read { $name }.
 narration-consume-text = A consumer can only read up to the high watermark.
-narration-commit = You asked { $node } to commit its offset.
+narration-commit = You asked { NODE($node) } to commit its offset.
 narration-commit-text = It can resume from there after a restart. A group's commit takes effect once it's replicated in
     __consumer_offsets.
 narration-reset-offsets = You asked to reset the offsets of group { $group }.
@@ -245,8 +245,8 @@ narration-followed = { $name ->
    *[other] { $name }
 }
 narration-hold-replica = { $held ->
-    [true] { CAPITAL_NODE($node) } has stopped fetching { narration-followed }.
-   *[false] { CAPITAL_NODE($node) } can fetch { narration-followed } again.
+    [true] { SUBJECT($node) } has stopped fetching { narration-followed }.
+   *[false] { SUBJECT($node) } can fetch { narration-followed } again.
 }
 narration-hold-replica-text = { $held ->
     [true] A follower that stays behind for replica.lag.time.max.ms is removed from the ISR.
@@ -315,7 +315,7 @@ narration-txn-stopped = { $down ->
 }
 narration-txn-stopped-text = { $held ->
     [none] None of its transactions is blocking a consumer.
-   *[other] Its transaction stays open until it times out or { $node } returns, and { narration-readers-wait }.
+   *[other] Its transaction stays open until it times out or { NODE($node) } returns, and { narration-readers-wait }.
 }
 narration-txn-exception = { SUBJECT($node) } threw { $exception }.
 narration-txn-exception-text = { $state ->
@@ -332,8 +332,8 @@ narration-txn-open-text = { $held ->
    *[other] The transaction is replicated like any other write, but { narration-readers-wait }.
 }
 narration-txn-superseded = { $timed_out ->
-    [true] The coordinator has ended { $node }'s transaction, but { $node } doesn't know yet.
-   *[false] The coordinator has a newer epoch than { $node }, which doesn't know that yet.
+    [true] The coordinator has ended the transaction, but { NODE($node) } doesn't know yet.
+   *[false] The coordinator has a newer epoch than { NODE($node) }, which doesn't know that yet.
 }
 narration-txn-superseded-text = { $timed_out ->
     [true] The transaction timed out (transaction.timeout.ms) and was aborted.
@@ -358,25 +358,25 @@ narration-no-majority-text = At least { $majority } of the { $voters } voters mu
     leaders keep serving clients, but no leader, ISR or topic can change.
 narration-only-controller-down = The only controller is down.
 narration-only-controller-down-text = Existing leaders keep serving clients, but no leader, ISR or topic can change.
-narration-controller-active-again = { CAPITAL_NODE($node) } is active again.
+narration-controller-active-again = { SUBJECT($node) } is active again.
 narration-only-controller-text = As the only voter, it commits each change on its own.
-narration-controller-active = { CAPITAL_NODE($node) } is the active controller in epoch { $epoch }.
+narration-controller-active = { SUBJECT($node) } is the active controller in epoch { $epoch }.
 narration-controller-active-text = { COUNT($nodes) ->
     [0] The other controllers replicate its metadata log if they can reach it.
    *[other] The quorum keeps working without { NODE($nodes) }.
 } A change is committed once { $majority } of the { $voters } voters have it.
-narration-won = { CAPITAL_NODE($node) } has won the election for epoch { $epoch }.
+narration-won = { SUBJECT($node) } has won the election for epoch { $epoch }.
 narration-won-text = It becomes active once a majority has replicated the record of its election.
-narration-candidate = { CAPITAL_NODE($node) } is requesting votes in epoch { $epoch }.
+narration-candidate = { SUBJECT($node) } is requesting votes in epoch { $epoch }.
 narration-candidate-text = It needs { $majority ->
     [one] { $majority } vote
    *[other] { $majority } votes
 }, including its own. Voters reject a candidate whose log is behind theirs.
-narration-prospective = { CAPITAL_NODE($node) } is asking whether the others would vote for it.
+narration-prospective = { SUBJECT($node) } is asking whether the others would vote for it.
 narration-prospective-text = This pre-vote doesn't change anything yet. Voters that are still in contact with a leader
     reject it.
 narration-no-commit = No controller can commit a change yet.
 narration-no-commit-text = Voters that lose contact with the leader elect a new one. Meanwhile, brokers keep serving
     clients.
-narration-process-halted = { CAPITAL_NODE($node) } has halted.
+narration-process-halted = { SUBJECT($node) } has halted.
 narration-process-halted-why = The process exited because { halt-cause }.

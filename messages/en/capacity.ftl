@@ -149,7 +149,7 @@ why-transfer = { $api ->
     [Fetch] A Fetch response from { NODE($from) } to { NODE($to) } is still being transferred,
    *[other] A { $api } request from { NODE($from) } to { NODE($to) } is still being transferred,
 } with { $left } of { $total } to go. At the current rate of { $rate }, that will take { DURATION($ends_in) }.
-why-transfer-of-backlog = The response contains the backlog of { AND($catching_up) }. { CAPITAL_NODE($to) } only sends
+why-transfer-of-backlog = The response contains the backlog of { AND($catching_up) }. { SUBJECT($to) } only sends
     one fetch at a time to this leader, so every partition it replicates from that leader has to wait.
 why-shared-with = { COUNT($others) ->
     [0] Nothing else is using it at the moment.
@@ -299,15 +299,15 @@ narration-retention-deleted = { $by_size ->
 }
 narration-follower-restarted = Broker { $broker } needed records that retention had deleted, so it discarded its log of
     { $partition } and resumed from the leader's log start offset.
-narration-change-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
-narration-change-recovery-began = { CAPITAL_NODE($node) } started log recovery after an unclean shutdown.
-narration-change-recovery-ended = { CAPITAL_NODE($node) } finished recovering its logs.
+narration-change-halted = { SUBJECT($node) } halted because { halt-cause }.
+narration-change-recovery-began = { SUBJECT($node) } started log recovery after an unclean shutdown.
+narration-change-recovery-ended = { SUBJECT($node) } finished recovering its logs.
 narration-change-retention = { $why ->
-    [size] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions } because the log exceeded
+    [size] { SUBJECT($node) } deleted the oldest segments of { $partitions } because the log exceeded
         retention.bytes.
-    [time] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions } because they were older than
+    [time] { SUBJECT($node) } deleted the oldest segments of { $partitions } because they were older than
         retention.ms.
-   *[other] { CAPITAL_NODE($node) } deleted the oldest segments of { $partitions }.
+   *[other] { SUBJECT($node) } deleted the oldest segments of { $partitions }.
 }
-narration-change-follower-restarted = { CAPITAL_NODE($node) } discarded its log of { $partitions } because the leader
+narration-change-follower-restarted = { SUBJECT($node) } discarded its log of { $partitions } because the leader
     had deleted the records it needed next.

@@ -31,11 +31,11 @@ not-known = unknown
 
 # Why a group rebalances. $cause is the engine's name for it.
 rebalance-cause = { $cause ->
-    [joined] { $member } joined
-    [rejoined] { $member } requested a new assignment
-    [left] { $member } left
-    [session-expired] { $member } was removed after its session timed out
-    [too-slow] { $member } was removed for not completing the rebalance within max.poll.interval.ms
+    [joined] { NODE($member) } joined
+    [rejoined] { NODE($member) } requested a new assignment
+    [left] { NODE($member) } left
+    [session-expired] { NODE($member) } was removed after its session timed out
+    [too-slow] { NODE($member) } was removed for not completing the rebalance within max.poll.interval.ms
     [topics-changed] the partitions of its subscribed topics changed
     [write-failed] its assignment couldn't be replicated in __consumer_offsets
    *[other] { $cause }
@@ -51,20 +51,4 @@ halt-cause = { $why ->
     [committed-records-missing] the quorum leader is missing metadata that it knows was committed
     [registration-timed-out] it couldn't register with a controller within initial.broker.registration.timeout.ms
    *[other] { $why }
-}
-
-## A client in the middle of a sentence. Its name is often an ordinary word, as in: the write from “writer”.
-
-producer-name = { $producer ->
-    [producer] the producer
-   *[other] “{ $producer }”
-}
-consumer-name = { $consumer ->
-    [consumer] the consumer
-   *[other] “{ $consumer }”
-}
-client-name = { $node ->
-    [producer] the producer
-    [consumer] the consumer
-   *[other] “{ $node }”
 }

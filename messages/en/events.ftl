@@ -5,7 +5,7 @@
 ## Acts
 
 event-tool-run = An operator ran { $program }.
-event-actors = { CAPITAL_NODE($nodes) }
+event-actors = { SUBJECT($nodes) }
 # $command is the name of a story command, $name what it acts on, and $value its main argument.
 event-acted = { $command ->
     [crash] { event-actors } crashed.
@@ -55,26 +55,26 @@ event-acted = { $command ->
     }
     [lose] The network was set to drop the next message { $link }.
     [reset] The connections { $link } were reset.
-    [producer] The producer { NODE($nodes) } was added.
-    [console-producer] The console producer { NODE($nodes) } was added.
-    [consumer] The consumer { NODE($nodes) } was added.
+    [producer] The producer “{ $nodes }” was added.
+    [console-producer] The console producer “{ $nodes }” was added.
+    [consumer] The consumer “{ $nodes }” was added.
     [rate] { $value ->
-        [none] { $nodes } paused sending.
-       *[other] { $nodes } switched to sending a record every { DURATION($value) }.
+        [none] { SUBJECT($nodes) } paused sending.
+       *[other] { SUBJECT($nodes) } switched to sending a record every { DURATION($value) }.
     }
-    [consume] { $nodes } was assigned { $name }.
-    [commit] { $nodes } was asked to commit its offset.
-    [subscribe] { $nodes } subscribed to { AND($name) }.
-    [unsubscribe] { $nodes } unsubscribed.
-    [stop-polling] { $nodes } stopped calling poll().
-    [resume-polling] { $nodes } resumed calling poll().
+    [consume] { SUBJECT($nodes) } was assigned { $name }.
+    [commit] { SUBJECT($nodes) } was asked to commit its offset.
+    [subscribe] { SUBJECT($nodes) } subscribed to { AND($name) }.
+    [unsubscribe] { SUBJECT($nodes) } unsubscribed.
+    [stop-polling] { SUBJECT($nodes) } stopped calling poll().
+    [resume-polling] { SUBJECT($nodes) } resumed calling poll().
     [request] A single request for { $name } was sent to { NODE($nodes) }.
-    [transaction-init] { $nodes } called initTransactions().
-    [transaction-begin] { $nodes } called beginTransaction().
-    [transaction-commit] { $nodes } called commitTransaction().
-    [transaction-abort] { $nodes } called abortTransaction().
-    [transaction-offsets] { $nodes } called sendOffsetsToTransaction().
-    [transaction-copy] { $nodes } started copying a consumer's records in a transaction.
+    [transaction-init] { SUBJECT($nodes) } called initTransactions().
+    [transaction-begin] { SUBJECT($nodes) } called beginTransaction().
+    [transaction-commit] { SUBJECT($nodes) } called commitTransaction().
+    [transaction-abort] { SUBJECT($nodes) } called abortTransaction().
+    [transaction-offsets] { SUBJECT($nodes) } called sendOffsetsToTransaction().
+    [transaction-copy] { SUBJECT($nodes) } started copying a consumer's records in a transaction.
     [kafka-transactions-abort] An operator asked to abort a hanging transaction.
     [kafka-transactions-force-terminate] An operator asked to terminate a transaction.
     [groups-reset-offsets] An operator asked to reset the offsets of group { $name }.
@@ -115,23 +115,23 @@ event-election-asked = { $value ->
    *[false] An operator requested a preferred leader election.
 }
 event-given = { COUNT($keys) ->
-    [0] { $producer } was given { n-records } to send to { $topic }.
+    [0] { SUBJECT($producer) } was given { n-records } to send to { $topic }.
     [1] { $records ->
-        [1] { $producer } was given a record with key { $keys } to send to { $topic }.
-       *[other] { $producer } was given { n-records } with key { $keys } to send to { $topic }.
+        [1] { SUBJECT($producer) } was given a record with key { $keys } to send to { $topic }.
+       *[other] { SUBJECT($producer) } was given { n-records } with key { $keys } to send to { $topic }.
     }
-   *[other] { $producer } was given { n-records } with keys { AND($keys) } to send to { $topic }.
+   *[other] { SUBJECT($producer) } was given { n-records } with keys { AND($keys) } to send to { $topic }.
 }
-event-given-at-rate = { $producer } started sending { n-records } to { $topic } at { $rate } per second.
-event-given-endlessly = { $producer } started sending records to { $topic } continuously, at { $rate } per second.
+event-given-at-rate = { SUBJECT($producer) } started sending { n-records } to { $topic } at { $rate } per second.
+event-given-endlessly = { SUBJECT($producer) } started sending records to { $topic } continuously, at { $rate } per second.
 
 ## Producing. $what names records: "record G", or with its place in a log "record G (offset 6)".
 
-event-produce-sent = { $producer } sent { $what } to broker { $to } with acks={ $acks }.
+event-produce-sent = { SUBJECT($producer) } sent { $what } to broker { $to } with acks={ $acks }.
 event-appended = Broker { $broker } appended { $what }. Its log end offset rose from { $base_offset } to
     { $log_end_offset }, and the high watermark stayed at { $high_watermark }.
 event-acknowledged = { $acks ->
-    [0] { $producer } counted { $what } as sent. With acks=0, brokers send no acknowledgement.
+    [0] { SUBJECT($producer) } counted { $what } as sent. With acks=0, brokers send no acknowledgement.
     [1] { $records ->
         [1] { event-acknowledged-after }, once the leader had written it (acks=1).
        *[other] { event-acknowledged-after }, once the leader had written them (acks=1).
@@ -142,25 +142,25 @@ event-acknowledged = { $acks ->
     }
 }
 event-acknowledged-after = { $base_offset ->
-    [none] { $producer } got an acknowledgement for { $what } after { DURATION($after) }
-   *[other] { $producer } got an acknowledgement for { $what } ({ OFFSETS($base_offset, $records) }) after
+    [none] { SUBJECT($producer) } got an acknowledgement for { $what } after { DURATION($after) }
+   *[other] { SUBJECT($producer) } got an acknowledgement for { $what } ({ OFFSETS($base_offset, $records) }) after
         { DURATION($after) }
 }
 event-send-failed = { $ever_sent ->
-    [true] { $producer } gave up on { $what }. { error-explained } The batch may still have been stored, unless every
+    [true] { SUBJECT($producer) } gave up on { $what }. { error-explained } The batch may still have been stored, unless every
         attempt was rejected before the append.
-   *[false] { $producer } gave up on { $what }. { error-explained } The batch never left the client.
+   *[false] { SUBJECT($producer) } gave up on { $what }. { error-explained } The batch never left the client.
 }
 event-duplicate-recognised = Broker { $broker } already had this producer's sequence number { $sequence }
     ({ n-records } at offset { $base_offset }), so it wrote nothing and repeated its original response.
 event-producer-epoch-bumped = { $epoch ->
-    [none] { $producer } ran out of epochs and requested a new producer ID.
-   *[other] { $producer } bumped its epoch to { $epoch } and reset its sequence numbers to 0.
+    [none] { SUBJECT($producer) } ran out of epochs and requested a new producer ID.
+   *[other] { SUBJECT($producer) } bumped its epoch to { $epoch } and reset its sequence numbers to 0.
 }
 event-refused = Broker { $broker } rejected the { $api } request from { NODE($from) }. { error-explained }
 event-answered = { $error ->
-    [none] { $client } received the { $api } response from { NODE($from) }.
-   *[other] { $client } received an error in the { $api } response from { NODE($from) }. { error-explained }
+    [none] { SUBJECT($client) } received the { $api } response from { NODE($from) }.
+   *[other] { SUBJECT($client) } received an error in the { $api } response from { NODE($from) }. { error-explained }
 }
 
 ## Replicating
@@ -277,12 +277,12 @@ event-broker-unregistered = The controller unregistered broker { $broker }. It c
     but it stays in the assignments until its replicas are reassigned.
 event-controlled-shutdown-began = Broker { $broker } requested a controlled shutdown. The controller first moves
     leadership to other brokers.
-event-process-started = { CAPITAL_NODE($node) } started.
-event-process-crashed = { CAPITAL_NODE($node) } crashed. The rest of the cluster does not know yet.
-event-process-stopped = { CAPITAL_NODE($node) } stopped.
-event-process-paused = { CAPITAL_NODE($node) } paused, as it would for a long garbage collection. It keeps its state but
+event-process-started = { SUBJECT($node) } started.
+event-process-crashed = { SUBJECT($node) } crashed. The rest of the cluster does not know yet.
+event-process-stopped = { SUBJECT($node) } stopped.
+event-process-paused = { SUBJECT($node) } paused, as it would for a long garbage collection. It keeps its state but
     handles no messages.
-event-process-resumed = { CAPITAL_NODE($node) } resumed. It reads the messages waiting in its sockets before any overdue
+event-process-resumed = { SUBJECT($node) } resumed. It reads the messages waiting in its sockets before any overdue
     timers fire.
 event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages are stuck until it is healed or
     closed.
@@ -293,32 +293,32 @@ event-finding = The invariant { $invariant } was violated: { $text }
 
 ## Consumers and groups
 
-event-consumer-read = { $consumer } read { $what }, advancing its position from { $from } to { $position }.
-event-consumer-saved = { $consumer } saved offset { $offset }, and will resume from there after a restart.
-event-position-truncated = { $consumer } moved its position back from { $from } to { $to }, because the new leader does
+event-consumer-read = { SUBJECT($consumer) } read { $what }, advancing its position from { $from } to { $position }.
+event-consumer-saved = { SUBJECT($consumer) } saved offset { $offset }, and will resume from there after a restart.
+event-position-truncated = { SUBJECT($consumer) } moved its position back from { $from } to { $to }, because the new leader does
     not have the records it had read there.
-event-position-reset = { $consumer } jumped from offset { $from } to { $to }. Its position was not in the leader's log,
+event-position-reset = { SUBJECT($consumer) } jumped from offset { $from } to { $to }. Its position was not in the leader's log,
     so auto.offset.reset applied.
 event-group-loaded = Broker { $broker } became the coordinator for group { $group }, and loaded the offsets and
     { n-members } from its log.
 event-group-rebalances = Group { $group } started a rebalance because { rebalance-cause }.
 event-group-state-changed = Group { $group } entered the { $state } state in epoch { $epoch }.
 event-assignment-changed = { $change ->
-    [lost] { $consumer } lost { $revoked } because it was no longer a group member.
-    [revoked] { $consumer } gave up { $revoked }.
-    [gained] { $consumer } was assigned { $gained }.
-   *[both] { $consumer } gave up { $revoked } and was assigned { $gained }.
+    [lost] { SUBJECT($consumer) } lost { $revoked } because it was no longer a group member.
+    [revoked] { SUBJECT($consumer) } gave up { $revoked }.
+    [gained] { SUBJECT($consumer) } was assigned { $gained }.
+   *[both] { SUBJECT($consumer) } gave up { $revoked } and was assigned { $gained }.
 }
 event-member-starts = { $offset ->
-    [-1] { $consumer } found no committed offset for { $partition }, so auto.offset.reset determines where it starts.
-   *[other] { $consumer } started reading { $partition } at the group's committed offset, { $offset }.
+    [-1] { SUBJECT($consumer) } found no committed offset for { $partition }, so auto.offset.reset determines where it starts.
+   *[other] { SUBJECT($consumer) } started reading { $partition } at the group's committed offset, { $offset }.
 }
 event-offset-committed = Group { $group } committed offset { $offset } for { $partition }. The partition's next owner
     will start there.
-event-commit-failed = An offset commit by { $consumer } failed with { $exception }. { error-explained }
-event-poll-interval-exceeded = { $consumer } left group { $group } because the application had not called poll() within
+event-commit-failed = An offset commit by { NODE($consumer) } failed with { $exception }. { error-explained }
+event-poll-interval-exceeded = { SUBJECT($consumer) } left group { $group } because the application had not called poll() within
     max.poll.interval.ms.
-event-poll-failed = { $consumer }'s call to poll() threw { $exception }.
+event-poll-failed = { SUBJECT($consumer) }'s call to poll() threw { $exception }.
 
 ## Transactions
 
@@ -326,10 +326,10 @@ event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
         [none] { event-txn-call-threw }
-       *[other] { $producer }'s call to { $method }() threw { $exception }. { error-explained }
+       *[other] { SUBJECT($producer) }'s call to { $method }() threw { $exception }. { error-explained }
     }
 }
-event-txn-call-returned = { $producer }'s call to { $method }() returned.{ $method ->
+event-txn-call-returned = { SUBJECT($producer) }'s call to { $method }() returned.{ $method ->
     [initTransactions] { " " }It now has an epoch, and earlier producers with the same transactional.id are fenced.
     [beginTransaction] { " " }No broker knows about the transaction yet.
     [sendOffsetsToTransaction] { " " }The offsets only take effect for the group if the transaction commits.
@@ -337,7 +337,7 @@ event-txn-call-returned = { $producer }'s call to { $method }() returned.{ $meth
     [abortTransaction] { " " }The aborted records stay in the logs, but read_committed consumers skip them.
    *[other] { "" }
 }
-event-txn-call-threw = { $producer }'s call to { $method }() threw { $exception }.{ $exception ->
+event-txn-call-threw = { SUBJECT($producer) }'s call to { $method }() threw { $exception }.{ $exception ->
     [TimeoutException] { " " }max.block.ms expired, but the request continues and may still succeed.
     [IllegalStateException] { " " }The call is not allowed in the producer's current state.
    *[other] { "" }
@@ -369,42 +369,42 @@ event-txn-not-verified = Broker { $broker } could not verify that { $partition }
 ## The controller quorum
 
 event-quorum-role-changed = { $role ->
-    [prospective] { CAPITAL_NODE($controller) } had not heard from a leader, so it requested pre-votes. Its epoch stayed
+    [prospective] { SUBJECT($controller) } had not heard from a leader, so it requested pre-votes. Its epoch stayed
         at { $epoch }.
-    [candidate] { CAPITAL_NODE($controller) } became a candidate in epoch { $epoch } and voted for itself.
-    [leader] { CAPITAL_NODE($controller) } won the election for epoch { $epoch }. It becomes active once a majority has
+    [candidate] { SUBJECT($controller) } became a candidate in epoch { $epoch } and voted for itself.
+    [leader] { SUBJECT($controller) } won the election for epoch { $epoch }. It becomes active once a majority has
         its first record.
-    [resigned] { CAPITAL_NODE($controller) } resigned as the leader of epoch { $epoch }.
-    [unattached] { CAPITAL_NODE($controller) } moved to epoch { $epoch } with no known leader.
-    [observer] { CAPITAL_NODE($controller) } started following the leader of epoch { $epoch } as a non-voting observer.
-   *[follower] { CAPITAL_NODE($controller) } started following the leader of epoch { $epoch }.
+    [resigned] { SUBJECT($controller) } resigned as the leader of epoch { $epoch }.
+    [unattached] { SUBJECT($controller) } moved to epoch { $epoch } with no known leader.
+    [observer] { SUBJECT($controller) } started following the leader of epoch { $epoch } as a non-voting observer.
+   *[follower] { SUBJECT($controller) } started following the leader of epoch { $epoch }.
 }
 event-vote-answered = { $verdict ->
-    [granted] { CAPITAL_NODE($voter) } granted { NODE($candidate) }'s { event-vote }.
-    [has-leader] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because it still had a leader.
-    [already-voted] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because it had already voted
+    [granted] { SUBJECT($voter) } granted { NODE($candidate) }'s { event-vote }.
+    [has-leader] { SUBJECT($voter) } rejected { NODE($candidate) }'s { event-vote } because it still had a leader.
+    [already-voted] { SUBJECT($voter) } rejected { NODE($candidate) }'s { event-vote } because it had already voted
         in that epoch.
-    [log-behind] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote } because its own log was more up
+    [log-behind] { SUBJECT($voter) } rejected { NODE($candidate) }'s { event-vote } because its own log was more up
         to date.
-   *[other] { CAPITAL_NODE($voter) } rejected { NODE($candidate) }'s { event-vote }.
+   *[other] { SUBJECT($voter) } rejected { NODE($candidate) }'s { event-vote }.
 }
 event-vote = { $pre_vote ->
     [true] pre-vote request
    *[false] vote request for epoch { $epoch }
 }
-event-controller-activated = { CAPITAL_NODE($controller) } became the active controller in epoch { $epoch }, and gave
+event-controller-activated = { SUBJECT($controller) } became the active controller in epoch { $epoch }, and gave
     every unfenced broker a fresh session.
 event-metadata-appended = { $as_leader ->
-    [true] { CAPITAL_NODE($controller) } wrote { OFFSETS($from, $count) } to the metadata log.
-   *[false] { CAPITAL_NODE($controller) } replicated { OFFSETS($from, $count) } of the metadata log.
+    [true] { SUBJECT($controller) } wrote { OFFSETS($from, $count) } to the metadata log.
+   *[false] { SUBJECT($controller) } replicated { OFFSETS($from, $count) } of the metadata log.
 }
-event-metadata-committed = { CAPITAL_NODE($controller) } committed the metadata records below offset { $to }.
-event-metadata-truncated = { CAPITAL_NODE($node) } truncated its metadata log from offset { $from } back to { $to },
+event-metadata-committed = { SUBJECT($controller) } committed the metadata records below offset { $to }.
+event-metadata-truncated = { SUBJECT($node) } truncated its metadata log from offset { $from } back to { $to },
     because the leader does not have those records.
 event-voters-changed = { $added ->
-    [true] { CAPITAL_NODE($controller) } added { NODE($voter) } to the voter set.
-   *[false] { CAPITAL_NODE($controller) } removed { NODE($voter) } from the voter set.
+    [true] { SUBJECT($controller) } added { NODE($voter) } to the voter set.
+   *[false] { SUBJECT($controller) } removed { NODE($voter) } from the voter set.
 } The change takes effect immediately, before it is committed.
 event-controller-found = Broker { $broker } learned that { NODE($controller) } is the quorum leader.
-event-not-controller = { CAPITAL_NODE($asker) } got NOT_CONTROLLER from { NODE($controller) } and will retry.
+event-not-controller = { SUBJECT($asker) } got NOT_CONTROLLER from { NODE($controller) } and will retry.
 event-raft-halted = { why-process-halted }

@@ -11,6 +11,7 @@ export-partitions = { $partitions ->
    *[other] { $content }, { $partitions } partitions
 }
 export-error = { $error }
+export-client = { $name }
 export-api = { $is_of_metadata ->
     [true] Fetch (metadata log)
    *[false] { $api }
@@ -61,14 +62,14 @@ figure-cluster = { $partitions ->
 }
 figure-later = Some time later.
 figure-crashed-leader = The leader{ narration-of-partition } has crashed. No new leader has been elected yet.
-figure-crashed-several = { CAPITAL_NODE($nodes) } crashed. No new leader has been elected{ narration-for-partition }
+figure-crashed-several = { SUBJECT($nodes) } crashed. No new leader has been elected{ narration-for-partition }
     yet.
-figure-crash = { CAPITAL_NODE($nodes) } crashed.
-figure-stop = { CAPITAL_NODE($nodes) } started a controlled shutdown.
-figure-started = { CAPITAL_NODE($nodes) } started.
-figure-pause = { CAPITAL_NODE($nodes) } paused.
-figure-resume = { CAPITAL_NODE($nodes) } resumed.
+figure-crash = { SUBJECT($nodes) } crashed.
+figure-stop = { SUBJECT($nodes) } started a controlled shutdown.
+figure-started = { SUBJECT($nodes) } started.
+figure-pause = { SUBJECT($nodes) } paused.
+figure-resume = { SUBJECT($nodes) } resumed.
 figure-isolate = A network fault has isolated { NODE($nodes) }.
 figure-cut = The network has been cut { $link }.
 figure-heal = The network has been restored { $link }.
-figure-add-broker = { CAPITAL_NODE($node) } has joined the cluster.
+figure-add-broker = { SUBJECT($node) } has joined the cluster.

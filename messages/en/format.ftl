@@ -3,10 +3,9 @@
 ###   DURATION($micros)               450 µs · 1.2 ms · 31.2 s · 4 min 12 s
 ###   CLOCK($micros)                  12.500, seconds since the story began
 ###   OFFSETS($first, $count)         offset 42 · offsets 42–44
-###   NODE($name)                     b1 → broker 1, c1 → controller 1; a client keeps its name
-###   NODE($names)                    brokers 1 and 2 · broker 1, controller 1 and producer
-###   CAPITAL_NODE($name)             the same at the start of a sentence: Broker 1; a client still keeps its name
-###   SUBJECT($names)                 like CAPITAL_NODE, but clients get a noun: Client shop · The producer
+###   NODE($name)                     b1 → broker 1, c1 → controller 1, shop → “shop”, producer → the producer
+###   NODE($names)                    brokers 1 and 2 · broker 1, controller 1 and “shop”
+###   SUBJECT($names)                 the same at the start of a sentence: Broker 1 · Client shop · The producer
 ###   SPELLED($count)                 a count at the start of a sentence: Three · 42
 ###   CAPITALIZE($text)               brokers 1 and 2 → Brokers 1 and 2; never for text that starts with a user's word
 ###   IDENTIFIER($name)               _FATAL → FATAL, to select by a name that cannot be the key of a variant
@@ -30,6 +29,12 @@ format-broker = broker { $id }
 format-brokers = brokers { $ids }
 format-controller = controller { $id }
 format-controllers = controllers { $ids }
+# A client's name is often an ordinary word, as in: the write from “writer”.
+format-client = { $name ->
+    [producer] the producer
+    [consumer] the consumer
+   *[other] “{ $name }”
+}
 format-clients = { $names ->
     [producer] The producer
     [consumer] The consumer

@@ -19,7 +19,7 @@ means-simulated-time = Simulated time.
 
 ## Brokers
 
-inspect-process = { CAPITAL_NODE($node) }
+inspect-process = { SUBJECT($node) }
 inspect-leads-nothing = Broker { $broker } is not the leader of any partition.
 inspect-leads = Broker { $broker } is the leader of { inspect-partition-list }.
 inspect-partition-list = { COUNT($names) ->
@@ -106,21 +106,21 @@ means-quorum-high-watermark = As far as this controller knows, a majority of the
 inspect-metadata-changes = Latest changes in its metadata log
 label-offsets = { OFFSETS($offset, $records) }
 value-epoch = epoch { $epoch }
-means-change-elected = { CAPITAL_NODE($subject) } became the quorum leader.
+means-change-elected = { SUBJECT($subject) } became the quorum leader.
 means-change-voters = The voters were set to { $subject }.
-means-change-registered = { CAPITAL_NODE($subject) } registered.
-means-change-unregistered = { CAPITAL_NODE($subject) } was unregistered.
+means-change-registered = { SUBJECT($subject) } registered.
+means-change-unregistered = { SUBJECT($subject) } was unregistered.
 means-change-disks = A log directory on { NODE($subject) } failed.
-means-change-fenced = { CAPITAL_NODE($subject) } was fenced.
-means-change-unfenced = { CAPITAL_NODE($subject) } was unfenced.
-means-change-stopping = { CAPITAL_NODE($subject) } entered controlled shutdown.
+means-change-fenced = { SUBJECT($subject) } was fenced.
+means-change-unfenced = { SUBJECT($subject) } was unfenced.
+means-change-stopping = { SUBJECT($subject) } entered controlled shutdown.
 means-change-topic = Topic { $subject } was created.
 means-change-deleted = Topic { $subject } was deleted.
 means-change-leader = A partition's leader changed to { NODE($subject) }.
 means-change-isr = A partition's ISR changed to { $subject }.
 means-change-replicas = Replicas were assigned for { $subject }.
 means-change-config = A setting changed.
-means-change-producer-ids = { CAPITAL_NODE($subject) } was allocated a block of producer IDs.
+means-change-producer-ids = { SUBJECT($subject) } was allocated a block of producer IDs.
 
 ## Partitions
 
@@ -237,7 +237,7 @@ means-awaited-offset = The fetch is waiting for a record at this offset.
 ## Connections
 
 inspect-connections-title = Connections to and from { NODE($from) }
-inspect-connection-title = { $from } and { NODE($to) }
+inspect-connection-title = { SUBJECT($from) } and { NODE($to) }
 inspect-connection = { $faults ->
     [0] Messages are flowing normally.
    *[other] Network faults in effect:

@@ -103,7 +103,7 @@ history-at = { $before_begin ->
     [true] before the story started
    *[false] at { CLOCK($time) } s
 }
-history-sent = { $producer } sent the record with acks={ $acks } { $at }.
+history-sent = { SUBJECT($producer) } sent the record with acks={ $acks } { $at }.
 history-sent-repeatedly = { history-sent } It took { $attempts } attempts.
 history-not-sent-yet = { history-sent } It hasn't left the producer yet.
 history-told-nothing = The producer has no result yet.

@@ -193,7 +193,7 @@ narration-duplicated = { $records ->
 }
 narration-duplicated-why = { SUBJECT($producer) } got no acknowledgement and retried. It isn't idempotent, so the leader
     can't tell a retry from a new record.
-narration-overtaken = Record { $name } is out of order in { $partition }. It was overtaken by record { $later }.
+narration-overtaken = Record { $name } is out of order in { $partition }, because record { $later } overtook it.
 narration-overtaken-why = A later batch was written first. { SUBJECT($producer) } isn't idempotent, so the leader
     doesn't check the order.
 narration-refused = The write was rejected because too few replicas{ narration-of-partition } are in sync.
@@ -228,7 +228,7 @@ narration-never-finds-out = { $acks ->
     [0] With acks=0, the producer will never find out.
    *[other] The producer reported success (acks={ $acks }) and will never find out.
 }
-narration-sends-failed = Sends from { producer-name } have failed with { $error }.
+narration-sends-failed = Sends from { NODE($producer) } have failed with { $error }.
 narration-received-again = { SUBJECT($consumer) } has received some records from { $partition } again.
 narration-skipped = { SUBJECT($consumer) } has skipped records in { $partition }.
 
@@ -280,18 +280,18 @@ narration-change-elected = { $why ->
     [none] { narration-was-elected }.
    *[other] { narration-was-elected }. Broker { $other } was replaced { narration-departure }.
 }
-narration-was-elected = { CAPITAL_NODE($node) } was elected leader of { $partitions }
-narration-change-controller = { CAPITAL_NODE($node) } was elected active controller by a majority of the voters.
+narration-was-elected = { SUBJECT($node) } was elected leader of { $partitions }
+narration-change-controller = { SUBJECT($node) } was elected active controller by a majority of the voters.
 narration-change-truncated = { $why ->
-    [truncation] { CAPITAL_NODE($node) } truncated { OFFSETS($first, $count) } from { $partitions } to match the
+    [truncation] { SUBJECT($node) } truncated { OFFSETS($first, $count) } from { $partitions } to match the
         leader's log.
-    [power-loss] { CAPITAL_NODE($node) } lost unflushed { OFFSETS($first, $count) } of { $partitions } when the power
+    [power-loss] { SUBJECT($node) } lost unflushed { OFFSETS($first, $count) } of { $partitions } when the power
         failed.
-    [disk-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } along with its disk.
-   *[other] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions }.
+    [disk-loss] { SUBJECT($node) } lost { OFFSETS($first, $count) } of { $partitions } along with its disk.
+   *[other] { SUBJECT($node) } lost { OFFSETS($first, $count) } of { $partitions }.
 }
-narration-change-metadata-truncated = { CAPITAL_NODE($node) } truncated its metadata log to match the leader's.
-narration-change-metadata-lost = { CAPITAL_NODE($node) } became the quorum leader without some committed metadata, which
+narration-change-metadata-truncated = { SUBJECT($node) } truncated its metadata log to match the leader's.
+narration-change-metadata-lost = { SUBJECT($node) } became the quorum leader without some committed metadata, which
     is now lost.
 narration-change-send-failed = { $is_at_once ->
     [true] { narration-failed-records } failed at { CLOCK($last) } s
@@ -304,20 +304,20 @@ narration-change-send-failed = { $is_at_once ->
    *[other] { " " }{ $refusal }
 }
 narration-failed-records = { $partition ->
-    [none] { n-records } sent by { producer-name }
-   *[other] { n-records } sent by { producer-name } to { $partition }
+    [none] { n-records } sent by { NODE($producer) }
+   *[other] { n-records } sent by { NODE($producer) } to { $partition }
 }
 narration-refused-before = Earlier, broker { $broker } had responded to { n-records } with { error-explained }
-narration-change-produce-refused = Broker { $other } rejected writes from { client-name } to { $partitions } with
+narration-change-produce-refused = Broker { $other } rejected writes from { NODE($node) } to { $partitions } with
     { error-explained }
 narration-change-request-refused = A request failed with { error-explained }
-narration-change-call-failed = A call made by { client-name } failed with { $error }.
+narration-change-call-failed = A call made by { NODE($node) } failed with { $error }.
 narration-change-left-group = { $why ->
     [not-polling] { SUBJECT($node) } left its group because the application had not called poll() within
         max.poll.interval.ms.
-    [session-expired] The coordinator removed { client-name } from its group after receiving no heartbeat within the session
+    [session-expired] The coordinator removed { NODE($node) } from its group after receiving no heartbeat within the session
         timeout.
-    [too-slow] The coordinator removed { client-name } from its group because it had not completed its part of a rebalance
+    [too-slow] The coordinator removed { NODE($node) } from its group because it had not completed its part of a rebalance
         within max.poll.interval.ms.
    *[other] { SUBJECT($node) } left its group.
 }
@@ -326,17 +326,17 @@ narration-change-txn-timed-out = Broker { $other } aborted { $why }'s transactio
 narration-change-proposal-refused = The controller rejected { NODE($node) }'s ISR change for { $partitions } with
     { error-explained }
 narration-change-left-isr = { $why ->
-    [none] { CAPITAL_NODE($node) } left the ISR of { $partitions }.
-   *[other] { CAPITAL_NODE($node) } left the ISR of { $partitions } { narration-departure }.
+    [none] { SUBJECT($node) } left the ISR of { $partitions }.
+   *[other] { SUBJECT($node) } left the ISR of { $partitions } { narration-departure }.
 }
 narration-change-left-elr = { $why ->
-    [restarted] { CAPITAL_NODE($node) } dropped out of the ELR of { $partitions } because it had not shut down cleanly.
-   *[other] { CAPITAL_NODE($node) } dropped out of the ELR of { $partitions }.
+    [restarted] { SUBJECT($node) } dropped out of the ELR of { $partitions } because it had not shut down cleanly.
+   *[other] { SUBJECT($node) } dropped out of the ELR of { $partitions }.
 }
 narration-change-joined-isr = { $why ->
-    [available] { CAPITAL_NODE($node) } joined the ISR of { $partitions } as the new leader.
-    [caught-up] { CAPITAL_NODE($node) } joined the ISR of { $partitions } after a fetch showed that it had caught up.
-   *[other] { CAPITAL_NODE($node) } joined the ISR of { $partitions }.
+    [available] { SUBJECT($node) } joined the ISR of { $partitions } as the new leader.
+    [caught-up] { SUBJECT($node) } joined the ISR of { $partitions } after a fetch showed that it had caught up.
+   *[other] { SUBJECT($node) } joined the ISR of { $partitions }.
 }
 narration-change-created = { $node ->
     [none] The controller created { $partitions } without a leader.
@@ -383,8 +383,8 @@ narration-steady = The producer is sending { $rate ->
 }
 narration-steady-acks = The producer is using acks={ $acks }.
 narration-steady-back = { COUNT($nodes) ->
-    [1] { CAPITAL_NODE($nodes) } is back { narration-steady-sync }.
-   *[other] { CAPITAL_NODE($nodes) } are back { narration-steady-sync }.
+    [1] { SUBJECT($nodes) } is back { narration-steady-sync }.
+   *[other] { SUBJECT($nodes) } are back { narration-steady-sync }.
 }
 narration-steady-sync = { $in_sync ->
     [true] and in sync

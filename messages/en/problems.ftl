@@ -109,7 +109,7 @@ problem-errors = { COUNT($errors) ->
    *[other] The most recent errors were { AND($errors) }.
 }
 problem-waiting-records = { SUBJECT($node) } has { n-records } waiting.
-problem-waited = Writes from { producer-name } waited up to { DURATION($wait) }.
+problem-waited = Writes from { NODE($producer) } waited up to { DURATION($wait) }.
 problem-still-open = Unresolved: { JOIN($all, separator: " ") }
 
 ## Losses. Records that were lost in different ways get a share for each. $state is what was wrong with the broker.
@@ -250,6 +250,7 @@ problem-unregistered = broker { $broker } has restarted and { $has_old_session -
     [true] can't register until its old session expires
    *[false] hasn't registered yet
 }
+problem-shutting-down = broker { $broker } is shutting down
 problem-saturated = { $limit } is saturated{ $partition ->
     [none] { "" }
    *[other] { " " }while a reassignment copies { $partition }

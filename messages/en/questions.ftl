@@ -3,14 +3,14 @@
 ## Before the answer is known. $partition is `none` where the list of questions concerns only one partition.
 
 ask-record = Is { $record } committed?
-ask-readable = Can { consumer-name } read { $record }?
+ask-readable = Can { NODE($consumer) } read { $record }?
 ask-acknowledgement = What result did the producer get?
 ask-loss = Was this record lost, and if not, where is it?
 ask-duplicate = Why is this record in the log more than once?
 ask-order = Why is this record out of order?
 ask-latency = How long did this write take, and why?
-ask-slowest-write = What held up the slowest recent write from { producer-name }?
-asked-slowest-write = Why did the slowest recent write from { producer-name } take { DURATION($total) }?
+ask-slowest-write = What held up the slowest recent write from { NODE($producer) }?
+asked-slowest-write = Why did the slowest recent write from { NODE($producer) } take { DURATION($total) }?
 ask-writes = Is { $partition } accepting writes?
 ask-placement = Why are the replicas of { $partition } on these brokers?
 ask-replica-placement = Does broker { $broker } have a replica of { $partition }?
@@ -36,18 +36,18 @@ ask-last-stable-offset = { $partition ->
 }
 ask-lag = Is group { $group } lagging on { $partition }?
 ask-rebalance = Is group { $group } rebalancing?
-ask-commit = What happened to the last commit from { consumer-name }?
-ask-transaction = What is the transaction from { producer-name } waiting for?
+ask-commit = What happened to the last commit from { NODE($consumer) }?
+ask-transaction = What is the transaction from { NODE($producer) } waiting for?
 ask-parked = What is this request waiting for?
 ask-message = Where is this message, and is anything delaying it?
-ask-client = What is { client-name } waiting for?
+ask-client = What is { NODE($node) } waiting for?
 ask-session = Is broker { $broker } fenced?
 ask-metadata = Is broker { $broker }'s metadata up to date?
 ask-quorum = Is the controller quorum working?
 ask-controller = What is { NODE($node) } doing?
 ask-refusal = Why was this request rejected?
 ask-last-refusal = Why was a request from { NODE($node) } rejected?
-ask-delivery = Which records did { consumer-name } skip or read twice?
+ask-delivery = Which records did { NODE($consumer) } skip or read twice?
 ask-group-delivery = Which records did group { $group } skip or read twice?
 
 ## As the heading of an answer
@@ -56,8 +56,8 @@ asked-committed = Why is { $record } committed?
 asked-not-committed = Why is { $record } not committed?
 asked-whether-committed = Is { $record } committed?
 asked-where-offset = Where is { $record }?
-asked-has-read = Has { consumer-name } read offset { $offset }?
-asked-may-read = Can { consumer-name } read { $record }?
+asked-has-read = Has { NODE($consumer) } read offset { $offset }?
+asked-may-read = Can { NODE($consumer) } read { $record }?
 asked-not-told = Why doesn't the producer have a result for { $record } yet?
 asked-told = What result did the producer get for { $record }?
 asked-fate = What happened to { $record }?
@@ -91,4 +91,4 @@ asked-not-fenced = Why is broker { $broker } not fenced?
 asked-what-is-wrong = What is wrong with broker { $broker }?
 asked-metadata-behind = Why is broker { $broker }'s metadata out of date?
 asked-no-metadata = Why isn't broker { $broker } fetching metadata?
-asked-not-committing = Why isn't { consumer-name } committing offsets?
+asked-not-committing = Why isn't { NODE($consumer) } committing offsets?

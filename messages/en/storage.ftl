@@ -62,16 +62,16 @@ narration-repair-disk-text = The records on the disk are intact. If the broker t
     until the broker restarts.
 narration-replace-disk-text = The broker has lost the replicas that were on that disk, but those on its other disks are
     intact.
-narration-change-directory-failed = { CAPITAL_NODE($node) } took the replicas in { $path } offline because
+narration-change-directory-failed = { SUBJECT($node) } took the replicas in { $path } offline because
     { write-error }.
-narration-change-directory-unreported = { CAPITAL_NODE($node) } started shutting down because it couldn't report its
+narration-change-directory-unreported = { SUBJECT($node) } started shutting down because it couldn't report its
     failed log directory within log.dir.failure.timeout.ms.
-narration-change-directory-changed = { CAPITAL_NODE($node) } moved { $partitions } to { $path }.
-narration-change-compacted = { CAPITAL_NODE($node) } compacted its log of { $partitions }. The remaining records keep
+narration-change-directory-changed = { SUBJECT($node) } moved { $partitions } to { $path }.
+narration-change-compacted = { SUBJECT($node) } compacted its log of { $partitions }. The remaining records keep
     their offsets.
-narration-change-tombstone-missed = { CAPITAL_NODE($node) } kept the deleted key { $key } in { $partitions } because the
+narration-change-tombstone-missed = { SUBJECT($node) } kept the deleted key { $key } in { $partitions } because the
     leader removed the tombstone (delete.retention.ms) before it was replicated.
-narration-change-marker-missed = { CAPITAL_NODE($node) } missed the end of a transaction in { $partitions } because the
+narration-change-marker-missed = { SUBJECT($node) } missed the end of a transaction in { $partitions } because the
     leader removed the marker (delete.retention.ms) before it was replicated.
 narration-change-auto-created = { SUBJECT($node) } requested { $topic }, which didn't exist, so the topic was
     created with the default settings (auto.create.topics.enable).

@@ -18,8 +18,8 @@ why-record-not-readable = { SUBJECT($consumer) } can't read { $record } until th
     { $high_watermark }, moves past it.
 why-record-readable = { CAPITALIZE($record) } is below the high watermark of { $high_watermark }, so it can be read.
     { $position ->
-    [none] However, { consumer-name } doesn't have a position in the partition yet.
-   *[other] So far, { consumer-name } has reached offset { $position }.
+    [none] However, { NODE($consumer) } doesn't have a position in the partition yet.
+   *[other] So far, { NODE($consumer) } has reached offset { $position }.
 }
 why-record-committed-at-leader = { CAPITALIZE($record) } is below the leader's high watermark of { $high_watermark }, so
     it is committed.
@@ -70,7 +70,7 @@ why-told-failed = { why-send-failed } { $ever_sent ->
     [true] The record may have been stored anyway, unless every attempt was rejected before the append.
    *[false] The record never left the client.
 }
-why-send-failed = The send from { producer-name } failed { $after ->
+why-send-failed = The send from { NODE($producer) } failed { $after ->
     [0] immediately
    *[other] after { DURATION($after) }
 } with { error-explained }
@@ -145,10 +145,10 @@ why-flushed-nowhere = It hasn't been flushed to disk yet, because Kafka leaves f
 why-flushed-everywhere = Every copy has been flushed to disk.
 why-flushed-on = It has been flushed to disk only on { $flushed }.
 why-lies-nowhere = No replica of { $partition } has a record at offset { $offset }.
-why-never-stored = The record was never appended by a leader. If a copy still exists, only { producer-name } has it.
+why-never-stored = The record was never appended by a leader. If a copy still exists, only { NODE($producer) } has it.
 why-not-stored-yet = The record hasn't been appended by a leader yet. It still could be, because a request that contains
     it is in flight.
-why-sender-gone = The process of { producer-name } that sent the record has exited, so it can't receive the response.
+why-sender-gone = The process of { NODE($producer) } that sent the record has exited, so it can't receive the response.
 
 ## The high watermark
 
@@ -210,13 +210,13 @@ why-answer-on-its-way = The { $api } response from { NODE($from) } to { NODE($to
     [0] is about to arrive
    *[other] is in flight and will arrive in { DURATION($arrives_in) }
 }.
-why-being-written = { CAPITAL_NODE($node) } has received the records, but needs another { DURATION($ends_in) } to write
+why-being-written = { SUBJECT($node) } has received the records, but needs another { DURATION($ends_in) } to write
     them. Its slow disk adds { DURATION($by) } to every append.
 why-asked = { SUBJECT($from) } is waiting for { NODE($to) } to respond to a { $api } request sent { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }.
-why-received = { CAPITAL_NODE($to) } read the { $api } request from { NODE($from) } { $ago ->
+why-received = { SUBJECT($to) } read the { $api } request from { NODE($from) } { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 } and hasn't responded yet.
@@ -225,9 +225,9 @@ why-behind = The { $api } message is queued behind { $before ->
     [one] another message
    *[other] { $before } other messages
 } on the same connection, and messages arrive in order.
-why-answers-one-at-a-time = { CAPITAL_NODE($node) } handles one request at a time on each connection, so it won't read
+why-answers-one-at-a-time = { SUBJECT($node) } handles one request at a time on each connection, so it won't read
     the { $api } request until it has responded to the earlier { $answers_first } request.
-why-answers-in-order = { CAPITAL_NODE($node) } won't read the { $api } request until it has responded to the previous
+why-answers-in-order = { SUBJECT($node) } won't read the { $api } request until it has responded to the previous
     request on the same connection.
 why-link-slow-by = The link from { NODE($from) } to { NODE($to) } is slow and delays every message by { DURATION($by) }.
 why-link-slow = The link from { NODE($from) } to { NODE($to) } is slow.
@@ -452,14 +452,14 @@ why-preferred-check = { $ends_in ->
 
 ## Processes and sessions
 
-why-process-starting = { CAPITAL_NODE($node) } is starting up and isn't serving requests yet.
+why-process-starting = { SUBJECT($node) } is starting up and isn't serving requests yet.
 why-process-running = { SUBJECT($node) } is running.
-why-process-fenced = { CAPITAL_NODE($node) } is running, but the controller has fenced it.
-why-process-stopping = { CAPITAL_NODE($node) } is performing a controlled shutdown.
+why-process-fenced = { SUBJECT($node) } is running, but the controller has fenced it.
+why-process-stopping = { SUBJECT($node) } is performing a controlled shutdown.
 why-process-paused = { SUBJECT($node) } is paused and won't do anything until it is resumed.
 why-process-down = { SUBJECT($node) } is down and won't restart on its own.
-why-process-halted = { CAPITAL_NODE($node) } halted because { halt-cause }.
-why-process-halted-with = { CAPITAL_NODE($node) } runs in the same process as { NODE($halted) }, which halted because
+why-process-halted = { SUBJECT($node) } halted because { halt-cause }.
+why-process-halted-with = { SUBJECT($node) } runs in the same process as { NODE($halted) }, which halted because
     { halt-cause }.
 why-cannot-start = Broker { $broker } is down, and exits every time it is started because replica.fetch.wait.max.ms is
     higher than { $setting }.
@@ -527,8 +527,8 @@ why-producer-has = { $waiting ->
     }
 }
 why-requests-behind = { $requests ->
-    [one] One more request from { producer-name } is waiting behind the oldest one,
-   *[other] Another { $requests } requests from { producer-name } are waiting behind the oldest one,
+    [one] One more request from { NODE($producer) } is waiting behind the oldest one,
+   *[other] Another { $requests } requests from { NODE($producer) } are waiting behind the oldest one,
 } because broker { $broker } handles the requests on a connection one at a time, in order.
 why-requests-open = { $requests ->
     [one] { SUBJECT($node) } has { $requests } outstanding request.
@@ -579,7 +579,7 @@ why-position-unsettled = { $resets ->
         log.
 }
 why-nothing-waits = { SUBJECT($node) } isn't waiting for anything.
-why-read-failed = A call to poll() on { consumer-name } failed for { $partition }, so the application has to choose a new
+why-read-failed = A call to poll() on { NODE($consumer) } failed for { $partition }, so the application has to choose a new
     position.
 why-asks-for-metadata = { SUBJECT($node) } had to refresh its metadata and retry. { $leader ->
     [none] The partition had no leader at the time.
@@ -675,10 +675,10 @@ why-group-nobody-reads = { $members ->
    *[other] The group has { n-members }, but { $partition } isn't assigned to any of them.
 }
 why-group-reads = { $position ->
-    [none] The partition is assigned to { consumer-name }.
-   *[other] The partition is assigned to { consumer-name }, which is at offset { $position }.
+    [none] The partition is assigned to { NODE($consumer) }.
+   *[other] The partition is assigned to { NODE($consumer) }, which is at offset { $position }.
 }
-why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { consumer-name } hasn't released
+why-group-not-given-up = The coordinator hasn't assigned { $partition } to any member, but { NODE($consumer) } hasn't released
     it yet.
 why-group-next-commit = { $due_in ->
     [none] { SUBJECT($consumer) } has enable.auto.commit=false, so it only commits when the application tells it to.
@@ -687,8 +687,8 @@ why-group-next-commit = { $due_in ->
 why-group-nothing-to-commit = { SUBJECT($consumer) } currently has no partitions assigned, so it has no offsets to
     commit.
 why-group-committing = { SUBJECT($consumer) } needs a response from the group coordinator to complete a commit.
-why-group-committed = The last commit from { consumer-name } succeeded.
-why-group-commit-failed = The last commit from { consumer-name } failed with { $exception }. The underlying error was
+why-group-committed = The last commit from { NODE($consumer) } succeeded.
+why-group-commit-failed = The last commit from { NODE($consumer) } failed with { $exception }. The underlying error was
     { error-explained }
 why-group-is = { $state ->
     [none] Group { $group } isn't currently loaded on any coordinator.
@@ -704,20 +704,20 @@ why-group-last-change = The group last changed { $ago ->
 why-group-initial-delay = The group was empty, so the coordinator will wait another { DURATION($ends_in) } for more
     members to join (group.initial.rebalance.delay.ms).
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] The coordinator is waiting for a { $api } request from { consumer-name }.
-   *[other] The coordinator is waiting for { consumer-name } to release { AND($to_give_up) }.
+    [0] The coordinator is waiting for a { $api } request from { NODE($consumer) }.
+   *[other] The coordinator is waiting for { NODE($consumer) } to release { AND($to_give_up) }.
 }
-why-group-abandoned = The coordinator still lists an earlier instance of { consumer-name } as a member, although that
+why-group-abandoned = The coordinator still lists an earlier instance of { NODE($consumer) } as a member, although that
     instance no longer sends heartbeats.
-why-group-session-ends = The session for { consumer-name } will expire in { DURATION($ends_in) }, and its partitions will
+why-group-session-ends = The session for { NODE($consumer) } will expire in { DURATION($ends_in) }, and its partitions will
     then be reassigned to the other members.
 why-group-next-heartbeat = { SUBJECT($consumer) } will send its next heartbeat in { DURATION($due_in) }.
 why-group-not-polling = { $leaves_in ->
-    [none] The application isn't calling poll() on { consumer-name }.
-   *[other] The application isn't calling poll() on { consumer-name }, so the consumer will leave the group in
+    [none] The application isn't calling poll() on { NODE($consumer) }.
+   *[other] The application isn't calling poll() on { NODE($consumer) }, so the consumer will leave the group in
         { DURATION($leaves_in) } (max.poll.interval.ms).
 }
-why-group-throws = Calls to poll() on { consumer-name } throw { $exception }.
+why-group-throws = Calls to poll() on { NODE($consumer) } throw { $exception }.
 why-group-fetches-offsets = { SUBJECT($consumer) } is fetching the group's committed offsets from the coordinator.
 why-group-joining = { SUBJECT($consumer) } is joining its group, and won't read anything until it has joined.
 why-group-spare = { SUBJECT($consumer) } has no partitions assigned. Each partition goes to a single member, and there
@@ -756,9 +756,9 @@ why-txn-hangs = This is a hanging transaction. No coordinator will send a marker
     operator can abort it with kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset
     { $first_offset }.
 why-txn-left-out = { $is_marker ->
-    [true] Offset { $offset } is a transaction marker. Markers are never passed to applications, so { consumer-name }
+    [true] Offset { $offset } is a transaction marker. Markers are never passed to applications, so { NODE($consumer) }
         skipped it.
-   *[false] Offset { $offset } belongs to an aborted transaction, so { consumer-name } fetched it but filtered it out
+   *[false] Offset { $offset } belongs to an aborted transaction, so { NODE($consumer) } fetched it but filtered it out
         (isolation.level=read_committed).
 }
 why-txn-call-blocks = { SUBJECT($producer) } is blocked in { $method }(), which will time out in { DURATION($ends_in) }
@@ -791,7 +791,7 @@ n-voters = { $voters ->
     [one] { $voters } voter
    *[other] { $voters } voters
 }
-why-quorum-active = { CAPITAL_NODE($node) } is the active controller in epoch { $epoch }. It can reach { $reached } of
+why-quorum-active = { SUBJECT($node) } is the active controller in epoch { $epoch }. It can reach { $reached } of
     { n-voters }, including itself, and needs { $needed } to commit a change.
 why-quorum-no-majority = The controllers have lost their majority. { why-quorum-needs } Until the quorum recovers, no
     leaders can be elected, no ISRs can change and nothing can be created.
@@ -803,63 +803,63 @@ why-quorum-needs = The quorum needs { $needed } of its { n-voters }, but { $reac
 why-quorum-electing = No controller is able to commit changes at the moment. A majority of the voters can reach each
     other, but they haven't elected a leader yet.
 why-quorum-follows = { $is_voter ->
-    [true] { CAPITAL_NODE($node) } is following { NODE($leader) } in epoch { $epoch }.
-   *[false] { CAPITAL_NODE($node) } is following { NODE($leader) } in epoch { $epoch }, as a non-voting observer.
+    [true] { SUBJECT($node) } is following { NODE($leader) } in epoch { $epoch }.
+   *[false] { SUBJECT($node) } is following { NODE($leader) } in epoch { $epoch }, as a non-voting observer.
 }
 why-quorum-leads = { $is_active ->
-    [true] { CAPITAL_NODE($node) } won the election for epoch { $epoch } and is acting as the active controller.
-   *[false] { CAPITAL_NODE($node) } won the election for epoch { $epoch }, but won't become active until a majority has
+    [true] { SUBJECT($node) } won the election for epoch { $epoch } and is acting as the active controller.
+   *[false] { SUBJECT($node) } won the election for epoch { $epoch }, but won't become active until a majority has
         replicated its first record.
 }
 why-quorum-asks-for-votes = { $pre_vote ->
-    [true] { CAPITAL_NODE($node) } is requesting pre-votes in epoch { $epoch }.
-   *[false] { CAPITAL_NODE($node) } is requesting votes in epoch { $epoch }.
+    [true] { SUBJECT($node) } is requesting pre-votes in epoch { $epoch }.
+   *[false] { SUBJECT($node) } is requesting votes in epoch { $epoch }.
 } { $refused ->
     [0] It has { $granted } of the { $needed } it needs, with no rejections so far.
     [one] It has { $granted } of the { $needed } it needs, and { $refused } voter has rejected the request.
    *[other] It has { $granted } of the { $needed } it needs, and { $refused } voters have rejected the request.
 }
-why-quorum-resigned = { CAPITAL_NODE($node) } was the leader in epoch { $epoch }, but has resigned.
-why-quorum-knows-no-leader = { CAPITAL_NODE($node) } doesn't know which controller is the quorum leader, and is trying
+why-quorum-resigned = { SUBJECT($node) } was the leader in epoch { $epoch }, but has resigned.
+why-quorum-knows-no-leader = { SUBJECT($node) } doesn't know which controller is the quorum leader, and is trying
     to find out.
 why-quorum-on-another-disk = The voter set lists this controller with a disk that it no longer has, so the controller
     can't vote until it is removed and added again.
 why-quorum-uncommitted = { $records ->
-    [one] { CAPITAL_NODE($node) } has { $records } uncommitted record in its metadata log.
-   *[other] { CAPITAL_NODE($node) } has { $records } uncommitted records in its metadata log.
+    [one] { SUBJECT($node) } has { $records } uncommitted record in its metadata log.
+   *[other] { SUBJECT($node) } has { $records } uncommitted records in its metadata log.
 }
 why-quorum-times-out = { $role ->
-    [leader] { CAPITAL_NODE($node) } will resign in { DURATION($ends_in) } unless a majority of the voters fetch from it
+    [leader] { SUBJECT($node) } will resign in { DURATION($ends_in) } unless a majority of the voters fetch from it
         first.
-    [follower] { CAPITAL_NODE($node) } will request pre-votes in { DURATION($ends_in) } unless a fetch succeeds first.
-    [unattached] { CAPITAL_NODE($node) } will request pre-votes in { DURATION($ends_in) } unless it discovers a leader
+    [follower] { SUBJECT($node) } will request pre-votes in { DURATION($ends_in) } unless a fetch succeeds first.
+    [unattached] { SUBJECT($node) } will request pre-votes in { DURATION($ends_in) } unless it discovers a leader
         first.
-    [resigned] { CAPITAL_NODE($node) } will move to the next epoch in { DURATION($ends_in) } unless it discovers a
+    [resigned] { SUBJECT($node) } will move to the next epoch in { DURATION($ends_in) } unless it discovers a
         successor first.
-   *[other] { CAPITAL_NODE($node) } will abandon this round of voting in { DURATION($ends_in) } unless there is a result
+   *[other] { SUBJECT($node) } will abandon this round of voting in { DURATION($ends_in) } unless there is a result
         first.
 }
-why-quorum-answer-waits = { CAPITAL_NODE($node) } won't respond to the { $api } request until the metadata log is
+why-quorum-answer-waits = { SUBJECT($node) } won't respond to the { $api } request until the metadata log is
     committed up to offset { $offset }. That log's high watermark is currently { $high_watermark }.
-why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller,
+why-quorum-knows-old-leader = { SUBJECT($node) } still believes that { NODE($leader) } is the active controller,
     because its metadata fetches haven't found the new one yet.
 
 ## Duplicates and order
 
 why-duplicated = The record was resent after it had already been appended, so the leader of { $partition } has it at
     offsets { AND($offsets) }.
-why-overtaken = The record ended up at offset { $offset } of { $partition }, after { $later }, even though { producer-name }
+why-overtaken = The record ended up at offset { $offset } of { $partition }, after { $later }, even though { NODE($producer) }
     sent it first.
 why-in-place = The record appears exactly once in the leader's log of { $partition }, at offset { $offset }, and in the
     order it was sent.
-why-attempt-refused = An attempt by { producer-name } failed { $ago ->
+why-attempt-refused = An attempt by { NODE($producer) } failed { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
 }, when broker { $broker } responded with { error-explained }
 why-attempt-timed-out = An attempt timed out { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-} while waiting for broker { $broker } ({ $setting }), so { producer-name } couldn't tell whether the record had been
+} while waiting for broker { $broker } ({ $setting }), so { NODE($producer) } couldn't tell whether the record had been
     written.
 why-attempt-broker-down = Broker { $broker } went down before responding. { SUBJECT($producer) } lost the connection
     { $ago ->
@@ -869,14 +869,14 @@ why-attempt-broker-down = Broker { $broker } went down before responding. { SUBJ
 why-attempt-disconnected = The connection to broker { $broker } dropped { $ago ->
     [0] just now
    *[other] { DURATION($ago) } ago
-}, before the response arrived, so { producer-name } couldn't tell whether the record had been written.
-why-not-idempotent = Because { producer-name } isn't idempotent, the leader can't tell a retry from a new record. To prevent
+}, before the response arrived, so { NODE($producer) } couldn't tell whether the record had been written.
+why-not-idempotent = Because { NODE($producer) } isn't idempotent, the leader can't tell a retry from a new record. To prevent
     duplicates, set enable.idempotence=true, which requires acks=all.
-why-order-not-kept = Because { producer-name } isn't idempotent, the leader appends its batches in whatever order they
+why-order-not-kept = Because { NODE($producer) } isn't idempotent, the leader appends its batches in whatever order they
     arrive, and the producer has max.in.flight.requests.per.connection={ $max_in_flight }. To preserve the order, set
     enable.idempotence=true, which requires acks=all.
 why-idempotence-can-be-fatal = With idempotence enabled, librdkafka raises a fatal error if a leader has lost the last
-    records it acknowledged. The application has to handle that by replacing { producer-name } with a new producer.
+    records it acknowledged. The application has to handle that by replacing { NODE($producer) } with a new producer.
 why-sequence-not-checked = { SUBJECT($producer) } is idempotent, but the sequence number check didn't catch this batch.
     That can only happen if the producer epoch has changed, the leader has no state for the producer, or a rule has been
     switched off.

@@ -59,17 +59,17 @@ narration-resume-text = { COUNT($nodes) ->
     [1] Sus metadatos son de antes de la pausa. Mira cómo se entera de lo que cambió.
    *[other] Sus metadatos son de antes de la pausa. Mira cómo se enteran de lo que cambió.
 }
-# en: 4b07ec99
+# en: 521f2dfb
 narration-power-loss = Corte de luz en { NODE($nodes) }. Los registros no volcados se perdieron.
 # en: 2671a531
 narration-power-loss-text = Kafka casi no vuelca a disco por su cuenta: la durabilidad viene de las otras réplicas. { COUNT($nodes) ->
     [1] Mira dónde acaba su log cuando vuelva.
    *[other] Mira dónde acaban sus logs cuando vuelvan.
 }
-# en: 303489c5
+# en: 073a8794
 narration-lose-disk = { COUNT($nodes) ->
-    [1] { CAPITAL_NODE($nodes) } perdió su disco. No queda nada.
-   *[other] { CAPITAL_NODE($nodes) } perdieron sus discos. No queda nada.
+    [1] { SUBJECT($nodes) } perdió su disco. No queda nada.
+   *[other] { SUBJECT($nodes) } perdieron sus discos. No queda nada.
 }
 # en: edfc7392
 narration-lose-disk-text = { COUNT($nodes) ->
@@ -145,12 +145,12 @@ narration-lose = Elegiste perder el próximo mensaje { $link }.
 narration-reset = Reiniciaste las conexiones { $link }.
 # en: 605be8c0
 narration-reset-text = TCP solo pierde un mensaje junto con su conexión. Ambos lados se enteran y se reconectan.
-# en: c63a3831
-narration-add-producer = Añadiste { $node }, un productor con acks={ $acks }.
+# en: b3ab83ad
+narration-add-producer = Añadiste «{ $node }», un productor con acks={ $acks }.
 # en: ccaf392c
 narration-add-producer-text = Espera hasta { DURATION($linger) } a más registros antes de enviar un lote (linger.ms).
-# en: c00239e3
-narration-add-consumer = Añadiste { $node }, un consumidor.
+# en: 89502ba2
+narration-add-consumer = Añadiste «{ $node }», un consumidor.
 # en: 1c3839db
 narration-add-consumer-text = No lee nada hasta recibir una partición o suscribirse a un topic.
 # en: cf5c330b
@@ -172,20 +172,20 @@ narration-produce-unreplicated = { $topic } no tiene seguidores, así que el lí
     registro.
 # en: 2e0fdcba
 narration-rate = { $every ->
-    [none] La aplicación de { $node } no envía nada más por ahora.
-   *[other] La aplicación de { $node } envía ahora un registro cada { DURATION($every) }.
+    [none] La aplicación de { NODE($node) } no envía nada más por ahora.
+   *[other] La aplicación de { NODE($node) } envía ahora un registro cada { DURATION($every) }.
 }
 # en: fd6c3b8d
 narration-rate-text = { $every ->
     [none] Lo que le queda por enviar espera a otro ritmo.
    *[other] Mira si las réplicas siguen el ritmo.
 }
-# en: f2977961
-narration-consume = Pediste a { $node } que lea { $name }.
+# en: 39cf957c
+narration-consume = Pediste a { NODE($node) } que lea { $name }.
 # en: 99e236f0
 narration-consume-text = Solo recibe registros hasta el high watermark.
-# en: 04cf07b9
-narration-commit = Pediste a { $node } que guarde su offset.
+# en: 35e045e9
+narration-commit = Pediste a { NODE($node) } que guarde su offset.
 # en: b26387a6
 narration-commit-text = Podrá seguir desde ahí tras un reinicio. El offset de un grupo cuenta cuando __consumer_offsets lo ha replicado.
 # en: 63041fe5
@@ -313,10 +313,10 @@ narration-followed = { $name ->
     [none] sus particiones
    *[other] { $name }
 }
-# en: 8e3bef9c
+# en: 64d83dab
 narration-hold-replica = { $held ->
-    [true] { CAPITAL_NODE($node) } ya no copia { narration-followed }.
-   *[false] { CAPITAL_NODE($node) } puede volver a copiar { narration-followed }.
+    [true] { SUBJECT($node) } ya no copia { narration-followed }.
+   *[false] { SUBJECT($node) } puede volver a copiar { narration-followed }.
 }
 # en: 882aa432
 narration-hold-replica-text = { $held ->
@@ -350,10 +350,10 @@ narration-no-coordinator-text = { $stored_in ->
 }
 # en: 56e0ba54
 narration-silent-member = { $silence ->
-    [down] { $node } está caído, pero aún cuenta como miembro.
-    [paused] { $node } está en pausa, pero aún cuenta como miembro.
-    [not-polling] { $node } no hace poll, pero aún cuenta como miembro.
-   *[other] { $node } aún cuenta como miembro.
+    [down] { SUBJECT($node) } está caído, pero aún cuenta como miembro.
+    [paused] { SUBJECT($node) } está en pausa, pero aún cuenta como miembro.
+    [not-polling] { SUBJECT($node) } no hace poll, pero aún cuenta como miembro.
+   *[other] { SUBJECT($node) } aún cuenta como miembro.
 }
 # en: 4ce4a725
 narration-silent-member-text = { $silence ->
@@ -371,19 +371,19 @@ narration-rebalance-text = { $protocol ->
 }
 # en: 995336d6
 narration-no-member = { $joins ->
-    [true] { $node } pide unirse al grupo { $name }.
-   *[false] { $node } ya no está en el grupo { $name }.
+    [true] { SUBJECT($node) } pide unirse al grupo { $name }.
+   *[false] { SUBJECT($node) } ya no está en el grupo { $name }.
 }
 # en: 52b38f7a
 narration-no-member-text = El broker { $coordinator } coordina el grupo. Quien recibe una partición sigue desde su offset guardado.
 # en: e1d8a61d
-narration-spare-member = { $node } es miembro, sin nada que leer.
+narration-spare-member = { SUBJECT($node) } es miembro, sin nada que leer.
 # en: 6a59e0c6
 narration-spare-member-text = En un grupo, cada partición tiene un dueño. Un miembro libre toma el relevo cuando otro se va.
 # en: 994ee60d
 narration-member-reads = { $many ->
-    [true] { $node } lee { COUNT($owns) } particiones para el grupo { $name }.
-   *[false] { $node } lee { AND($owns) } para el grupo { $name }.
+    [true] { SUBJECT($node) } lee { COUNT($owns) } particiones para el grupo { $name }.
+   *[false] { SUBJECT($node) } lee { AND($owns) } para el grupo { $name }.
 }
 # en: 4a35bb02
 narration-member-reads-text = Su posición avanza al leer. El offset guardado la sigue con cada commit, y solo él sobrevive a una caída.
@@ -391,16 +391,16 @@ narration-member-reads-text = Su posición avanza al leer. El offset guardado la
 narration-readers-wait = los consumidores read_committed de { $held } esperan en su primer registro
 # en: a113e873
 narration-txn-stopped = { $down ->
-    [true] { $node } está caído.
-   *[false] { $node } está en pausa.
+    [true] { SUBJECT($node) } está caído.
+   *[false] { SUBJECT($node) } está en pausa.
 }
-# en: ee689a5c
+# en: 04223c18
 narration-txn-stopped-text = { $held ->
     [none] Ninguna transacción suya bloquea a un consumidor.
-   *[other] Su transacción sigue abierta hasta que venza o vuelva { $node }: { narration-readers-wait }.
+   *[other] Su transacción sigue abierta hasta que venza o vuelva { NODE($node) }: { narration-readers-wait }.
 }
 # en: ec649598
-narration-txn-exception = { $node } recibió { $exception }.
+narration-txn-exception = { SUBJECT($node) } recibió { $exception }.
 # en: e2300689
 narration-txn-exception-text = { $state ->
     [fatal-error] Solo un productor nuevo puede seguir.
@@ -410,20 +410,20 @@ narration-txn-exception-text = { $state ->
 # en: 073edc57
 narration-txn-repeat-text = { $method }() agotó su tiempo, y hay que volver a llamarlo antes que nada.
 # en: 48283f70
-narration-txn-init = { $node } pide un id de productor a su coordinador.
+narration-txn-init = { SUBJECT($node) } pide un id de productor a su coordinador.
 # en: 3362dbc7
 narration-txn-init-text = Eso aborta lo que dejó abierto un productor anterior con su transactional.id.
 # en: 315c78da
-narration-txn-open = { $node } tiene una transacción abierta.
+narration-txn-open = { SUBJECT($node) } tiene una transacción abierta.
 # en: 3f8cfcc0
 narration-txn-open-text = { $held ->
     [none] Envía registros y luego confírmalos o abórtalos juntos.
    *[other] Sus registros se copian como los demás, pero { narration-readers-wait }.
 }
-# en: 300bc4b1
+# en: a0e33e53
 narration-txn-superseded = { $timed_out ->
-    [true] El coordinador ha terminado la transacción de { $node }, que aún no lo sabe.
-   *[false] El coordinador tiene una época más nueva que { $node }, que aún no lo sabe.
+    [true] El coordinador ha terminado la transacción de { NODE($node) }, que aún no lo sabe.
+   *[false] El coordinador tiene una época más nueva que { NODE($node) }, que aún no lo sabe.
 }
 # en: b09886fd
 narration-txn-superseded-text = { $timed_out ->
@@ -431,11 +431,11 @@ narration-txn-superseded-text = { $timed_out ->
    *[false] Un tiempo agotado u otro productor con su transactional.id ha subido la época.
 } El productor ya no puede confirmar.
 # en: dcca0fc8
-narration-txn-failed = La transacción de { $node } falló.
+narration-txn-failed = La transacción de { NODE($node) } falló.
 # en: 893f00ac
 narration-txn-failed-text = No se puede confirmar.
 # en: c103f3a7
-narration-txn-ending = { $node } termina su transacción.
+narration-txn-ending = { SUBJECT($node) } termina su transacción.
 # en: 1b8dcdd0
 narration-txn-ending-text = El coordinador guarda primero la decisión. Luego hace escribir un marcador en cada partición.
 # en: a9b66f75
@@ -447,39 +447,39 @@ narration-txn-aborted = La transacción está abortada.
 # en: 9ffe4b29
 narration-txn-aborted-text = Sus registros quedan en el log. Los consumidores read_committed los omiten.
 # en: 84edc282
-narration-txn-ready = { $node } está listo.
+narration-txn-ready = { SUBJECT($node) } está listo.
 # en: 9505516b
 narration-txn-ready-text = Puede abrir una transacción.
 # en: 861353a6
 narration-no-majority = Los controladores no tienen mayoría.
 # en: f8b95148
 narration-no-majority-text = { $majority } de { $voters } deben poder comunicarse. Los brokers que lideran siguen sirviendo, pero ningún líder, ISR ni topic puede cambiar.
-# en: 0aca498e
-narration-controller-active = { CAPITAL_NODE($node) } está activo, en la época { $epoch }.
+# en: 4fe18516
+narration-controller-active = { SUBJECT($node) } está activo, en la época { $epoch }.
 # en: 0c0e09db
 narration-controller-active-text = { COUNT($nodes) ->
     [0] Los demás copian su log de metadatos si llegan a él.
     [1] Falta { NODE($nodes) }, y el quórum sigue.
    *[other] Faltan { NODE($nodes) }, y el quórum sigue.
 } Un cambio cuenta cuando lo tienen { $majority } de { $voters } votantes.
-# en: ee65290f
-narration-won = { CAPITAL_NODE($node) } ganó la época { $epoch }.
+# en: a7bf3899
+narration-won = { SUBJECT($node) } ganó la época { $epoch }.
 # en: 1a98e94f
 narration-won-text = Pasa a activo cuando una mayoría copia el registro que lo anuncia.
-# en: 6aaec888
-narration-candidate = { CAPITAL_NODE($node) } pide votos en la época { $epoch }.
+# en: a1c06c29
+narration-candidate = { SUBJECT($node) } pide votos en la época { $epoch }.
 # en: 93eb791b
 narration-candidate-text = Necesita { $majority }, contando el suyo. Nadie vota por un log más atrasado que el propio.
-# en: b19cae9f
-narration-prospective = { CAPITAL_NODE($node) } pregunta si los demás votarían por él.
+# en: d2675381
+narration-prospective = { SUBJECT($node) } pregunta si los demás votarían por él.
 # en: f4470bcf
 narration-prospective-text = Este prevoto aún no cambia nada. Un votante que aún tiene noticias de su líder lo rechaza.
 # en: 97ea6112
 narration-no-commit = Ningún controlador puede confirmar aún un cambio.
 # en: 12da67e0
 narration-no-commit-text = Los votantes que no saben de un líder eligen otro. Mientras, los brokers siguen sirviendo.
-# en: 1ed5524b
-narration-process-halted = { CAPITAL_NODE($node) } se ha parado en seco.
+# en: 289979c8
+narration-process-halted = { SUBJECT($node) } se ha parado en seco.
 # en: 11b253fd
 narration-process-halted-why = Terminó por sí mismo: { halt-cause }.
 # en: 703d81d0
@@ -488,7 +488,7 @@ narration-min-isr-not-per-broker = Defínelo para un topic, o para todo el clús
 narration-only-controller-down = El único controlador está caído.
 # en: d0aac6eb
 narration-only-controller-down-text = Los brokers que lideran siguen atendiendo, pero ningún líder, ISR ni topic puede cambiar.
-# en: 98a13c24
-narration-controller-active-again = { CAPITAL_NODE($node) } vuelve a estar activo.
+# en: 5766f8ca
+narration-controller-active-again = { SUBJECT($node) } vuelve a estar activo.
 # en: 42356909
 narration-only-controller-text = Es el único votante, así que confirma cada cambio por sí solo.

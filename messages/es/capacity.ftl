@@ -193,8 +193,8 @@ why-transfer = { $api ->
     [Fetch] Se está transfiriendo una respuesta Fetch desde { NODE($from) } hacia { NODE($to) }:
    *[other] Se está transfiriendo una petición { $api } desde { NODE($from) } hacia { NODE($to) }:
 } faltan { $left } de { $total }, lo que lleva { DURATION($ends_in) } a la velocidad actual de { $rate }.
-# en: bdb52c03
-why-transfer-of-backlog = Lleva el atraso de { AND($catching_up) }. { CAPITAL_NODE($to) } solo tiene un fetch a la vez con este líder, así que todas sus particiones lo esperan.
+# en: c8d7e467
+why-transfer-of-backlog = Lleva el atraso de { AND($catching_up) }. { SUBJECT($to) } solo tiene un fetch a la vez con este líder, así que todas sus particiones lo esperan.
 # en: 85b8d241
 why-shared-with = { COUNT($others) ->
     [0] Nada más usa ese recurso en este instante.
@@ -367,17 +367,17 @@ narration-retention-deleted = { $by_size ->
 }
 # en: fc32f98f
 narration-follower-restarted = La retención adelantó al broker { $broker }: vació su log de { $partition } y volvió a empezar por el inicio del log del líder.
-# en: df2d83ba
-narration-change-halted = { CAPITAL_NODE($node) } se paró en seco: { halt-cause }.
-# en: e8948a15
-narration-change-recovery-began = { CAPITAL_NODE($node) } empezó a recuperar sus logs: no se había apagado limpiamente.
-# en: 52829c83
-narration-change-recovery-ended = { CAPITAL_NODE($node) } terminó de recuperar sus logs.
-# en: 3a4d26e5
+# en: 48491a8f
+narration-change-halted = { SUBJECT($node) } se paró en seco: { halt-cause }.
+# en: e8c1402c
+narration-change-recovery-began = { SUBJECT($node) } empezó a recuperar sus logs: no se había apagado limpiamente.
+# en: fc108640
+narration-change-recovery-ended = { SUBJECT($node) } terminó de recuperar sus logs.
+# en: a95a38c1
 narration-change-retention = { $why ->
-    [size] { CAPITAL_NODE($node) } borró los segmentos más antiguos de { $partitions }: el log superaba retention.bytes.
-    [time] { CAPITAL_NODE($node) } borró los segmentos más antiguos de { $partitions }: eran más antiguos que retention.ms.
-   *[other] { CAPITAL_NODE($node) } borró los segmentos más antiguos de { $partitions }.
+    [size] { SUBJECT($node) } borró los segmentos más antiguos de { $partitions }: el log superaba retention.bytes.
+    [time] { SUBJECT($node) } borró los segmentos más antiguos de { $partitions }: eran más antiguos que retention.ms.
+   *[other] { SUBJECT($node) } borró los segmentos más antiguos de { $partitions }.
 }
-# en: bb0ca75b
-narration-change-follower-restarted = { CAPITAL_NODE($node) } vació su log de { $partitions }: el líder había borrado los registros que necesitaba a continuación.
+# en: 091a37b4
+narration-change-follower-restarted = { SUBJECT($node) } vació su log de { $partitions }: el líder había borrado los registros que necesitaba a continuación.

@@ -37,13 +37,13 @@ broker-list = { COUNT($brokers) ->
 sentences = { JOIN($all, separator: " ") }
 # en: 43c3b3b7
 not-known = se desconoce
-# en: 71186848
+# en: 5c71ddcc
 rebalance-cause = { $cause ->
-    [joined] { $member } se unió
-    [rejoined] { $member } pidió otra asignación
-    [left] { $member } se fue
-    [session-expired] { $member } no envió latidos en toda una sesión y fue expulsado
-    [too-slow] { $member } no hizo su parte dentro de max.poll.interval.ms y fue expulsado
+    [joined] { NODE($member) } se unió
+    [rejoined] { NODE($member) } pidió otra asignación
+    [left] { NODE($member) } se fue
+    [session-expired] { NODE($member) } no envió latidos en toda una sesión y fue expulsado
+    [too-slow] { NODE($member) } no hizo su parte dentro de max.poll.interval.ms y fue expulsado
     [topics-changed] cambiaron las particiones de sus topics
     [write-failed] su asignación no se replicó en __consumer_offsets
    *[other] { $cause }
@@ -60,20 +60,4 @@ halt-cause = { $why ->
     [committed-records-missing] al líder del quórum le faltan metadatos que él sabe confirmados
     [registration-timed-out] no pudo registrarse en un controlador dentro de initial.broker.registration.timeout.ms
    *[other] { $why }
-}
-# en: 64ae8248
-producer-name = { $producer ->
-    [producer] este productor
-   *[other] «{ $producer }»
-}
-# en: 60c4c010
-consumer-name = { $consumer ->
-    [consumer] este consumidor
-   *[other] «{ $consumer }»
-}
-# en: 9736d501
-client-name = { $node ->
-    [producer] este productor
-    [consumer] este consumidor
-   *[other] «{ $node }»
 }

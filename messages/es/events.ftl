@@ -1,8 +1,8 @@
 # en: fc1729f7
 event-tool-run = Un operador ejecutó { $program }.
-# en: 314cd2be
-event-actors = { CAPITAL_NODE($nodes) }
-# en: 6d367289
+# en: 33ba1bf6
+event-actors = { SUBJECT($nodes) }
+# en: ac379ab7
 event-acted = { $command ->
     [finish] Empezó la prueba.
     [crash] { event-actors } { COUNT($nodes) ->
@@ -70,26 +70,26 @@ event-acted = { $command ->
     }
     [lose] El próximo mensaje { $link } se perderá.
     [reset] Se reiniciaron las conexiones { $link }.
-    [producer] Se añadió el productor { NODE($nodes) }.
-    [console-producer] Se añadió el productor de consola { NODE($nodes) }.
-    [consumer] Se añadió el consumidor { NODE($nodes) }.
+    [producer] Se añadió el productor «{ $nodes }».
+    [console-producer] Se añadió el productor de consola «{ $nodes }».
+    [consumer] Se añadió el consumidor «{ $nodes }».
     [rate] { $value ->
-        [none] { $nodes } pausó sus envíos.
-       *[other] { $nodes } envía ahora un registro cada { DURATION($value) }.
+        [none] { SUBJECT($nodes) } pausó sus envíos.
+       *[other] { SUBJECT($nodes) } envía ahora un registro cada { DURATION($value) }.
     }
-    [consume] A { $nodes } se le asignó { $name }.
-    [commit] Se pidió a { $nodes } un commit de su offset.
-    [subscribe] { $nodes } se suscribió a { AND($name) }.
-    [unsubscribe] { $nodes } canceló su suscripción.
-    [stop-polling] { $nodes } dejó de llamar a poll().
-    [resume-polling] { $nodes } vuelve a llamar a poll().
+    [consume] A { NODE($nodes) } se le asignó { $name }.
+    [commit] Se pidió a { NODE($nodes) } un commit de su offset.
+    [subscribe] { SUBJECT($nodes) } se suscribió a { AND($name) }.
+    [unsubscribe] { SUBJECT($nodes) } canceló su suscripción.
+    [stop-polling] { SUBJECT($nodes) } dejó de llamar a poll().
+    [resume-polling] { SUBJECT($nodes) } vuelve a llamar a poll().
     [request] Se envió una sola petición sobre { $name } para { NODE($nodes) }.
-    [transaction-init] { $nodes } llamó a initTransactions().
-    [transaction-begin] { $nodes } llamó a beginTransaction().
-    [transaction-commit] { $nodes } llamó a commitTransaction().
-    [transaction-abort] { $nodes } llamó a abortTransaction().
-    [transaction-offsets] { $nodes } llamó a sendOffsetsToTransaction().
-    [transaction-copy] { $nodes } empezó a copiar los registros de un consumidor en una transacción.
+    [transaction-init] { SUBJECT($nodes) } llamó a initTransactions().
+    [transaction-begin] { SUBJECT($nodes) } llamó a beginTransaction().
+    [transaction-commit] { SUBJECT($nodes) } llamó a commitTransaction().
+    [transaction-abort] { SUBJECT($nodes) } llamó a abortTransaction().
+    [transaction-offsets] { SUBJECT($nodes) } llamó a sendOffsetsToTransaction().
+    [transaction-copy] { SUBJECT($nodes) } empezó a copiar los registros de un consumidor en una transacción.
     [kafka-transactions-abort] Un operador pidió abortar una transacción colgada.
     [kafka-transactions-force-terminate] Un operador pidió terminar una transacción.
     [groups-reset-offsets] Un operador pidió restablecer los offsets del grupo { $name }.
@@ -125,23 +125,23 @@ event-election-asked = { $value ->
     [true] Un operador pidió una elección no limpia.
    *[false] Un operador pidió una elección del líder preferido.
 }
-# en: b14cd808
+# en: 12093665
 event-given = { COUNT($keys) ->
-    [0] { $producer } recibió { n-records } para { $topic }.
-    [1] { $producer } recibió { n-records } para { $topic }, clave { $keys }.
-   *[other] { $producer } recibió { n-records } para { $topic }, claves { AND($keys) }.
+    [0] { SUBJECT($producer) } recibió { n-records } para { $topic }.
+    [1] { SUBJECT($producer) } recibió { n-records } para { $topic }, clave { $keys }.
+   *[other] { SUBJECT($producer) } recibió { n-records } para { $topic }, claves { AND($keys) }.
 }
-# en: c56ebcc5
-event-given-at-rate = { $producer } recibe { n-records } para { $topic }, { $rate } por segundo.
-# en: 0cbe511c
-event-given-endlessly = { $producer } recibe desde ahora registros para { $topic }, { $rate } por segundo.
-# en: 9c99184b
-event-produce-sent = { $producer } envió { $what } al broker { $to } con acks={ $acks }.
+# en: 45a48b30
+event-given-at-rate = { SUBJECT($producer) } recibe { n-records } para { $topic }, { $rate } por segundo.
+# en: 0795b96f
+event-given-endlessly = { SUBJECT($producer) } recibe desde ahora registros para { $topic }, { $rate } por segundo.
+# en: 718e0002
+event-produce-sent = { SUBJECT($producer) } envió { $what } al broker { $to } con acks={ $acks }.
 # en: de55cf9e
 event-appended = El broker { $broker } añadió { $what }. LEO { $base_offset } → { $log_end_offset }; el high watermark sigue en { $high_watermark }.
-# en: 0ea5053f
+# en: e1e7d0c2
 event-acknowledged = { $acks ->
-    [0] { $producer } da por { $records ->
+    [0] { SUBJECT($producer) } da por { $records ->
         [1] enviado
        *[other] enviados
     } { $what }. Con acks=0 ningún broker responde.
@@ -154,29 +154,29 @@ event-acknowledged = { $acks ->
        *[other] los
     } tienen (acks=all).
 }
-# en: 6c1761dc
+# en: 513f5082
 event-acknowledged-after = { $base_offset ->
-    [none] { $producer } recibió el ack para { $what }, { DURATION($after) } después del envío
-   *[other] { $producer } recibió el ack ({ OFFSETS($base_offset, $records) }) para { $what }, { DURATION($after) } después del envío
+    [none] { SUBJECT($producer) } recibió el ack para { $what }, { DURATION($after) } después del envío
+   *[other] { SUBJECT($producer) } recibió el ack ({ OFFSETS($base_offset, $records) }) para { $what }, { DURATION($after) } después del envío
 }
-# en: 17f7d456
+# en: b853d4b0
 event-send-failed = { $ever_sent ->
-    [true] { $producer } abandonó { $what }. { error-explained } Salvo que todos los intentos se rechazaran antes de escribir, el lote aún puede estar guardado.
-   *[false] { $producer } abandonó { $what }. { error-explained } El lote nunca salió del cliente.
+    [true] { SUBJECT($producer) } abandonó { $what }. { error-explained } Salvo que todos los intentos se rechazaran antes de escribir, el lote aún puede estar guardado.
+   *[false] { SUBJECT($producer) } abandonó { $what }. { error-explained } El lote nunca salió del cliente.
 }
 # en: 969348de
 event-duplicate-recognised = El broker { $broker } ya tenía el número de secuencia { $sequence } de este productor: { n-records }, en el offset { $base_offset }. No escribió nada, y responde como la primera vez.
-# en: dc3cd08e
+# en: 2b600666
 event-producer-epoch-bumped = { $epoch ->
-    [none] { $producer } agotó sus épocas y pide otro id de productor.
-   *[other] { $producer } subió su época a { $epoch }. Sus números de secuencia vuelven a 0.
+    [none] { SUBJECT($producer) } agotó sus épocas y pide otro id de productor.
+   *[other] { SUBJECT($producer) } subió su época a { $epoch }. Sus números de secuencia vuelven a 0.
 }
 # en: c2b04566
 event-refused = El broker { $broker } rechazó un { $api } que envió { NODE($from) }. { error-explained }
-# en: 28c9a355
+# en: 06d87e88
 event-answered = { $error ->
-    [none] { CAPITAL_NODE($from) } respondió al { $api } de { $client }.
-   *[other] { CAPITAL_NODE($from) } respondió con un error al { $api } de { $client }. { error-explained }
+    [none] { SUBJECT($from) } respondió al { $api } de { NODE($client) }.
+   *[other] { SUBJECT($from) } respondió con un error al { $api } de { NODE($client) }. { error-explained }
 }
 # en: ff800400
 event-copied = El broker { $broker } copió { $what } del broker { $leader }. El broker { $leader } aún no lo sabe.
@@ -282,16 +282,16 @@ event-broker-unfenced = El controlador readmitió al broker { $broker }. Puede v
 event-broker-unregistered = El controlador dio de baja al broker { $broker }. Ya no puede liderar ni entrar en un ISR, y sigue en las asignaciones hasta que se reasignen sus réplicas.
 # en: 457f9e1b
 event-controlled-shutdown-began = El broker { $broker } pidió apagarse. El controlador mueve antes sus liderazgos.
-# en: 6afd2fca
-event-process-started = { CAPITAL_NODE($node) } arrancó.
-# en: 01be08e7
-event-process-crashed = { CAPITAL_NODE($node) } cayó. Nadie más lo sabe aún.
-# en: 75be6ba5
-event-process-stopped = { CAPITAL_NODE($node) } se detuvo.
-# en: 6c9abb88
-event-process-paused = { CAPITAL_NODE($node) } se pausó, como en una recolección de basura larga. Conserva su estado y no atiende mensajes.
-# en: 51606f66
-event-process-resumed = { CAPITAL_NODE($node) } se reanudó. Lee lo que espera en sus sockets antes de que salten sus temporizadores vencidos.
+# en: 43b7e152
+event-process-started = { SUBJECT($node) } arrancó.
+# en: a7d09988
+event-process-crashed = { SUBJECT($node) } cayó. Nadie más lo sabe aún.
+# en: bb3208b4
+event-process-stopped = { SUBJECT($node) } se detuvo.
+# en: 3c4be4d2
+event-process-paused = { SUBJECT($node) } se pausó, como en una recolección de basura larga. Conserva su estado y no atiende mensajes.
+# en: 99856438
+event-process-resumed = { SUBJECT($node) } se reanudó. Lee lo que espera en sus sockets antes de que salten sus temporizadores vencidos.
 # en: 6ea14b88
 event-link-cut = Se cortó la conexión desde { NODE($from) } hacia { NODE($to) }. Los mensajes esperan hasta que se repare o se cierre.
 # en: cffcf8f4
@@ -302,50 +302,50 @@ event-link-held = Los mensajes desde { NODE($from) } hacia { NODE($to) } quedan 
 event-link-slowed = Los mensajes desde { NODE($from) } hacia { NODE($to) } tardan ahora { DURATION($latency) } más.
 # en: 299cb431
 event-finding = Se violó el invariante { $invariant }: { $text }
-# en: 3009e6d2
-event-consumer-read = { $consumer } leyó { $what }. Su posición: { $from } → { $position }.
-# en: b1788b6c
-event-consumer-saved = { $consumer } guardó el offset { $offset }. Tras un reinicio seguirá desde ahí.
-# en: d1c0a41f
-event-position-truncated = { $consumer } retrocedió: posición { $from } → { $to }. El nuevo líder no tiene los registros que había leído ahí.
-# en: 4c6e8db5
-event-position-reset = { $consumer } saltó: posición { $from } → { $to }. El log del líder no tiene su posición, así que decidió auto.offset.reset.
+# en: c6cdd96e
+event-consumer-read = { SUBJECT($consumer) } leyó { $what }. Su posición: { $from } → { $position }.
+# en: e48b1685
+event-consumer-saved = { SUBJECT($consumer) } guardó el offset { $offset }. Tras un reinicio seguirá desde ahí.
+# en: 8b0d3623
+event-position-truncated = { SUBJECT($consumer) } retrocedió: posición { $from } → { $to }. El nuevo líder no tiene los registros que había leído ahí.
+# en: 24fbcca2
+event-position-reset = { SUBJECT($consumer) } saltó: posición { $from } → { $to }. El log del líder no tiene su posición, así que decidió auto.offset.reset.
 # en: e7918ef9
 event-group-loaded = El broker { $broker } pasó a ser el coordinador del grupo { $group }. Leyó de su log los offsets y { n-members }.
 # en: ec008113
 event-group-rebalances = El grupo { $group } debe rebalancearse: { rebalance-cause }.
 # en: 55f68465
 event-group-state-changed = El grupo { $group } pasó a { $state }, en la época { $epoch }.
-# en: 2a25d9b9
+# en: 111d35b8
 event-assignment-changed = { $change ->
-    [lost] { $consumer } perdió { $revoked }: ya no es miembro.
-    [revoked] { $consumer } cedió { $revoked }.
-    [gained] { $consumer } recibió { $gained }.
-   *[both] { $consumer } cedió { $revoked } y recibió { $gained }.
+    [lost] { SUBJECT($consumer) } perdió { $revoked }: ya no es miembro.
+    [revoked] { SUBJECT($consumer) } cedió { $revoked }.
+    [gained] { SUBJECT($consumer) } recibió { $gained }.
+   *[both] { SUBJECT($consumer) } cedió { $revoked } y recibió { $gained }.
 }
-# en: 2ef78334
+# en: 853e0a53
 event-member-starts = { $offset ->
-    [-1] { $consumer } no halló un offset confirmado de { $partition }, así que auto.offset.reset decide dónde empieza.
-   *[other] { $consumer } empezó { $partition } en el offset confirmado de su grupo, { $offset }.
+    [-1] { SUBJECT($consumer) } no halló un offset confirmado de { $partition }, así que auto.offset.reset decide dónde empieza.
+   *[other] { SUBJECT($consumer) } empezó { $partition } en el offset confirmado de su grupo, { $offset }.
 }
 # en: 76ad7d12
 event-offset-committed = El grupo { $group } confirmó el offset { $offset } de { $partition }. Quien reciba luego la partición empezará ahí.
-# en: c8d8dbf8
-event-commit-failed = Un commit de { $consumer } falló con { $exception }. { error-explained }
-# en: 9f02007d
-event-poll-interval-exceeded = { $consumer } salió del grupo { $group }: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
-# en: c7c3de7b
-event-poll-failed = poll() de { $consumer } lanzó { $exception }.
-# en: 4c216e3f
+# en: 34ffa1be
+event-commit-failed = Un commit de { NODE($consumer) } falló con { $exception }. { error-explained }
+# en: 707695be
+event-poll-interval-exceeded = { SUBJECT($consumer) } salió del grupo { $group }: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
+# en: 0d7fe8af
+event-poll-failed = poll() de { NODE($consumer) } lanzó { $exception }.
+# en: 6e955f4e
 event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
         [none] { event-txn-call-threw }
-       *[other] { $producer }: { $method }() lanzó { $exception }. { error-explained }
+       *[other] { SUBJECT($producer) }: { $method }() lanzó { $exception }. { error-explained }
     }
 }
-# en: 44595f26
-event-txn-call-returned = { $producer }: { $method }() terminó.{ $method ->
+# en: 56b220d2
+event-txn-call-returned = { SUBJECT($producer) }: { $method }() terminó.{ $method ->
     [initTransactions] { " " }Tiene su época, y los productores anteriores con su transactional.id quedan excluidos.
     [beginTransaction] { " " }Ningún broker lo sabe aún.
     [sendOffsetsToTransaction] { " " }Los offsets solo cuentan para el grupo si la transacción se confirma.
@@ -353,8 +353,8 @@ event-txn-call-returned = { $producer }: { $method }() terminó.{ $method ->
     [abortTransaction] { " " }Lo que escribió queda en los logs, y read_committed lo omite.
    *[other] { "" }
 }
-# en: 2335f569
-event-txn-call-threw = { $producer }: { $method }() lanzó { $exception }.{ $exception ->
+# en: f095d02c
+event-txn-call-threw = { SUBJECT($producer) }: { $method }() lanzó { $exception }.{ $exception ->
     [TimeoutException] { " " }Pasó max.block.ms. La petición continúa y aún puede funcionar.
     [IllegalStateException] { " " }La llamada no se permite en el estado actual del productor.
    *[other] { "" }
@@ -384,55 +384,55 @@ event-txn-marker-written = { $committed ->
 event-txn-markers-resumed = El broker { $broker }, el nuevo coordinador, encontró { $id } como { $state } en su log y envía los marcadores.
 # en: 7944d45b
 event-txn-not-verified = El broker { $broker } no pudo verificar que { $partition } está en la transacción de { $id }. { error-explained }
-# en: 226b3481
+# en: 776ecc7c
 event-quorum-role-changed = { $role ->
-    [prospective] { CAPITAL_NODE($controller) } no supo de ningún líder y pidió prevotos. Su época sigue en { $epoch }.
-    [candidate] { CAPITAL_NODE($controller) } se presentó en la época { $epoch } y votó por sí mismo.
-    [leader] { CAPITAL_NODE($controller) } ganó la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
-    [resigned] { CAPITAL_NODE($controller) } renunció al liderazgo de la época { $epoch }.
-    [unattached] { CAPITAL_NODE($controller) } pasó a la época { $epoch }, en la que no conoce líder.
-    [observer] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }, sin voto.
-   *[follower] { CAPITAL_NODE($controller) } pasó a seguir al líder de la época { $epoch }.
+    [prospective] { SUBJECT($controller) } no supo de ningún líder y pidió prevotos. Su época sigue en { $epoch }.
+    [candidate] { SUBJECT($controller) } se presentó en la época { $epoch } y votó por sí mismo.
+    [leader] { SUBJECT($controller) } ganó la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
+    [resigned] { SUBJECT($controller) } renunció al liderazgo de la época { $epoch }.
+    [unattached] { SUBJECT($controller) } pasó a la época { $epoch }, en la que no conoce líder.
+    [observer] { SUBJECT($controller) } pasó a seguir al líder de la época { $epoch }, sin voto.
+   *[follower] { SUBJECT($controller) } pasó a seguir al líder de la época { $epoch }.
 }
-# en: f1e479b6
+# en: e4485c10
 event-vote-answered = { $verdict ->
-    [granted] { CAPITAL_NODE($voter) } concedió { event-vote } que pidió { NODE($candidate) }.
-    [has-leader] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: aún tiene líder.
-    [already-voted] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: ya votó en esta época.
-    [log-behind] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más actualizado.
-   *[other] { CAPITAL_NODE($voter) } negó { event-vote } que pidió { NODE($candidate) }.
+    [granted] { SUBJECT($voter) } concedió { event-vote } que pidió { NODE($candidate) }.
+    [has-leader] { SUBJECT($voter) } negó { event-vote } que pidió { NODE($candidate) }: aún tiene líder.
+    [already-voted] { SUBJECT($voter) } negó { event-vote } que pidió { NODE($candidate) }: ya votó en esta época.
+    [log-behind] { SUBJECT($voter) } negó { event-vote } que pidió { NODE($candidate) }: su propio log está más actualizado.
+   *[other] { SUBJECT($voter) } negó { event-vote } que pidió { NODE($candidate) }.
 }
 # en: 1b465e49
 event-vote = { $pre_vote ->
     [true] el prevoto
    *[false] el voto para la época { $epoch }
 }
-# en: a3bbe805
-event-controller-activated = { CAPITAL_NODE($controller) } pasó a ser el controlador activo en la época { $epoch }. Cada broker no excluido recibió una sesión nueva.
-# en: 08572066
+# en: 361f7088
+event-controller-activated = { SUBJECT($controller) } pasó a ser el controlador activo en la época { $epoch }. Cada broker no excluido recibió una sesión nueva.
+# en: 4a75f189
 event-metadata-appended = { $as_leader ->
-    [true] { CAPITAL_NODE($controller) } escribió { $count ->
+    [true] { SUBJECT($controller) } escribió { $count ->
         [1] el
        *[other] los
     } { OFFSETS($from, $count) } del log de metadatos.
-   *[false] { CAPITAL_NODE($controller) } copió { $count ->
+   *[false] { SUBJECT($controller) } copió { $count ->
         [1] el
        *[other] los
     } { OFFSETS($from, $count) } del log de metadatos.
 }
-# en: 34cd8486
-event-metadata-committed = { CAPITAL_NODE($controller) } confirmó el log de metadatos por debajo del offset { $to }.
-# en: 718d22a4
-event-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos: { $from } → { $to }. El líder no tiene esos registros.
-# en: 7e0f7027
+# en: ad524004
+event-metadata-committed = { SUBJECT($controller) } confirmó el log de metadatos por debajo del offset { $to }.
+# en: e774e1a6
+event-metadata-truncated = { SUBJECT($node) } truncó su log de metadatos: { $from } → { $to }. El líder no tiene esos registros.
+# en: eb8e143c
 event-voters-changed = { $added ->
-    [true] { CAPITAL_NODE($controller) } escribió un conjunto de votantes con { NODE($voter) }.
-   *[false] { CAPITAL_NODE($controller) } escribió un conjunto de votantes sin { NODE($voter) }.
+    [true] { SUBJECT($controller) } escribió un conjunto de votantes con { NODE($voter) }.
+   *[false] { SUBJECT($controller) } escribió un conjunto de votantes sin { NODE($voter) }.
 } Cuenta enseguida, antes de confirmarse.
 # en: 8dc5f28e
 event-controller-found = El broker { $broker } supo que { NODE($controller) } lidera el quórum.
-# en: ff8a5b25
-event-not-controller = { CAPITAL_NODE($asker) } recibió NOT_CONTROLLER desde { NODE($controller) }. Volverá a preguntar.
+# en: 1676dfcf
+event-not-controller = { SUBJECT($asker) } recibió NOT_CONTROLLER desde { NODE($controller) }. Volverá a preguntar.
 # en: ad2b97c3
 event-raft-halted = { why-process-halted }
 # en: b0241bbc

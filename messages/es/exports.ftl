@@ -15,6 +15,8 @@ export-partitions = { $partitions ->
 }
 # en: 8d0c72ff
 export-error = { $error }
+# en: e928ba2c
+export-client = { $name }
 # en: 16b00b8f
 export-api = { $is_of_metadata ->
     [true] Fetch del log de metadatos
@@ -71,17 +73,17 @@ figure-cluster = { $partitions ->
 figure-later = Un rato después.
 # en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }El líder se ha caído y aún no hay otro.
-# en: 80694656
+# en: f89111a7
 figure-crashed-several = { narration-for-partition }Caída: { NODE($nodes) }. Aún no hay otro líder.
-# en: 36d82649
+# en: bbacb49c
 figure-crash = Caída: { NODE($nodes) }.
-# en: eeff0e49
+# en: 9ac36290
 figure-stop = Apagado controlado: { NODE($nodes) }.
-# en: 78532552
+# en: 593b2818
 figure-started = Arranque: { NODE($nodes) }.
-# en: 56551d03
+# en: c360261d
 figure-pause = En pausa: { NODE($nodes) }.
-# en: 85d1b96f
+# en: e1bacc93
 figure-resume = Fin de la pausa: { NODE($nodes) }.
 # en: 296d88fb
 figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
@@ -89,5 +91,5 @@ figure-isolate = Sin conexión con el resto: { NODE($nodes) }.
 figure-cut = La red está cortada { $link }.
 # en: 3edfd0af
 figure-heal = La red vuelve a funcionar { $link }.
-# en: 257c7c79
-figure-add-broker = { CAPITAL_NODE($node) } se une al clúster.
+# en: 95a78fac
+figure-add-broker = { SUBJECT($node) } se une al clúster.

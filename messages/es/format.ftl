@@ -22,6 +22,12 @@ format-brokers = los brokers { $ids }
 format-controller = el controlador { $id }
 # en: f5e7761b
 format-controllers = los controladores { $ids }
+# en: 1eaee93f
+format-client = { $name ->
+    [producer] este productor
+    [consumer] este consumidor
+   *[other] «{ $name }»
+}
 # en: 2acc0676
 format-clients = { $names ->
     [producer] El productor

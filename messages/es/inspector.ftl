@@ -13,8 +13,8 @@ value-in = en { DURATION($micros) }
 value-nothing = nada
 # en: d89d8bdf
 means-simulated-time = Tiempo simulado.
-# en: fac1135d
-inspect-process = { CAPITAL_NODE($node) }
+# en: 96afc0ca
+inspect-process = { SUBJECT($node) }
 # en: a152aa46
 inspect-leads-nothing = El broker { $broker } no lidera nada.
 # en: d193c567
@@ -133,22 +133,22 @@ inspect-metadata-changes = Últimos cambios en su log de metadatos
 label-offsets = { OFFSETS($offset, $records) }
 # en: 6d0b7723
 value-epoch = época { $epoch }
-# en: 0bd9b896
-means-change-elected = { CAPITAL_NODE($subject) } lidera el quórum.
+# en: d4b80c44
+means-change-elected = { SUBJECT($subject) } lidera el quórum.
 # en: a9958126
 means-change-voters = Los votantes son { $subject }.
-# en: b4846333
-means-change-registered = { CAPITAL_NODE($subject) } se registra.
-# en: 564d9659
-means-change-unregistered = { CAPITAL_NODE($subject) } se da de baja.
+# en: 36630e30
+means-change-registered = { SUBJECT($subject) } se registra.
+# en: bc6aa8bd
+means-change-unregistered = { SUBJECT($subject) } se da de baja.
 # en: ecfa46d4
-means-change-disks = { CAPITAL_NODE($subject) } tiene un directorio de logs que ha fallado.
-# en: 952418ac
-means-change-fenced = { CAPITAL_NODE($subject) } queda excluido.
-# en: 9c9baa19
-means-change-unfenced = { CAPITAL_NODE($subject) } queda readmitido.
-# en: ff9ccd91
-means-change-stopping = { CAPITAL_NODE($subject) } está en apagado controlado.
+means-change-disks = { SUBJECT($subject) } tiene un directorio de logs que ha fallado.
+# en: 04052de0
+means-change-fenced = { SUBJECT($subject) } queda excluido.
+# en: 310afb17
+means-change-unfenced = { SUBJECT($subject) } queda readmitido.
+# en: 5e296f95
+means-change-stopping = { SUBJECT($subject) } está en apagado controlado.
 # en: e6ba650c
 means-change-topic = Se crea el topic { $subject }.
 # en: 0f84d589
@@ -161,8 +161,8 @@ means-change-isr = El ISR de una partición es { $subject }.
 means-change-replicas = Se asignan las réplicas de { $subject }.
 # en: 474f1fd9
 means-change-config = Cambia un ajuste.
-# en: 7c514022
-means-change-producer-ids = { CAPITAL_NODE($subject) } recibe un bloque de ids de productor.
+# en: 2ebc3710
+means-change-producer-ids = { SUBJECT($subject) } recibe un bloque de ids de productor.
 # en: 99505ba7
 inspect-partition = { $leader ->
     [none] No tiene líder, así que está offline. No admite escrituras ni lecturas.
@@ -328,8 +328,8 @@ means-required-offset = El high watermark debe alcanzarlo.
 means-awaited-offset = Espera un registro en este offset.
 # en: 265ecab2
 inspect-connections-title = Conexiones con { NODE($from) }
-# en: 985064b7
-inspect-connection-title = { $from } y { NODE($to) }
+# en: e0d772df
+inspect-connection-title = { SUBJECT($from) } y { NODE($to) }
 # en: 1ee09147
 inspect-connection = { $faults ->
     [0] Los mensajes pasan con normalidad.

@@ -134,8 +134,8 @@ history-at = { $before_begin ->
     [true] antes de empezar la historia
    *[false] a los { CLOCK($time) } s
 }
-# en: 0a600c99
-history-sent = { $producer } lo envió { $at }, con acks={ $acks }.
+# en: 1d60d615
+history-sent = { SUBJECT($producer) } lo envió { $at }, con acks={ $acks }.
 # en: 6949a3ac
 history-sent-repeatedly = { history-sent } Hicieron falta { $attempts } intentos.
 # en: c17cc29b

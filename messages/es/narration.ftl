@@ -233,13 +233,13 @@ narration-duplicated = { $records ->
    *[other] { narration-lost-count } registros de { $partition } están duplicados.
 }
 # en: fb2577e6
-narration-duplicated-why = { $producer } no recibió el ack y reintentó. No es idempotente, así que el líder no distingue
+narration-duplicated-why = { SUBJECT($producer) } no recibió el ack y reintentó. No es idempotente, así que el líder no distingue
     un reintento de un registro nuevo.
-# en: 2667a7bf
+# en: 57eb9a16
 narration-overtaken = El orden en { $partition } ha cambiado: el registro { $name } está detrás de { $later }, que se
     envió después.
 # en: 376eaca0
-narration-overtaken-why = Se escribió antes un lote posterior. { $producer } no es idempotente, así que el líder no
+narration-overtaken-why = Se escribió antes un lote posterior. { SUBJECT($producer) } no es idempotente, así que el líder no
     comprueba el orden.
 # en: 467bba22
 narration-refused = { narration-of-partition }Rechazado: hay muy pocas copias sincronizadas.
@@ -288,12 +288,12 @@ narration-never-finds-out = { $acks ->
     [0] Con acks=0, el productor nunca se entera.
    *[other] El productor informó de éxito (acks={ $acks }), y nunca se entera.
 }
-# en: c2bfad9a
-narration-sends-failed = Han fallado envíos de { producer-name } con { $error }.
+# en: 9f17882d
+narration-sends-failed = Han fallado envíos de { NODE($producer) } con { $error }.
 # en: 1546df62
-narration-received-again = { $consumer } ha recibido de nuevo registros de { $partition }.
+narration-received-again = { SUBJECT($consumer) } ha recibido de nuevo registros de { $partition }.
 # en: 2dc49fde
-narration-skipped = { $consumer } se ha saltado registros de { $partition }.
+narration-skipped = { SUBJECT($consumer) } se ha saltado registros de { $partition }.
 # en: 1f3b9a73
 narration-partitions = { $more ->
     [0] { AND($names) }
@@ -335,21 +335,21 @@ narration-change-elected = { $why ->
     [none] { narration-was-elected }.
    *[other] { narration-was-elected }. El broker { $other } tuvo que ceder: { narration-departure }.
 }
-# en: c3a73abf
-narration-was-elected = { CAPITAL_NODE($node) } fue elegido líder de { $partitions }
-# en: 9abbb286
-narration-change-controller = { CAPITAL_NODE($node) } pasó a ser el controlador activo: lo eligió la mayoría de los votantes.
-# en: ba79af4e
+# en: f9d2fce8
+narration-was-elected = { SUBJECT($node) } fue elegido líder de { $partitions }
+# en: 740c17cd
+narration-change-controller = { SUBJECT($node) } pasó a ser el controlador activo: lo eligió la mayoría de los votantes.
+# en: 11f17428
 narration-change-truncated = { $why ->
-    [truncation] { CAPITAL_NODE($node) } truncó { $partitions } ({ OFFSETS($first, $count) }), para coincidir con el log del líder.
-    [power-loss] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }) con el corte de luz: no estaba volcada a disco.
-    [disk-loss] { CAPITAL_NODE($node) } perdió con su disco lo que tenía de { $partitions } ({ OFFSETS($first, $count) }).
-   *[other] { CAPITAL_NODE($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }).
+    [truncation] { SUBJECT($node) } truncó { $partitions } ({ OFFSETS($first, $count) }), para coincidir con el log del líder.
+    [power-loss] { SUBJECT($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }) con el corte de luz: no estaba volcada a disco.
+    [disk-loss] { SUBJECT($node) } perdió con su disco lo que tenía de { $partitions } ({ OFFSETS($first, $count) }).
+   *[other] { SUBJECT($node) } perdió parte de { $partitions } ({ OFFSETS($first, $count) }).
 }
-# en: 882b235b
-narration-change-metadata-truncated = { CAPITAL_NODE($node) } truncó su log de metadatos, para coincidir con el de su líder.
-# en: 7fe288dd
-narration-change-metadata-lost = { CAPITAL_NODE($node) } lidera el quórum sin metadatos que estaban confirmados. Esos metadatos se han perdido.
+# en: e0e20a11
+narration-change-metadata-truncated = { SUBJECT($node) } truncó su log de metadatos, para coincidir con el de su líder.
+# en: e960b9bf
+narration-change-metadata-lost = { SUBJECT($node) } lidera el quórum sin metadatos que estaban confirmados. Esos metadatos se han perdido.
 # en: 77450a88
 narration-change-send-failed = { $is_at_once ->
     [true] El envío de { narration-failed-records } falló a los { CLOCK($last) } s
@@ -361,24 +361,24 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { " " }{ $refusal }
 }
-# en: 7c9851a1
+# en: 85d3a693
 narration-failed-records = { $partition ->
-    [none] { n-records } de { producer-name }
-   *[other] { n-records } de { producer-name } para { $partition }
+    [none] { n-records } de { NODE($producer) }
+   *[other] { n-records } de { NODE($producer) } para { $partition }
 }
 # en: 8be8d79e
 narration-refused-before = Antes, el broker { $broker } había respondido a { n-records } con { error-explained }
-# en: 74bf50db
-narration-change-produce-refused = El broker { $other } rechazó registros de { client-name } para { $partitions } con { error-explained }
+# en: 98b49227
+narration-change-produce-refused = El broker { $other } rechazó registros de { NODE($node) } para { $partitions } con { error-explained }
 # en: c493a656
 narration-change-request-refused = Se respondió a una petición con { error-explained }
-# en: b3b871de
-narration-change-call-failed = Una llamada de { client-name } falló con { $error }.
-# en: 460689c5
+# en: 16638543
+narration-change-call-failed = Una llamada de { NODE($node) } falló con { $error }.
+# en: 84448a41
 narration-change-left-group = { $why ->
     [not-polling] { SUBJECT($node) } salió de su grupo: su aplicación llevaba max.poll.interval.ms sin llamar a poll().
-    [session-expired] El coordinador sacó a { client-name } de su grupo: no recibió ningún latido suyo en toda una sesión.
-    [too-slow] El coordinador sacó a { client-name } de su grupo: no hizo su parte de un rebalanceo dentro de max.poll.interval.ms.
+    [session-expired] El coordinador sacó a { NODE($node) } de su grupo: no recibió ningún latido suyo en toda una sesión.
+    [too-slow] El coordinador sacó a { NODE($node) } de su grupo: no hizo su parte de un rebalanceo dentro de max.poll.interval.ms.
    *[other] { SUBJECT($node) } salió de su grupo.
 }
 # en: 97666970
@@ -386,21 +386,21 @@ narration-change-txn-timed-out = El broker { $other } abortó la transacción de
     transaction.timeout.ms.
 # en: f8383892
 narration-change-proposal-refused = El controlador rechazó el ISR que { NODE($node) } propuso para { $partitions } con { error-explained }
-# en: c2a57283
+# en: 58bc0414
 narration-change-left-isr = { $why ->
-    [none] { CAPITAL_NODE($node) } salió del ISR de { $partitions }.
-   *[other] { CAPITAL_NODE($node) } salió del ISR de { $partitions }: { narration-departure }.
+    [none] { SUBJECT($node) } salió del ISR de { $partitions }.
+   *[other] { SUBJECT($node) } salió del ISR de { $partitions }: { narration-departure }.
 }
-# en: c8807d30
+# en: bc260017
 narration-change-left-elr = { $why ->
-    [restarted] { CAPITAL_NODE($node) } salió del ELR de { $partitions }: no se había detenido limpiamente.
-   *[other] { CAPITAL_NODE($node) } salió del ELR de { $partitions }.
+    [restarted] { SUBJECT($node) } salió del ELR de { $partitions }: no se había detenido limpiamente.
+   *[other] { SUBJECT($node) } salió del ELR de { $partitions }.
 }
-# en: 41be1fc4
+# en: 6a68542c
 narration-change-joined-isr = { $why ->
-    [available] { CAPITAL_NODE($node) } entró al ISR de { $partitions }, como su nuevo líder.
-    [caught-up] { CAPITAL_NODE($node) } entró al ISR de { $partitions }: su fetch mostró que estaba sincronizado.
-   *[other] { CAPITAL_NODE($node) } entró al ISR de { $partitions }.
+    [available] { SUBJECT($node) } entró al ISR de { $partitions }, como su nuevo líder.
+    [caught-up] { SUBJECT($node) } entró al ISR de { $partitions }: su fetch mostró que estaba sincronizado.
+   *[other] { SUBJECT($node) } entró al ISR de { $partitions }.
 }
 # en: 6ddb0b49
 narration-change-created = { $node ->
@@ -455,10 +455,10 @@ narration-steady = { $partitions ->
     [1] El productor envía { $rate } registros por segundo.
    *[other] El productor envía { $rate } registros por segundo a { $partitions } particiones.
 }
-# en: 75a87d31
+# en: 8389576a
 narration-steady-back = { COUNT($nodes) ->
-    [1] { CAPITAL_NODE($nodes) } ha vuelto, { narration-steady-sync }.
-   *[other] { CAPITAL_NODE($nodes) } han vuelto, { narration-steady-sync }.
+    [1] { SUBJECT($nodes) } ha vuelto, { narration-steady-sync }.
+   *[other] { SUBJECT($nodes) } han vuelto, { narration-steady-sync }.
 }
 # en: c0bda55d
 narration-steady-sync = { $in_sync ->

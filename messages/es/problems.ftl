@@ -111,9 +111,9 @@ problem-errors = { COUNT($errors) ->
    *[other] Las últimas respuestas fueron { AND($errors) }.
 }
 # en: b017d216
-problem-waiting-records = { CAPITAL_NODE($node) } tiene { n-records } en espera.
-# en: b2b91b03
-problem-waited = Las escrituras de { producer-name } esperaron hasta { DURATION($wait) }.
+problem-waiting-records = { SUBJECT($node) } tiene { n-records } en espera.
+# en: be510fca
+problem-waited = Las escrituras de { NODE($producer) } esperaron hasta { DURATION($wait) }.
 # en: 8cc69858
 problem-still-open = Sigue sin resolver: { JOIN($all, separator: " ") }
 # en: 10cfde40
@@ -196,7 +196,7 @@ problem-disk-lost = { COUNT($brokers) ->
 }
 # en: 2b58410f
 fault-nodes = { $capital ->
-    [true] { CAPITAL_NODE($nodes) }
+    [true] { SUBJECT($nodes) }
    *[false] { NODE($nodes) }
 }
 # en: db3b8720
@@ -355,6 +355,8 @@ problem-unregistered = el broker { $broker } se reinició y { $has_old_session -
     [true] no puede registrarse hasta que termine su sesión anterior
    *[false] aún no se ha registrado
 }
+# en: 2df4316d
+problem-shutting-down = el broker { $broker } se está apagando
 # en: 5c289227
 problem-saturated = { $limit } está al límite{ $partition ->
     [none] { "" }

@@ -1,7 +1,7 @@
 # en: 1073b120
 ask-record = ¿Está confirmado { $record }, y por qué?
-# en: e7481c3d
-ask-readable = ¿Puede { consumer-name } leer { $record }, y por qué?
+# en: 0908ac68
+ask-readable = ¿Puede { NODE($consumer) } leer { $record }, y por qué?
 # en: 19339871
 ask-acknowledgement = ¿Qué se le dijo a su productor, y por qué?
 # en: 3ea7048f
@@ -12,8 +12,8 @@ ask-duplicate = ¿Por qué está este registro más de una vez en el log?
 ask-order = ¿Por qué está este registro fuera de orden?
 # en: fc2416e7
 ask-latency = ¿Cuánto tardó esta escritura, y por qué?
-# en: 64d067fc
-ask-slowest-write = ¿Qué retrasó la escritura reciente más lenta de { producer-name }?
+# en: 8c971aff
+ask-slowest-write = ¿Qué retrasó la escritura reciente más lenta de { NODE($producer) }?
 # en: 2ad37d10
 ask-writes = ¿Acepta escrituras { $partition }, y por qué?
 # en: 709f8715
@@ -49,16 +49,16 @@ ask-last-stable-offset = { $partition ->
 ask-lag = ¿Tiene lag el grupo { $group } en { $partition }, y por qué?
 # en: 614bada5
 ask-rebalance = ¿Se está rebalanceando el grupo { $group }, y por qué?
-# en: 57e8cbcc
-ask-commit = ¿Qué fue del último commit de { consumer-name }?
-# en: f9a9688c
-ask-transaction = ¿Qué espera la transacción de { producer-name }?
+# en: fa3e018d
+ask-commit = ¿Qué fue del último commit de { NODE($consumer) }?
+# en: 8269079d
+ask-transaction = ¿Qué espera la transacción de { NODE($producer) }?
 # en: a8ff064f
 ask-parked = ¿Por qué espera esta petición?
 # en: 447f0600
 ask-message = ¿Dónde está este mensaje, y qué lo retrasa?
-# en: 196e5837
-ask-client = ¿Qué espera { client-name }?
+# en: 7eababe5
+ask-client = ¿Qué espera { NODE($node) }?
 # en: c3204144
 ask-session = ¿Está excluido el broker { $broker }, y por qué?
 # en: 1985afae
@@ -71,8 +71,8 @@ ask-controller = ¿Qué hace { NODE($node) }, y por qué?
 ask-refusal = ¿Por qué se rechazó?
 # en: 33ce44e6
 ask-last-refusal = ¿Por qué se rechazó la última petición que envió { NODE($node) }?
-# en: ef99f895
-ask-delivery = ¿Qué registros recibió dos veces o se saltó { consumer-name }, y por qué?
+# en: 62a88fae
+ask-delivery = ¿Qué registros recibió dos veces o se saltó { NODE($consumer) }, y por qué?
 # en: 21a195fb
 ask-group-delivery = ¿Qué registros recibió dos veces o se saltó el grupo { $group }, y por qué?
 # en: 3b696d33
@@ -83,10 +83,10 @@ asked-not-committed = ¿Por qué no está confirmado { $record }?
 asked-whether-committed = ¿Está confirmado { $record }?
 # en: 766ceedb
 asked-where-offset = ¿Dónde está { $record }?
-# en: 45ed1124
-asked-has-read = ¿Leyó { consumer-name } el offset { $offset }?
-# en: 0b2ed933
-asked-may-read = ¿Puede { consumer-name } leer { $record }?
+# en: 64cfeea7
+asked-has-read = ¿Leyó { NODE($consumer) } el offset { $offset }?
+# en: e5a1784b
+asked-may-read = ¿Puede { NODE($consumer) } leer { $record }?
 # en: 7fb2f4ba
 asked-not-told = ¿Por qué el productor aún no tiene resultado para { $record }?
 # en: a05808b7
@@ -147,7 +147,7 @@ asked-what-is-wrong = ¿Qué le pasa al broker { $broker }?
 asked-metadata-behind = ¿Por qué va atrasado el broker { $broker } en los metadatos?
 # en: d1f64128
 asked-no-metadata = ¿Por qué el broker { $broker } no obtiene metadatos?
-# en: 55afac58
-asked-not-committing = ¿Por qué { consumer-name } no confirma offsets?
-# en: 7b39e115
-asked-slowest-write = ¿Por qué tardó { DURATION($total) } la escritura reciente más lenta de { producer-name }?
+# en: bf8ec0a7
+asked-not-committing = ¿Por qué { NODE($consumer) } no confirma offsets?
+# en: c4686776
+asked-slowest-write = ¿Por qué tardó { DURATION($total) } la escritura reciente más lenta de { NODE($producer) }?

@@ -52,20 +52,20 @@ narration-directory-text = Un broker solo se entera de que un disco está lleno 
 narration-repair-disk-text = Sus registros están intactos. Un broker que lo dejó fuera de línea solo vuelve a usarlo tras un reinicio.
 # en: 32f8efca
 narration-replace-disk-text = Este broker ya no tiene las réplicas de ese disco, y las de sus otros discos están intactas.
-# en: ba48bf2f
-narration-change-directory-failed = { CAPITAL_NODE($node) } dejó { $path } fuera de línea, con sus réplicas: { write-error }.
-# en: a331ae40
-narration-change-directory-unreported = { CAPITAL_NODE($node) } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
-# en: d84eb159
-narration-change-directory-changed = { CAPITAL_NODE($node) } trasladó { $partitions } a { $path }.
-# en: 290d74b2
-narration-change-compacted = { CAPITAL_NODE($node) } compactó su log de { $partitions }; los registros restantes conservan sus offsets.
-# en: 5e3f75e7
-narration-change-tombstone-missed = { CAPITAL_NODE($node) } conservó la clave borrada { $key } en { $partitions }: su líder había eliminado el tombstone tras delete.retention.ms, antes de que se copiara.
-# en: 35ba8478
-narration-change-marker-missed = { CAPITAL_NODE($node) } se perdió el final de una transacción en { $partitions }: su líder había eliminado el marcador tras delete.retention.ms, antes de que se copiara.
+# en: e33cd74f
+narration-change-directory-failed = { SUBJECT($node) } dejó { $path } fuera de línea, con sus réplicas: { write-error }.
+# en: 2c1dd6aa
+narration-change-directory-unreported = { SUBJECT($node) } empezó a apagarse: no pudo informar del fallo de su directorio de logs dentro de log.dir.failure.timeout.ms.
+# en: 05cb59c0
+narration-change-directory-changed = { SUBJECT($node) } trasladó { $partitions } a { $path }.
+# en: 25f85370
+narration-change-compacted = { SUBJECT($node) } compactó su log de { $partitions }; los registros restantes conservan sus offsets.
+# en: a9ebf5d2
+narration-change-tombstone-missed = { SUBJECT($node) } conservó la clave borrada { $key } en { $partitions }: su líder había eliminado el tombstone tras delete.retention.ms, antes de que se copiara.
+# en: 701894b9
+narration-change-marker-missed = { SUBJECT($node) } se perdió el final de una transacción en { $partitions }: su líder había eliminado el marcador tras delete.retention.ms, antes de que se copiara.
 # en: cb2e87dd
-narration-change-auto-created = { CAPITAL_NODE($node) } preguntó por { $topic }, que no existía, así que se creó con los valores por defecto (auto.create.topics.enable).
+narration-change-auto-created = { SUBJECT($node) } preguntó por { $topic }, que no existía, así que se creó con los valores por defecto (auto.create.topics.enable).
 # en: a9097dbe
 why-places-by-count = El broker { $broker } pone una réplica nueva en el directorio con menos réplicas. No mira sus tamaños, y nunca traslada ninguna por sí mismo.
 # en: fe4bef27
@@ -103,5 +103,5 @@ narration-directory-copying = Un broker copia su log a otro de sus discos, y sig
 # en: aff102a5
 narration-directory-moved = Un traslado entre discos de un broker no cambia ni el líder ni el ISR.
 # en: 44a5a572
-narration-change-auto-creation-refused = { CAPITAL_NODE($node) } pidió un topic inexistente, cuya creación automática se rechazó
+narration-change-auto-creation-refused = { SUBJECT($node) } pidió un topic inexistente, cuya creación automática se rechazó
     con { $error }.

@@ -7,28 +7,28 @@ why-record-not-there = El log del líder no tiene { $record }: acaba en { $log_e
 # en: 88672f81
 why-record-deleted = El log de { $partition } empieza en { $log_start_offset }: el offset { $offset } se borró, por retención o a petición.
 # en: 90d7f621
-why-record-not-stable = { $consumer } usa isolation.level=read_committed, así que para en el último offset estable, { $last_stable_offset }. La transacción que empieza ahí está abierta, o su marcador aún no está confirmado. { CAPITALIZE($record) } espera detrás.
+why-record-not-stable = { SUBJECT($consumer) } usa isolation.level=read_committed, así que para en el último offset estable, { $last_stable_offset }. La transacción que empieza ahí está abierta, o su marcador aún no está confirmado. { CAPITALIZE($record) } espera detrás.
 # en: db63367f
 why-record-undecided = Ningún broker hace de líder de { $partition }, así que no se sabe si { $record } está confirmado, y nadie puede leerlo.
 # en: 67d378a9
-why-record-not-readable = { $consumer } no puede leer { $record }: no está bajo el high watermark, { $high_watermark }.
-# en: ae730b44
+why-record-not-readable = { SUBJECT($consumer) } no puede leer { $record }: no está bajo el high watermark, { $high_watermark }.
+# en: b6b136b2
 why-record-readable = { CAPITALIZE($record) } está bajo el high watermark, { $high_watermark }: se puede leer. { $position ->
-    [none] { consumer-name } aún no tiene posición.
-   *[other] { consumer-name } está en { $position }.
+    [none] { SUBJECT($consumer) } aún no tiene posición.
+   *[other] { SUBJECT($consumer) } está en { $position }.
 }
 # en: 0e8e1ed0
 why-record-committed-at-leader = { CAPITALIZE($record) } está por debajo del high watermark del líder,
     { $high_watermark }, así que está confirmado.
 # en: 52114484
-why-reads-from-follower = { $consumer } lee { $partition } del broker { $broker }, un seguidor, que solo sirve registros
+why-reads-from-follower = { SUBJECT($consumer) } lee { $partition } del broker { $broker }, un seguidor, que solo sirve registros
     por debajo de su propio high watermark, { $high_watermark }.
 # en: 5b44a3a3
-why-consumer-has-read = { $consumer } leyó el offset { $offset }. Su posición es { $position }.
+why-consumer-has-read = { SUBJECT($consumer) } leyó el offset { $offset }. Su posición es { $position }.
 # en: f426db9d
-why-consumer-passed-over = { $consumer } no leyó el offset { $offset } ni lo leerá: su posición es { $position }, más allá.
+why-consumer-passed-over = { SUBJECT($consumer) } no leyó el offset { $offset } ni lo leerá: su posición es { $position }, más allá.
 # en: 04cc3daa
-why-not-assigned = { $consumer } no lee { $partition }: no la tiene asignada.
+why-not-assigned = { SUBJECT($consumer) } no lee { $partition }: no la tiene asignada.
 # en: eb4be614
 why-position-came = { $start ->
     [chosen] { " " }Su aplicación había elegido dónde empezar.
@@ -42,16 +42,16 @@ why-position-came = { $start ->
    *[other] { "" }
 }
 # en: ab42b5db
-why-received-again = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }.{ why-position-came }
+why-received-again = { SUBJECT($consumer) } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }.{ why-position-came }
 # en: 526955e3
-why-received-after-another = { $consumer } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }, después de { $earlier }, del mismo grupo.{ why-position-came }
+why-received-after-another = { SUBJECT($consumer) } recibió de nuevo { n-records } de { $partition }, desde el offset { $first }, después de { $earlier }, del mismo grupo.{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
-    [1] { $consumer } se saltó el offset { $first } de { $partition }.
-   *[other] { $consumer } se saltó { $count } offsets de { $partition }, desde el { $first }.
+    [1] { SUBJECT($consumer) } se saltó el offset { $first } de { $partition }.
+   *[other] { SUBJECT($consumer) } se saltó { $count } offsets de { $partition }, desde el { $first }.
 }{ why-position-came }
 # en: 9fb897d5
-why-not-told-yet = { $producer } lo envió hace { DURATION($sent_ago) } y aún no tiene respuesta.
+why-not-told-yet = { SUBJECT($producer) } lo envió hace { DURATION($sent_ago) } y aún no tiene respuesta.
 # en: a003959f
 why-acks-waits = { $acks ->
     [0] Con acks=0 ningún broker responde; cuenta como enviado cuando sale.
@@ -63,26 +63,26 @@ why-told-failed = { why-send-failed } { $ever_sent ->
     [true] Puede que el registro se haya guardado de todos modos, salvo que todos los intentos se rechazaran antes de añadirlo.
    *[false] El registro nunca salió del cliente.
 }
-# en: f45095c4
-why-send-failed = El envío de { producer-name } falló tras { DURATION($after) } con { error-explained }
+# en: 2f936412
+why-send-failed = El envío de { NODE($producer) } falló tras { DURATION($after) } con { error-explained }
 # en: 75a2e7c8
-why-gave-up = { $producer } se rindió al llegar al límite que fija { $setting }.
+why-gave-up = { SUBJECT($producer) } se rindió al llegar al límite que fija { $setting }.
 # en: 36b0b4ea
 why-refused-before = Antes, el broker { $broker } le había respondido con { error-explained }
 # en: b3d78f20
-why-failed-in-all = Hasta ahora han fallado { $records } registros de { $producer }. Este fue el último fallo:
+why-failed-in-all = Hasta ahora han fallado { $records } registros de { NODE($producer) }. Este fue el último fallo:
 # en: feebf64f
 why-acknowledged = { $acks ->
-    [0] { $producer } lo da por enviado. Con acks=0 ningún broker responde, así que no conoce offset ni error.
+    [0] { SUBJECT($producer) } lo da por enviado. Con acks=0 ningún broker responde, así que no conoce offset ni error.
     [1] { why-acknowledged-after }, porque el líder lo escribió (acks=1).
    *[all] { why-acknowledged-after }, porque todas las réplicas sincronizadas lo tenían (acks=all).
 }
 # en: f4f78dbf
 why-acknowledged-after = { $base_offset ->
-    [none] { $producer } supo que está guardado, { DURATION($after) } después del envío
+    [none] { SUBJECT($producer) } supo que está guardado, { DURATION($after) } después del envío
    *[other] { $partition ->
-        [none] { $producer } recibió el ack con el offset { $base_offset } de su partición, { DURATION($after) } después del envío
-       *[other] { $producer } recibió el ack con el offset { $base_offset } de { $partition }, { DURATION($after) } después del envío
+        [none] { SUBJECT($producer) } recibió el ack con el offset { $base_offset } de su partición, { DURATION($after) } después del envío
+       *[other] { SUBJECT($producer) } recibió el ack con el offset { $base_offset } de { $partition }, { DURATION($after) } después del envío
     }
 }
 # en: 2ba26edc
@@ -136,12 +136,12 @@ why-flushed-everywhere = Todas las copias están volcadas a disco.
 why-flushed-on = Está volcado a disco en { $flushed }.
 # en: df9b43fd
 why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
-# en: f38d4b08
-why-never-stored = Ningún líder lo escribió. Solo { producer-name } puede tener aún una copia.
+# en: cc398bfa
+why-never-stored = Ningún líder lo escribió. Solo { NODE($producer) } puede tener aún una copia.
 # en: debefb64
 why-not-stored-yet = Ningún líder lo ha escrito hasta ahora. Una petición que lo lleva sigue en camino, así que aún puede escribirse.
-# en: 732ae016
-why-sender-gone = El proceso de { producer-name } que lo envió terminó, así que no queda nadie para recibir la respuesta.
+# en: e28a8b35
+why-sender-gone = El proceso de { NODE($producer) } que lo envió terminó, así que no queda nadie para recibir la respuesta.
 # en: 52590475
 why-high-watermark-is-smallest = El high watermark es la menor posición, según la conoce el líder, entre los que cuenta ({ $brokers }): { $positions }.
 # en: 89521484
@@ -182,9 +182,9 @@ why-on-its-way = El { $api } desde { NODE($from) } hacia { NODE($to) } va en cam
 # en: 4e571fe9
 why-answer-on-its-way = La respuesta a { $api }, desde { NODE($from) } hacia { NODE($to) }, va en camino y llega en { DURATION($arrives_in) }.
 # en: b6c33951
-why-asked = { CAPITAL_NODE($from) } envió un { $api } para { NODE($to) } hace { DURATION($ago) }. Aún no hay respuesta.
-# en: 92932c19
-why-received = { CAPITAL_NODE($to) } leyó hace { DURATION($ago) } la petición { $api } que envió { NODE($from) }, y aún
+why-asked = { SUBJECT($from) } envió un { $api } para { NODE($to) } hace { DURATION($ago) }. Aún no hay respuesta.
+# en: fffab464
+why-received = { SUBJECT($to) } leyó hace { DURATION($ago) } la petición { $api } que envió { NODE($from) }, y aún
     no ha respondido.
 # en: 39e05174
 why-waits-in-socket = El { $api } llegó y espera en el socket: { NODE($node) } no lo ha leído.
@@ -193,10 +193,10 @@ why-behind = El { $api } va en cola detrás de { $before ->
     [1] { $before } mensaje
    *[other] { $before } mensajes
 } en la misma conexión. Llegan en orden.
-# en: fbe80498
-why-answers-one-at-a-time = { CAPITAL_NODE($node) } lee la siguiente petición de una conexión cuando ha respondido a la anterior: primero { $answers_first }, luego { $api }.
-# en: 4aa1e44d
-why-answers-in-order = { CAPITAL_NODE($node) } lee { $api } cuando haya respondido a la petición anterior de esta conexión.
+# en: 492d8884
+why-answers-one-at-a-time = { SUBJECT($node) } lee la siguiente petición de una conexión cuando ha respondido a la anterior: primero { $answers_first }, luego { $api }.
+# en: 0e4adaf8
+why-answers-in-order = { SUBJECT($node) } lee { $api } cuando haya respondido a la petición anterior de esta conexión.
 # en: 3432ec7f
 why-link-slow-by = La conexión desde { NODE($from) } hacia { NODE($to) } es lenta: cada mensaje tarda { DURATION($by) } más.
 # en: a0aae9cb
@@ -210,16 +210,16 @@ why-link-held = La conexión desde { NODE($from) } hacia { NODE($to) } está ret
 # en: 8ade2468
 why-stays-held = Los mensajes retenidos no se entregan hasta que se sueltan.
 # en: 9db7b8ae
-why-connection-closed = La conexión desde { NODE($from) } hacia { NODE($to) } se cerró, así que no habrá respuesta. { CAPITAL_NODE($from) } se entera en { DURATION($arrives_in) }.
+why-connection-closed = La conexión desde { NODE($from) } hacia { NODE($to) } se cerró, así que no habrá respuesta. { SUBJECT($from) } se entera en { DURATION($arrives_in) }.
 # en: 67feb0c2
-why-gives-up = { CAPITAL_NODE($node) } se rendirá en { DURATION($ends_in) } ({ $setting }) y cerrará la conexión.
+why-gives-up = { SUBJECT($node) } se rendirá en { DURATION($ends_in) } ({ $setting }) y cerrará la conexión.
 # en: e8749949
 why-tries-again = { $setting ->
-    [none] { CAPITAL_NODE($node) } reintentará en { DURATION($ends_in) }.
-   *[other] { CAPITAL_NODE($node) } reintentará en { DURATION($ends_in) } ({ $setting }).
+    [none] { SUBJECT($node) } reintentará en { DURATION($ends_in) }.
+   *[other] { SUBJECT($node) } reintentará en { DURATION($ends_in) } ({ $setting }).
 }
 # en: 9f7def90
-why-backs-off = { CAPITAL_NODE($node) } reintentará en { DURATION($ends_in) } ({ $setting }, que se duplica tras cada fallo hasta { $max }).
+why-backs-off = { SUBJECT($node) } reintentará en { DURATION($ends_in) } ({ $setting }, que se duplica tras cada fallo hasta { $max }).
 # en: 94c1c4a8
 why-fetch-parked = El fetch del broker { $broker } para { $partition } en { $fetch_offset } está en espera en el broker { $leader }, que no tenía registros nuevos. Lo despierta un registro nuevo, o se responde en { DURATION($ends_in) }.
 # en: cb494da6
@@ -383,22 +383,22 @@ why-preferred-check = { $ends_in ->
     [none] El liderazgo no vuelve por sí solo al broker { $broker }: auto.leader.rebalance.enable=false. Una elección preferida manual lo movería.
    *[other] El broker { $broker } es el líder preferido: la próxima revisión, en { DURATION($ends_in) }, le devolverá el liderazgo si entonces puede liderar.
 }
-# en: 6f8f2c2b
-why-process-starting = { CAPITAL_NODE($node) } está arrancando y aún no sirve nada.
+# en: e1fedc49
+why-process-starting = { SUBJECT($node) } está arrancando y aún no sirve nada.
 # en: 32d88165
-why-process-running = { CAPITAL_NODE($node) } está en marcha.
-# en: 5b4668d9
-why-process-fenced = { CAPITAL_NODE($node) } está en marcha, pero el controlador lo excluyó.
-# en: ddae345d
-why-process-stopping = { CAPITAL_NODE($node) } está en apagado controlado.
+why-process-running = { SUBJECT($node) } está en marcha.
+# en: 5be4be79
+why-process-fenced = { SUBJECT($node) } está en marcha, pero el controlador lo excluyó.
+# en: 2a171e08
+why-process-stopping = { SUBJECT($node) } está en apagado controlado.
 # en: 3f0d101a
-why-process-paused = { CAPITAL_NODE($node) } está en pausa, hasta que alguien lo reanude.
+why-process-paused = { SUBJECT($node) } está en pausa, hasta que alguien lo reanude.
 # en: 0793af43
-why-process-down = { CAPITAL_NODE($node) } está caído, hasta que alguien lo inicie.
-# en: 48573994
-why-process-halted = { CAPITAL_NODE($node) } se paró en seco: { halt-cause }.
-# en: 42ef17d0
-why-process-halted-with = { CAPITAL_NODE($node) } corre en un mismo proceso con { NODE($halted) }, que se paró en seco: { halt-cause }.
+why-process-down = { SUBJECT($node) } está caído, hasta que alguien lo inicie.
+# en: 9eca13b9
+why-process-halted = { SUBJECT($node) } se paró en seco: { halt-cause }.
+# en: 3297c5c3
+why-process-halted-with = { SUBJECT($node) } corre en un mismo proceso con { NODE($halted) }, que se paró en seco: { halt-cause }.
 # en: 75c8d953
 why-cannot-start = El broker { $broker } está caído, y vuelve a terminar en cada arranque: replica.fetch.wait.max.ms no puede superar { $setting }.
 # en: dc7f6b25
@@ -446,30 +446,30 @@ why-metadata-behind = { $records ->
 why-metadata-up-to-date = El broker { $broker } aplicó todos los metadatos, hasta { $metadata_offset }.
 # en: 86a0eb1c
 why-producer-has = { $waiting ->
-    [none] { $producer } tiene { $in_flight } en vuelo, sin respuesta.
+    [none] { SUBJECT($producer) } tiene { $in_flight } en vuelo, sin respuesta.
    *[other] { $in_flight ->
-        [none] { $producer } tiene { $waiting } esperando.
-       *[other] { $producer } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
+        [none] { SUBJECT($producer) } tiene { $waiting } esperando.
+       *[other] { SUBJECT($producer) } tiene { $waiting } esperando y { $in_flight } en vuelo, sin respuesta.
     }
 }
-# en: 9e79365e
+# en: 7fe24134
 why-requests-behind = { $requests ->
-    [one] Otra petición de { producer-name } espera detrás de la más antigua.
-   *[other] Otras { $requests } peticiones de { producer-name } esperan detrás de la más antigua.
+    [one] Otra petición de { NODE($producer) } espera detrás de la más antigua.
+   *[other] Otras { $requests } peticiones de { NODE($producer) } esperan detrás de la más antigua.
 } El broker { $broker } responde a las peticiones de una conexión de una en una, en orden.
 # en: cd1578de
 why-requests-open = { $requests ->
-    [one] { $node } tiene { $requests } petición sin respuesta.
-   *[other] { $node } tiene { $requests } peticiones sin respuesta.
+    [one] { SUBJECT($node) } tiene { $requests } petición sin respuesta.
+   *[other] { SUBJECT($node) } tiene { $requests } peticiones sin respuesta.
 }
 # en: 7c02875e
-why-consumer-assigned = { $consumer } lee { n-partitions }.
+why-consumer-assigned = { SUBJECT($consumer) } lee { n-partitions }.
 # en: 541dc4b6
 why-send-waits-for-metadata = { $behind ->
-    [none] Un registro espera en { $producer } los metadatos de { $topic }.
-    [0] send() de { $producer } espera los metadatos de { $topic }.
-    [one] send() de { $producer } espera los metadatos de { $topic }, con { $behind } llamada detrás.
-   *[other] send() de { $producer } espera los metadatos de { $topic }, con { $behind } llamadas detrás.
+    [none] Un registro espera en { NODE($producer) } los metadatos de { $topic }.
+    [0] send() de { NODE($producer) } espera los metadatos de { $topic }.
+    [one] send() de { NODE($producer) } espera los metadatos de { $topic }, con { $behind } llamada detrás.
+   *[other] send() de { NODE($producer) } espera los metadatos de { $topic }, con { $behind } llamadas detrás.
 } Fallará en { DURATION($ends_in) } ({ $setting }).
 # en: 9dfeab4a
 why-batch-queued = { $attempts ->
@@ -494,31 +494,31 @@ why-lingers = Espera a que se sumen más registros al lote: { DURATION($ends_in)
 # en: 023a1786
 why-records-in-flight-limit = Cinco o más registros de { $partition } siguen sin respuesta. Un productor idempotente de librdkafka no le envía más entretanto.
 # en: 5a8353da
-why-epoch-bump-pending = { $producer } tiene un hueco en sus números de secuencia. No envía nada hasta que terminen todas sus peticiones, y entonces sube su época.
+why-epoch-bump-pending = { SUBJECT($producer) } tiene un hueco en sus números de secuencia. No envía nada hasta que terminen todas sus peticiones, y entonces sube su época.
 # en: 907a5852
-why-producer-has-failed = { $producer } se detuvo para siempre: un líder rechazó el lote que sigue al último que recibió el ack. La aplicación debe crear otro productor.
+why-producer-has-failed = { SUBJECT($producer) } se detuvo para siempre: un líder rechazó el lote que sigue al último que recibió el ack. La aplicación debe crear otro productor.
 # en: 25236ce9
-why-no-producer-id = { $node } es idempotente y aún no tiene id de productor: sin él no envía registros.
+why-no-producer-id = { SUBJECT($node) } es idempotente y aún no tiene id de productor: sin él no envía registros.
 # en: 06cd10ca
-why-in-flight-limit = { $node } tiene { $limit ->
+why-in-flight-limit = { SUBJECT($node) } tiene { $limit ->
     [1] { $limit } petición
    *[other] { $limit } peticiones
 } al broker { $broker } sin respuesta, que es su límite (max.in.flight.requests.per.connection).
 # en: 1af17259
-why-knows-no-leader = Los metadatos de { $node } no indican ningún líder de { $partition }.
+why-knows-no-leader = Los metadatos de { NODE($node) } no indican ningún líder de { $partition }.
 # en: ffba31b8
-why-metadata-first = { $node } pide metadatos antes de enviar nada más.
+why-metadata-first = { SUBJECT($node) } pide metadatos antes de enviar nada más.
 # en: bdc4edbf
 why-position-unsettled = { $resets ->
-    [true] { $consumer } aún no tiene posición en { $partition }: pregunta al líder dónde empieza o acaba el log.
-   *[false] { $consumer } pregunta al nuevo líder de { $partition } si su posición sigue en el log.
+    [true] { SUBJECT($consumer) } aún no tiene posición en { $partition }: pregunta al líder dónde empieza o acaba el log.
+   *[false] { SUBJECT($consumer) } pregunta al nuevo líder de { $partition } si su posición sigue en el log.
 }
 # en: 02138bc2
-why-nothing-waits = { $node } no espera nada.
-# en: 8eaf52a8
-why-read-failed = poll() de { consumer-name } falló para { $partition }: su aplicación debe elegir otra posición.
+why-nothing-waits = { SUBJECT($node) } no espera nada.
+# en: a1e53b65
+why-read-failed = poll() de { NODE($consumer) } falló para { $partition }: su aplicación debe elegir otra posición.
 # en: e55a5e3d
-why-asks-for-metadata = { $node } pide metadatos y reintenta. { $leader ->
+why-asks-for-metadata = { SUBJECT($node) } pide metadatos y reintenta. { $leader ->
     [none] En ese momento no había líder.
    *[other] Para el controlador, el líder era el broker { $leader }.
 }
@@ -548,8 +548,8 @@ why-does-not-lead = { $leader ->
     }
 }
 # en: e082a8b0
-why-spoke-of-epoch = { CAPITAL_NODE($node) } envió la época { $epoch } de { $partition }; el broker { $broker } estaba en la época { $broker_epoch }.{ $caught_up ->
-    [true] { " " }{ CAPITAL_NODE($node) } supo de esa época solo después de enviar la petición.
+why-spoke-of-epoch = { SUBJECT($node) } envió la época { $epoch } de { $partition }; el broker { $broker } estaba en la época { $broker_epoch }.{ $caught_up ->
+    [true] { " " }{ SUBJECT($node) } supo de esa época solo después de enviar la petición.
    *[false] { "" }
 }
 # en: 59f8af16
@@ -599,26 +599,26 @@ why-group-nobody-reads = { $members ->
     [0] El grupo no tiene miembros, así que nadie lee { $partition }.
    *[other] El grupo tiene { n-members }, y { $partition } no está asignada a nadie.
 }
-# en: 6c6b102f
+# en: ed63aeff
 why-group-reads = { $position ->
-    [none] Está asignada a { consumer-name }.
-   *[other] Está asignada a { consumer-name }, cuya posición es { $position }.
+    [none] Está asignada a { NODE($consumer) }.
+   *[other] Está asignada a { NODE($consumer) }, cuya posición es { $position }.
 }
-# en: a242fe78
-why-group-not-given-up = El coordinador no tiene { $partition } asignada a ningún miembro. { consumer-name } aún no la ha cedido.
+# en: be2f89f8
+why-group-not-given-up = El coordinador no tiene { $partition } asignada a ningún miembro. { SUBJECT($consumer) } aún no la ha cedido.
 # en: 86d6afb8
 why-group-next-commit = { $due_in ->
-    [none] { $consumer } solo hace commit cuando lo pide su aplicación (enable.auto.commit=false).
-   *[other] { $consumer } hará commit de sus posiciones en { DURATION($due_in) } (auto.commit.interval.ms).
+    [none] { SUBJECT($consumer) } solo hace commit cuando lo pide su aplicación (enable.auto.commit=false).
+   *[other] { SUBJECT($consumer) } hará commit de sus posiciones en { DURATION($due_in) } (auto.commit.interval.ms).
 }
 # en: c750b487
-why-group-nothing-to-commit = { $consumer } no tiene ahora ninguna partición, así que no tiene posiciones para un commit.
+why-group-nothing-to-commit = { SUBJECT($consumer) } no tiene ahora ninguna partición, así que no tiene posiciones para un commit.
 # en: c82d05eb
-why-group-committing = { $consumer } necesita la respuesta de su coordinador para el commit.
-# en: 1675d066
-why-group-committed = El último commit de { consumer-name } funcionó.
-# en: 415b5d67
-why-group-commit-failed = El último commit de { consumer-name } falló con { $exception }. { error-explained }
+why-group-committing = { SUBJECT($consumer) } necesita la respuesta de su coordinador para el commit.
+# en: 35ddaf06
+why-group-committed = El último commit de { NODE($consumer) } funcionó.
+# en: f0a1ce8d
+why-group-commit-failed = El último commit de { NODE($consumer) } falló con { $exception }. { error-explained }
 # en: f222448d
 why-group-is = { $state ->
     [none] Ningún coordinador conoce ahora el grupo { $group }.
@@ -628,30 +628,30 @@ why-group-is = { $state ->
 why-group-last-change = Su último cambio fue hace { DURATION($ago) }: { rebalance-cause }.
 # en: bdc2e1e5
 why-group-initial-delay = Estaba vacío, así que el coordinador espera { DURATION($ends_in) } más a otros miembros (group.initial.rebalance.delay.ms).
-# en: 961c4742
+# en: 2cc38e13
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] El coordinador espera un { $api } de { consumer-name }.
-   *[other] El coordinador espera a que { consumer-name } ceda { AND($to_give_up) }.
+    [0] El coordinador espera un { $api } de { NODE($consumer) }.
+   *[other] El coordinador espera a que { NODE($consumer) } ceda { AND($to_give_up) }.
 }
-# en: 514e04cc
-why-group-abandoned = El coordinador aún cuenta una membresía anterior de { consumer-name }, por la que nadie envía latidos.
-# en: 2f8d5a0d
-why-group-session-ends = La sesión de { consumer-name } acaba en { DURATION($ends_in) }. Entonces sus particiones pasarán a los demás miembros.
+# en: 108a7045
+why-group-abandoned = El coordinador aún cuenta una membresía anterior de { NODE($consumer) }, por la que nadie envía latidos.
+# en: de47c38a
+why-group-session-ends = La sesión de { NODE($consumer) } acaba en { DURATION($ends_in) }. Entonces sus particiones pasarán a los demás miembros.
 # en: 4d2fbaa1
-why-group-next-heartbeat = { $consumer } enviará su próximo latido en { DURATION($due_in) }.
-# en: fb81fabe
+why-group-next-heartbeat = { SUBJECT($consumer) } enviará su próximo latido en { DURATION($due_in) }.
+# en: aa8f38c6
 why-group-not-polling = { $leaves_in ->
-    [none] La aplicación de { consumer-name } no llama a poll().
-   *[other] La aplicación de { consumer-name } no llama a poll(). Saldrá del grupo en { DURATION($leaves_in) } (max.poll.interval.ms).
+    [none] La aplicación de { NODE($consumer) } no llama a poll().
+   *[other] La aplicación de { NODE($consumer) } no llama a poll(). Saldrá del grupo en { DURATION($leaves_in) } (max.poll.interval.ms).
 }
-# en: 8ee3a70c
-why-group-throws = poll() de { consumer-name } lanza { $exception }.
+# en: 230d845a
+why-group-throws = poll() de { NODE($consumer) } lanza { $exception }.
 # en: a3742943
-why-group-fetches-offsets = { $consumer } pide a su coordinador los offsets confirmados.
+why-group-fetches-offsets = { SUBJECT($consumer) } pide a su coordinador los offsets confirmados.
 # en: 3f8d7fac
-why-group-joining = { $consumer } se está uniendo a su grupo, y mientras no lee nada.
+why-group-joining = { SUBJECT($consumer) } se está uniendo a su grupo, y mientras no lee nada.
 # en: 3f3179e4
-why-group-spare = { $consumer } no tiene partición: cada una va a un solo miembro, y no hay para todos.
+why-group-spare = { SUBJECT($consumer) } no tiene partición: cada una va a un solo miembro, y no hay para todos.
 # en: 5df0b27d
 why-group-lives-in = El grupo { $group } se guarda en { $partition }. Su líder es el coordinador, y responde cuando todo lo que escribió está replicado.
 # en: 916f9783
@@ -659,7 +659,7 @@ why-group-partition-missing = A __consumer_offsets le falta la partición del gr
 # en: 49dee40d
 why-group-loading = El broker { $broker } acaba de ser elegido, y aún está cargando ese log.
 # en: 981b8fa0
-why-group-seeks-coordinator = { $consumer } no conoce a su coordinador, y se lo pregunta a un broker.
+why-group-seeks-coordinator = { SUBJECT($consumer) } no conoce a su coordinador, y se lo pregunta a un broker.
 # en: 910f8d9c
 why-txn-stable-offset-behind = Los consumidores read_committed paran en { $last_stable_offset }, aunque el high watermark es { $high_watermark }.
 # en: 3b723d7b
@@ -683,19 +683,19 @@ why-txn-marker-pending = { $commits ->
 why-txn-marker-not-replicated = Su marcador está en el log del líder, y contará cuando el high watermark lo pase.
 # en: d03e8cb9
 why-txn-hangs = Está colgada: ningún coordinador enviará un marcador, así que ningún plazo la termina. Un operador sí puede: kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }.
-# en: 6e112ac0
+# en: c85e2db8
 why-txn-left-out = { $is_marker ->
-    [true] El offset { $offset } es el marcador de una transacción. { consumer-name } lo saltó; las aplicaciones nunca reciben marcadores.
-   *[false] El offset { $offset } es de una transacción abortada. { consumer-name } lo recibió y lo omitió (isolation.level=read_committed).
+    [true] El offset { $offset } es el marcador de una transacción. { SUBJECT($consumer) } lo saltó; las aplicaciones nunca reciben marcadores.
+   *[false] El offset { $offset } es de una transacción abortada. { SUBJECT($consumer) } lo recibió y lo omitió (isolation.level=read_committed).
 }
 # en: 26dd6d38
-why-txn-call-blocks = { $producer } está bloqueado en { $method }(), como mucho { DURATION($ends_in) } más (max.block.ms).
+why-txn-call-blocks = { SUBJECT($producer) } está bloqueado en { $method }(), como mucho { DURATION($ends_in) } más (max.block.ms).
 # en: 0bbec9e8
-why-txn-must-repeat = { $method }() de { $producer } agotó su tiempo. Su aplicación debe volver a llamarlo antes que nada.
+why-txn-must-repeat = { $method }() de { NODE($producer) } agotó su tiempo. Su aplicación debe volver a llamarlo antes que nada.
 # en: 9480f587
 why-txn-in-error = { $is_fatal ->
-    [true] { $producer } solo puede cerrarse.
-   *[false] { $producer } solo puede abortar su transacción.
+    [true] { SUBJECT($producer) } solo puede cerrarse.
+   *[false] { SUBJECT($producer) } solo puede abortar su transacción.
 } { error-explained }
 # en: 968723cf
 why-txn-coordinated-in = El coordinador de { $key } es el líder de { $partition }, y debe replicar allí cada cambio.
@@ -718,8 +718,8 @@ n-voters = { $voters ->
     [1] { $voters } votante
    *[other] { $voters } votantes
 }
-# en: a7fbaae1
-why-quorum-active = { CAPITAL_NODE($node) } es el controlador activo, en la época { $epoch }. Llega a { $reached } de { n-voters }, contándose a sí mismo, y confirmar requiere { $needed }.
+# en: 213c35fa
+why-quorum-active = { SUBJECT($node) } es el controlador activo, en la época { $epoch }. Llega a { $reached } de { n-voters }, contándose a sí mismo, y confirmar requiere { $needed }.
 # en: 1ddba2c2
 why-quorum-no-majority = Los controladores han perdido la mayoría. { why-quorum-needs } Hasta que se recupere, no se elige ningún líder, no cambia ningún ISR y no se crea nada.
 # en: d64c2bd8
@@ -730,36 +730,36 @@ why-quorum-needs = El quórum necesita { $needed } de sus { n-voters }, pero { $
 }.
 # en: a9b1d56c
 why-quorum-electing = Ningún controlador puede decidir ahora. Una mayoría de los votantes puede comunicarse, y aún debe elegir uno.
-# en: cdfbbfc0
+# en: c6586ba1
 why-quorum-follows = { $is_voter ->
-    [true] { CAPITAL_NODE($node) } es seguidor en la época { $epoch }, que lidera { NODE($leader) }.
-   *[false] { CAPITAL_NODE($node) } es observador, sin voto, en la época { $epoch }, que lidera { NODE($leader) }.
+    [true] { SUBJECT($node) } es seguidor en la época { $epoch }, que lidera { NODE($leader) }.
+   *[false] { SUBJECT($node) } es observador, sin voto, en la época { $epoch }, que lidera { NODE($leader) }.
 }
-# en: e7655603
+# en: fa779740
 why-quorum-leads = { $is_active ->
-    [true] { CAPITAL_NODE($node) } ganó la elección de la época { $epoch } y es el controlador activo.
-   *[false] { CAPITAL_NODE($node) } ganó la elección de la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
+    [true] { SUBJECT($node) } ganó la elección de la época { $epoch } y es el controlador activo.
+   *[false] { SUBJECT($node) } ganó la elección de la época { $epoch }. No estará activo hasta que una mayoría tenga su primer registro.
 }
-# en: e21e7659
+# en: 06a5b422
 why-quorum-asks-for-votes = { $pre_vote ->
-    [true] { CAPITAL_NODE($node) } pide prevotos en la época { $epoch }.
-   *[false] { CAPITAL_NODE($node) } pide votos en la época { $epoch }.
+    [true] { SUBJECT($node) } pide prevotos en la época { $epoch }.
+   *[false] { SUBJECT($node) } pide votos en la época { $epoch }.
 } Tiene { $granted } de los { $needed } que necesita, y { $refused ->
     [1] { $refused } negativa
    *[other] { $refused } negativas
 }.
-# en: 10201c66
-why-quorum-resigned = { CAPITAL_NODE($node) } lideró la época { $epoch } y renunció.
-# en: 0977b27b
-why-quorum-knows-no-leader = { CAPITAL_NODE($node) } no conoce al líder del quórum, y se lo pregunta a los controladores.
+# en: bf083097
+why-quorum-resigned = { SUBJECT($node) } lideró la época { $epoch } y renunció.
+# en: 7f0f7324
+why-quorum-knows-no-leader = { SUBJECT($node) } no conoce al líder del quórum, y se lo pregunta a los controladores.
 # en: 38c4f1b1
 why-quorum-on-another-disk = El conjunto de votantes indica un disco que ya no tiene. No vota hasta que se le quite y se le vuelva a añadir.
-# en: d7d53615
-why-quorum-uncommitted = { CAPITAL_NODE($node) } tiene { $records ->
+# en: 5e5630fb
+why-quorum-uncommitted = { SUBJECT($node) } tiene { $records ->
     [1] { $records } registro
    *[other] { $records } registros
 } sin confirmar en su log de metadatos.
-# en: b91ff723
+# en: 9aa8f245
 why-quorum-times-out = { $role ->
     [leader] En { DURATION($ends_in) }, { NODE($node) } renunciará, salvo que antes le haga fetch una mayoría.
     [follower] En { DURATION($ends_in) }, { NODE($node) } pedirá prevotos, salvo que antes logre un fetch.
@@ -767,43 +767,43 @@ why-quorum-times-out = { $role ->
     [resigned] En { DURATION($ends_in) }, { NODE($node) } pasará a la siguiente época, salvo que antes sepa de un sucesor.
    *[other] En { DURATION($ends_in) }, { NODE($node) } abandonará esta ronda, salvo que antes se decida.
 }
-# en: 9d8606b7
-why-quorum-answer-waits = { CAPITAL_NODE($node) } retiene su respuesta a { $api } hasta que el log de metadatos esté confirmado hasta { $offset }. El high watermark es { $high_watermark }.
-# en: e4f3da14
-why-quorum-knows-old-leader = { CAPITAL_NODE($node) } aún cree que { NODE($leader) } es el controlador activo. Sus fetches del log de metadatos aún no han encontrado al nuevo.
+# en: 1749814b
+why-quorum-answer-waits = { SUBJECT($node) } retiene su respuesta a { $api } hasta que el log de metadatos esté confirmado hasta { $offset }. El high watermark es { $high_watermark }.
+# en: 0d2a5dd0
+why-quorum-knows-old-leader = { SUBJECT($node) } aún cree que { NODE($leader) } es el controlador activo. Sus fetches del log de metadatos aún no han encontrado al nuevo.
 # en: bf09e5c0
 why-duplicated = El log del líder de { $partition } lo tiene en los offsets { AND($offsets) }: se reenvió cuando ya
     estaba escrito.
-# en: 3e687079
-why-overtaken = Está en el offset { $offset } de { $partition }, y lo precede { $later }, que { producer-name } envió
+# en: 118172a6
+why-overtaken = Está en el offset { $offset } de { $partition }, y lo precede { $later }, que { NODE($producer) } envió
     después.
 # en: 0470e08c
 why-in-place = El log del líder de { $partition } lo tiene una vez, en el offset { $offset }, en el orden en que se
     envió.
-# en: 721ccc57
-why-attempt-refused = Hace { DURATION($ago) }, { producer-name } recibió por él un error del broker { $broker }.
+# en: dfb8098d
+why-attempt-refused = Hace { DURATION($ago) }, { NODE($producer) } recibió por él un error del broker { $broker }.
     { error-explained }
-# en: 71ce172a
-why-attempt-timed-out = Hace { DURATION($ago) }, { producer-name } dejó de esperar al broker { $broker }
+# en: 9df25075
+why-attempt-timed-out = Hace { DURATION($ago) }, { NODE($producer) } dejó de esperar al broker { $broker }
     ({ $setting }). No podía saber si el registro se había escrito.
 # en: 7d5f55d9
-why-attempt-broker-down = Hace { DURATION($ago) }, { $producer } perdió la conexión con el broker { $broker }, que había
+why-attempt-broker-down = Hace { DURATION($ago) }, { NODE($producer) } perdió la conexión con el broker { $broker }, que había
     caído, antes de recibir respuesta. No podía saber si el registro se había escrito.
-# en: bc66b0d5
-why-attempt-disconnected = Hace { DURATION($ago) }, { producer-name } perdió la conexión con el broker { $broker } antes de
+# en: 49f5421d
+why-attempt-disconnected = Hace { DURATION($ago) }, { NODE($producer) } perdió la conexión con el broker { $broker } antes de
     recibir respuesta. No podía saber si el registro se había escrito.
-# en: 0de8e7a9
-why-not-idempotent = { producer-name } no es idempotente, así que un líder no distingue un reintento de un registro nuevo.
+# en: 2dbf17bf
+why-not-idempotent = { SUBJECT($producer) } no es idempotente, así que un líder no distingue un reintento de un registro nuevo.
     enable.idempotence=true, que requiere acks=all, lo evita.
-# en: 3d9d5b1c
-why-order-not-kept = { producer-name } no es idempotente, así que un líder escribe sus lotes según llegan, y tiene
+# en: 50751fa1
+why-order-not-kept = { SUBJECT($producer) } no es idempotente, así que un líder escribe sus lotes según llegan, y tiene
     max.in.flight.requests.per.connection={ $max_in_flight }. enable.idempotence=true, que requiere acks=all, mantiene
     el orden.
-# en: 6dbc3492
-why-idempotence-can-be-fatal = Con ese ajuste, la aplicación de { producer-name } debe atender un error fatal creando un productor nuevo:
+# en: 62b15259
+why-idempotence-can-be-fatal = Con ese ajuste, la aplicación de { NODE($producer) } debe atender un error fatal creando un productor nuevo:
     librdkafka se detiene para siempre si un líder perdió los últimos registros que recibieron el ack.
 # en: c7eea670
-why-sequence-not-checked = { $producer } es idempotente, pero el número de secuencia no detuvo el lote. Eso requiere una
+why-sequence-not-checked = { SUBJECT($producer) } es idempotente, pero el número de secuencia no detuvo el lote. Eso requiere una
     nueva época de productor, un líder sin el estado de ese productor o una regla desactivada.
 # en: b9be8504
 why-took = ¿Por qué se tardó { DURATION($total) } en escribir { $record } en { $partition }?
@@ -876,8 +876,8 @@ why-unclean-election-ignored = unclean.leader.election.enable=true, pero el cont
 # en: b9ee4290
 why-session-ends-at-once = Si no llega ningún latido del broker { $broker }, su sesión termina en { DURATION($ends_in) }.
     Entonces el controlador lo excluye y lo saca de sus ISR.
-# en: a50f8691
-why-being-written = { CAPITAL_NODE($node) } recibió los registros y los está escribiendo, durante { DURATION($ends_in) } más. Su
+# en: b21a69d6
+why-being-written = { SUBJECT($node) } recibió los registros y los está escribiendo, durante { DURATION($ends_in) } más. Su
     disco es lento: cada escritura tarda { DURATION($by) } más.
 # en: d38ce240
 why-longest-phase = El registro pasó { DURATION($micros) } { $what }.

@@ -53,12 +53,12 @@ narration-resume-text = { COUNT($nodes) ->
     [1] 它的元数据还停留在暂停之时。看看它如何得知变化。
    *[other] 它们的元数据还停留在暂停之时。看看它们如何得知变化。
 }
-# en: 4b07ec99
-narration-power-loss = { CAPITAL_NODE($nodes) } 断电了。未刷盘的记录丢失了。
+# en: 521f2dfb
+narration-power-loss = { SUBJECT($nodes) } 断电了。未刷盘的记录丢失了。
 # en: 2671a531
 narration-power-loss-text = Kafka 自己几乎不刷盘：持久性来自其他副本。看看恢复后日志止于哪里。
-# en: 303489c5
-narration-lose-disk = { CAPITAL_NODE($nodes) } 的磁盘丢失了，什么都没剩下。
+# en: 073a8794
+narration-lose-disk = { SUBJECT($nodes) } 的磁盘丢失了，什么都没剩下。
 # en: edfc7392
 narration-lose-disk-text = 再次启动后，一切都得从 Leader 复制。这需要一个仍有这些记录的 Leader。
 # en: 7a7cc9a5
@@ -127,12 +127,12 @@ narration-lose = 你选择丢掉 { $link }的下一条消息。
 narration-reset = 你重置了 { $link }的连接。
 # en: 605be8c0
 narration-reset-text = 在 TCP 中，消息只会随连接一起丢失。双方都会得到通知，并重新连接。
-# en: c63a3831
-narration-add-producer = 你添加了生产者 { $node }，使用 acks={ $acks }。
+# en: b3ab83ad
+narration-add-producer = 你添加了生产者“{ $node }”，使用 acks={ $acks }。
 # en: ccaf392c
 narration-add-producer-text = 发送批次之前，它最多等待 { DURATION($linger) } 以收集更多记录（linger.ms）。
-# en: c00239e3
-narration-add-consumer = 你添加了消费者 { $node }。
+# en: 89502ba2
+narration-add-consumer = 你添加了消费者“{ $node }”。
 # en: 1c3839db
 narration-add-consumer-text = 分到分区或订阅主题之前，它什么也不读。
 # en: cf5c330b
@@ -153,20 +153,20 @@ narration-produce-text = { $acks ->
 narration-produce-unreplicated = { $topic } 没有 Follower，因此 Leader 写入记录后立即响应。
 # en: 2e0fdcba
 narration-rate = { $every ->
-    [none] { $node } 的应用暂时不再发送。
-   *[other] { $node } 的应用现在每 { DURATION($every) } 发送一条记录。
+    [none] { SUBJECT($node) } 的应用暂时不再发送。
+   *[other] { SUBJECT($node) } 的应用现在每 { DURATION($every) } 发送一条记录。
 }
 # en: fd6c3b8d
 narration-rate-text = { $every ->
     [none] 还没发送的记录会等待新的速率。
    *[other] 看看副本是否跟得上。
 }
-# en: f2977961
-narration-consume = 你让 { $node } 读取 { $name }。
+# en: 39cf957c
+narration-consume = 你让 { NODE($node) } 读取 { $name }。
 # en: 99e236f0
 narration-consume-text = 它只能得到高水位之前的记录。
-# en: 04cf07b9
-narration-commit = 你让 { $node } 保存偏移量。
+# en: 35e045e9
+narration-commit = 你让 { NODE($node) } 保存偏移量。
 # en: b26387a6
 narration-commit-text = 重启后它可以从那里继续。消费组的偏移量在 __consumer_offsets 中完成复制后才生效。
 # en: 63041fe5
@@ -292,10 +292,10 @@ narration-followed = { $name ->
     [none] 它的分区
    *[other] { $name }
 }
-# en: 8e3bef9c
+# en: 64d83dab
 narration-hold-replica = { $held ->
-    [true] { CAPITAL_NODE($node) } 不再拉取 { narration-followed }。
-   *[false] { CAPITAL_NODE($node) } 可以继续拉取 { narration-followed }。
+    [true] { SUBJECT($node) } 不再拉取 { narration-followed }。
+   *[false] { SUBJECT($node) } 可以继续拉取 { narration-followed }。
 }
 # en: 882aa432
 narration-hold-replica-text = { $held ->
@@ -329,10 +329,10 @@ narration-no-coordinator-text = { $stored_in ->
 }
 # en: 56e0ba54
 narration-silent-member = { $silence ->
-    [down] { $node } 已宕机，但仍算作成员。
-    [paused] { $node } 已暂停，但仍算作成员。
-    [not-polling] { $node } 不再调用 poll，但仍算作成员。
-   *[other] { $node } 仍算作成员。
+    [down] { SUBJECT($node) } 已宕机，但仍算作成员。
+    [paused] { SUBJECT($node) } 已暂停，但仍算作成员。
+    [not-polling] { SUBJECT($node) } 不再调用 poll，但仍算作成员。
+   *[other] { SUBJECT($node) } 仍算作成员。
 }
 # en: 4ce4a725
 narration-silent-member-text = { $silence ->
@@ -350,19 +350,19 @@ narration-rebalance-text = { $protocol ->
 }
 # en: 995336d6
 narration-no-member = { $joins ->
-    [true] { $node } 请求加入消费组 { $name }。
-   *[false] { $node } 已不在消费组 { $name } 中。
+    [true] { SUBJECT($node) } 请求加入消费组 { $name }。
+   *[false] { SUBJECT($node) } 已不在消费组 { $name } 中。
 }
 # en: 52b38f7a
 narration-no-member-text = Broker { $coordinator } 是消费组的协调器。得到分区的成员从它的已存偏移量继续。
 # en: e1d8a61d
-narration-spare-member = { $node } 是成员，但没有可读的分区。
+narration-spare-member = { SUBJECT($node) } 是成员，但没有可读的分区。
 # en: 6a59e0c6
 narration-spare-member-text = 在消费组中，一个分区只有一个持有者。其他成员退出时，空闲的成员会接手。
 # en: 994ee60d
 narration-member-reads = { $many ->
-    [true] { $node } 为消费组 { $name } 读取 { COUNT($owns) } 个分区。
-   *[false] { $node } 为消费组 { $name } 读取 { AND($owns) }。
+    [true] { SUBJECT($node) } 为消费组 { $name } 读取 { COUNT($owns) } 个分区。
+   *[false] { SUBJECT($node) } 为消费组 { $name } 读取 { AND($owns) }。
 }
 # en: 4a35bb02
 narration-member-reads-text = 它的消费位置随读取前进。已存偏移量在提交时才跟上，崩溃后留下的只有后者。
@@ -370,16 +370,16 @@ narration-member-reads-text = 它的消费位置随读取前进。已存偏移�
 narration-readers-wait = { $held } 的 read_committed 消费者停在它的第一条记录处等待
 # en: a113e873
 narration-txn-stopped = { $down ->
-    [true] { $node } 已宕机。
-   *[false] { $node } 已暂停。
+    [true] { SUBJECT($node) } 已宕机。
+   *[false] { SUBJECT($node) } 已暂停。
 }
-# en: ee689a5c
+# en: 04223c18
 narration-txn-stopped-text = { $held ->
     [none] 它没有事务挡住消费者。
-   *[other] 它的事务要到超时或 { $node } 回来才会结束：{ narration-readers-wait }。
+   *[other] 它的事务要到超时或 { NODE($node) } 回来才会结束：{ narration-readers-wait }。
 }
 # en: ec649598
-narration-txn-exception = { $node } 得到了 { $exception }。
+narration-txn-exception = { SUBJECT($node) } 得到了 { $exception }。
 # en: e2300689
 narration-txn-exception-text = { $state ->
     [fatal-error] 只有新的生产者才能继续。
@@ -389,20 +389,20 @@ narration-txn-exception-text = { $state ->
 # en: 073edc57
 narration-txn-repeat-text = { $method }() 已超时，必须先再次调用它，才能做其他事。
 # en: 48283f70
-narration-txn-init = { $node } 向协调器申请生产者 ID。
+narration-txn-init = { SUBJECT($node) } 向协调器申请生产者 ID。
 # en: 3362dbc7
 narration-txn-init-text = 这会中止之前使用同一 transactional.id 的生产者未结束的事务。
 # en: 315c78da
-narration-txn-open = { $node } 有一个未结束的事务。
+narration-txn-open = { SUBJECT($node) } 有一个未结束的事务。
 # en: 3f8cfcc0
 narration-txn-open-text = { $held ->
     [none] 发送记录，然后一起提交或中止。
    *[other] 它的记录照常复制，但 { narration-readers-wait }。
 }
-# en: 300bc4b1
+# en: a0e33e53
 narration-txn-superseded = { $timed_out ->
-    [true] 协调器已结束 { $node } 的事务，而它还不知道。
-   *[false] 协调器的 epoch 比 { $node } 的新，而它还不知道。
+    [true] 协调器已结束 { NODE($node) } 的事务，而它还不知道。
+   *[false] 协调器的 epoch 比 { NODE($node) } 的新，而它还不知道。
 }
 # en: b09886fd
 narration-txn-superseded-text = { $timed_out ->
@@ -410,11 +410,11 @@ narration-txn-superseded-text = { $timed_out ->
    *[false] 超时或另一个使用相同 transactional.id 的生产者提升了 epoch。
 }生产者已无法提交。
 # en: dcca0fc8
-narration-txn-failed = { $node } 的事务失败了。
+narration-txn-failed = { SUBJECT($node) } 的事务失败了。
 # en: 893f00ac
 narration-txn-failed-text = 它无法提交。
 # en: c103f3a7
-narration-txn-ending = { $node } 正在结束事务。
+narration-txn-ending = { SUBJECT($node) } 正在结束事务。
 # en: 1b8dcdd0
 narration-txn-ending-text = 协调器先存下决定，再让每个分区写入事务标记。
 # en: a9b66f75
@@ -426,38 +426,38 @@ narration-txn-aborted = 事务已中止。
 # en: 9ffe4b29
 narration-txn-aborted-text = 它的记录留在日志里。read_committed 消费者会跳过它们。
 # en: 84edc282
-narration-txn-ready = { $node } 已就绪。
+narration-txn-ready = { SUBJECT($node) } 已就绪。
 # en: 9505516b
 narration-txn-ready-text = 它可以开始事务了。
 # en: 861353a6
 narration-no-majority = 控制器没有多数派。
 # en: f8b95148
 narration-no-majority-text = { $voters } 个中必须有 { $majority } 个能互相通信。担任 Leader 的 Broker 继续服务，但 Leader、ISR 和主题都无法变更。
-# en: 0aca498e
-narration-controller-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。
+# en: 4fe18516
+narration-controller-active = { SUBJECT($node) } 是活跃控制器，epoch 为 { $epoch }。
 # en: 0c0e09db
 narration-controller-active-text = { COUNT($nodes) ->
     [0] 其他控制器只要能连上它，就复制它的元数据日志。
-   *[other] { CAPITAL_NODE($nodes) } 缺席，仲裁组照常运行。
+   *[other] { SUBJECT($nodes) } 缺席，仲裁组照常运行。
 }{ $voters } 个投票者中有 { $majority } 个存下一项变更后，它才生效。
-# en: ee65290f
-narration-won = { CAPITAL_NODE($node) } 赢得了 epoch { $epoch }。
+# en: a7bf3899
+narration-won = { SUBJECT($node) } 赢得了 epoch { $epoch }。
 # en: 1a98e94f
 narration-won-text = 多数派复制了宣告此事的记录后，它才成为活跃控制器。
-# en: 6aaec888
-narration-candidate = { CAPITAL_NODE($node) } 在 epoch { $epoch } 中请求投票。
+# en: a1c06c29
+narration-candidate = { SUBJECT($node) } 在 epoch { $epoch } 中请求投票。
 # en: 93eb791b
 narration-candidate-text = 它需要 { $majority } 票，包括自己的一票。谁都不会投给日志比自己旧的候选者。
-# en: b19cae9f
-narration-prospective = { CAPITAL_NODE($node) } 询问其他控制器是否愿意投票给它。
+# en: d2675381
+narration-prospective = { SUBJECT($node) } 询问其他控制器是否愿意投票给它。
 # en: f4470bcf
 narration-prospective-text = 这种预投票还不会改变什么。仍能收到 Leader 消息的投票者会拒绝。
 # en: 97ea6112
 narration-no-commit = 还没有控制器能提交变更。
 # en: 12da67e0
 narration-no-commit-text = 收不到 Leader 消息的投票者会选举新的 Leader。其间 Broker 继续服务。
-# en: 1ed5524b
-narration-process-halted = { CAPITAL_NODE($node) } 已终止。
+# en: 289979c8
+narration-process-halted = { SUBJECT($node) } 已终止。
 # en: 11b253fd
 narration-process-halted-why = 它自行退出了：{ halt-cause }。
 # en: 703d81d0
@@ -466,7 +466,7 @@ narration-min-isr-not-per-broker = 请为主题设置它，或用 --entity-defau
 narration-only-controller-down = 唯一的控制器宕机了。
 # en: d0aac6eb
 narration-only-controller-down-text = 担任 Leader 的 Broker 继续提供服务，但 Leader、ISR 和主题都无法变更。
-# en: 98a13c24
-narration-controller-active-again = { CAPITAL_NODE($node) } 再次成为活跃控制器。
+# en: 5766f8ca
+narration-controller-active-again = { SUBJECT($node) } 再次成为活跃控制器。
 # en: 42356909
 narration-only-controller-text = 它是唯一的投票者，所以独自提交每项变更。

@@ -178,8 +178,8 @@ why-transfer = { $api ->
     [Fetch] 从 { NODE($from) } 到 { NODE($to) } 的 Fetch 响应正在传输：
    *[other] 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 请求正在传输：
 }共 { $total }，还剩 { $left }，按当前的 { $rate } 需要 { DURATION($ends_in) }。
-# en: bdb52c03
-why-transfer-of-backlog = 它携带着 { AND($catching_up) } 的积压。{ CAPITAL_NODE($to) } 对这个 Leader 同一时间只有一个拉取，所以它的所有分区都要等它。
+# en: c8d7e467
+why-transfer-of-backlog = 它携带着 { AND($catching_up) } 的积压。{ SUBJECT($to) } 对这个 Leader 同一时间只有一个拉取，所以它的所有分区都要等它。
 # en: 85b8d241
 why-shared-with = { COUNT($others) ->
     [0] 此刻没有别的流量使用它。
@@ -330,17 +330,17 @@ narration-retention-deleted = { $by_size ->
 }
 # en: fc32f98f
 narration-follower-restarted = 保留策略的删除越过了 Broker { $broker } 的进度：它清空了 { $partition } 的日志，从 Leader 日志的起点重新开始。
-# en: df2d83ba
-narration-change-halted = { CAPITAL_NODE($node) } 终止了：{ halt-cause }。
-# en: e8948a15
-narration-change-recovery-began = { CAPITAL_NODE($node) } 开始恢复日志：它上次没有正常关闭。
-# en: 52829c83
-narration-change-recovery-ended = { CAPITAL_NODE($node) } 完成了日志恢复。
-# en: 3a4d26e5
+# en: 48491a8f
+narration-change-halted = { SUBJECT($node) } 终止了：{ halt-cause }。
+# en: e8c1402c
+narration-change-recovery-began = { SUBJECT($node) } 开始恢复日志：它上次没有正常关闭。
+# en: fc108640
+narration-change-recovery-ended = { SUBJECT($node) } 完成了日志恢复。
+# en: a95a38c1
 narration-change-retention = { $why ->
-    [size] { CAPITAL_NODE($node) } 删除了 { $partitions } 最旧的日志段：日志超过了 retention.bytes。
-    [time] { CAPITAL_NODE($node) } 删除了 { $partitions } 最旧的日志段：它们的存在时间超过了 retention.ms。
-   *[other] { CAPITAL_NODE($node) } 删除了 { $partitions } 最旧的日志段。
+    [size] { SUBJECT($node) } 删除了 { $partitions } 最旧的日志段：日志超过了 retention.bytes。
+    [time] { SUBJECT($node) } 删除了 { $partitions } 最旧的日志段：它们的存在时间超过了 retention.ms。
+   *[other] { SUBJECT($node) } 删除了 { $partitions } 最旧的日志段。
 }
-# en: bb0ca75b
-narration-change-follower-restarted = { CAPITAL_NODE($node) } 清空了 { $partitions } 的日志：Leader 已删除它接下来需要的记录。
+# en: 091a37b4
+narration-change-follower-restarted = { SUBJECT($node) } 清空了 { $partitions } 的日志：Leader 已删除它接下来需要的记录。

@@ -19,13 +19,13 @@ broker-list = Broker { AND($brokers) }
 sentences = { JOIN($all, separator: "") }
 # en: 43c3b3b7
 not-known = 未知
-# en: 71186848
+# en: 5c71ddcc
 rebalance-cause = { $cause ->
-    [joined] { $member } 加入了
-    [rejoined] { $member } 请求重新分配
-    [left] { $member } 退出了
-    [session-expired] { $member } 整个会话期间没有发送心跳，已被移除
-    [too-slow] { $member } 没有在 max.poll.interval.ms 内完成自己的部分，已被移除
+    [joined] { NODE($member) } 加入了
+    [rejoined] { NODE($member) } 请求重新分配
+    [left] { NODE($member) } 退出了
+    [session-expired] { NODE($member) } 整个会话期间没有发送心跳，已被移除
+    [too-slow] { NODE($member) } 没有在 max.poll.interval.ms 内完成自己的部分，已被移除
     [topics-changed] 其主题的分区发生了变化
     [write-failed] 其分配结果未能在 __consumer_offsets 中完成复制
    *[other] { $cause }
@@ -42,20 +42,4 @@ halt-cause = { $why ->
     [committed-records-missing] 仲裁组的 Leader 缺少它已知已提交的元数据
     [registration-timed-out] 它未能在 initial.broker.registration.timeout.ms 内向控制器注册
    *[other] { $why }
-}
-# en: 64ae8248
-producer-name = { $producer ->
-    [producer] 生产者
-   *[other] “{ $producer }”
-}
-# en: 60c4c010
-consumer-name = { $consumer ->
-    [consumer] 消费者
-   *[other] “{ $consumer }”
-}
-# en: 9736d501
-client-name = { $node ->
-    [producer] 生产者
-    [consumer] 消费者
-   *[other] “{ $node }”
 }

@@ -1,8 +1,8 @@
 # en: fc1729f7
 event-tool-run = 运维人员运行了 { $program }。
-# en: 314cd2be
-event-actors = { CAPITAL_NODE($nodes) }
-# en: 6d367289
+# en: 33ba1bf6
+event-actors = { SUBJECT($nodes) }
+# en: ac379ab7
 event-acted = { $command ->
     [finish] 检验开始了。
     [crash] { event-actors } 崩溃了。
@@ -52,26 +52,26 @@ event-acted = { $command ->
     }
     [lose] { $link }的下一条消息将会丢失。
     [reset] { $link }的连接被重置。
-    [producer] 添加了生产者 { NODE($nodes) }。
-    [console-producer] 添加了控制台生产者 { NODE($nodes) }。
-    [consumer] 添加了消费者 { NODE($nodes) }。
+    [producer] 添加了生产者“{ $nodes }”。
+    [console-producer] 添加了控制台生产者“{ $nodes }”。
+    [consumer] 添加了消费者“{ $nodes }”。
     [rate] { $value ->
-        [none] { $nodes } 暂停了发送。
-       *[other] { $nodes } 现在每 { DURATION($value) } 发送一条记录。
+        [none] { SUBJECT($nodes) } 暂停了发送。
+       *[other] { SUBJECT($nodes) } 现在每 { DURATION($value) } 发送一条记录。
     }
-    [consume] { $nodes } 分到了 { $name }。
-    [commit] { $nodes } 被要求提交偏移量。
-    [subscribe] { $nodes } 订阅了 { AND($name) }。
-    [unsubscribe] { $nodes } 取消了订阅。
-    [stop-polling] { $nodes } 停止调用 poll()。
-    [resume-polling] { $nodes } 恢复调用 poll()。
+    [consume] { SUBJECT($nodes) } 分到了 { $name }。
+    [commit] { SUBJECT($nodes) } 被要求提交偏移量。
+    [subscribe] { SUBJECT($nodes) } 订阅了 { AND($name) }。
+    [unsubscribe] { SUBJECT($nodes) } 取消了订阅。
+    [stop-polling] { SUBJECT($nodes) } 停止调用 poll()。
+    [resume-polling] { SUBJECT($nodes) } 恢复调用 poll()。
     [request] 向 { NODE($nodes) } 发送了一个关于 { $name } 的请求。
-    [transaction-init] { $nodes } 调用了 initTransactions()。
-    [transaction-begin] { $nodes } 调用了 beginTransaction()。
-    [transaction-commit] { $nodes } 调用了 commitTransaction()。
-    [transaction-abort] { $nodes } 调用了 abortTransaction()。
-    [transaction-offsets] { $nodes } 调用了 sendOffsetsToTransaction()。
-    [transaction-copy] { $nodes } 开始在事务中复制消费者的记录。
+    [transaction-init] { SUBJECT($nodes) } 调用了 initTransactions()。
+    [transaction-begin] { SUBJECT($nodes) } 调用了 beginTransaction()。
+    [transaction-commit] { SUBJECT($nodes) } 调用了 commitTransaction()。
+    [transaction-abort] { SUBJECT($nodes) } 调用了 abortTransaction()。
+    [transaction-offsets] { SUBJECT($nodes) } 调用了 sendOffsetsToTransaction()。
+    [transaction-copy] { SUBJECT($nodes) } 开始在事务中复制消费者的记录。
     [kafka-transactions-abort] 运维人员请求中止一个悬挂事务。
     [kafka-transactions-force-terminate] 运维人员请求终止一个事务。
     [groups-reset-offsets] 运维人员请求重置消费组 { $name } 的偏移量。
@@ -107,48 +107,48 @@ event-election-asked = { $value ->
     [true] 运维人员请求了 Unclean 选举。
    *[false] 运维人员请求了首选 Leader 选举。
 }
-# en: b14cd808
+# en: 12093665
 event-given = { COUNT($keys) ->
-    [0] { $producer } 收到 { n-records }，要发往 { $topic }。
-   *[other] { $producer } 收到 { n-records }，要发往 { $topic }，键为 { AND($keys) }。
+    [0] { SUBJECT($producer) } 收到 { n-records }，要发往 { $topic }。
+   *[other] { SUBJECT($producer) } 收到 { n-records }，要发往 { $topic }，键为 { AND($keys) }。
 }
-# en: c56ebcc5
-event-given-at-rate = { $producer } 陆续收到 { n-records }，要发往 { $topic }，每秒 { $rate } 条。
-# en: 0cbe511c
-event-given-endlessly = 从现在起，{ $producer } 每秒收到 { $rate } 条发往 { $topic } 的记录。
-# en: 9c99184b
-event-produce-sent = { $producer } 以 acks={ $acks } 向 Broker { $to } 发送了{ $what }。
+# en: 45a48b30
+event-given-at-rate = { SUBJECT($producer) } 陆续收到 { n-records }，要发往 { $topic }，每秒 { $rate } 条。
+# en: 0795b96f
+event-given-endlessly = 从现在起，{ NODE($producer) } 每秒收到 { $rate } 条发往 { $topic } 的记录。
+# en: 718e0002
+event-produce-sent = { SUBJECT($producer) } 以 acks={ $acks } 向 Broker { $to } 发送了{ $what }。
 # en: de55cf9e
 event-appended = Broker { $broker } 追加了{ $what }。LEO { $base_offset } → { $log_end_offset }，高水位仍是 { $high_watermark }。
-# en: 0ea5053f
+# en: e1e7d0c2
 event-acknowledged = { $acks ->
-    [0] { $producer } 认为已发送{ $what }。acks=0 时 Broker 从不响应。
+    [0] { SUBJECT($producer) } 认为已发送{ $what }。acks=0 时 Broker 从不响应。
     [1] { event-acknowledged-after }，因为 Leader 已写入（acks=1）。
    *[all] { event-acknowledged-after }，因为每个同步副本都已拥有（acks=all）。
 }
-# en: 6c1761dc
+# en: 513f5082
 event-acknowledged-after = { $base_offset ->
-    [none] { $producer } 在发送 { DURATION($after) } 后得知已成功写入{ $what }
-   *[other] { $producer } 在发送 { DURATION($after) } 后得知{ $what } 位于{ OFFSETS($base_offset, $records) }
+    [none] { SUBJECT($producer) } 在发送 { DURATION($after) } 后得知已成功写入{ $what }
+   *[other] { SUBJECT($producer) } 在发送 { DURATION($after) } 后得知{ $what } 位于{ OFFSETS($base_offset, $records) }
 }
-# en: 17f7d456
+# en: b853d4b0
 event-send-failed = { $ever_sent ->
-    [true] { $producer } 放弃了{ $what }。{ error-explained }除非每次尝试都在追加之前被拒绝，否则批次仍可能已存储。
-   *[false] { $producer } 放弃了{ $what }。{ error-explained }批次从未离开客户端。
+    [true] { SUBJECT($producer) } 放弃了{ $what }。{ error-explained }除非每次尝试都在追加之前被拒绝，否则批次仍可能已存储。
+   *[false] { SUBJECT($producer) } 放弃了{ $what }。{ error-explained }批次从未离开客户端。
 }
 # en: 969348de
 event-duplicate-recognised = Broker { $broker } 已有这个生产者的序列号 { $sequence }：{ n-records }，位于偏移量 { $base_offset }。它没有写入，给出与第一次相同的响应。
-# en: dc3cd08e
+# en: 2b600666
 event-producer-epoch-bumped = { $epoch ->
-    [none] { $producer } 的 epoch 已用完，申请新的生产者 ID。
-   *[other] { $producer } 把 epoch 提升到 { $epoch }。序列号从 0 重新开始。
+    [none] { SUBJECT($producer) } 的 epoch 已用完，申请新的生产者 ID。
+   *[other] { SUBJECT($producer) } 把 epoch 提升到 { $epoch }。序列号从 0 重新开始。
 }
 # en: c2b04566
 event-refused = Broker { $broker } 拒绝了来自 { NODE($from) } 的 { $api }。{ error-explained }
-# en: 28c9a355
+# en: 06d87e88
 event-answered = { $error ->
-    [none] { $client } 从 { NODE($from) } 收到了 { $api } 的响应。
-   *[other] { $client } 的 { $api } 从 { NODE($from) } 得到了错误。{ error-explained }
+    [none] { SUBJECT($client) } 从 { NODE($from) } 收到了 { $api } 的响应。
+   *[other] { SUBJECT($client) } 的 { $api } 从 { NODE($from) } 得到了错误。{ error-explained }
 }
 # en: ff800400
 event-copied = Broker { $broker } 追加了从 Broker { $leader } 复制的{ $what }。Broker { $leader } 还不知道。
@@ -253,16 +253,16 @@ event-broker-unfenced = 控制器解除了 Broker { $broker } 的隔离。它又
 event-broker-unregistered = 控制器注销了 Broker { $broker }。它不能再担任 Leader 或加入 ISR，但在副本被重分配之前仍留在分配列表中。
 # en: 457f9e1b
 event-controlled-shutdown-began = Broker { $broker } 请求关闭。控制器先把它的 Leader 身份移走。
-# en: 6afd2fca
-event-process-started = { CAPITAL_NODE($node) } 启动了。
-# en: 01be08e7
-event-process-crashed = { CAPITAL_NODE($node) } 崩溃了。还没有谁知道。
-# en: 75be6ba5
-event-process-stopped = { CAPITAL_NODE($node) } 停止了。
-# en: 6c9abb88
-event-process-paused = { CAPITAL_NODE($node) } 暂停了，就像长时间的垃圾回收。它保留状态，但不处理消息。
-# en: 51606f66
-event-process-resumed = { CAPITAL_NODE($node) } 恢复了。它先读取套接字中等待的消息，再触发过期的定时器。
+# en: 43b7e152
+event-process-started = { SUBJECT($node) } 启动了。
+# en: a7d09988
+event-process-crashed = { SUBJECT($node) } 崩溃了。还没有谁知道。
+# en: bb3208b4
+event-process-stopped = { SUBJECT($node) } 停止了。
+# en: 3c4be4d2
+event-process-paused = { SUBJECT($node) } 暂停了，就像长时间的垃圾回收。它保留状态，但不处理消息。
+# en: 99856438
+event-process-resumed = { SUBJECT($node) } 恢复了。它先读取套接字中等待的消息，再触发过期的定时器。
 # en: 6ea14b88
 event-link-cut = 从 { NODE($from) } 到 { NODE($to) } 的连接被切断。消息会等到它修复或关闭。
 # en: cffcf8f4
@@ -273,50 +273,50 @@ event-link-held = 从 { NODE($from) } 到 { NODE($to) } 的消息被扣留在途
 event-link-slowed = 从 { NODE($from) } 到 { NODE($to) } 的消息现在多花 { DURATION($latency) }。
 # en: 299cb431
 event-finding = 不变式 { $invariant } 被违反：{ $text }
-# en: 3009e6d2
-event-consumer-read = { $consumer } 读取了{ $what }。消费位置：{ $from } → { $position }。
-# en: b1788b6c
-event-consumer-saved = { $consumer } 保存了偏移量 { $offset }。重启后它从那里继续。
-# en: d1c0a41f
-event-position-truncated = { $consumer } 后退了：消费位置 { $from } → { $to }。新 Leader 没有它在那里读过的记录。
-# en: 4c6e8db5
-event-position-reset = { $consumer } 跳转了：消费位置 { $from } → { $to }。Leader 的日志里没有它的位置，所以由 auto.offset.reset 决定。
+# en: c6cdd96e
+event-consumer-read = { SUBJECT($consumer) } 读取了{ $what }。消费位置：{ $from } → { $position }。
+# en: e48b1685
+event-consumer-saved = { SUBJECT($consumer) } 保存了偏移量 { $offset }。重启后它从那里继续。
+# en: 8b0d3623
+event-position-truncated = { SUBJECT($consumer) } 后退了：消费位置 { $from } → { $to }。新 Leader 没有它在那里读过的记录。
+# en: 24fbcca2
+event-position-reset = { SUBJECT($consumer) } 跳转了：消费位置 { $from } → { $to }。Leader 的日志里没有它的位置，所以由 auto.offset.reset 决定。
 # en: e7918ef9
 event-group-loaded = Broker { $broker } 成为消费组 { $group } 的协调器。它从日志中读出了偏移量和 { n-members }。
 # en: ec008113
 event-group-rebalances = 消费组 { $group } 必须重平衡：{ rebalance-cause }。
 # en: 55f68465
 event-group-state-changed = 消费组 { $group } 变为 { $state }，epoch 为 { $epoch }。
-# en: 2a25d9b9
+# en: 111d35b8
 event-assignment-changed = { $change ->
-    [lost] { $consumer } 失去了 { $revoked }：它不再是成员。
-    [revoked] { $consumer } 放弃了 { $revoked }。
-    [gained] { $consumer } 得到了 { $gained }。
-   *[both] { $consumer } 放弃了 { $revoked }，得到了 { $gained }。
+    [lost] { SUBJECT($consumer) } 失去了 { $revoked }：它不再是成员。
+    [revoked] { SUBJECT($consumer) } 放弃了 { $revoked }。
+    [gained] { SUBJECT($consumer) } 得到了 { $gained }。
+   *[both] { SUBJECT($consumer) } 放弃了 { $revoked }，得到了 { $gained }。
 }
-# en: 2ef78334
+# en: 853e0a53
 event-member-starts = { $offset ->
-    [-1] { $consumer } 没有找到 { $partition } 的已提交偏移量，所以由 auto.offset.reset 决定起点。
-   *[other] { $consumer } 从消费组的已提交偏移量 { $offset } 开始读取 { $partition }。
+    [-1] { SUBJECT($consumer) } 没有找到 { $partition } 的已提交偏移量，所以由 auto.offset.reset 决定起点。
+   *[other] { SUBJECT($consumer) } 从消费组的已提交偏移量 { $offset } 开始读取 { $partition }。
 }
 # en: 76ad7d12
 event-offset-committed = 消费组 { $group } 提交了 { $partition } 的偏移量 { $offset }。下一个得到该分区的成员从那里开始。
-# en: c8d8dbf8
-event-commit-failed = { $consumer } 的一次提交因 { $exception } 失败。{ error-explained }
-# en: 9f02007d
-event-poll-interval-exceeded = { $consumer } 退出了消费组 { $group }：它的应用超过 max.poll.interval.ms 没有调用 poll()。
-# en: c7c3de7b
-event-poll-failed = { $consumer } 的 poll() 抛出了 { $exception }。
-# en: 4c216e3f
+# en: 34ffa1be
+event-commit-failed = { SUBJECT($consumer) } 的一次提交因 { $exception } 失败。{ error-explained }
+# en: 707695be
+event-poll-interval-exceeded = { SUBJECT($consumer) } 退出了消费组 { $group }：它的应用超过 max.poll.interval.ms 没有调用 poll()。
+# en: 0d7fe8af
+event-poll-failed = { SUBJECT($consumer) } 的 poll() 抛出了 { $exception }。
+# en: 6e955f4e
 event-txn-call-ended = { $exception ->
     [none] { event-txn-call-returned }
    *[other] { $error ->
         [none] { event-txn-call-threw }
-       *[other] { $producer }：{ $method }() 抛出了 { $exception }。{ error-explained }
+       *[other] { SUBJECT($producer) }：{ $method }() 抛出了 { $exception }。{ error-explained }
     }
 }
-# en: 44595f26
-event-txn-call-returned = { $producer }：{ $method }() 已返回。{ $method ->
+# en: 56b220d2
+event-txn-call-returned = { SUBJECT($producer) }：{ $method }() 已返回。{ $method ->
     [initTransactions] 它有了自己的 epoch，之前使用同一 transactional.id 的生产者已被隔离。
     [beginTransaction] 还没有 Broker 知道这个事务。
     [sendOffsetsToTransaction] 只有事务提交，这些偏移量才对消费组生效。
@@ -324,8 +324,8 @@ event-txn-call-returned = { $producer }：{ $method }() 已返回。{ $method ->
     [abortTransaction] 它写过的记录留在日志里，read_committed 会略过它们。
    *[other] { "" }
 }
-# en: 2335f569
-event-txn-call-threw = { $producer }：{ $method }() 抛出了 { $exception }。{ $exception ->
+# en: f095d02c
+event-txn-call-threw = { SUBJECT($producer) }：{ $method }() 抛出了 { $exception }。{ $exception ->
     [TimeoutException] max.block.ms 已过。请求仍在继续，仍可能成功。
     [IllegalStateException] 生产者的当前状态不允许这个调用。
    *[other] { "" }
@@ -355,49 +355,49 @@ event-txn-marker-written = { $committed ->
 event-txn-markers-resumed = 新协调器 Broker { $broker } 在日志中发现 { $id } 处于 { $state }，于是发送事务标记。
 # en: 7944d45b
 event-txn-not-verified = Broker { $broker } 无法确认 { $partition } 在 { $id } 的事务中。{ error-explained }
-# en: 226b3481
+# en: 776ecc7c
 event-quorum-role-changed = { $role ->
-    [prospective] { CAPITAL_NODE($controller) } 没有收到 Leader 的消息，发起了预投票。它的 epoch 仍是 { $epoch }。
-    [candidate] { CAPITAL_NODE($controller) } 在 epoch { $epoch } 参选，并投了自己一票。
-    [leader] { CAPITAL_NODE($controller) } 赢得了 epoch { $epoch }。多数派有了它的第一条记录后，它才成为活跃控制器。
-    [resigned] { CAPITAL_NODE($controller) } 卸任了 epoch { $epoch } 的 Leader。
-    [unattached] { CAPITAL_NODE($controller) } 进入 epoch { $epoch }，不知道其中的 Leader。
-    [observer] { CAPITAL_NODE($controller) } 跟随了 epoch { $epoch } 的 Leader，没有投票权。
-   *[follower] { CAPITAL_NODE($controller) } 跟随了 epoch { $epoch } 的 Leader。
+    [prospective] { SUBJECT($controller) } 没有收到 Leader 的消息，发起了预投票。它的 epoch 仍是 { $epoch }。
+    [candidate] { SUBJECT($controller) } 在 epoch { $epoch } 参选，并投了自己一票。
+    [leader] { SUBJECT($controller) } 赢得了 epoch { $epoch }。多数派有了它的第一条记录后，它才成为活跃控制器。
+    [resigned] { SUBJECT($controller) } 卸任了 epoch { $epoch } 的 Leader。
+    [unattached] { SUBJECT($controller) } 进入 epoch { $epoch }，不知道其中的 Leader。
+    [observer] { SUBJECT($controller) } 跟随了 epoch { $epoch } 的 Leader，没有投票权。
+   *[follower] { SUBJECT($controller) } 跟随了 epoch { $epoch } 的 Leader。
 }
-# en: f1e479b6
+# en: e4485c10
 event-vote-answered = { $verdict ->
-    [granted] { CAPITAL_NODE($voter) } 同意了 { NODE($candidate) } { event-vote }。
-    [has-leader] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它仍有 Leader。
-    [already-voted] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它在本 epoch 已经投过票。
-    [log-behind] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它自己的日志更新。
-   *[other] { CAPITAL_NODE($voter) } 拒绝了 { NODE($candidate) } { event-vote }。
+    [granted] { SUBJECT($voter) } 同意了 { NODE($candidate) } { event-vote }。
+    [has-leader] { SUBJECT($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它仍有 Leader。
+    [already-voted] { SUBJECT($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它在本 epoch 已经投过票。
+    [log-behind] { SUBJECT($voter) } 拒绝了 { NODE($candidate) } { event-vote }：它自己的日志更新。
+   *[other] { SUBJECT($voter) } 拒绝了 { NODE($candidate) } { event-vote }。
 }
 # en: 1b465e49
 event-vote = { $pre_vote ->
     [true] 的预投票请求
    *[false] 在 epoch { $epoch } 的投票请求
 }
-# en: a3bbe805
-event-controller-activated = { CAPITAL_NODE($controller) } 在 epoch { $epoch } 成为活跃控制器。每个未被隔离的 Broker 都得到了新会话。
-# en: 08572066
+# en: 361f7088
+event-controller-activated = { SUBJECT($controller) } 在 epoch { $epoch } 成为活跃控制器。每个未被隔离的 Broker 都得到了新会话。
+# en: 4a75f189
 event-metadata-appended = { $as_leader ->
-    [true] { CAPITAL_NODE($controller) } 写入了元数据日志的{ OFFSETS($from, $count) }。
-   *[false] { CAPITAL_NODE($controller) } 复制了元数据日志的{ OFFSETS($from, $count) }。
+    [true] { SUBJECT($controller) } 写入了元数据日志的{ OFFSETS($from, $count) }。
+   *[false] { SUBJECT($controller) } 复制了元数据日志的{ OFFSETS($from, $count) }。
 }
-# en: 34cd8486
-event-metadata-committed = { CAPITAL_NODE($controller) } 提交了元数据日志中偏移量 { $to } 之前的部分。
-# en: 718d22a4
-event-metadata-truncated = { CAPITAL_NODE($node) } 截断了元数据日志：{ $from } → { $to }。Leader 没有那些记录。
-# en: 7e0f7027
+# en: ad524004
+event-metadata-committed = { SUBJECT($controller) } 提交了元数据日志中偏移量 { $to } 之前的部分。
+# en: e774e1a6
+event-metadata-truncated = { SUBJECT($node) } 截断了元数据日志：{ $from } → { $to }。Leader 没有那些记录。
+# en: eb8e143c
 event-voters-changed = { $added ->
-    [true] { CAPITAL_NODE($controller) } 写入了包含 { NODE($voter) } 的投票者集合。
-   *[false] { CAPITAL_NODE($controller) } 写入了不含 { NODE($voter) } 的投票者集合。
+    [true] { SUBJECT($controller) } 写入了包含 { NODE($voter) } 的投票者集合。
+   *[false] { SUBJECT($controller) } 写入了不含 { NODE($voter) } 的投票者集合。
 }它在提交之前就立即生效。
 # en: 8dc5f28e
 event-controller-found = Broker { $broker } 得知 { NODE($controller) } 是仲裁组的 Leader。
-# en: ff8a5b25
-event-not-controller = { CAPITAL_NODE($asker) } 从 { NODE($controller) } 收到 NOT_CONTROLLER。它会再次请求。
+# en: 1676dfcf
+event-not-controller = { SUBJECT($asker) } 从 { NODE($controller) } 收到 NOT_CONTROLLER。它会再次请求。
 # en: ad2b97c3
 event-raft-halted = { why-process-halted }
 # en: b0241bbc

@@ -15,6 +15,8 @@ export-partitions = { $partitions ->
 }
 # en: 8d0c72ff
 export-error = { $error }
+# en: e928ba2c
+export-client = { $name }
 # en: 16b00b8f
 export-api = { $is_of_metadata ->
     [true] 拉取元数据日志
@@ -65,23 +67,23 @@ figure-cluster = { $brokers } 个 Broker 上有 { $partitions } 个分区。
 figure-later = 过了一会儿。
 # en: 2d3cca4a
 figure-crashed-leader = { narration-of-partition }Leader 崩溃了，新 Leader 尚未产生。
-# en: 80694656
-figure-crashed-several = { narration-for-partition }{ CAPITAL_NODE($nodes) } 崩溃了，新 Leader 尚未产生。
-# en: 36d82649
-figure-crash = { CAPITAL_NODE($nodes) } 崩溃了。
-# en: eeff0e49
-figure-stop = { CAPITAL_NODE($nodes) } 开始受控关闭。
-# en: 78532552
-figure-started = { CAPITAL_NODE($nodes) } 启动了。
-# en: 56551d03
-figure-pause = { CAPITAL_NODE($nodes) } 暂停了。
-# en: 85d1b96f
-figure-resume = { CAPITAL_NODE($nodes) } 恢复了。
+# en: f89111a7
+figure-crashed-several = { narration-for-partition }{ SUBJECT($nodes) } 崩溃了，新 Leader 尚未产生。
+# en: bbacb49c
+figure-crash = { SUBJECT($nodes) } 崩溃了。
+# en: 9ac36290
+figure-stop = { SUBJECT($nodes) } 开始受控关闭。
+# en: 593b2818
+figure-started = { SUBJECT($nodes) } 启动了。
+# en: c360261d
+figure-pause = { SUBJECT($nodes) } 暂停了。
+# en: e1bacc93
+figure-resume = { SUBJECT($nodes) } 恢复了。
 # en: 296d88fb
-figure-isolate = { CAPITAL_NODE($nodes) } 被网络隔离了。
+figure-isolate = { SUBJECT($nodes) } 被网络隔离了。
 # en: 71bffe14
 figure-cut = { $link }的网络被切断了。
 # en: 3edfd0af
 figure-heal = { $link }的网络恢复了。
-# en: 257c7c79
-figure-add-broker = { CAPITAL_NODE($node) } 加入了集群。
+# en: 95a78fac
+figure-add-broker = { SUBJECT($node) } 加入了集群。

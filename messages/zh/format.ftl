@@ -22,6 +22,12 @@ format-brokers = Broker { $ids }
 format-controller = 控制器 { $id }
 # en: f5e7761b
 format-controllers = 控制器 { $ids }
+# en: 1eaee93f
+format-client = { $name ->
+    [producer] 生产者
+    [consumer] 消费者
+   *[other] “{ $name }”
+}
 # en: 2acc0676
 format-clients = { $names ->
     [producer] 生产者

@@ -13,8 +13,8 @@ value-in = { DURATION($micros) } 后
 value-nothing = 无
 # en: d89d8bdf
 means-simulated-time = 模拟时间。
-# en: fac1135d
-inspect-process = { CAPITAL_NODE($node) }
+# en: 96afc0ca
+inspect-process = { SUBJECT($node) }
 # en: a152aa46
 inspect-leads-nothing = Broker { $broker } 不是任何分区的 Leader。
 # en: d193c567
@@ -133,22 +133,22 @@ inspect-metadata-changes = 元数据日志中的最新变更
 label-offsets = { OFFSETS($offset, $records) }
 # en: 6d0b7723
 value-epoch = epoch { $epoch }
-# en: 0bd9b896
-means-change-elected = { CAPITAL_NODE($subject) } 成为仲裁组的 Leader。
+# en: d4b80c44
+means-change-elected = { SUBJECT($subject) } 成为仲裁组的 Leader。
 # en: a9958126
 means-change-voters = 投票者为 { $subject }。
-# en: b4846333
-means-change-registered = { CAPITAL_NODE($subject) } 已注册。
-# en: 564d9659
-means-change-unregistered = { CAPITAL_NODE($subject) } 已注销。
+# en: 36630e30
+means-change-registered = { SUBJECT($subject) } 已注册。
+# en: bc6aa8bd
+means-change-unregistered = { SUBJECT($subject) } 已注销。
 # en: ecfa46d4
 means-change-disks = { NODE($subject) } 的一个日志目录发生故障。
-# en: 952418ac
-means-change-fenced = { CAPITAL_NODE($subject) } 被隔离。
-# en: 9c9baa19
-means-change-unfenced = { CAPITAL_NODE($subject) } 解除隔离。
-# en: ff9ccd91
-means-change-stopping = { CAPITAL_NODE($subject) } 正在受控关闭。
+# en: 04052de0
+means-change-fenced = { SUBJECT($subject) } 被隔离。
+# en: 310afb17
+means-change-unfenced = { SUBJECT($subject) } 解除隔离。
+# en: 5e296f95
+means-change-stopping = { SUBJECT($subject) } 正在受控关闭。
 # en: e6ba650c
 means-change-topic = 主题 { $subject } 已创建。
 # en: 0f84d589
@@ -161,8 +161,8 @@ means-change-isr = 某分区的 ISR 为 { $subject }。
 means-change-replicas = { $subject } 的副本已分配。
 # en: 474f1fd9
 means-change-config = 一项设置变更。
-# en: 7c514022
-means-change-producer-ids = { CAPITAL_NODE($subject) } 得到一段生产者 ID。
+# en: 2ebc3710
+means-change-producer-ids = { SUBJECT($subject) } 得到一段生产者 ID。
 # en: 99505ba7
 inspect-partition = { $leader ->
     [none] 它没有 Leader，所以处于离线状态，不能写也不能读。
@@ -328,8 +328,8 @@ means-required-offset = 高水位必须到达这里。
 means-awaited-offset = 它在等待这个偏移量上的记录。
 # en: 265ecab2
 inspect-connections-title = { NODE($from) } 的连接
-# en: 985064b7
-inspect-connection-title = { $from } 与 { NODE($to) }
+# en: e0d772df
+inspect-connection-title = { SUBJECT($from) } 与 { NODE($to) }
 # en: 1ee09147
 inspect-connection = { $faults ->
     [0] 消息照常通过。

@@ -111,8 +111,8 @@ history-at = { $before_begin ->
     [true] 在故事开始前
    *[false] 在 { CLOCK($time) } s 时
 }
-# en: 0a600c99
-history-sent = { $producer } { $at }以 acks={ $acks } 发送了它。
+# en: 1d60d615
+history-sent = { SUBJECT($producer) } { $at }以 acks={ $acks } 发送了它。
 # en: 6949a3ac
 history-sent-repeatedly = { history-sent }一共尝试了 { $attempts } 次。
 # en: c17cc29b

@@ -221,11 +221,11 @@ narration-duplicated = { $records ->
    *[other] { $partition } 中有 { narration-lost-count } 条记录重复了。
 }
 # en: fb2577e6
-narration-duplicated-why = { $producer } 没有收到确认，于是重试。它不是幂等的，因此 Leader 无法区分重试和新记录。
-# en: 2667a7bf
+narration-duplicated-why = { SUBJECT($producer) } 没有收到确认，于是重试。它不是幂等的，因此 Leader 无法区分重试和新记录。
+# en: 57eb9a16
 narration-overtaken = { $partition } 中的顺序变了：记录 { $name } 排在了更晚发送的 { $later } 之后。
 # en: 376eaca0
-narration-overtaken-why = 更晚的批次先被写入。{ $producer } 不是幂等的，因此 Leader 不检查顺序。
+narration-overtaken-why = 更晚的批次先被写入。{ SUBJECT($producer) } 不是幂等的，因此 Leader 不检查顺序。
 # en: 467bba22
 narration-refused = { narration-of-partition }被拒绝：同步副本太少。
 # en: e9bd8e52
@@ -273,12 +273,12 @@ narration-never-finds-out = { $acks ->
     [0] 使用 acks=0，生产者永远不会知道。
    *[other] 生产者报告了成功（acks={ $acks }），它永远不会知道。
 }
-# en: c2bfad9a
-narration-sends-failed = { producer-name } 有发送因 { $error } 而失败。
+# en: 9f17882d
+narration-sends-failed = { NODE($producer) } 有发送因 { $error } 而失败。
 # en: 1546df62
-narration-received-again = { $consumer } 再次收到了 { $partition } 的一些记录。
+narration-received-again = { SUBJECT($consumer) } 再次收到了 { $partition } 的一些记录。
 # en: 2dc49fde
-narration-skipped = { $consumer } 跳过了 { $partition } 的一些记录。
+narration-skipped = { SUBJECT($consumer) } 跳过了 { $partition } 的一些记录。
 # en: 1f3b9a73
 narration-partitions = { $more ->
     [0] { AND($names) }
@@ -317,21 +317,21 @@ narration-change-elected = { $why ->
     [none] { narration-was-elected }。
    *[other] { narration-was-elected }。Broker { $other } 必须让位：{ narration-departure }。
 }
-# en: c3a73abf
-narration-was-elected = { CAPITAL_NODE($node) } 当选为 { $partitions } 的 Leader
-# en: 9abbb286
-narration-change-controller = { CAPITAL_NODE($node) } 成为活跃控制器：多数投票者选了它。
-# en: ba79af4e
+# en: f9d2fce8
+narration-was-elected = { SUBJECT($node) } 当选为 { $partitions } 的 Leader
+# en: 740c17cd
+narration-change-controller = { SUBJECT($node) } 成为活跃控制器：多数投票者选了它。
+# en: 11f17428
 narration-change-truncated = { $why ->
-    [truncation] { CAPITAL_NODE($node) } 截断了 { $partitions } 的{ OFFSETS($first, $count) }，以与 Leader 的日志一致。
-    [power-loss] { CAPITAL_NODE($node) } 因断电丢失了 { $partitions } 的{ OFFSETS($first, $count) }：这部分还没有刷盘。
-    [disk-loss] { CAPITAL_NODE($node) } 随磁盘丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
-   *[other] { CAPITAL_NODE($node) } 丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
+    [truncation] { SUBJECT($node) } 截断了 { $partitions } 的{ OFFSETS($first, $count) }，以与 Leader 的日志一致。
+    [power-loss] { SUBJECT($node) } 因断电丢失了 { $partitions } 的{ OFFSETS($first, $count) }：这部分还没有刷盘。
+    [disk-loss] { SUBJECT($node) } 随磁盘丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
+   *[other] { SUBJECT($node) } 丢失了 { $partitions } 的{ OFFSETS($first, $count) }。
 }
-# en: 882b235b
-narration-change-metadata-truncated = { CAPITAL_NODE($node) } 截断了元数据日志的尾部，以与 Leader 一致。
-# en: 7fe288dd
-narration-change-metadata-lost = { CAPITAL_NODE($node) } 在缺少已提交元数据的情况下成为仲裁组的 Leader。这些元数据已丢失。
+# en: e0e20a11
+narration-change-metadata-truncated = { SUBJECT($node) } 截断了元数据日志的尾部，以与 Leader 一致。
+# en: e960b9bf
+narration-change-metadata-lost = { SUBJECT($node) } 在缺少已提交元数据的情况下成为仲裁组的 Leader。这些元数据已丢失。
 # en: 77450a88
 narration-change-send-failed = { $is_at_once ->
     [true] { narration-failed-records }在 { CLOCK($last) } s 时发送失败。
@@ -343,45 +343,45 @@ narration-change-send-failed = { $is_at_once ->
     [none] { "" }
    *[other] { $refusal }
 }
-# en: 7c9851a1
+# en: 85d3a693
 narration-failed-records = { $partition ->
-    [none] { producer-name } 的 { n-records }
-   *[other] { producer-name } 发往 { $partition } 的 { n-records }
+    [none] { NODE($producer) } 的 { n-records }
+   *[other] { NODE($producer) } 发往 { $partition } 的 { n-records }
 }
 # en: 8be8d79e
 narration-refused-before = 在此之前，Broker { $broker } 曾对 { n-records }返回错误。{ error-explained }
-# en: 74bf50db
-narration-change-produce-refused = Broker { $other } 拒绝了 { client-name } 发往 { $partitions } 的记录。{ error-explained }
+# en: 98b49227
+narration-change-produce-refused = Broker { $other } 拒绝了 { NODE($node) } 发往 { $partitions } 的记录。{ error-explained }
 # en: c493a656
 narration-change-request-refused = 一个请求得到了错误响应。{ error-explained }
-# en: b3b871de
-narration-change-call-failed = { client-name } 的一次调用因 { $error } 失败。
-# en: 460689c5
+# en: 16638543
+narration-change-call-failed = { NODE($node) } 的一次调用因 { $error } 失败。
+# en: 84448a41
 narration-change-left-group = { $why ->
     [not-polling] { SUBJECT($node) } 退出了消费组：它的应用超过 max.poll.interval.ms 没有调用 poll()。
-    [session-expired] 协调器把 { client-name } 移出了消费组：整个会话期间都没有收到它的心跳。
-    [too-slow] 协调器把 { client-name } 移出了消费组：它没有在 max.poll.interval.ms 内完成重平衡中自己的部分。
+    [session-expired] 协调器把 { NODE($node) } 移出了消费组：整个会话期间都没有收到它的心跳。
+    [too-slow] 协调器把 { NODE($node) } 移出了消费组：它没有在 max.poll.interval.ms 内完成重平衡中自己的部分。
    *[other] { SUBJECT($node) } 退出了消费组。
 }
 # en: 97666970
 narration-change-txn-timed-out = Broker { $other } 中止了 { $why } 的事务：它的打开时间超过了 transaction.timeout.ms。
 # en: f8383892
 narration-change-proposal-refused = 控制器拒绝了 { NODE($node) } 为 { $partitions } 提议的 ISR。{ error-explained }
-# en: c2a57283
+# en: 58bc0414
 narration-change-left-isr = { $why ->
-    [none] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ISR。
-   *[other] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ISR：{ narration-departure }。
+    [none] { SUBJECT($node) } 退出了 { $partitions } 的 ISR。
+   *[other] { SUBJECT($node) } 退出了 { $partitions } 的 ISR：{ narration-departure }。
 }
-# en: c8807d30
+# en: bc260017
 narration-change-left-elr = { $why ->
-    [restarted] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ELR：它没有正常停止。
-   *[other] { CAPITAL_NODE($node) } 退出了 { $partitions } 的 ELR。
+    [restarted] { SUBJECT($node) } 退出了 { $partitions } 的 ELR：它没有正常停止。
+   *[other] { SUBJECT($node) } 退出了 { $partitions } 的 ELR。
 }
-# en: 41be1fc4
+# en: 6a68542c
 narration-change-joined-isr = { $why ->
-    [available] { CAPITAL_NODE($node) } 作为新 Leader 加入了 { $partitions } 的 ISR。
-    [caught-up] { CAPITAL_NODE($node) } 加入了 { $partitions } 的 ISR：它的拉取表明它已追上。
-   *[other] { CAPITAL_NODE($node) } 加入了 { $partitions } 的 ISR。
+    [available] { SUBJECT($node) } 作为新 Leader 加入了 { $partitions } 的 ISR。
+    [caught-up] { SUBJECT($node) } 加入了 { $partitions } 的 ISR：它的拉取表明它已追上。
+   *[other] { SUBJECT($node) } 加入了 { $partitions } 的 ISR。
 }
 # en: 6ddb0b49
 narration-change-created = { $node ->
@@ -433,8 +433,8 @@ narration-steady = { $partitions ->
     [1] 生产者每秒发送 { $rate } 条记录。
    *[other] 生产者每秒向 { $partitions } 个分区发送 { $rate } 条记录。
 }
-# en: 75a87d31
-narration-steady-back = { CAPITAL_NODE($nodes) } 回来了，{ narration-steady-sync }。
+# en: 8389576a
+narration-steady-back = { SUBJECT($nodes) } 回来了，{ narration-steady-sync }。
 # en: c0bda55d
 narration-steady-sync = { $in_sync ->
     [true] 并且已同步

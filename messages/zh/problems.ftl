@@ -108,9 +108,9 @@ problem-errors = { COUNT($errors) ->
    *[other] 最近的响应是 { AND($errors) }。
 }
 # en: b017d216
-problem-waiting-records = { CAPITAL_NODE($node) } 有 { n-records }在等待。
-# en: b2b91b03
-problem-waited = { producer-name } 的写入最多等待了 { DURATION($wait) }。
+problem-waiting-records = { SUBJECT($node) } 有 { n-records }在等待。
+# en: be510fca
+problem-waited = { NODE($producer) } 的写入最多等待了 { DURATION($wait) }。
 # en: 8cc69858
 problem-still-open = 尚未解决：{ JOIN($all, separator: "") }
 # en: 10cfde40
@@ -181,7 +181,7 @@ problem-unflushed = { broker-list } 在把{ problem-them }刷盘之前断电了
 problem-disk-lost = { broker-list } 的磁盘丢失了
 # en: 2b58410f
 fault-nodes = { $capital ->
-    [true] { CAPITAL_NODE($nodes) }
+    [true] { SUBJECT($nodes) }
    *[false] { NODE($nodes) }
 }
 # en: db3b8720
@@ -327,6 +327,8 @@ problem-unregistered = Broker { $broker } 已重启，{ $has_old_session ->
     [true] 要等旧会话结束后才能注册
    *[false] 但尚未注册
 }
+# en: 2df4316d
+problem-shutting-down = Broker { $broker } 正在关闭
 # en: 5c289227
 problem-saturated = { $limit }已饱和{ $partition ->
     [none] { "" }

@@ -1,7 +1,7 @@
 # en: 1073b120
 ask-record = { $record } 是否已提交？为什么？
-# en: e7481c3d
-ask-readable = { consumer-name } 能否读取{ $record }？为什么？
+# en: 0908ac68
+ask-readable = { NODE($consumer) } 能否读取{ $record }？为什么？
 # en: 19339871
 ask-acknowledgement = 它的生产者得到了什么答复？为什么？
 # en: 3ea7048f
@@ -12,8 +12,8 @@ ask-duplicate = 为什么这条记录在日志中不止一份？
 ask-order = 为什么这条记录的顺序乱了？
 # en: fc2416e7
 ask-latency = 这次写入用了多久？为什么？
-# en: 64d067fc
-ask-slowest-write = 是什么拖慢了{ producer-name }最近最慢的一次写入？
+# en: 8c971aff
+ask-slowest-write = 是什么拖慢了{ NODE($producer) }最近最慢的一次写入？
 # en: 2ad37d10
 ask-writes = { $partition } 是否接受写入？为什么？
 # en: 709f8715
@@ -49,16 +49,16 @@ ask-last-stable-offset = { $partition ->
 ask-lag = 消费组 { $group } 在 { $partition } 中滞后吗？为什么？
 # en: 614bada5
 ask-rebalance = 消费组 { $group } 在重平衡吗？为什么？
-# en: 57e8cbcc
-ask-commit = { consumer-name } 的上一次提交结果如何？
-# en: f9a9688c
-ask-transaction = { producer-name } 的事务在等什么？
+# en: fa3e018d
+ask-commit = { NODE($consumer) } 的上一次提交结果如何？
+# en: 8269079d
+ask-transaction = { NODE($producer) } 的事务在等什么？
 # en: a8ff064f
 ask-parked = 这个请求为什么在等待？
 # en: 447f0600
 ask-message = 这条消息在哪里？什么耽误了它？
-# en: 196e5837
-ask-client = { client-name } 在等什么？
+# en: 7eababe5
+ask-client = { NODE($node) } 在等什么？
 # en: c3204144
 ask-session = Broker { $broker } 被隔离了吗？为什么？
 # en: 1985afae
@@ -71,8 +71,8 @@ ask-controller = { NODE($node) } 在做什么？为什么？
 ask-refusal = 为什么被拒绝？
 # en: 33ce44e6
 ask-last-refusal = { NODE($node) } 的上一个请求为什么被拒绝？
-# en: ef99f895
-ask-delivery = { consumer-name } 重复收到或跳过了哪些记录，为什么？
+# en: 62a88fae
+ask-delivery = { NODE($consumer) } 重复收到或跳过了哪些记录，为什么？
 # en: 21a195fb
 ask-group-delivery = 消费组 { $group } 重复收到或跳过了哪些记录，为什么？
 # en: 3b696d33
@@ -83,10 +83,10 @@ asked-not-committed = 为什么{ $record } 没有提交？
 asked-whether-committed = { $record } 是否已提交？
 # en: 766ceedb
 asked-where-offset = { $record } 在哪里？
-# en: 45ed1124
-asked-has-read = { consumer-name } 读过偏移量 { $offset } 吗？
-# en: 0b2ed933
-asked-may-read = { consumer-name } 能否读取{ $record }？
+# en: 64cfeea7
+asked-has-read = { NODE($consumer) } 读过偏移量 { $offset } 吗？
+# en: e5a1784b
+asked-may-read = { NODE($consumer) } 能否读取{ $record }？
 # en: 7fb2f4ba
 asked-not-told = 生产者为什么还没有得到{ $record } 的结果？
 # en: a05808b7
@@ -147,7 +147,7 @@ asked-what-is-wrong = Broker { $broker } 出了什么问题？
 asked-metadata-behind = Broker { $broker } 的元数据为什么落后？
 # en: d1f64128
 asked-no-metadata = Broker { $broker } 为什么没有拉取元数据？
-# en: 55afac58
-asked-not-committing = { consumer-name } 为什么没有提交偏移量？
-# en: 7b39e115
-asked-slowest-write = 为什么{ producer-name }最近最慢的一次写入用了 { DURATION($total) }？
+# en: bf8ec0a7
+asked-not-committing = { NODE($consumer) } 为什么没有提交偏移量？
+# en: c4686776
+asked-slowest-write = 为什么{ NODE($producer) }最近最慢的一次写入用了 { DURATION($total) }？

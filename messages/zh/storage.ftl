@@ -49,20 +49,20 @@ narration-directory-text = 只有写入失败时，Broker 才知道磁盘已满�
 narration-repair-disk-text = 它的记录完好无损。已将它下线的 Broker 要重启后才会再用它。
 # en: 32f8efca
 narration-replace-disk-text = 这个 Broker 失去了该磁盘上的副本，其他磁盘上的完好无损。
-# en: ba48bf2f
-narration-change-directory-failed = { CAPITAL_NODE($node) } 将 { $path } 连同其中的副本下线：{ write-error }。
-# en: a331ae40
-narration-change-directory-unreported = { CAPITAL_NODE($node) } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
-# en: d84eb159
-narration-change-directory-changed = { CAPITAL_NODE($node) } 把 { $partitions } 迁到了 { $path }。
-# en: 290d74b2
-narration-change-compacted = { CAPITAL_NODE($node) } 压实了它的 { $partitions } 日志；其余记录的偏移量不变。
-# en: 5e3f75e7
-narration-change-tombstone-missed = { CAPITAL_NODE($node) } 在 { $partitions } 中保留了已删除的键 { $key }：墓碑还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
-# en: 35ba8478
-narration-change-marker-missed = { CAPITAL_NODE($node) } 错过了 { $partitions } 中一个事务的结束：标记还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
+# en: e33cd74f
+narration-change-directory-failed = { SUBJECT($node) } 将 { $path } 连同其中的副本下线：{ write-error }。
+# en: 2c1dd6aa
+narration-change-directory-unreported = { SUBJECT($node) } 开始关闭：它没能在 log.dir.failure.timeout.ms 内报告日志目录故障。
+# en: 05cb59c0
+narration-change-directory-changed = { SUBJECT($node) } 把 { $partitions } 迁到了 { $path }。
+# en: 25f85370
+narration-change-compacted = { SUBJECT($node) } 压实了它的 { $partitions } 日志；其余记录的偏移量不变。
+# en: a9ebf5d2
+narration-change-tombstone-missed = { SUBJECT($node) } 在 { $partitions } 中保留了已删除的键 { $key }：墓碑还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
+# en: 701894b9
+narration-change-marker-missed = { SUBJECT($node) } 错过了 { $partitions } 中一个事务的结束：标记还没被复制，它的 Leader 就在 delete.retention.ms 之后将其移除了。
 # en: cb2e87dd
-narration-change-auto-created = { CAPITAL_NODE($node) } 请求了不存在的 { $topic }，于是它按默认值被创建（auto.create.topics.enable）。
+narration-change-auto-created = { SUBJECT($node) } 请求了不存在的 { $topic }，于是它按默认值被创建（auto.create.topics.enable）。
 # en: a9097dbe
 why-places-by-count = Broker { $broker } 把新副本放进副本最少的目录。它不看大小，也从不自行迁移副本。
 # en: fe4bef27
@@ -97,4 +97,4 @@ narration-directory-copying = 一个 broker 正把日志复制到自己的另一
 # en: aff102a5
 narration-directory-moved = 在同一个 broker 的磁盘之间迁移，不会改变 leader 和 ISR。
 # en: 44a5a572
-narration-change-auto-creation-refused = { CAPITAL_NODE($node) } 请求了一个不存在的主题，其自动创建被拒绝：{ $error }。
+narration-change-auto-creation-refused = { SUBJECT($node) } 请求了一个不存在的主题，其自动创建被拒绝：{ $error }。

@@ -7,26 +7,26 @@ why-record-not-there = Leader 的日志里没有{ $record }：日志止于 { $lo
 # en: 88672f81
 why-record-deleted = { $partition } 的日志始于 { $log_start_offset }：偏移量 { $offset } 已因保留策略或应请求而删除。
 # en: 90d7f621
-why-record-not-stable = { $consumer } 使用 isolation.level=read_committed，所以停在最后稳定偏移量 { $last_stable_offset }。从那里开始的事务还没有结束，或其事务标记还没有提交。{ $record } 在它后面等着。
+why-record-not-stable = { SUBJECT($consumer) } 使用 isolation.level=read_committed，所以停在最后稳定偏移量 { $last_stable_offset }。从那里开始的事务还没有结束，或其事务标记还没有提交。{ $record } 在它后面等着。
 # en: db63367f
 why-record-undecided = 没有 Broker 担任 { $partition } 的 Leader，所以不知道{ $record } 是否已提交，也没有谁能读到它。
 # en: 67d378a9
-why-record-not-readable = { $consumer } 不能读取{ $record }：它不低于高水位 { $high_watermark }。
-# en: ae730b44
+why-record-not-readable = { SUBJECT($consumer) } 不能读取{ $record }：它不低于高水位 { $high_watermark }。
+# en: b6b136b2
 why-record-readable = { $record } 低于高水位 { $high_watermark }：可以读取。{ $position ->
-    [none] { consumer-name } 还没有消费位置。
-   *[other] { consumer-name } 位于 { $position }。
+    [none] { NODE($consumer) } 还没有消费位置。
+   *[other] { NODE($consumer) } 位于 { $position }。
 }
 # en: 0e8e1ed0
 why-record-committed-at-leader = { $record } 低于 Leader 的高水位 { $high_watermark }，因此已提交。
 # en: 52114484
-why-reads-from-follower = { $consumer } 从 Follower Broker { $broker } 读取 { $partition }，而它只提供低于自身高水位 { $high_watermark } 的记录。
+why-reads-from-follower = { SUBJECT($consumer) } 从 Follower Broker { $broker } 读取 { $partition }，而它只提供低于自身高水位 { $high_watermark } 的记录。
 # en: 5b44a3a3
-why-consumer-has-read = { $consumer } 已读取偏移量 { $offset }。它的消费位置是 { $position }。
+why-consumer-has-read = { SUBJECT($consumer) } 已读取偏移量 { $offset }。它的消费位置是 { $position }。
 # en: f426db9d
-why-consumer-passed-over = { $consumer } 没有读取偏移量 { $offset }，以后也不会：它的消费位置是 { $position }，已在其后。
+why-consumer-passed-over = { SUBJECT($consumer) } 没有读取偏移量 { $offset }，以后也不会：它的消费位置是 { $position }，已在其后。
 # en: 04cc3daa
-why-not-assigned = { $consumer } 不读取 { $partition }：该分区没有分配给它。
+why-not-assigned = { SUBJECT($consumer) } 不读取 { $partition }：该分区没有分配给它。
 # en: eb4be614
 why-position-came = { $start ->
     [chosen] 起始位置是它的应用选择的。
@@ -40,16 +40,16 @@ why-position-came = { $start ->
    *[other] { "" }
 }
 # en: ab42b5db
-why-received-again = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }。{ why-position-came }
+why-received-again = { SUBJECT($consumer) } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }。{ why-position-came }
 # en: 526955e3
-why-received-after-another = { $consumer } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }，同组的 { $earlier } 已经收到过。{ why-position-came }
+why-received-after-another = { SUBJECT($consumer) } 再次收到了 { $partition } 从偏移量 { $first } 起的 { n-records }，同组的 { $earlier } 已经收到过。{ why-position-came }
 # en: 9046b7dd
 why-skipped = { $count ->
-    [1] { $consumer } 跳过了 { $partition } 的偏移量 { $first }。
-   *[other] { $consumer } 跳过了 { $partition } 从 { $first } 起的 { $count } 个偏移量。
+    [1] { SUBJECT($consumer) } 跳过了 { $partition } 的偏移量 { $first }。
+   *[other] { SUBJECT($consumer) } 跳过了 { $partition } 从 { $first } 起的 { $count } 个偏移量。
 }{ why-position-came }
 # en: 9fb897d5
-why-not-told-yet = { $producer } 在 { DURATION($sent_ago) } 前发送了它，还没有收到响应。
+why-not-told-yet = { SUBJECT($producer) } 在 { DURATION($sent_ago) } 前发送了它，还没有收到响应。
 # en: a003959f
 why-acks-waits = { $acks ->
     [0] acks=0 时 Broker 从不响应；记录一离开就算已发送。
@@ -61,26 +61,26 @@ why-told-failed = { why-send-failed }{ $ever_sent ->
     [true] 记录仍可能已被存储，除非每次尝试都在追加之前被拒绝。
    *[false] 记录从未离开客户端。
 }
-# en: f45095c4
-why-send-failed = { producer-name } 的发送在 { DURATION($after) } 后失败：{ error-explained }
+# en: 2f936412
+why-send-failed = { NODE($producer) } 的发送在 { DURATION($after) } 后失败：{ error-explained }
 # en: 75a2e7c8
-why-gave-up = { $producer } 在达到 { $setting } 设定的上限时放弃了。
+why-gave-up = { SUBJECT($producer) } 在达到 { $setting } 设定的上限时放弃了。
 # en: 36b0b4ea
 why-refused-before = 在此之前，Broker { $broker } 曾对它返回错误。{ error-explained }
 # en: b3d78f20
-why-failed-in-all = 到目前为止，{ $producer } 有 { $records } 条记录发送失败。最近一次失败如下：
+why-failed-in-all = 到目前为止，{ NODE($producer) } 有 { $records } 条记录发送失败。最近一次失败如下：
 # en: feebf64f
 why-acknowledged = { $acks ->
-    [0] { $producer } 认为它已发送。acks=0 时 Broker 从不响应，所以它既不知道偏移量，也不知道错误。
+    [0] { SUBJECT($producer) } 认为它已发送。acks=0 时 Broker 从不响应，所以它既不知道偏移量，也不知道错误。
     [1] { why-acknowledged-after }，因为 Leader 写入了它（acks=1）。
    *[all] { why-acknowledged-after }，因为每个同步副本都有了它（acks=all）。
 }
 # en: f4f78dbf
 why-acknowledged-after = { $base_offset ->
-    [none] { $producer } 在发送 { DURATION($after) } 后得知它已存储
+    [none] { SUBJECT($producer) } 在发送 { DURATION($after) } 后得知它已存储
    *[other] { $partition ->
-        [none] { $producer } 在发送 { DURATION($after) } 后得知它位于所在分区的偏移量 { $base_offset }
-       *[other] { $producer } 在发送 { DURATION($after) } 后得知它位于 { $partition } 的偏移量 { $base_offset }
+        [none] { SUBJECT($producer) } 在发送 { DURATION($after) } 后得知它位于所在分区的偏移量 { $base_offset }
+       *[other] { SUBJECT($producer) } 在发送 { DURATION($after) } 后得知它位于 { $partition } 的偏移量 { $base_offset }
     }
 }
 # en: 2ba26edc
@@ -128,12 +128,12 @@ why-flushed-everywhere = 每个副本都已刷盘。
 why-flushed-on = 它已在 { $flushed } 上刷盘。
 # en: df9b43fd
 why-lies-nowhere = 没有哪个副本的日志包含 { $partition } 的偏移量 { $offset }。
-# en: f38d4b08
-why-never-stored = 从没有 Leader 写入过它。只有 { producer-name } 可能还留着一份。
+# en: cc398bfa
+why-never-stored = 从没有 Leader 写入过它。只有 { NODE($producer) } 可能还留着一份。
 # en: debefb64
 why-not-stored-yet = 到目前为止还没有 Leader 写入它。携带它的请求仍在途中，所以它仍可能被写入。
-# en: 732ae016
-why-sender-gone = 发送它的 { producer-name } 进程已经退出，所以没有谁来接收响应。
+# en: e28a8b35
+why-sender-gone = 发送它的 { NODE($producer) } 进程已经退出，所以没有谁来接收响应。
 # en: 52590475
 why-high-watermark-is-smallest = 高水位是 Leader 计入的副本（{ $brokers }）中它所知的最小位置：{ $positions }。
 # en: 89521484
@@ -174,17 +174,17 @@ why-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 正在途中
 # en: 4e571fe9
 why-answer-on-its-way = 从 { NODE($from) } 到 { NODE($to) } 的 { $api } 响应正在途中，{ DURATION($arrives_in) } 后到达。
 # en: b6c33951
-why-asked = { CAPITAL_NODE($from) } 在 { DURATION($ago) } 前向 { NODE($to) } 发送了 { $api }。还没有响应。
-# en: 92932c19
+why-asked = { SUBJECT($from) } 在 { DURATION($ago) } 前向 { NODE($to) } 发送了 { $api }。还没有响应。
+# en: fffab464
 why-received = { NODE($to) } 在 { DURATION($ago) } 前读取了来自 { NODE($from) } 的 { $api }，尚未响应。
 # en: 39e05174
 why-waits-in-socket = { $api } 已经到达，在 { NODE($node) } 的套接字中等待读取。
 # en: ce779917
 why-behind = { $api } 排在同一连接的 { $before } 条消息之后。它们按顺序到达。
-# en: fbe80498
-why-answers-one-at-a-time = { CAPITAL_NODE($node) } 响应了一个连接上的前一个请求后，才读取下一个：先是 { $answers_first }，然后是 { $api }。
-# en: 4aa1e44d
-why-answers-in-order = { CAPITAL_NODE($node) } 响应了这个连接上的前一个请求后，才读取 { $api }。
+# en: 492d8884
+why-answers-one-at-a-time = { SUBJECT($node) } 响应了一个连接上的前一个请求后，才读取下一个：先是 { $answers_first }，然后是 { $api }。
+# en: 0e4adaf8
+why-answers-in-order = { SUBJECT($node) } 响应了这个连接上的前一个请求后，才读取 { $api }。
 # en: 3432ec7f
 why-link-slow-by = 从 { NODE($from) } 到 { NODE($to) } 的连接很慢：每条消息多花 { DURATION($by) }。
 # en: a0aae9cb
@@ -198,16 +198,16 @@ why-link-held = 从 { NODE($from) } 到 { NODE($to) } 的连接被扣留：放�
 # en: 8ade2468
 why-stays-held = 被扣留的消息在放行之前不会送达。
 # en: 9db7b8ae
-why-connection-closed = 从 { NODE($from) } 到 { NODE($to) } 的连接已关闭，不会再有响应。{ CAPITAL_NODE($from) } 将在 { DURATION($arrives_in) } 后得知。
+why-connection-closed = 从 { NODE($from) } 到 { NODE($to) } 的连接已关闭，不会再有响应。{ SUBJECT($from) } 将在 { DURATION($arrives_in) } 后得知。
 # en: 67feb0c2
-why-gives-up = { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后放弃（{ $setting }）并关闭连接。
+why-gives-up = { SUBJECT($node) } 将在 { DURATION($ends_in) } 后放弃（{ $setting }）并关闭连接。
 # en: e8749949
 why-tries-again = { $setting ->
-    [none] { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试。
-   *[other] { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }）。
+    [none] { SUBJECT($node) } 将在 { DURATION($ends_in) } 后重试。
+   *[other] { SUBJECT($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }）。
 }
 # en: 9f7def90
-why-backs-off = { CAPITAL_NODE($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }，每次失败后加倍，最多到 { $max }）。
+why-backs-off = { SUBJECT($node) } 将在 { DURATION($ends_in) } 后重试（{ $setting }，每次失败后加倍，最多到 { $max }）。
 # en: 94c1c4a8
 why-fetch-parked = Broker { $broker } 从 { $fetch_offset } 对 { $partition } 的拉取挂起在 Broker { $leader } 上，那里当时没有新记录。新记录会唤醒它，否则 { DURATION($ends_in) } 后响应。
 # en: cb494da6
@@ -368,22 +368,22 @@ why-preferred-check = { $ends_in ->
     [none] Leader 身份不会自动回到 Broker { $broker }：auto.leader.rebalance.enable=false。手动发起首选 Leader 选举可以移回去。
    *[other] Broker { $broker } 是首选 Leader：下一次检查在 { DURATION($ends_in) } 后，届时它若能担任，Leader 身份就会交还给它。
 }
-# en: 6f8f2c2b
-why-process-starting = { CAPITAL_NODE($node) } 正在启动，还不提供服务。
+# en: e1fedc49
+why-process-starting = { SUBJECT($node) } 正在启动，还不提供服务。
 # en: 32d88165
-why-process-running = { CAPITAL_NODE($node) } 正在运行。
-# en: 5b4668d9
-why-process-fenced = { CAPITAL_NODE($node) } 正在运行，但已被控制器隔离。
-# en: ddae345d
-why-process-stopping = { CAPITAL_NODE($node) } 正在受控关闭。
+why-process-running = { SUBJECT($node) } 正在运行。
+# en: 5be4be79
+why-process-fenced = { SUBJECT($node) } 正在运行，但已被控制器隔离。
+# en: 2a171e08
+why-process-stopping = { SUBJECT($node) } 正在受控关闭。
 # en: 3f0d101a
-why-process-paused = { CAPITAL_NODE($node) } 已暂停，直到有人恢复它。
+why-process-paused = { SUBJECT($node) } 已暂停，直到有人恢复它。
 # en: 0793af43
-why-process-down = { CAPITAL_NODE($node) } 已宕机，直到有人启动它。
-# en: 48573994
-why-process-halted = { CAPITAL_NODE($node) } 终止了：{ halt-cause }。
-# en: 42ef17d0
-why-process-halted-with = { CAPITAL_NODE($node) } 与{ NODE($halted) } 运行在同一个进程中，后者终止了：{ halt-cause }。
+why-process-down = { SUBJECT($node) } 已宕机，直到有人启动它。
+# en: 9eca13b9
+why-process-halted = { SUBJECT($node) } 终止了：{ halt-cause }。
+# en: 3297c5c3
+why-process-halted-with = { SUBJECT($node) } 与{ NODE($halted) } 运行在同一个进程中，后者终止了：{ halt-cause }。
 # en: 75c8d953
 why-cannot-start = Broker { $broker } 已宕机，而且每次启动都会再次退出：replica.fetch.wait.max.ms 不能大于 { $setting }。
 # en: dc7f6b25
@@ -428,23 +428,23 @@ why-metadata-behind = { $records ->
 why-metadata-up-to-date = Broker { $broker } 已应用全部元数据，直到 { $metadata_offset }。
 # en: 86a0eb1c
 why-producer-has = { $waiting ->
-    [none] { $producer } 有 { $in_flight }已发出但没有响应。
+    [none] { SUBJECT($producer) } 有 { $in_flight }已发出但没有响应。
    *[other] { $in_flight ->
-        [none] { $producer } 有 { $waiting }在等待。
-       *[other] { $producer } 有 { $waiting }在等待，{ $in_flight }已发出但没有响应。
+        [none] { SUBJECT($producer) } 有 { $waiting }在等待。
+       *[other] { SUBJECT($producer) } 有 { $waiting }在等待，{ $in_flight }已发出但没有响应。
     }
 }
-# en: 9e79365e
-why-requests-behind = { producer-name } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
+# en: 7fe24134
+why-requests-behind = { NODE($producer) } 还有 { $requests } 个请求排在最早的请求之后。Broker { $broker } 按顺序逐个响应同一连接上的请求。
 # en: cd1578de
-why-requests-open = { $node } 有 { $requests } 个请求尚未得到响应。
+why-requests-open = { SUBJECT($node) } 有 { $requests } 个请求尚未得到响应。
 # en: 7c02875e
-why-consumer-assigned = { $consumer } 读取 { n-partitions }。
+why-consumer-assigned = { SUBJECT($consumer) } 读取 { n-partitions }。
 # en: 541dc4b6
 why-send-waits-for-metadata = { $behind ->
-    [none] 一条记录在 { $producer } 中等待 { $topic } 的元数据。
-    [0] { $producer } 的 send() 在等待 { $topic } 的元数据。
-   *[other] { $producer } 的 send() 在等待 { $topic } 的元数据，后面还排着 { $behind } 次调用。
+    [none] 一条记录在 { NODE($producer) } 中等待 { $topic } 的元数据。
+    [0] { SUBJECT($producer) } 的 send() 在等待 { $topic } 的元数据。
+   *[other] { SUBJECT($producer) } 的 send() 在等待 { $topic } 的元数据，后面还排着 { $behind } 次调用。
 }它将在 { DURATION($ends_in) } 后失败（{ $setting }）。
 # en: 9dfeab4a
 why-batch-queued = { $attempts ->
@@ -467,28 +467,28 @@ why-lingers = 它在等待更多记录加入批次：再等 { DURATION($ends_in)
 # en: 023a1786
 why-records-in-flight-limit = { $partition } 有五条或更多记录还没有响应。幂等的 librdkafka 生产者此时不再向它发送。
 # en: 5a8353da
-why-epoch-bump-pending = { $producer } 的序列号有缺口。它要等所有请求结束后提升 epoch，在此之前不发送任何内容。
+why-epoch-bump-pending = { SUBJECT($producer) } 的序列号有缺口。它要等所有请求结束后提升 epoch，在此之前不发送任何内容。
 # en: 907a5852
-why-producer-has-failed = { $producer } 已永久停止：Leader 拒绝了紧接在它最后一个已确认批次之后的批次。应用必须创建新的生产者。
+why-producer-has-failed = { SUBJECT($producer) } 已永久停止：Leader 拒绝了紧接在它最后一个已确认批次之后的批次。应用必须创建新的生产者。
 # en: 25236ce9
-why-no-producer-id = { $node } 是幂等的，但还没有生产者 ID：没有它就不会发送记录。
+why-no-producer-id = { SUBJECT($node) } 是幂等的，但还没有生产者 ID：没有它就不会发送记录。
 # en: 06cd10ca
-why-in-flight-limit = { $node } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
+why-in-flight-limit = { SUBJECT($node) } 发往 Broker { $broker } 的请求有 { $limit } 个没有响应，已达上限（max.in.flight.requests.per.connection）。
 # en: 1af17259
-why-knows-no-leader = { $node } 的元数据中没有 { $partition } 的 Leader。
+why-knows-no-leader = { SUBJECT($node) } 的元数据中没有 { $partition } 的 Leader。
 # en: ffba31b8
-why-metadata-first = { $node } 先请求元数据，再发送其他内容。
+why-metadata-first = { SUBJECT($node) } 先请求元数据，再发送其他内容。
 # en: bdc4edbf
 why-position-unsettled = { $resets ->
-    [true] { $consumer } 在 { $partition } 中还没有消费位置：它向 Leader 询问日志的起点或末端。
-   *[false] { $consumer } 向 { $partition } 的新 Leader 询问自己的消费位置是否还在日志中。
+    [true] { SUBJECT($consumer) } 在 { $partition } 中还没有消费位置：它向 Leader 询问日志的起点或末端。
+   *[false] { SUBJECT($consumer) } 向 { $partition } 的新 Leader 询问自己的消费位置是否还在日志中。
 }
 # en: 02138bc2
-why-nothing-waits = { $node } 没有在等待任何事。
-# en: 8eaf52a8
-why-read-failed = { consumer-name } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
+why-nothing-waits = { SUBJECT($node) } 没有在等待任何事。
+# en: a1e53b65
+why-read-failed = { NODE($consumer) } 对 { $partition } 的 poll() 失败了：它的应用必须选择新的消费位置。
 # en: e55a5e3d
-why-asks-for-metadata = { $node } 请求元数据后重试。{ $leader ->
+why-asks-for-metadata = { SUBJECT($node) } 请求元数据后重试。{ $leader ->
     [none] 当时没有 Leader。
    *[other] 当时控制器记录的 Leader 是 Broker { $leader }。
 }
@@ -518,8 +518,8 @@ why-does-not-lead = { $leader ->
     }
 }
 # en: e082a8b0
-why-spoke-of-epoch = { CAPITAL_NODE($node) } 发送的是 { $partition } 的 epoch { $epoch }；Broker { $broker } 当时处于 epoch { $broker_epoch }。{ $caught_up ->
-    [true] { CAPITAL_NODE($node) } 发出请求之后才得知那个 epoch。
+why-spoke-of-epoch = { SUBJECT($node) } 发送的是 { $partition } 的 epoch { $epoch }；Broker { $broker } 当时处于 epoch { $broker_epoch }。{ $caught_up ->
+    [true] { SUBJECT($node) } 发出请求之后才得知那个 epoch。
    *[false] { "" }
 }
 # en: 59f8af16
@@ -564,26 +564,26 @@ why-group-nobody-reads = { $members ->
     [0] 消费组没有成员，所以没有谁读取 { $partition }。
    *[other] 消费组有 { n-members }，{ $partition } 没有分配给其中任何一个。
 }
-# en: 6c6b102f
+# en: ed63aeff
 why-group-reads = { $position ->
-    [none] 它分配给了 { consumer-name }。
-   *[other] 它分配给了 { consumer-name }，其消费位置是 { $position }。
+    [none] 它分配给了 { NODE($consumer) }。
+   *[other] 它分配给了 { NODE($consumer) }，其消费位置是 { $position }。
 }
-# en: a242fe78
-why-group-not-given-up = 协调器没有把 { $partition } 分配给任何成员。{ consumer-name } 还没有放弃它。
+# en: be2f89f8
+why-group-not-given-up = 协调器没有把 { $partition } 分配给任何成员。{ NODE($consumer) } 还没有放弃它。
 # en: 86d6afb8
 why-group-next-commit = { $due_in ->
-    [none] { $consumer } 只在应用要求时才提交（enable.auto.commit=false）。
-   *[other] { $consumer } 将在 { DURATION($due_in) } 后提交消费位置（auto.commit.interval.ms）。
+    [none] { SUBJECT($consumer) } 只在应用要求时才提交（enable.auto.commit=false）。
+   *[other] { SUBJECT($consumer) } 将在 { DURATION($due_in) } 后提交消费位置（auto.commit.interval.ms）。
 }
 # en: c750b487
-why-group-nothing-to-commit = { $consumer } 现在没有分区，所以没有可提交的消费位置。
+why-group-nothing-to-commit = { SUBJECT($consumer) } 现在没有分区，所以没有可提交的消费位置。
 # en: c82d05eb
-why-group-committing = { $consumer } 需要协调器的响应才能完成提交。
-# en: 1675d066
-why-group-committed = { consumer-name } 的上一次提交成功了。
-# en: 415b5d67
-why-group-commit-failed = { consumer-name } 的上一次提交因 { $exception } 失败。{ error-explained }
+why-group-committing = { SUBJECT($consumer) } 需要协调器的响应才能完成提交。
+# en: 35ddaf06
+why-group-committed = { NODE($consumer) } 的上一次提交成功了。
+# en: f0a1ce8d
+why-group-commit-failed = { NODE($consumer) } 的上一次提交因 { $exception } 失败。{ error-explained }
 # en: f222448d
 why-group-is = { $state ->
     [none] 目前没有协调器知道消费组 { $group }。
@@ -593,30 +593,30 @@ why-group-is = { $state ->
 why-group-last-change = 它的上一次变化在 { DURATION($ago) } 前：{ rebalance-cause }。
 # en: bdc2e1e5
 why-group-initial-delay = 它原来是空的，所以协调器会再等 { DURATION($ends_in) }，以便更多成员加入（group.initial.rebalance.delay.ms）。
-# en: 961c4742
+# en: 2cc38e13
 why-group-waits-for = { COUNT($to_give_up) ->
-    [0] 协调器在等待 { consumer-name } 的 { $api }。
-   *[other] 协调器在等待 { consumer-name } 放弃 { AND($to_give_up) }。
+    [0] 协调器在等待 { NODE($consumer) } 的 { $api }。
+   *[other] 协调器在等待 { NODE($consumer) } 放弃 { AND($to_give_up) }。
 }
-# en: 514e04cc
-why-group-abandoned = 协调器仍计入 { consumer-name } 之前的一个成员身份，而已经没有谁为它发送心跳。
-# en: 2f8d5a0d
-why-group-session-ends = { consumer-name } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
+# en: 108a7045
+why-group-abandoned = 协调器仍计入 { NODE($consumer) } 之前的一个成员身份，而已经没有谁为它发送心跳。
+# en: de47c38a
+why-group-session-ends = { NODE($consumer) } 的会话将在 { DURATION($ends_in) } 后结束。届时它的分区会交给其他成员。
 # en: 4d2fbaa1
-why-group-next-heartbeat = { $consumer } 将在 { DURATION($due_in) } 后发送下一次心跳。
-# en: fb81fabe
+why-group-next-heartbeat = { SUBJECT($consumer) } 将在 { DURATION($due_in) } 后发送下一次心跳。
+# en: aa8f38c6
 why-group-not-polling = { $leaves_in ->
-    [none] { consumer-name } 的应用没有调用 poll()。
-   *[other] { consumer-name } 的应用没有调用 poll()。它将在 { DURATION($leaves_in) } 后退出消费组（max.poll.interval.ms）。
+    [none] { NODE($consumer) } 的应用没有调用 poll()。
+   *[other] { NODE($consumer) } 的应用没有调用 poll()。它将在 { DURATION($leaves_in) } 后退出消费组（max.poll.interval.ms）。
 }
-# en: 8ee3a70c
-why-group-throws = { consumer-name } 的 poll() 抛出 { $exception }。
+# en: 230d845a
+why-group-throws = { NODE($consumer) } 的 poll() 抛出 { $exception }。
 # en: a3742943
-why-group-fetches-offsets = { $consumer } 正在向协调器询问已提交偏移量。
+why-group-fetches-offsets = { SUBJECT($consumer) } 正在向协调器询问已提交偏移量。
 # en: 3f8d7fac
-why-group-joining = { $consumer } 正在加入消费组，其间不读取任何记录。
+why-group-joining = { SUBJECT($consumer) } 正在加入消费组，其间不读取任何记录。
 # en: 3f3179e4
-why-group-spare = { $consumer } 没有分区：每个分区只归一个成员，而分区不够分。
+why-group-spare = { SUBJECT($consumer) } 没有分区：每个分区只归一个成员，而分区不够分。
 # en: 5df0b27d
 why-group-lives-in = 消费组 { $group } 存储在 { $partition } 中。该分区的 Leader 是协调器，它写入的内容都复制完成后才响应。
 # en: 916f9783
@@ -624,7 +624,7 @@ why-group-partition-missing = __consumer_offsets 缺少这个消费组的分区�
 # en: 49dee40d
 why-group-loading = Broker { $broker } 刚刚当选，还在加载那条日志。
 # en: 981b8fa0
-why-group-seeks-coordinator = { $consumer } 不知道协调器是谁，正在向一个 Broker 询问。
+why-group-seeks-coordinator = { SUBJECT($consumer) } 不知道协调器是谁，正在向一个 Broker 询问。
 # en: 910f8d9c
 why-txn-stable-offset-behind = read_committed 消费者停在 { $last_stable_offset }，尽管高水位是 { $high_watermark }。
 # en: 3b723d7b
@@ -648,19 +648,19 @@ why-txn-marker-pending = { $commits ->
 why-txn-marker-not-replicated = 它的事务标记已在 Leader 的日志里，高水位越过后才生效。
 # en: d03e8cb9
 why-txn-hangs = 它悬挂了：没有协调器会发送事务标记，所以超时也不会结束它。运维人员可以结束它：kafka-transactions abort --topic { $topic } --partition { $partition } --start-offset { $first_offset }。
-# en: 6e112ac0
+# en: c85e2db8
 why-txn-left-out = { $is_marker ->
-    [true] 偏移量 { $offset } 是事务标记。{ consumer-name } 跳过了它；应用永远不会收到标记。
-   *[false] 偏移量 { $offset } 属于已中止的事务。{ consumer-name } 拉取了它，但略过了（isolation.level=read_committed）。
+    [true] 偏移量 { $offset } 是事务标记。{ NODE($consumer) } 跳过了它；应用永远不会收到标记。
+   *[false] 偏移量 { $offset } 属于已中止的事务。{ NODE($consumer) } 拉取了它，但略过了（isolation.level=read_committed）。
 }
 # en: 26dd6d38
-why-txn-call-blocks = { $producer } 阻塞在 { $method }() 中，最多再等 { DURATION($ends_in) }（max.block.ms）。
+why-txn-call-blocks = { SUBJECT($producer) } 阻塞在 { $method }() 中，最多再等 { DURATION($ends_in) }（max.block.ms）。
 # en: 0bbec9e8
-why-txn-must-repeat = { $producer } 的 { $method }() 已超时。它的应用必须先再次调用它，才能做其他事。
+why-txn-must-repeat = { SUBJECT($producer) } 的 { $method }() 已超时。它的应用必须先再次调用它，才能做其他事。
 # en: 9480f587
 why-txn-in-error = { $is_fatal ->
-    [true] { $producer } 只能被关闭。
-   *[false] { $producer } 只能中止它的事务。
+    [true] { SUBJECT($producer) } 只能被关闭。
+   *[false] { SUBJECT($producer) } 只能中止它的事务。
 }{ error-explained }
 # en: 968723cf
 why-txn-coordinated-in = { $key } 的协调器是 { $partition } 的 Leader，每项变更都必须在那里完成复制。
@@ -674,8 +674,8 @@ why-txn-not-verified = Leader 无法确认该分区在事务中；原因不在�
 why-txn-state-not-replicated = Broker { $coordinator } 已把 { $state } 写入 { $partition }，高水位越过后才响应。
 # en: 5dec74ee
 n-voters = { $voters } 个投票者
-# en: a7fbaae1
-why-quorum-active = { CAPITAL_NODE($node) } 是活跃控制器，epoch 为 { $epoch }。{ n-voters }中它能连上 { $reached } 个（包括自己），提交需要 { $needed } 个。
+# en: 213c35fa
+why-quorum-active = { SUBJECT($node) } 是活跃控制器，epoch 为 { $epoch }。{ n-voters }中它能连上 { $reached } 个（包括自己），提交需要 { $needed } 个。
 # en: 1ddba2c2
 why-quorum-no-majority = 控制器已失去多数派。{ why-quorum-needs }在恢复之前，无法选举 Leader、更改 ISR 或创建任何内容。
 # en: d64c2bd8
@@ -686,30 +686,30 @@ why-quorum-needs = 仲裁组需要 { n-voters }中的 { $needed } 个，但{ $re
 }。
 # en: a9b1d56c
 why-quorum-electing = 目前没有控制器能做决定。多数投票者可以互相通信，但还没有选出一个。
-# en: cdfbbfc0
+# en: c6586ba1
 why-quorum-follows = { $is_voter ->
-    [true] { CAPITAL_NODE($node) } 在 epoch { $epoch } 跟随 { NODE($leader) }。
-   *[false] { CAPITAL_NODE($node) } 在 epoch { $epoch } 以观察者身份跟随 { NODE($leader) }，没有投票权。
+    [true] { SUBJECT($node) } 在 epoch { $epoch } 跟随 { NODE($leader) }。
+   *[false] { SUBJECT($node) } 在 epoch { $epoch } 以观察者身份跟随 { NODE($leader) }，没有投票权。
 }
-# en: e7655603
+# en: fa779740
 why-quorum-leads = { $is_active ->
-    [true] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举，担任活跃控制器。
-   *[false] { CAPITAL_NODE($node) } 赢得了 epoch { $epoch } 的选举。多数派有了它的第一条记录后，它才成为活跃控制器。
+    [true] { SUBJECT($node) } 赢得了 epoch { $epoch } 的选举，担任活跃控制器。
+   *[false] { SUBJECT($node) } 赢得了 epoch { $epoch } 的选举。多数派有了它的第一条记录后，它才成为活跃控制器。
 }
-# en: e21e7659
+# en: 06a5b422
 why-quorum-asks-for-votes = { $pre_vote ->
-    [true] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求预投票。
-   *[false] { CAPITAL_NODE($node) } 在 epoch { $epoch } 请求投票。
+    [true] { SUBJECT($node) } 在 epoch { $epoch } 请求预投票。
+   *[false] { SUBJECT($node) } 在 epoch { $epoch } 请求投票。
 }它需要 { $needed } 票，已得 { $granted } 票，被拒绝 { $refused } 次。
-# en: 10201c66
-why-quorum-resigned = { CAPITAL_NODE($node) } 曾是 epoch { $epoch } 的 Leader，现已卸任。
-# en: 0977b27b
-why-quorum-knows-no-leader = { CAPITAL_NODE($node) } 不知道仲裁组的 Leader，正在向各控制器询问。
+# en: bf083097
+why-quorum-resigned = { SUBJECT($node) } 曾是 epoch { $epoch } 的 Leader，现已卸任。
+# en: 7f0f7324
+why-quorum-knows-no-leader = { SUBJECT($node) } 不知道仲裁组的 Leader，正在向各控制器询问。
 # en: 38c4f1b1
 why-quorum-on-another-disk = 投票者集合中登记的是它已不再拥有的磁盘。在被移除并重新加入之前，它没有投票权。
-# en: d7d53615
-why-quorum-uncommitted = { CAPITAL_NODE($node) } 的元数据日志中有 { $records } 条未提交的记录。
-# en: b91ff723
+# en: 5e5630fb
+why-quorum-uncommitted = { SUBJECT($node) } 的元数据日志中有 { $records } 条未提交的记录。
+# en: 9aa8f245
 why-quorum-times-out = { $role ->
     [leader] { DURATION($ends_in) } 后 { NODE($node) } 将卸任，除非多数派先来拉取。
     [follower] { DURATION($ends_in) } 后 { NODE($node) } 将发起预投票，除非先有一次拉取成功。
@@ -717,32 +717,32 @@ why-quorum-times-out = { $role ->
     [resigned] { DURATION($ends_in) } 后 { NODE($node) } 将进入下一个 epoch，除非先得知继任者。
    *[other] { DURATION($ends_in) } 后 { NODE($node) } 将放弃这一轮，除非先有了结果。
 }
-# en: 9d8606b7
-why-quorum-answer-waits = { CAPITAL_NODE($node) } 要等元数据日志提交到 { $offset } 才响应 { $api }。高水位是 { $high_watermark }。
-# en: e4f3da14
-why-quorum-knows-old-leader = { CAPITAL_NODE($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。
+# en: 1749814b
+why-quorum-answer-waits = { SUBJECT($node) } 要等元数据日志提交到 { $offset } 才响应 { $api }。高水位是 { $high_watermark }。
+# en: 0d2a5dd0
+why-quorum-knows-old-leader = { SUBJECT($node) } 仍认为 { NODE($leader) } 是活跃控制器。它对元数据日志的拉取还没有找到新的那个。
 # en: bf09e5c0
 why-duplicated = { $partition } 的 Leader 日志在偏移量 { AND($offsets) } 处都有它：它在写入之后又被重新发送。
-# en: 3e687079
-why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { producer-name } 更晚发送的{ $later }之后。
+# en: 118172a6
+why-overtaken = 它位于 { $partition } 的偏移量 { $offset }，排在 { NODE($producer) } 更晚发送的{ $later }之后。
 # en: 0470e08c
 why-in-place = { $partition } 的 Leader 日志中只有一份，位于偏移量 { $offset }，顺序与发送时一致。
-# en: 721ccc57
-why-attempt-refused = { DURATION($ago) } 前，{ producer-name } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
-# en: 71ce172a
-why-attempt-timed-out = { DURATION($ago) } 前，{ producer-name } 放弃了对 Broker { $broker } 的等待（{ $setting }）。它无法知道记录是否已写入。
+# en: dfb8098d
+why-attempt-refused = { DURATION($ago) } 前，{ NODE($producer) } 从 Broker { $broker } 收到了针对它的错误。{ error-explained }
+# en: 9df25075
+why-attempt-timed-out = { DURATION($ago) } 前，{ NODE($producer) } 放弃了对 Broker { $broker } 的等待（{ $setting }）。它无法知道记录是否已写入。
 # en: 7d5f55d9
-why-attempt-broker-down = { DURATION($ago) } 前，Broker { $broker } 宕机，{ $producer } 在收到响应前与它断开了连接。它无法知道记录是否已写入。
-# en: bc66b0d5
-why-attempt-disconnected = { DURATION($ago) } 前，{ producer-name } 在收到响应前与 Broker { $broker } 断开了连接。它无法知道记录是否已写入。
-# en: 0de8e7a9
-why-not-idempotent = { producer-name } 不是幂等的，因此 Leader 无法区分重试和新记录。enable.idempotence=true（需要 acks=all）可以避免这种情况。
-# en: 3d9d5b1c
-why-order-not-kept = { producer-name } 不是幂等的，因此 Leader 按到达顺序写入它的批次，而它的 max.in.flight.requests.per.connection={ $max_in_flight }。enable.idempotence=true（需要 acks=all）可以保持顺序。
-# en: 6dbc3492
-why-idempotence-can-be-fatal = 使用该设置后，{ producer-name } 的应用必须处理致命错误，即创建新的生产者：如果 Leader 丢失了它最后已确认的记录，librdkafka 会永久停止。
+why-attempt-broker-down = { DURATION($ago) } 前，Broker { $broker } 宕机，{ NODE($producer) } 在收到响应前与它断开了连接。它无法知道记录是否已写入。
+# en: 49f5421d
+why-attempt-disconnected = { DURATION($ago) } 前，{ NODE($producer) } 在收到响应前与 Broker { $broker } 断开了连接。它无法知道记录是否已写入。
+# en: 2dbf17bf
+why-not-idempotent = { NODE($producer) } 不是幂等的，因此 Leader 无法区分重试和新记录。enable.idempotence=true（需要 acks=all）可以避免这种情况。
+# en: 50751fa1
+why-order-not-kept = { NODE($producer) } 不是幂等的，因此 Leader 按到达顺序写入它的批次，而它的 max.in.flight.requests.per.connection={ $max_in_flight }。enable.idempotence=true（需要 acks=all）可以保持顺序。
+# en: 62b15259
+why-idempotence-can-be-fatal = 使用该设置后，{ NODE($producer) } 的应用必须处理致命错误，即创建新的生产者：如果 Leader 丢失了它最后已确认的记录，librdkafka 会永久停止。
 # en: c7eea670
-why-sequence-not-checked = { $producer } 是幂等的，但序列号没有拦住这个批次。这需要出现新的生产者 epoch、Leader 缺少该生产者的状态，或某条规则被关闭。
+why-sequence-not-checked = { SUBJECT($producer) } 是幂等的，但序列号没有拦住这个批次。这需要出现新的生产者 epoch、Leader 缺少该生产者的状态，或某条规则被关闭。
 # en: b9be8504
 why-took = 为什么把{ $record } 写入 { $partition } 用了 { DURATION($total) }？
 # en: 78f98d97
@@ -802,8 +802,8 @@ why-similar-for = { NODE($nodes) } 的情况相同，只是时间不同。
 why-unclean-election-ignored = unclean.leader.election.enable=true，但 Kafka 3.6 的 KRaft 控制器会忽略它：可能缺少已提交记录的副本，只有在运维人员要求时才会当选。
 # en: b9ee4290
 why-session-ends-at-once = 如果收不到 Broker { $broker } 的心跳，它的会话将在 { DURATION($ends_in) } 后结束。控制器随即隔离它，并把它移出所在的 ISR。
-# en: a50f8691
-why-being-written = { CAPITAL_NODE($node) } 已收到记录，正在写入，还需要 { DURATION($ends_in) }。它的磁盘很慢：每次追加要多花 { DURATION($by) }。
+# en: b21a69d6
+why-being-written = { SUBJECT($node) } 已收到记录，正在写入，还需要 { DURATION($ends_in) }。它的磁盘很慢：每次追加要多花 { DURATION($by) }。
 # en: d38ce240
 why-longest-phase = 这条记录用了 { DURATION($micros) } { $what }。
 # en: 2abfccd5

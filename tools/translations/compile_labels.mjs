@@ -14,7 +14,7 @@ const ARGUMENT_TYPES = {
   CLOCK: 'number',
   OFFSETS: 'number',
   NODE: 'string | readonly string[]',
-  CAPITAL_NODE: 'string | readonly string[]',
+  SUBJECT: 'string | readonly string[]',
   CAPITALIZE: 'string',
   COUNT: LIST,
   AND: LIST,

@@ -154,13 +154,12 @@ impl FluentType for List {
 type Function = fn(&Formats, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
 
 /// The functions that messages can call. `messages/en/format.ftl` describes each.
-const FUNCTIONS: [(&str, Function); 12] = [
+const FUNCTIONS: [(&str, Function); 11] = [
     ("DURATION", |formats, values, _| Some(formats.duration(number(values.first()?)?).into())),
     ("CLOCK", |_, values, _| Some(clock(number(values.first()?)?).into())),
     ("OFFSETS", |formats, values, _| Some(formats.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
     ("NODE", |formats, values, _| Some(formats.nodes(values.first()?, false)?.into())),
-    ("CAPITAL_NODE", |formats, values, _| Some(formats.nodes(values.first()?, true)?.into())),
-    ("SUBJECT", |formats, values, _| Some(formats.subject(values.first()?)?.into())),
+    ("SUBJECT", |formats, values, _| Some(formats.nodes(values.first()?, true)?.into())),
     ("SPELLED", |formats, values, _| {
         Some(formats.format_message("format-spelled", [("count", values.first()?.clone())]).into())
     }),
@@ -239,8 +238,8 @@ impl Formats {
         self.format_message("format-offsets", [("first", first.into()), ("last", last.into()), ("count", count.into())])
     }
 
-    /// Turns `b1` into "broker 1" and `c1` into "controller 1"; clients keep their names. `value` is one name or a
-    /// list. Processes of a single kind share their noun: "brokers 1 and 2".
+    /// Turns `b1` into "broker 1". `value` is one name or a list, in which processes of a single kind share their noun:
+    /// "brokers 1 and 2". A name with a space is a phrase already, such as "rack a".
     fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
         let names = names(value)?;
         let noun = |name: &String| match Subject::process(name) {
@@ -248,29 +247,25 @@ impl Formats {
             Subject::Controller { .. } => Some(("format-controller", "format-controllers")),
             _ => None,
         };
+        let is_client = |name: &String| noun(name).is_none() && !name.contains(' ');
+        let clients_as_subject = |names: &[String]| {
+            self.format_message("format-clients", [("names", self.and(names).into()), ("count", names.len().into())])
+        };
         let first = names.first().and_then(noun);
         let text = match first {
             Some((_, plural)) if names.len() > 1 && names.iter().all(|name| noun(name) == first) => {
                 let ids = Vec::from_iter(names.iter().map(|name| name[1..].to_string()));
                 self.format_message(plural, [("ids", self.and(&ids).into())])
             }
-            _ => self.and(&Vec::from_iter(names.iter().map(|name| match noun(name) {
+            None if starts_sentence && names.len() > 1 && names.iter().all(is_client) => clients_as_subject(&names),
+            _ => self.and(&Vec::from_iter(names.iter().enumerate().map(|(index, name)| match noun(name) {
                 Some((singular, _)) => self.format_message(singular, [("id", name[1..].into())]),
-                None => name.clone(),
+                None if !is_client(name) => name.clone(),
+                None if starts_sentence && index == 0 => clients_as_subject(&names[..1]),
+                None => self.format_message("format-client", [("name", name.as_str().into())]),
             }))),
         };
         Some(if starts_sentence && first.is_some() { capitalize(&text) } else { text })
-    }
-
-    /// Processes at the start of a sentence, where a client's bare name would look like a mistake. A name with a space
-    /// is a phrase already, such as "Rack a".
-    fn subject(&self, value: &FluentValue<'_>) -> Option<String> {
-        let names = names(value)?;
-        let is_client = |name: &String| matches!(Subject::process(name), Subject::Client { .. }) && !name.contains(' ');
-        if !names.iter().all(is_client) {
-            return self.nodes(value, /* starts_sentence */ true);
-        }
-        Some(self.format_message("format-clients", [("names", self.and(&names).into()), ("count", names.len().into())]))
     }
 
     /// Joins items as in "a, b and c".

@@ -99,7 +99,7 @@ pub(crate) fn sentence(fact: &Fact) -> Message {
 
 fn in_full(view: &SessionView, question: &Question, problems: &[Problem], chain: &[Cause]) -> Answer {
     let history = view.session().history();
-    let names = Names::new(history);
+    let names = Names::new(history).for_sentences();
     let own = match question {
         Question::Acknowledgement { producer, n }
         | Question::Loss { producer, n }

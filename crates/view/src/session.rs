@@ -328,7 +328,7 @@ impl SessionView {
             if let Some(act) = self.act_at(position) {
                 list.push(happened(act, BY_HAND.name, Vec::new()));
             }
-            let names = Names::up_to(self.session.history(), position);
+            let names = Names::up_to(self.session.history(), position).for_sentences();
             for (event, rule, mentions) in events {
                 list.push(happened(
                     event,

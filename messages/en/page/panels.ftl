@@ -10,7 +10,7 @@ needsEngine = Details will appear once the engine has loaded.
 connections = Connections
 connectionWith = with { NODE($node) }
 connection = Between { NODE($from) } and { NODE($to) }
-appliesOnlyTo = { CAPITAL_NODE($nodes) } only
+appliesOnlyTo = { SUBJECT($nodes) } only
 
 # A message with `label` and `help` is an entry of a menu.
 selectMore =

@@ -12,8 +12,8 @@ connections = Conexiones
 connectionWith = con { NODE($node) }
 # en: 4e2c0301
 connection = Entre { NODE($from) } y { NODE($to) }
-# en: 71a241d2
-appliesOnlyTo = Solo { CAPITAL_NODE($nodes) }
+# en: 5134acb8
+appliesOnlyTo = Solo { SUBJECT($nodes) }
 # en: 8775eaef
 selectMore =
     .label = Seleccionar otros también

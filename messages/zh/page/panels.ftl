@@ -12,8 +12,8 @@ connections = 连接
 connectionWith = 与 { NODE($node) }
 # en: 4e2c0301
 connection = { NODE($from) } 与 { NODE($to) } 之间
-# en: 71a241d2
-appliesOnlyTo = 仅 { CAPITAL_NODE($nodes) }
+# en: 5134acb8
+appliesOnlyTo = 仅 { SUBJECT($nodes) }
 # en: 8775eaef
 selectMore =
     .label = 同时选择其他项

@@ -7,10 +7,10 @@ import { durationParts, formatSeconds, sentenceCase } from './quantity.ts';
 type Items = readonly (number | string)[];
 type Names = string | readonly string[];
 
-/** Undefined for a client. */
-function nounOf(name: string): 'broker' | 'controller' | undefined {
-  if (!/^[bc]\d+$/.test(name)) return undefined;
-  return name.startsWith('b') ? 'broker' : 'controller';
+/** A name with a space is no process's, but a phrase such as "rack a". */
+function kindOf(name: string): 'broker' | 'controller' | 'client' | 'phrase' {
+  if (/^[bc]\d+$/.test(name)) return name.startsWith('b') ? 'broker' : 'controller';
+  return name.includes(' ') ? 'phrase' : 'client';
 }
 
 /** `format` gives the text of a message of format.ftl, and `shownName` what a client is called. */
@@ -23,30 +23,28 @@ export function messageFunctions(
     return format('format-and', { others: items.slice(0, -1).join(', '), last: String(items.at(-1)) });
   }
 
-  /**
-   * Turns `b1` into "broker 1", also in a list, where processes of a single kind share their noun: "brokers 1 and 2".
-   * `styleFirst` may capitalise the first word; a client's name never changes.
-   */
-  function nodeNames(nodes: Names, styleFirst: (text: string) => string): string {
-    const names = [nodes].flat().map(String);
-    const first = nounOf(names[0] ?? '');
-    const fullName = (name: string) => {
-      const noun = nounOf(name);
-      return noun === undefined ? shownName(name) : format(`format-${noun}`, { id: name.slice(1) });
-    };
-    if (first === undefined) return joinWithAnd(names.map(fullName));
-    return styleFirst(
-      names.length > 1 && names.every((name) => nounOf(name) === first)
-        ? format(`format-${first}s`, { ids: joinWithAnd(names.map((name) => name.slice(1))) })
-        : joinWithAnd(names.map(fullName)),
-    );
-  }
+  const clientsAsSubject = (names: string[]) =>
+    format('format-clients', { names: joinWithAnd(names.map((name) => shownName(name))), count: names.length });
 
-  /** A name with a space is no client's, but a phrase such as "Rack a". */
-  function subject(nodes: Names): string {
-    const names = [nodes].flat();
-    if (names.some((name) => nounOf(name) !== undefined || name.includes(' '))) return nodeNames(names, sentenceCase);
-    return format('format-clients', { names: joinWithAnd(names.map((name) => shownName(name))), count: names.length });
+  /** Turns `b1` into "broker 1". In a list, processes of a single kind share their noun: "brokers 1 and 2". */
+  function nodeNames(nodes: Names, startsSentence: boolean): string {
+    const names = [nodes].flat().map(String);
+    const kind = kindOf(names[0] ?? '');
+    const isOneKind = names.length > 1 && names.every((name) => kindOf(name) === kind);
+    const fullName = (name: string, index: number) => {
+      const kind = kindOf(name);
+      if (kind === 'phrase') return name;
+      if (kind !== 'client') return format(`format-${kind}`, { id: name.slice(1) });
+      return startsSentence && index === 0
+        ? clientsAsSubject([name])
+        : format('format-client', { name: shownName(name) });
+    };
+    if (kind === 'client' && isOneKind && startsSentence) return clientsAsSubject(names);
+    if (kind === 'client' || kind === 'phrase') return joinWithAnd(names.map(fullName));
+    const text = isOneKind
+      ? format(`format-${kind}s`, { ids: joinWithAnd(names.map((name) => name.slice(1))) })
+      : joinWithAnd(names.map(fullName));
+    return startsSentence ? sentenceCase(text) : text;
   }
 
   return {
@@ -56,9 +54,8 @@ export function messageFunctions(
     },
     CLOCK: formatSeconds,
     OFFSETS: (first: number, count: number) => format('format-offsets', { first, count, last: first + count - 1 }),
-    NODE: (nodes: Names) => nodeNames(nodes, (name) => name),
-    CAPITAL_NODE: (nodes: Names) => nodeNames(nodes, sentenceCase),
-    SUBJECT: subject,
+    NODE: (nodes: Names) => nodeNames(nodes, /* startsSentence */ false),
+    SUBJECT: (nodes: Names) => nodeNames(nodes, /* startsSentence */ true),
     SPELLED: (count: number) => format('format-spelled', { count }),
     CAPITALIZE: (text: string) => sentenceCase(text),
     IDENTIFIER: (name: string) => name.replace(/^_+/, ''),

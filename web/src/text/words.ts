@@ -164,7 +164,7 @@ export class Words implements LabelSource {
   readonly nodeName = this.#functions.NODE;
 
   /** A panel's title: "Broker 1", or "Brokers 1, 2 and 3". User-given names keep their case. */
-  readonly nodeTitle = this.#functions.CAPITAL_NODE;
+  readonly nodeTitle = this.#functions.SUBJECT;
 
   /** one · one and two · one, two and three */
   readonly joinWithAnd = this.#functions.AND;

@@ -1,6 +1,6 @@
 # From librdkafka issue 381. The connection was reset, so no time-out ends the wait for the answer.
 # ask: why p
-# must: The connection from p to broker 1 has closed
+# must: The connection from “p” to broker 1 has closed
 # must-not: socket.timeout.ms
 cluster brokers=3
 topic t assignment=1,2,3

@@ -3,7 +3,7 @@
 # must: is cut
 # must-not: does(n't| not) exist
 # ask: explain
-# must: The coordinator has a newer epoch than p13
+# must: The coordinator has a newer epoch than “p13”
 cluster brokers=3 transaction.state.log.num.partitions=1
 topic t assignment=1,2,3
 begin

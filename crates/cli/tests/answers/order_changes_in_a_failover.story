@@ -1,7 +1,7 @@
 # Retold from https://github.com/oleksiyk/kafka/issues/63:
 # why is the order of records changed after a leader failed?
 # ask: explain
-# must: Record early is out of order in mytopic-0\. It was overtaken by record late
+# must: Record early is out of order in mytopic-0, because record late overtook it
 # must: app isn't idempotent
 # ask: why app
 # must: Why is record early out of order

@@ -2,7 +2,7 @@
 # Send records, then commit". Right: it was aborted after transaction.timeout.ms, and the next send will fail.
 # ask: explain
 # must: timed out|transaction\.timeout\.ms
-# must: The coordinator has ended app's transaction
+# must: The coordinator has ended the transaction, but “app” doesn't know
 cluster brokers=3
 topic out assignment=1,2,3
 producer app transactional.id=t transaction.timeout.ms=10000

@@ -13,7 +13,7 @@ use crate::{Arg, Message};
 pub fn narration_at(view: &mut SessionView, position: u64) -> Option<Narration> {
     view.seek(position);
     let mut narration = narrate(view, Audience::Page)?;
-    narration.headline.iter_mut().for_each(make_impersonal);
+    narration.headline.iter_mut().chain(&mut narration.text).for_each(make_impersonal);
     narration.text.retain(|sentence| sentence.id != "narration-wait-shortened");
     Some(narration)
 }

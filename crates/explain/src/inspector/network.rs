@@ -3,7 +3,6 @@
 use view::board::{Board, FieldView, LinkState, LinkView, MessageKind, MessageView, ParkedKind, ParkedView};
 
 use super::{Inspection, Selection, capacity, variant_name};
-use crate::{Subject, ToArg};
 
 pub(super) fn message(message: &MessageView, now: i64) -> Inspection {
     let MessageView { api, from, to, .. } = message;
@@ -73,13 +72,8 @@ pub(super) fn parked(parked: &ParkedView, now: i64) -> Inspection {
 }
 
 pub(super) fn connection(board: &Board, selection: &Selection, from: &str, to: Option<&str>) -> Inspection {
-    // The title capitalises "Broker 1", but a client's name keeps its case.
-    let first = match Subject::process(from) {
-        Subject::Client { .. } => from.to_arg(),
-        _ => message!("inspect-process", node = from).to_arg(),
-    };
     let mut out = Inspection::new(&match to {
-        Some(to) => message!("inspect-connection-title", from = first, to),
+        Some(to) => message!("inspect-connection-title", from, to),
         None => message!("inspect-connections-title", from),
     });
     let faults = Vec::from_iter(board.links.iter().filter(|link| selection.connects(&link.from, &link.to)));

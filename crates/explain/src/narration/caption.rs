@@ -5,13 +5,15 @@ use view::timeline::subjects::Subjects;
 
 use crate::{Arg, Message};
 
-/// The text below a headline has at most this many sentences.
+/// A headline has at most this many sentences, such as a fault and its effect. So has the text below it.
 const MAX_SENTENCES: usize = 2;
-/// The messages that take up a whole text, besides the rules and the ledger's causes of a loss. The tests count the
+/// The messages that take up a whole headline or text, besides the rules and the ledger's causes of a loss. The tests count the
 /// sentences of every caption that they see, and so find one that is missing here.
-const TWO_SENTENCES: [&str; 21] = [
+const TWO_SENTENCES: [&str; 24] = [
     "narration-at-risk",
     "narration-catches-up",
+    "narration-crashed-leader",
+    "narration-crashed-several",
     "narration-duplicate-why",
     "narration-duplicated-why",
     "narration-elected-last-known",
@@ -22,6 +24,7 @@ const TWO_SENTENCES: [&str; 21] = [
     "narration-follower-obstacle",
     "narration-last-answer",
     "narration-leader-decides",
+    "narration-leader-down",
     "narration-logs-part",
     "narration-nothing-lost",
     "narration-overtaken-why",
@@ -125,13 +128,22 @@ impl Caption {
         self
     }
 
-    /// Keeps as much of the text as fits. The general rule behind an act gives way to what the act does in this cluster.
+    /// Keeps the end of the headline, which says what is true now, and then as much of the rest as fits into the text.
+    /// The general rule behind an act gives way to what the act does in this cluster.
     pub fn shorten(&mut self) {
         if self.rank <= Rank::Done && self.text.len() > 1 && is_rule(&self.text[0]) {
             self.text.remove(0);
         }
+        let first_kept = self.surplus_in_headline();
+        self.text.splice(..0, self.headline.drain(..first_kept));
         let mut room = MAX_SENTENCES;
         self.text.retain(|message| room.checked_sub(sentences_in(message)).inspect(|left| room = *left).is_some());
+    }
+
+    /// How many messages at the start of the headline make it too long.
+    pub fn surplus_in_headline(&self) -> usize {
+        let fits = |from: &usize| self.headline[*from..].iter().map(sentences_in).sum::<usize>() <= MAX_SENTENCES;
+        (0..self.headline.len()).find(fits).unwrap_or(0)
     }
 
     pub fn has_room(&self) -> bool {

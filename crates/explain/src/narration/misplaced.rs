@@ -28,6 +28,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     }
     // The caption of the user's own record already says that it is a duplicate, and why.
     let has_duplicate = caption.headline[0].id == "narration-duplicate";
+    let first_added = caption.headline.len();
     if let Some(all) = by_partition(situation, Misplaced::is_duplicated).first().filter(|_| !has_duplicate) {
         caption.headline.push(duplicated(situation, all));
         caption.text = vec![cause(situation, all[0], /* is_duplicate */ true)];
@@ -37,6 +38,11 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
         if !situation.misplaced.iter().any(Misplaced::is_duplicated) {
             caption.text = vec![cause(situation, all[0], /* is_duplicate */ false)];
         }
+    }
+    // The caption's first event has lost its text, and now also gives up its place in a full headline.
+    if let Some(added) = caption.headline.get(first_added).filter(|_| caption.surplus_in_headline() > 0) {
+        caption.partition = added.text_arg("partition").map(String::from);
+        caption.headline.remove(0);
     }
 }
 

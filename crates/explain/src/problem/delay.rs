@@ -20,6 +20,7 @@ pub(super) fn clauses(world: &World, problem: &Problem) -> Vec<Message> {
                     has_old_session = waits_for_old_session(world, id)
                 ));
             }
+            Delay::Shutdown(id) => all.push(message!("problem-shutting-down", broker = id.0)),
             Delay::Saturation { limit, moved } => {
                 let partition = moved.map(|id| name::partition(world.cluster.metadata(), id));
                 all.push(message!("problem-saturated", limit = bottleneck::phrase(limit), partition));

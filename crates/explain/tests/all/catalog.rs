@@ -13,20 +13,8 @@ use view::event::{Event, PlainEvent};
 use view::why::Fact;
 
 /// The functions that a Fluent message may call.
-const FUNCTIONS: [&str; 12] = [
-    "DURATION",
-    "CLOCK",
-    "OFFSETS",
-    "NODE",
-    "CAPITAL_NODE",
-    "SUBJECT",
-    "SPELLED",
-    "CAPITALIZE",
-    "IDENTIFIER",
-    "COUNT",
-    "AND",
-    "JOIN",
-];
+const FUNCTIONS: [&str; 11] =
+    ["DURATION", "CLOCK", "OFFSETS", "NODE", "SUBJECT", "SPELLED", "CAPITALIZE", "IDENTIFIER", "COUNT", "AND", "JOIN"];
 
 fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
@@ -85,7 +73,7 @@ impl Needs {
                 assert!(FUNCTIONS.contains(&id.name), "there is no function {}", id.name);
                 // `CAPITALIZE(NODE($x))` would also capitalise a name that the user gave to a client.
                 let is_nested = matches!(arguments.positional[..], [InlineExpression::FunctionReference { .. }]);
-                assert!(id.name != "CAPITALIZE" || !is_nested, "this may change a user's name; use CAPITAL_NODE");
+                assert!(id.name != "CAPITALIZE" || !is_nested, "this may change a user's name; use SUBJECT");
                 arguments.positional.iter().for_each(|argument| self.inline(argument));
             }
             InlineExpression::Placeable { expression } => self.expression(expression),

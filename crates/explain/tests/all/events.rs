@@ -71,8 +71,8 @@ fn a_refusal_explains_its_error_and_names_its_subjects() {
     assert_eq!(
         lines([refused("NOT_ENOUGH_REPLICAS"), refused("UNHEARD_OF")]),
         [
-            "Broker 1 rejected the Produce request from shop. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
-            "Broker 1 rejected the Produce request from shop. UNHEARD_OF.",
+            "Broker 1 rejected the Produce request from “shop”. NOT_ENOUGH_REPLICAS: the ISR is smaller than min.insync.replicas. Nothing was written in this attempt.",
+            "Broker 1 rejected the Produce request from “shop”. UNHEARD_OF.",
         ]
     );
     assert_eq!(
@@ -111,16 +111,16 @@ fn records_given_to_one_producer_at_once_are_one_line() {
             "crash b1"
         ]),
         [
-            "one was given 2 records with keys k1 and k2 to send to t.",
-            "other was given a record with key k3 to send to t.",
+            "Client one was given 2 records with keys k1 and k2 to send to t.",
+            "Client other was given a record with key k3 to send to t.",
             "Broker 1 crashed."
         ]
     );
     assert_eq!(
         act_lines(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
         [
-            "producer was given 7 records with keys a and b to send to t.",
-            "producer started sending 100 records to t at 10 per second."
+            "The producer was given 7 records with keys a and b to send to t.",
+            "The producer started sending 100 records to t at 10 per second."
         ]
     );
 }
@@ -133,7 +133,7 @@ fn a_users_text_is_never_taken_for_a_missing_value() {
     let first = &log(&session.events_between(0, end, 1))[0];
     assert_eq!(
         Catalog::english().format(&first.message),
-        "producer was given a record with key { $none } to send to none."
+        "The producer was given a record with key { $none } to send to none."
     );
 }
 
@@ -149,7 +149,7 @@ fn an_act_is_a_sentence_and_is_not_told_twice() {
         [
             "An operator asked to set min.insync.replicas to 2 for t.",
             "Appends on broker 1 were slowed by 20 ms each.",
-            "The connections between one and broker 1 were reset.",
+            "The connections between “one” and broker 1 were reset.",
             "An operator asked to increase t to 3 partitions."
         ]
     );
@@ -215,7 +215,7 @@ fn records_are_named_as_on_the_stage_all_along_their_way() {
 #[test]
 fn a_client_keeps_its_name_at_the_start_of_a_sentence() {
     let log = log_of("cluster brokers=1\nproducer billing\nbegin\npause billing\nresume billing\nstop billing\nrun 1s");
-    assert!(log.starts_with("billing paused") && !log.contains("Billing"), "{log}");
+    assert!(log.starts_with("Client billing paused") && !log.contains("Billing"), "{log}");
 }
 
 #[test]

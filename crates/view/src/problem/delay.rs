@@ -15,6 +15,8 @@ pub enum Delay {
     LogRecovery(BrokerId),
     /// A leader has restarted, and the controller still counts on its previous process.
     Registration(BrokerId),
+    /// A broker has left the ISR in a controlled shutdown, and has not exited yet.
+    Shutdown(BrokerId),
     /// A network or disk is at its limit. `moved` is a partition whose reassignment shares it.
     Saturation {
         limit: Bottleneck,
@@ -45,6 +47,8 @@ pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
                 Some(Delay::LogRecovery(broker))
             } else if !problem.causes.is_empty() {
                 None
+            } else if is_shutting_down(cluster, broker) {
+                Some(Delay::Shutdown(broker))
             } else if is_unregistered(cluster, broker) {
                 (record.leader == Some(broker)).then_some(Delay::Registration(broker))
             } else {
@@ -54,6 +58,11 @@ pub fn behind(problem: &Problem, cluster: &Cluster) -> Vec<Delay> {
         }
     }
     all
+}
+
+fn is_shutting_down(cluster: &Cluster, broker: BrokerId) -> bool {
+    let registration = cluster.metadata().and_then(|image| image.brokers.get(&broker));
+    registration.is_some_and(|it| it.in_controlled_shutdown) && !is_unregistered(cluster, broker)
 }
 
 /// What limits the records that are on their way to this replica: from the leader, or for the leader from a producer.

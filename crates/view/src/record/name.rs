@@ -7,6 +7,7 @@
 use replication::base::id::RecordId;
 use replication::base::offset::Offset;
 use replication::log::record::Record;
+use simulation::act::{Act, Operation};
 use simulation::ground_truth::appends;
 use simulation::history::{History, Origin};
 
@@ -23,6 +24,7 @@ pub struct Names<'a> {
     history: &'a History,
     /// Only the acts before this position count.
     position: u64,
+    omits_streams: bool,
 }
 
 impl<'a> Names<'a> {
@@ -33,7 +35,19 @@ impl<'a> Names<'a> {
 
     /// The names of the records sent by the acts before `position`.
     pub fn up_to(history: &'a History, position: u64) -> Self {
-        Names { history, position }
+        Names { history, position, omits_streams: false }
+    }
+
+    /// Gives no name to the records of endless streams. A tape draws them as bare marks, so a reader can only find them
+    /// by their offsets.
+    #[must_use]
+    pub fn for_sentences(self) -> Self {
+        Names { omits_streams: true, ..self }
+    }
+
+    fn is_omitted(&self, id: RecordId) -> bool {
+        let act = || Some(&self.history.choices().get(&self.find(id)?.position)?.act);
+        self.omits_streams && matches!(act(), Some(Act::Operate(Operation::Feed { feed, .. })) if feed.is_endless)
     }
 
     fn find(&self, id: RecordId) -> Option<Origin<'a>> {
@@ -52,7 +66,7 @@ impl<'a> Names<'a> {
 
     /// Like `of_record`, for a record given by its id and key.
     pub fn with_key(&self, id: RecordId, key: Option<&str>) -> Option<String> {
-        if id == RecordId::CONTROL {
+        if id == RecordId::CONTROL || self.is_omitted(id) {
             return None;
         }
         key.and_then(from_key).or_else(|| self.find(id).map(|origin| letters(origin.keyless_before)))
@@ -74,7 +88,7 @@ impl<'a> Names<'a> {
 
     /// The name of any record that was sent, even if no log has it.
     pub fn of(&self, id: RecordId) -> String {
-        let Some(origin) = self.find(id) else { return String::new() };
+        let Some(origin) = self.find(id).filter(|_| !self.is_omitted(id)) else { return String::new() };
         let world = self.history.world();
         // Two feeds of one producer can interleave. Then only the record itself has the right key.
         let stored = || {

@@ -31,8 +31,10 @@ pub fn english(messages: &[Message]) -> String {
 fn narration_at(view: &mut SessionView, position: u64) -> Narration {
     view.seek(position);
     let narration = narrate(view, Audience::Page).expect("the user has acted");
-    let text = english(&narration.text);
-    let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
-    assert!(unquoted.split(". ").count() <= 2, "more than two sentences: {text}\n{:?}", narration.text);
+    for part in [&narration.headline, &narration.text] {
+        let text = english(part);
+        let unquoted = String::from_iter(text.split(['“', '”']).step_by(2));
+        assert!(unquoted.split(". ").count() <= 2, "more than two sentences: {text}\n{part:?}");
+    }
     narration
 }

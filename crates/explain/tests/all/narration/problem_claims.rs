@@ -171,6 +171,10 @@ impl Checker<'_> {
             "fault-bandwidth" => {
                 nodes.iter().all(|it| it.broker().is_some_and(|it| cluster.limits(it) != Default::default()))
             }
+            "problem-shutting-down" => {
+                let broker = BrokerId(number(clause, "broker")? as i32);
+                cluster.metadata()?.brokers[&broker].in_controlled_shutdown
+            }
             "problem-unregistered" => self.has_restarted(BrokerId(number(clause, "broker")? as i32)),
             "problem-log-recovery" => {
                 self.processes(clause, "brokers").iter().all(|it| cluster.log_recovery(it.broker().unwrap()).is_some())

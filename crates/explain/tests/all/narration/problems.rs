@@ -4,7 +4,7 @@
 use std::task::Poll;
 
 use explain::compare::what_if;
-use explain::narration::poll_suggested_fix;
+use explain::narration::{poll_suggested_fix, suggest};
 use explain::stage::described_board;
 use explain::why::{ask, fix, poll_fix};
 use scenario::free_play::CLUSTERS;
@@ -56,7 +56,7 @@ fn a_change_of_acks_does_not_hide_a_cut_link() {
     user.keeps_sending(Some("1"), 1).acts("cut b3-b1", 1).keeps_sending(Some("all"), 7).assert_last_caption(
         "The link between brokers 1 and 3 is cut. Writes to 2 partitions are waiting for a follower that can't fetch. |",
     );
-    assert!(user.captions[0].starts_with("The producer is using acks=all. The link"), "{:#?}", user.captions);
+    assert!(user.captions[0].contains("| The producer is using acks=all."), "{:#?}", user.captions);
     let problems = user.board().problems;
     let kinds = [ProblemKind::Stalled, ProblemKind::Blocked, ProblemKind::Fault];
     assert_eq!(Vec::from_iter(problems.iter().map(|it| it.kind)), kinds);
@@ -132,8 +132,8 @@ fn one_press_undoes_each_fault_and_leaves_the_usual_delays() {
         ("isolate b2", "reconnect", "reconnect broker 2"),
         ("cut b2-c1", "reconnect", "heal the link between broker 2 and controller 1"),
         ("cut b2-b1\ncut b2-b3", "reconnect", "reconnect broker 2"),
-        ("hold b2-producer", "release", "release the messages between producer and broker 2"),
-        ("slow b2-producer by=2s", "restore", "remove the delay between producer and broker 2"),
+        ("hold b2-producer", "release", "release the messages between the producer and broker 2"),
+        ("slow b2-producer by=2s", "restore", "remove the delay between the producer and broker 2"),
         ("slow-disk b2 by=2s", "restore", "restore normal disk speed on broker 2"),
         ("bandwidth b2 1MB/s", "restore", "remove the bandwidth limit on broker 2"),
         ("hold-replica b2", "release", "let broker 2 fetch again"),
@@ -304,6 +304,49 @@ fn no_search_runs_out_of_budget_in_a_starting_cluster() {
         println!("seed {seed}: {slices} slices");
         assert_ne!(run.view.poll_remedy(&goal), Poll::Ready(None), "{:?}", run.lines);
     }
+}
+
+#[test]
+fn a_broker_that_has_not_finished_its_shutdown_is_a_cause() {
+    let mut user = User::of("cluster brokers=3\ntopic orders assignment=3,1,2\nbegin");
+    let why = user.acts("stop b3\nrun 100ms", 0).asks(&WORST);
+    assert!(why.starts_with("orders-0 is under-replicated because broker 3 is shutting down. To fix this, "), "{why}");
+}
+
+#[test]
+fn a_search_that_runs_out_of_budget_leaves_the_cause_without_advice() {
+    let after_a_stop = |fetch_wait_ms| {
+        let mut user = User::of(&format!(
+            "cluster brokers=3 replica.fetch.wait.max.ms={fetch_wait_ms}\ntopic orders assignment=1,2,3\n\
+             topic idle partitions=100 replication-factor=3\nbegin"
+        ));
+        user.position = user.view.act(user.position, "stop b3\nrun 3s").unwrap().position;
+        let cause = english(&ask(&mut user.view, &WORST).summary[..1]);
+        assert!(cause.ends_with("under-replicated because broker 3 is down."), "{cause}");
+        (fix(&mut user.view, &WORST).is_some(), suggest(&mut user.view).is_some())
+    };
+    assert_eq!(after_a_stop(5_000), (true, true));
+    // Six minutes of these fetches take millions of steps.
+    assert_eq!(after_a_stop(1), (false, false));
+}
+
+#[test]
+fn sentences_mark_a_clients_name_and_give_no_name_to_a_record_on_a_tape() {
+    let log_of = |user: &mut User| {
+        let lines = explain::event::log(&user.view.latest_events(user.position, 200));
+        english(&Vec::from_iter(lines.into_iter().map(|line| line.message)))
+    };
+    let mut user = User::of("cluster brokers=2\ntopic t assignment=1,2\nproducer writer\nbegin");
+    user.acts("produce t key=a from=writer", 1).acts("crash writer", 0).assert_last_caption("You crashed “writer”.");
+    assert!(log_of(&mut user).contains("Client writer sent record a to broker 1"), "{}", log_of(&mut user));
+
+    let mut user = User::of(CLUSTERS[1]);
+    user.keeps_sending(Some("all"), 1).acts("cut b1-b3", 3);
+    let answer = ask(&mut user.view, &Question::Latency { producer: "producer".into(), n: Some(1) });
+    let said = format!("{} {}", ENGLISH.format(&answer.title), log_of(&mut user));
+    // The streams' keys are a letter and a number.
+    let is_key = |word: &str| word.starts_with(char::is_lowercase) && word[1..].starts_with(char::is_numeric);
+    assert!(said.contains("offset ") && !said.split(' ').any(is_key), "{said}");
 }
 
 #[test]
