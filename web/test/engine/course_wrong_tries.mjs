@@ -14,7 +14,7 @@ export const wrongTries = {
     [
       'Send a record to the leader; Send a copy to broker 1; Start broker 3',
       'No send is',
-      'Broker 1 rejected a Produce request from admin for orders-0',
+      'Broker 1 rejected a Produce request from “admin” for orders-0',
     ],
     [
       'Send a record to the leader; Send a copy to broker 3; Start broker 3',
