@@ -12,7 +12,7 @@ use scenario::language::error::StoryError;
 use scenario::language::line;
 use scenario::language::value::print_duration;
 use scenario::runner::Runner;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::history::Position;
 use simulation::invariant::{Coverage, Violation};
 use simulation::world::World;
@@ -190,7 +190,7 @@ impl FuzzRun {
         let mut ahead = self.world().clone();
         let until = ahead.cluster.now.0 + timeout_micros;
         while !is_done(self, &ahead) && ahead.cluster.next_due_at().is_some_and(|at| at.0 <= until) {
-            ahead.act(&Act::Due);
+            ahead.act(&StepInput::Due);
         }
         let micros = ahead.cluster.now.0 - self.now();
         self.wait(micros);

@@ -20,7 +20,7 @@ use replication::message::admin::{
 use replication::message::application::{Answer, Command};
 use replication::message::reassignment::AlterPartitionReassignmentsRequest;
 use replication::message::{Request, Response};
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
@@ -57,8 +57,8 @@ pub fn latest_refusal(history: &History) -> Option<String> {
     response.errors().into_iter().find(|(error, _)| error.is_error())?.1.map(String::from)
 }
 
-fn asks_controller(act: &Act) -> bool {
-    let Act::Operate(Operation::Command { command: Command::Request { to, .. }, .. }) = act else {
+fn asks_controller(input: &StepInput) -> bool {
+    let StepInput::Operate(Operation::Command { command: Command::Request { to, .. }, .. }) = input else {
         return false;
     };
     matches!(to, NodeId::Controller(_))
@@ -66,7 +66,7 @@ fn asks_controller(act: &Act) -> bool {
 
 fn request_at(history: &History, tag: u32) -> Option<Request> {
     match history.act_at(Position::from(tag)) {
-        Act::Operate(Operation::Command { command: Command::Request { request, .. }, .. }) => Some(*request),
+        StepInput::Operate(Operation::Command { command: Command::Request { request, .. }, .. }) => Some(*request),
         _ => None,
     }
 }

@@ -17,7 +17,7 @@ use replication::message::application::Answer;
 use replication::message::{Purpose, Request};
 use replication::node::Node;
 use replication::quorum::raft::Progress;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 use simulation::queries::image_of;
@@ -91,7 +91,7 @@ impl Replica {
 pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
     let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
     while ahead.cluster.quorum_state() == "electing" && ahead.cluster.next_due_at().is_some_and(|due| due < deadline) {
-        ahead.act(&Act::Due);
+        ahead.act(&StepInput::Due);
     }
     Printout::of(report.command(), describe(&ahead.cluster, report))
 }

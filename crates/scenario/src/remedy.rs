@@ -13,7 +13,7 @@ mod verdict;
 use replication::base::id::NodeId;
 use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::history::Position;
 use simulation::world::World;
@@ -91,7 +91,7 @@ impl<'a> Trial<'a> {
 
     pub async fn run_to(&mut self, time: SimTime, budget: &mut Budget) -> Result<(), Failure> {
         while self.world.cluster.next_due_at().is_some_and(|due| due <= time) {
-            self.world.act(&Act::Due);
+            self.world.act(&StepInput::Due);
             budget.spend(self.step_cost).await?;
         }
         Ok(())
@@ -100,7 +100,7 @@ impl<'a> Trial<'a> {
     /// Pauses the applications that send at a rate, whose records would take most of the steps.
     pub fn stop_senders(&mut self) {
         for client in Vec::from_iter(self.world.cluster.feeds.values().map(|feed| feed.client)) {
-            self.world.act(&Act::Operate(Operation::Rate { client, every: None }));
+            self.world.act(&StepInput::Operate(Operation::Rate { client, every: None }));
         }
     }
 

@@ -26,7 +26,7 @@ use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::timer::Timer;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::event::{Step, StepKind};
 use simulation::history::{History, Position};
 
@@ -209,7 +209,7 @@ impl Runner {
     }
 
     /// Takes one step for the line at `at`. All steps of a story pass here, so this is where the limits apply.
-    pub fn advance(&mut self, act: &Act, at: SourceLocation) -> Result<Step, StoryError> {
+    pub fn advance(&mut self, input: &StepInput, at: SourceLocation) -> Result<Step, StoryError> {
         let world = self.history.world();
         if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
             let found = format!("{} steps, {}", world.cluster.steps, print_duration(world.cluster.now.0));
@@ -224,7 +224,7 @@ impl Runner {
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
         // The history is at its end here: whoever goes back in a run cuts it first.
-        let step = self.history.append(act);
+        let step = self.history.append(input);
         self.watch_for_stop();
         self.judge_step();
         if let StepKind::TimerFired { node, timer: Timer::LogCleaner, .. } = step.kind {
@@ -245,7 +245,7 @@ impl Runner {
 
     /// Applies an operation as one step. Fails if the cluster rejects it.
     fn operate(&mut self, operation: Operation, at: SourceLocation) -> Outcome {
-        let step = self.advance(&Act::Operate(operation.clone()), at)?;
+        let step = self.advance(&StepInput::Operate(operation.clone()), at)?;
         match step.kind {
             StepKind::Rejected(why) => Err(self.rejected(&operation, &why, at)),
             _ => Ok(()),

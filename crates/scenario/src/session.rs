@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use printed::{Printout, Tool};
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::history::{History, Position};
 
 use self::loader::SessionLoader;
@@ -205,7 +205,7 @@ impl Session {
         let runner = &mut self.runner;
         let is_due = |history: &History| history.world().cluster.next_due_at().is_some_and(|due| due.0 <= until);
         while runner.history.position() < last && is_due(&runner.history) {
-            runner.history.append(&Act::Due);
+            runner.history.append(&StepInput::Due);
             runner.judge_step();
         }
         runner.mark()

@@ -1,8 +1,8 @@
 //! The inputs of a simulation step: the next scheduled event, or an operation by a user, a story or the fuzzer.
 //!
-//! `Act::Due` is the default, so a history stores only the other acts. A crash is `kill -9`, a stop is SIGTERM, and a
-//! pause is a long GC or SIGSTOP. An operation that does not apply, such as crashing a process that is down, changes
-//! nothing and its step reports why.
+//! `StepInput::Due` is the default, so a history stores only the other inputs. A crash is `kill -9`, a stop is SIGTERM,
+//! and a pause is a long GC or SIGSTOP. An operation that does not apply, such as crashing a process that is down,
+//! changes nothing and its step reports why.
 
 use std::sync::Arc;
 
@@ -20,8 +20,8 @@ use crate::raft::{DiskFault, Setup};
 
 /// The input of one step. A cluster changes only by applying one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[allow(clippy::large_enum_variant, reason = "acts are passed by reference, and the usual `Due` is never stored")]
-pub enum Act {
+#[allow(clippy::large_enum_variant, reason = "inputs are passed by reference, and the usual `Due` is never stored")]
+pub enum StepInput {
     /// Runs the earliest event of the schedule.
     Due,
     /// Delivers the oldest message in this direction of a connection now, before it is due.

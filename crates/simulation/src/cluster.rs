@@ -34,7 +34,7 @@ use replication::outbox::{Delay, Effect, Outbox};
 use replication::quorum::image::MetadataImage;
 
 pub use self::feed::ActiveFeed;
-use crate::act::{Act, Direction};
+use crate::act::{Direction, StepInput};
 use crate::bandwidth::Bandwidth;
 use crate::chooser::{Chooser, Question, Subject};
 use crate::event::{Deferred, Event, Rejected, Step, StepKind};
@@ -189,9 +189,9 @@ impl Cluster {
         }
     }
 
-    /// `Act::Due`, unless the schedule is empty.
-    pub fn next_due(&self) -> Option<Act> {
-        (!self.queue.is_empty()).then_some(Act::Due)
+    /// `StepInput::Due`, unless the schedule is empty.
+    pub fn next_due(&self) -> Option<StepInput> {
+        (!self.queue.is_empty()).then_some(StepInput::Due)
     }
 
     /// The time of the next scheduled event.
@@ -199,9 +199,9 @@ impl Cluster {
         self.queue.next_at()
     }
 
-    /// The acts that could come next, in a stable order: `Act::Due`, and each delivery ahead of its time. Operations
-    /// are not listed.
-    pub fn enabled(&self) -> Vec<Act> {
+    /// The acts that could come next, in a stable order: `StepInput::Due`, and each delivery ahead of its time.
+    /// Operations are not listed.
+    pub fn enabled(&self) -> Vec<StepInput> {
         let mut acts = Vec::from_iter(self.next_due());
         for link in self.network.links() {
             for direction in [Direction::Request, Direction::Response] {
@@ -209,7 +209,7 @@ impl Cluster {
                 let may_arrive = link.head_arrives_at(direction).is_some()
                     || link.lane(direction).condition.held && link.head_arrives_if_let_through(direction);
                 if is_running && may_arrive {
-                    acts.push(Act::Deliver(link.connection, direction));
+                    acts.push(StepInput::Deliver(link.connection, direction));
                 }
             }
         }
@@ -217,12 +217,17 @@ impl Cluster {
     }
 
     /// Applies one act. An act that does not apply changes nothing except the step count.
-    pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>) -> Step {
-        self.apply_observed(act, chooser, &mut ())
+    pub fn apply(&mut self, input: &StepInput, chooser: &mut Chooser<'_>) -> Step {
+        self.apply_observed(input, chooser, &mut ())
     }
 
     /// Like `apply`, and shows `observer` what the processes do.
-    pub fn apply_observed<W: Observer>(&mut self, act: &Act, chooser: &mut Chooser<'_>, observer: &mut W) -> Step {
+    pub fn apply_observed<W: Observer>(
+        &mut self,
+        input: &StepInput,
+        chooser: &mut Chooser<'_>,
+        observer: &mut W,
+    ) -> Step {
         self.steps += 1;
         let mut context = StepContext {
             chooser,
@@ -235,17 +240,17 @@ impl Cluster {
                 completed: Vec::new(),
             },
         };
-        let kind = match act {
-            Act::Due => self.run_next_event(&mut context),
-            Act::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut context),
-            Act::Operate(operation) => {
+        let kind = match input {
+            StepInput::Due => self.run_next_event(&mut context),
+            StepInput::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut context),
+            StepInput::Operate(operation) => {
                 let outcome = match self.quorum {
                     Some(_) => self.operate_with_quorum(operation, &mut context),
                     None => self.operate(operation, &mut context),
                 };
                 outcome.map_or_else(StepKind::Rejected, |()| StepKind::Operated)
             }
-            Act::Wait(until) => {
+            StepInput::Wait(until) => {
                 let until = self.next_due_at().map_or(*until, |due| due.min(*until));
                 self.now = self.now.max(until);
                 StepKind::Waited
@@ -673,7 +678,7 @@ mod tests {
     }
 
     fn operate(cluster: &mut Cluster, operation: Operation) -> StepKind {
-        cluster.apply(&Act::Operate(operation), &mut by_seed(7)).kind
+        cluster.apply(&StepInput::Operate(operation), &mut by_seed(7)).kind
     }
 
     fn connection(purpose: Purpose) -> Connection {
@@ -705,7 +710,7 @@ mod tests {
         let end = cluster.now + Micros(1_000_000);
         let mut arrived = Vec::new();
         while cluster.next_due_at().is_some_and(|at| at <= end) {
-            match cluster.apply(&Act::Due, &mut by_seed(7)).kind {
+            match cluster.apply(&StepInput::Due, &mut by_seed(7)).kind {
                 StepKind::Arrived { correlation, .. } => arrived.push(correlation.0 as i64),
                 StepKind::Disconnected { .. } => arrived.push(-1),
                 _ => {}
@@ -838,7 +843,7 @@ mod tests {
         operate(&mut cluster, Operation::Resume(B));
         let mut order = Vec::new();
         while cluster.next_due().is_some() {
-            order.push(cluster.apply(&Act::Due, &mut by_seed(7)).kind);
+            order.push(cluster.apply(&StepInput::Due, &mut by_seed(7)).kind);
         }
         let arrived = |kind: &StepKind| matches!(kind, StepKind::Arrived { .. });
         assert!(arrived(&order[0]) && arrived(&order[1]), "{order:?}");
@@ -881,7 +886,7 @@ mod tests {
         let mut cluster = two_clients();
         send_request(&mut cluster, Purpose::Heartbeat, 1);
         send_request(&mut cluster, Purpose::Fetch, 2);
-        let act = Act::Deliver(connection(Purpose::Fetch), Direction::Request);
+        let act = StepInput::Deliver(connection(Purpose::Fetch), Direction::Request);
         assert!(cluster.enabled().contains(&act));
         let step = cluster.apply(&act, &mut by_seed(7));
         assert!(matches!(step.kind, StepKind::Arrived { correlation: CorrelationId(2), .. }));

@@ -27,7 +27,7 @@ use replication::node::Node;
 use self::broker::{BrokerBefore, broker_in};
 use self::metadata::metadata_changes;
 use self::transient::{completion_changes, explained_changes, sent_changes};
-use crate::act::Act;
+use crate::act::StepInput;
 use crate::cluster::{Cluster, Slot};
 use crate::event::{Event, Step};
 use crate::ground_truth::PartitionTruth;
@@ -59,11 +59,11 @@ enum ProcessBefore {
 }
 
 impl StateBefore {
-    pub(crate) fn of(world: &World, act: &Act) -> Self {
-        let scope = match act {
-            Act::Due => scope_of_next_event(world),
-            Act::Wait(_) => Some(Scope::NoProcess),
-            Act::Deliver(..) | Act::Operate(_) => None,
+    pub(crate) fn of(world: &World, input: &StepInput) -> Self {
+        let scope = match input {
+            StepInput::Due => scope_of_next_event(world),
+            StepInput::Wait(_) => Some(Scope::NoProcess),
+            StepInput::Deliver(..) | StepInput::Operate(_) => None,
         };
         StateBefore {
             ends: world.truth.ends.len(),

@@ -4,8 +4,8 @@
 //! replayed. A position is a number of steps; position 0 is the empty cluster. Acting at an earlier position discards
 //! the later steps. A clone keeps them, and shares all unchanged state with the original.
 //!
-//! A *default step* runs the next scheduled event (`Act::Due`) with the seed's random numbers. The *track* is the index
-//! of the run for the time line.
+//! A *default step* runs the next scheduled event (`StepInput::Due`) with the seed's random numbers. The *track* is the
+//! index of the run for the time line.
 
 mod checkpoints;
 mod sends;
@@ -20,7 +20,7 @@ use replication::base::time::SimTime;
 use self::checkpoints::Checkpoints;
 pub use self::sends::Origin;
 use self::sends::Sends;
-use crate::act::Act;
+use crate::act::StepInput;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;
 pub use crate::event::Position;
@@ -35,18 +35,18 @@ use crate::world::World;
 /// A step that differs from the default.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    pub act: Act,
+    pub act: StepInput,
     /// Values for this step's random draws, in order. The seed supplies any further ones.
     pub answers: Vec<u64>,
 }
 
 impl Choice {
-    fn of(act: Act) -> Self {
+    fn of(act: StepInput) -> Self {
         Choice { act, answers: Vec::new() }
     }
 
     fn is_default(&self) -> bool {
-        matches!(self.act, Act::Due) && self.answers.is_empty()
+        matches!(self.act, StepInput::Due) && self.answers.is_empty()
     }
 }
 
@@ -120,7 +120,7 @@ impl History {
         let (mut world, mut notes) = (self.world_at(0), StepNotes::default());
         let (mut checker, mut found) = (Checker::default(), Vec::new());
         while world.cluster.steps < self.end {
-            let act = self.choices.get(&world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
+            let act = self.choices.get(&world.cluster.steps).map_or(&StepInput::Due, |choice| &choice.act);
             let step = replay(&mut world, &self.choices, &mut notes);
             for violation in checker.check(act, &step, &notes, &world) {
                 found.push((step.number, violation));
@@ -185,13 +185,13 @@ impl History {
     }
 
     /// The act that follows a position.
-    pub fn act_at(&self, position: Position) -> Act {
-        self.choices.get(&position).map_or(Act::Due, |choice| choice.act.clone())
+    pub fn act_at(&self, position: Position) -> StepInput {
+        self.choices.get(&position).map_or(StepInput::Due, |choice| choice.act.clone())
     }
 
     /// Advances by one step. Before the end of the run, an act other than the recorded one discards the later steps.
-    pub fn advance(&mut self, act: &Act) -> Step {
-        self.advance_with(Choice::of(act.clone()))
+    pub fn advance(&mut self, input: &StepInput) -> Step {
+        self.advance_with(Choice::of(input.clone()))
     }
 
     /// Like `advance`, with given values for the step's random draws.
@@ -205,8 +205,8 @@ impl History {
 
     /// Takes a new step, and discards any later ones. At the end of the run it does the same as `advance`, but does not
     /// compare acts, which keeps the code for that out of the WebAssembly module.
-    pub fn append(&mut self, act: &Act) -> Step {
-        self.append_choice(Choice::of(act.clone()))
+    pub fn append(&mut self, input: &StepInput) -> Step {
+        self.append_choice(Choice::of(input.clone()))
     }
 
     fn append_choice(&mut self, choice: Choice) -> Step {
@@ -227,12 +227,12 @@ impl History {
     /// Runs scheduled events until `stop` returns true or the schedule is empty. Later steps are discarded.
     pub fn run_until(&mut self, mut stop: impl FnMut(&World) -> bool) {
         while !stop(&self.world) && self.world.cluster.next_due().is_some() {
-            self.append(&Act::Due);
+            self.append(&StepInput::Due);
         }
     }
 
     /// Advances by one step and returns what it changed.
-    pub fn advance_observed(&mut self, act: &Act) -> ObservedStep {
+    pub fn advance_observed(&mut self, act: &StepInput) -> ObservedStep {
         let before = StateBefore::of(&self.world, act);
         let step = self.advance(act);
         let changes = before.changes(&self.world, &step, &self.notes.sent_on);
@@ -392,7 +392,7 @@ impl History {
     /// Runs a new step and records it in the track.
     fn play_one(&mut self) -> Step {
         if let Some(checker) = &mut self.checks {
-            let act = self.choices.get(&self.world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
+            let act = self.choices.get(&self.world.cluster.steps).map_or(&StepInput::Due, |choice| &choice.act);
             let step = replay(&mut self.world, &self.choices, &mut self.notes);
             self.track.record_raw_results(&step);
             self.track.record_violations(&step, checker.check(act, &step, &self.notes, &self.world));
@@ -455,7 +455,7 @@ impl Replay<'_> {
 }
 
 fn replay_observed(world: &mut World, choices: &Map<Position, Arc<Choice>>, notes: &mut StepNotes) -> ObservedStep {
-    let act = choices.get(&world.cluster.steps).map_or(Act::Due, |choice| choice.act.clone());
+    let act = choices.get(&world.cluster.steps).map_or(StepInput::Due, |choice| choice.act.clone());
     let before = StateBefore::of(world, &act);
     let step = replay(world, choices, notes);
     ObservedStep { changes: before.changes(world, &step, &notes.sent_on), act, step }
@@ -469,6 +469,6 @@ fn replay(world: &mut World, choices: &Map<Position, Arc<Choice>>, notes: &mut S
             let mut chooser = scripted(choice.answers.iter().copied(), seed);
             world.apply(&choice.act, &mut chooser, notes)
         }
-        None => world.apply(&Act::Due, &mut crate::chooser::by_seed(seed), notes),
+        None => world.apply(&StepInput::Due, &mut crate::chooser::by_seed(seed), notes),
     }
 }

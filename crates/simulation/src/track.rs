@@ -19,7 +19,7 @@ use replication::base::time::SimTime;
 use replication::message::application::{Answer, Completion, SendOutcome};
 
 use self::client_trace::ClientTrace;
-use crate::act::Act;
+use crate::act::StepInput;
 use crate::event::{Position, Step, StepKind};
 use crate::invariant::Violation;
 use crate::observe::Change;
@@ -29,7 +29,7 @@ use crate::packed::{PackedList, Row};
 /// One step and what it changed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ObservedStep {
-    pub act: Act,
+    pub act: StepInput,
     pub step: Step,
     pub changes: Vec<Change>,
 }
@@ -344,7 +344,7 @@ impl Track {
 pub(crate) fn moments_of(observed: &ObservedStep) -> impl Iterator<Item = (MomentKind, Option<TopicPartition>)> {
     let of_whole_step = match (&observed.act, &observed.step.kind) {
         (_, StepKind::Rejected(_)) => None,
-        (Act::Operate(_), _) => Some((MomentKind::Acted, None)),
+        (StepInput::Operate(_), _) => Some((MomentKind::Acted, None)),
         (_, StepKind::Lost { .. }) => Some((MomentKind::ConnectionLost, None)),
         _ => None,
     };

@@ -13,7 +13,7 @@ use replication::message::Request;
 use replication::message::admin::{CreatableTopic, CreateTopicsRequest, Placement};
 use replication::message::application::{Command, Completion, RecordToSend, SendOutcome, StartPosition};
 
-use crate::act::{Act, ClientKind, Operation};
+use crate::act::{ClientKind, Operation, StepInput};
 use crate::chooser::by_seed;
 use crate::cluster::Cluster;
 use crate::history::History;
@@ -91,7 +91,7 @@ impl SteadyProduce {
     }
 
     /// The next act up to `end`; `None` when that is reached.
-    pub fn next(&mut self, cluster: &Cluster, end: SimTime) -> Option<Act> {
+    pub fn next(&mut self, cluster: &Cluster, end: SimTime) -> Option<StepInput> {
         if cluster.now >= end {
             return None;
         }
@@ -100,12 +100,12 @@ impl SteadyProduce {
             let partition = (self.sent / RECORDS_PER_BATCH) as i32 % self.partitions;
             let client = self.producer;
             let command = self.send(partition, RECORDS_PER_BATCH);
-            return Some(Act::Operate(Operation::Command { client, command }));
+            return Some(StepInput::Operate(Operation::Command { client, command }));
         }
         let until = self.next_send.min(end);
         match cluster.next_due_at() {
-            Some(at) if at <= until => Some(Act::Due),
-            _ => Some(Act::Wait(until)),
+            Some(at) if at <= until => Some(StepInput::Due),
+            _ => Some(StepInput::Wait(until)),
         }
     }
 
@@ -140,7 +140,7 @@ pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros)
     let mut counts = StepCounts::default();
     while let Some(act) = load.next(&world.cluster, end) {
         let step = world.apply(&act, &mut chooser, &mut notes);
-        if matches!(act, Act::Due) {
+        if matches!(act, StepInput::Due) {
             counts.steps += 1;
             counts.idle_steps += u64::from(notes.work == 0 && step.completed.is_empty());
         }
@@ -157,7 +157,7 @@ impl Workload {
     /// Starts the cluster, and runs until all brokers are unfenced and every partition has a leader.
     pub fn start(config: WorkloadConfig) -> Self {
         let mut history = History::new(config.seed);
-        let operate = |history: &mut History, operation| history.append(&Act::Operate(operation));
+        let operate = |history: &mut History, operation| history.append(&StepInput::Operate(operation));
         if let Some(rule) = config.without {
             operate(&mut history, Operation::SwitchRule { rule, on: false });
         }
@@ -222,11 +222,11 @@ impl Workload {
     }
 
     pub fn command(&mut self, client: ClientId, command: Command) {
-        self.history.append(&Act::Operate(Operation::Command { client, command }));
+        self.history.append(&StepInput::Operate(Operation::Command { client, command }));
     }
 
     pub fn operate(&mut self, operation: Operation) {
-        self.history.append(&Act::Operate(operation));
+        self.history.append(&StepInput::Operate(operation));
     }
 
     pub fn now(&self) -> SimTime {
@@ -243,9 +243,9 @@ impl Workload {
     pub fn run_for(&mut self, length: Micros) {
         let end = self.now() + length;
         while self.history.world().cluster.next_due_at().is_some_and(|at| at <= end) {
-            self.history.append(&Act::Due);
+            self.history.append(&StepInput::Due);
         }
-        self.history.append(&Act::Wait(end));
+        self.history.append(&StepInput::Wait(end));
     }
 
     /// Produces at the steady rate for this long.

@@ -2,7 +2,7 @@
 //!
 //! The *ground truth* is what no Kafka process can know, such as the fate of each record.
 
-use crate::act::Act;
+use crate::act::StepInput;
 use crate::chooser::{Chooser, by_seed};
 use crate::cluster::Cluster;
 use crate::digest::Digest;
@@ -22,16 +22,16 @@ impl World {
     }
 
     /// Applies an act with the seed's random numbers.
-    pub fn act(&mut self, act: &Act) -> Step {
+    pub fn act(&mut self, input: &StepInput) -> Step {
         let mut chooser = by_seed(self.cluster.seed);
-        self.apply(act, &mut chooser, &mut StepNotes::default())
+        self.apply(input, &mut chooser, &mut StepNotes::default())
     }
 
     /// Applies an act and updates the ground truth. `chooser` supplies the random numbers. `notes` receives how many
     /// replicas and metadata records the step changed, and which partitions and connections it touched.
-    pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>, notes: &mut StepNotes) -> Step {
+    pub fn apply(&mut self, input: &StepInput, chooser: &mut Chooser<'_>, notes: &mut StepNotes) -> Step {
         let mut recorder = self.truth.recorder(notes);
-        let step = self.cluster.apply_observed(act, chooser, &mut recorder);
+        let step = self.cluster.apply_observed(input, chooser, &mut recorder);
         self.truth.note_causes(&step);
         self.truth.deliveries.note_replaced_records(&self.cluster);
         while let Some((partition, leader)) = notes.may_hide_divergence.pop() {

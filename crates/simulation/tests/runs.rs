@@ -15,7 +15,7 @@ use replication::message::application::{Command, RecordToSend};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use replication::message::txn::TxnCall;
-use simulation::act::{Act, ClientKind, LinkSelector, Operation};
+use simulation::act::{ClientKind, LinkSelector, Operation, StepInput};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
 use simulation::diff::diff;
@@ -416,7 +416,7 @@ fn switching_a_rule_off_violates_its_invariants() {
 fn checkpoints_stay_few_however_long_the_run() {
     let mut history = History::new(1);
     for n in 1..=500_000 {
-        history.advance(&Act::Wait(SimTime(n)));
+        history.advance(&StepInput::Wait(SimTime(n)));
     }
     assert!(history.checkpoints().count() <= 40);
     history.seek(1_234);
@@ -448,7 +448,7 @@ fn saving_a_position_is_reported_as_a_change() {
     let (topic, partition, offset) = (TOPIC.into(), 0, Some(Offset(7)));
     let command = Command::Save { topic, partition, offset };
     let client = ClientId(2);
-    let observed = run.history.advance_observed(&Act::Operate(Operation::Command { client, command }));
+    let observed = run.history.advance_observed(&StepInput::Operate(Operation::Command { client, command }));
     let saved = |change: &Change| matches!(change, Change::Saved { offset: Offset(7), .. });
     assert!(observed.changes.iter().any(saved), "{:?}", observed.changes);
 }

@@ -25,7 +25,7 @@ use scenario::session::console::SessionHost;
 pub use scenario::session::loader::SessionLoader;
 pub use scenario::session::user_actions::OpenOptions;
 use scenario::story::Story;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::action::{self, Action, MenuView, Target};
@@ -352,7 +352,7 @@ impl SessionView {
     /// The story line that was run in the step that led to a position, if any.
     fn act_at(&self, position: u64) -> Option<Event> {
         let before = position.checked_sub(1)?;
-        if self.session.history().act_at(before) == Act::Due {
+        if self.session.history().act_at(before) == StepInput::Due {
             return None;
         }
         let act = self.session.act_from(before)?;

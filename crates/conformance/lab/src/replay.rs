@@ -38,7 +38,7 @@ use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use serde_json::Value;
 use simulation::act::DirectoryAct;
-use simulation::act::{Act as Choice, LinkSelector, Operation};
+use simulation::act::{LinkSelector, Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::event::StepKind;
 use simulation::raft::{DiskFault, Setup};
@@ -290,7 +290,7 @@ impl Replay {
     }
 
     fn operate(&mut self, operation: Operation) -> ReplayResult<()> {
-        let step = self.runner.history.advance(&Choice::Operate(operation));
+        let step = self.runner.history.advance(&StepInput::Operate(operation));
         self.collect_answers(&step.completed);
         match step.kind {
             StepKind::Rejected(why) => Err(Unsupported(format!("{why:?}"))),
@@ -409,10 +409,10 @@ impl Replay {
     /// Runs the next step if it is due by `end`. Otherwise advances the clock to `end` and returns false.
     fn advance(&mut self, end: SimTime) -> bool {
         if self.cluster().next_due_at().is_none_or(|at| at > end) {
-            self.runner.history.advance(&Choice::Wait(end));
+            self.runner.history.advance(&StepInput::Wait(end));
             return false;
         }
-        let step = self.runner.history.advance(&Choice::Due);
+        let step = self.runner.history.advance(&StepInput::Due);
         if let StepKind::Disconnected { notified, .. } = step.kind {
             self.disconnected.insert(notified);
         }

@@ -9,7 +9,7 @@ use scenario::language::value::print_duration;
 use scenario::runner::{ExecutedLine, Runner};
 use scenario::sweep::is_played;
 use serde::Serialize;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::settle::is_settled;
 use view::timeline::incidental::is_incidental;
 
@@ -126,7 +126,7 @@ fn busy_time(run: &Runner, position: u64, time: u64) -> u64 {
         if !is_due || is_settled(history.world()) {
             break;
         }
-        history.append(&Act::Due);
+        history.append(&StepInput::Due);
     }
     history.world().cluster.now.0.saturating_sub(time)
 }

@@ -15,7 +15,7 @@ use scenario::language::line;
 use scenario::language::value::{LinksName, NodeName, print_duration};
 use scenario::runner::{ExecutedLine, Runner};
 use scenario::work_budget::WorkBudget;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::settle::{NotSettled, settled};
 
 use super::rewrite::{Rewriter, with_explicit_producer};
@@ -333,7 +333,7 @@ fn refusal(run: &Runner, executed_line: &ExecutedLine) -> Option<&'static str> {
     let Command::Admin(_) = executed_line.line.command else { return None };
     let tag = (executed_line.from.position..executed_line.to.position).rev().find_map(|position| {
         match run.history.act_at(position) {
-            Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
+            StepInput::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
             _ => None,
         }
     })?;

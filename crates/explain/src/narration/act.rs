@@ -13,7 +13,7 @@ use scenario::language::raft::QuorumCommand;
 use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
 use scenario::language::txn::TxnCommand;
 use simulation::act::DirectoryAct;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::observe::MomentKind;
 use view::event::consequence::Kind;
 use view::name;
@@ -124,7 +124,8 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
         }
     }
     for (_, choice) in history.choices().range(act.from.position..act.to.position) {
-        let Act::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) = &choice.act
+        let StepInput::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) =
+            &choice.act
         else {
             continue;
         };

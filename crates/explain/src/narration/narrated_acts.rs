@@ -3,7 +3,7 @@
 
 use scenario::runner::ExecutedLine;
 use scenario::session::Session;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use view::timeline::incidental::is_incidental;
 
 /// The acts between the story's `begin` and a position.
@@ -41,5 +41,7 @@ impl<'a> NarratedActs<'a> {
 pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'a Operation> {
     let history = session.history();
     let choices = history.choices().range(act.from.position..act.to.position.min(history.position()));
-    choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
+    choices
+        .rev()
+        .find_map(|(_, choice)| if let StepInput::Operate(operation) = &choice.act { Some(operation) } else { None })
 }

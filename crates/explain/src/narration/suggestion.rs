@@ -14,7 +14,7 @@ use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::session::Session;
 use scenario::session::loader::SessionLoader;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::event::Step;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
@@ -225,7 +225,7 @@ fn reaches_goal(mut world: World, goal: Goal<'_>) -> bool {
         if world.cluster.next_due_at().is_none_or(|due| due.0 > until) {
             break;
         }
-        let step = world.act(&Act::Due);
+        let step = world.act(&StepInput::Due);
         if goal(&world, &step) {
             return true;
         }

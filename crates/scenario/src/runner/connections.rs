@@ -5,7 +5,7 @@
 //! traffic.
 
 use replication::base::set::Set;
-use simulation::act::{Act, LinkSelector, Operation};
+use simulation::act::{LinkSelector, Operation, StepInput};
 use simulation::event::StepKind;
 
 use super::{Outcome, Runner};
@@ -62,7 +62,7 @@ impl Runner {
         for _ in 0..count {
             let mut has_released = false;
             for link in self.links(name, at)? {
-                let step = self.advance(&Act::Operate(Operation::StepLink(link)), at)?;
+                let step = self.advance(&StepInput::Operate(Operation::StepLink(link)), at)?;
                 has_released |= !matches!(step.kind, StepKind::Rejected(_));
             }
             if !has_released {

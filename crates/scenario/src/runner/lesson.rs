@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use replication::base::time::SimTime;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::history::Position;
 
 use super::waiting::Task;
@@ -91,7 +91,7 @@ impl Runner {
     /// Queues the ending, whose lines are all parts of the one line `finish`.
     pub(super) fn finish(&mut self, at: SourceLocation) -> Outcome {
         // Waiting until now is a step that does nothing. Going back before it drops the ending's first caption too.
-        self.advance(&Act::Wait(SimTime(self.mark().time)), at)?;
+        self.advance(&StepInput::Wait(SimTime(self.mark().time)), at)?;
         if let Some(attempt) = &self.attempt {
             attempt.challenge.ending.iter().for_each(|line| self.tasks.push_back(Task::Line(line.clone())));
         }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::settle::is_settled;
 
 use super::{Outcome, Runner};
@@ -113,7 +113,9 @@ impl Runner {
                 self.attempt.iter_mut().for_each(|attempt| attempt.close_ending(now));
                 return Ok(true);
             }
-            Task::SetClock(time) if now < *time => return self.advance(&Act::Wait(SimTime(*time)), at).map(|_| true),
+            Task::SetClock(time) if now < *time => {
+                return self.advance(&StepInput::Wait(SimTime(*time)), at).map(|_| true);
+            }
             Task::RunThrough(time) if is_due_by(*time) => {}
             Task::Steps(left @ 1..) => *left -= 1,
             Task::Await { goal, max, since } if !self.has_reached(goal) => {
@@ -123,7 +125,7 @@ impl Runner {
             }
             _ => return Ok(true),
         }
-        self.advance(&Act::Due, at).map(|_| false)
+        self.advance(&StepInput::Due, at).map(|_| false)
     }
 
     fn has_reached(&self, goal: &WaitTarget) -> bool {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use simulation::act::Act;
+use simulation::act::StepInput;
 
 use super::outcome::{Reason, Verdict};
 use crate::facts::holds;
@@ -101,7 +101,7 @@ impl Variant {
             if runner.history.world().cluster.next_due_at().is_none_or(|due| due.0 > start + over) {
                 break;
             }
-            runner.advance(&Act::Due, SourceLocation::START)?;
+            runner.advance(&StepInput::Due, SourceLocation::START)?;
         }
         Ok((moments, first_held))
     }

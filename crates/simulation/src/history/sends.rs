@@ -9,7 +9,7 @@ use replication::log::record::Record;
 use replication::message::Request;
 use replication::message::application::{Command, RecordToSend};
 
-use crate::act::{Act, Operation};
+use crate::act::{Operation, StepInput};
 use crate::event::Position;
 use crate::feed::Feed;
 
@@ -81,8 +81,8 @@ impl Source<'_> {
 }
 
 /// The source of this index among those of an act, and its producer. Only a raw request can have more than one.
-fn source_of(act: &Act, index: usize) -> Option<(ClientId, Source<'_>)> {
-    let Act::Operate(operation) = act else { return None };
+fn source_of(input: &StepInput, index: usize) -> Option<(ClientId, Source<'_>)> {
+    let StepInput::Operate(operation) = input else { return None };
     match operation {
         Operation::Feed { client, feed } if index == 0 => Some((*client, Source::Feed(feed))),
         Operation::Command { client, command: Command::Send { records, .. } } if index == 0 => {
@@ -126,8 +126,8 @@ pub(super) struct Sends {
 
 impl Sends {
     /// Adds the records, if any, of the act that follows `position`, the end of the run.
-    pub fn record(&mut self, position: Position, act: &Act) {
-        for (source_index, (producer, source)) in (0..).map_while(|index| source_of(act, index)).enumerate() {
+    pub fn record(&mut self, position: Position, input: &StepInput) {
+        for (source_index, (producer, source)) in (0..).map_while(|index| source_of(input, index)).enumerate() {
             let lists = self.by_producer.entry(producer).or_default();
             let list = if source.first().is_some() { &mut lists.explicit } else { &mut lists.feeds };
             let count = source.count();
@@ -166,7 +166,7 @@ impl Sends {
         &self,
         id: RecordId,
         position: Position,
-        act_at: impl FnOnce(Position) -> Option<&'a Act>,
+        act_at: impl FnOnce(Position) -> Option<&'a StepInput>,
     ) -> Option<Origin<'a>> {
         let lists = self.by_producer.get(&id.producer)?;
         let n = u64::from(id.n);

@@ -11,7 +11,7 @@ use replication::base::time::SimTime;
 use replication::base::timer::Timer;
 
 use super::{PartitionSnapshot, Report, Violation, raft};
-use crate::act::{Act, Operation};
+use crate::act::{Operation, StepInput};
 use crate::event::{Step, StepKind};
 use crate::exemption::has_lost_metadata;
 use crate::recorder::StepNotes;
@@ -43,7 +43,7 @@ impl Checker {
     }
 
     /// Must be called for every step of a run, with the notes of that step and the world after it.
-    pub fn check(&mut self, act: &Act, step: &Step, notes: &StepNotes, world: &World) -> Vec<Violation> {
+    pub fn check(&mut self, input: &StepInput, step: &Step, notes: &StepNotes, world: &World) -> Vec<Violation> {
         self.count_time(world);
         let mut report = Report::default();
         // The quorum is checked only in controllers' steps, so a broker that applies a record too early is caught at
@@ -71,7 +71,7 @@ impl Checker {
                 | StepKind::Waited,
             ) => {}
             // An application's call changes only its client.
-            _ if matches!(act, Act::Operate(Operation::Command { .. })) => {}
+            _ if matches!(input, StepInput::Operate(Operation::Command { .. })) => {}
             _ => self.check_cluster(world, &mut report),
         }
         report.violations

@@ -12,7 +12,7 @@ use replication::node::Node;
 use replication::outbox::Effect;
 
 use super::{Violation, check_all, check_touched};
-use crate::act::{Act, Operation};
+use crate::act::{Operation, StepInput};
 use crate::network::Content;
 use crate::workload::{TOPIC, Workload, WorkloadConfig};
 use crate::world::World;
@@ -35,7 +35,7 @@ fn around_an_append() -> (World, World, TopicPartition, BrokerId) {
     let mut after = run.history.world().clone();
     loop {
         let before = after.clone();
-        after.act(&Act::Due);
+        after.act(&StepInput::Due);
         if after.cluster.log(leader, partition) != before.cluster.log(leader, partition) {
             return (before, after, partition, leader);
         }

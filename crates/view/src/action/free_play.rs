@@ -8,7 +8,7 @@ use replication::message::application::Command as ClientCommand;
 use scenario::free_play::{self, TOPIC};
 use scenario::language::command::Command;
 use scenario::session::Session;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 
 use super::{Context, growth, is_internal, join, plain_board, sending};
 use crate::board::{
@@ -140,7 +140,8 @@ fn add_partition(context: Context<'_>, topic: &str, count: usize, replicas: &[i3
 fn partitions_asked_for(Context { session, board }: Context<'_>, topic: &str) -> usize {
     let history = session.history();
     let newest = history.choices().range(..board.position).rev().take(RECENT_OPERATIONS).find_map(|(_, choice)| {
-        let Act::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) = &choice.act
+        let StepInput::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) =
+            &choice.act
         else {
             return None;
         };

@@ -15,7 +15,7 @@ use replication::base::time::{Micros, SimTime};
 use replication::broker::quota::Throttle;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::{Connection, Purpose};
-use simulation::act::{Act, Direction};
+use simulation::act::{Direction, StepInput};
 use simulation::bandwidth::{Resource, TransferStatus};
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -270,7 +270,7 @@ impl Forecast {
                 if steps == MAX_STEPS {
                     return forecast;
                 }
-                world.act(&Act::Due);
+                world.act(&StepInput::Due);
                 steps += 1;
             }
         }
@@ -336,7 +336,8 @@ impl ForecastCache {
             return None;
         }
         let mut choices = history.choices().range(..position).rev();
-        let after_act = choices.find(|(_, choice)| !matches!(choice.act, Act::Wait(_))).map_or(0, |(at, _)| at + 1);
+        let after_act =
+            choices.find(|(_, choice)| !matches!(choice.act, StepInput::Wait(_))).map_or(0, |(at, _)| at + 1);
         let period_start = cluster.now.0 / PERIOD * PERIOD;
         if self.latest.as_ref().is_none_or(|(key, _)| *key != (after_act, period_start)) {
             // Start from the later of the period's start and the last act.

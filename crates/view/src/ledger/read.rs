@@ -18,7 +18,7 @@ use replication::log::record::Payload;
 use replication::message::Request;
 use replication::message::application::{Command, SendError};
 use replication::quorum::image::MetadataImage;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::ground_truth::{BatchTruth, FinalResult, LossCause as RemovedBy, Outcome, Sender, Traffic, appends};
 use simulation::history::History;
@@ -380,7 +380,7 @@ fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
 fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendArguments> {
     let mut arguments_by_record = Map::new();
     for choice in history.choices().range(..history.position()).map(|(_, choice)| choice) {
-        let Act::Operate(Operation::Command { command, .. }) = &choice.act else {
+        let StepInput::Operate(Operation::Command { command, .. }) = &choice.act else {
             continue;
         };
         let mut add = |id, topic: Option<&Arc<str>>, payload: &Payload| {

@@ -14,7 +14,7 @@ use replication::base::time::SimTime;
 use replication::message::Purpose;
 use scenario::free_play::{BROKER_DELAY, MAX_USUAL_DELAY};
 use scenario::session::Session;
-use simulation::act::{Act, DirectoryAct, Operation};
+use simulation::act::{DirectoryAct, Operation, StepInput};
 use simulation::bandwidth::Limits;
 use simulation::cluster::{Cluster, End};
 use simulation::network::{Condition, Path};
@@ -188,7 +188,7 @@ impl Faults {
         let (history, lines) = (session.history(), session.executed());
         for fault in self.all.iter_mut().filter(|fault| fault.kind > FaultKind::Halted) {
             let mut operations = history.choices().range(..history.position()).rev();
-            let made = operations.find(|(_, it)| matches!(&it.act, Act::Operate(it) if fault.is_made_by(it)));
+            let made = operations.find(|(_, it)| matches!(&it.act, StepInput::Operate(it) if fault.is_made_by(it)));
             let line = made.and_then(|(at, _)| lines[..lines.partition_point(|it| it.from.position <= *at)].last());
             fault.since = SimTime(line.map_or(0, |line| line.from.time));
         }

@@ -7,7 +7,7 @@
 use replication::base::id::RecordId;
 use replication::base::offset::Offset;
 use replication::log::record::Record;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::ground_truth::appends;
 use simulation::history::{History, Origin};
 
@@ -47,7 +47,7 @@ impl<'a> Names<'a> {
 
     fn is_omitted(&self, id: RecordId) -> bool {
         let act = || Some(&self.history.choices().get(&self.find(id)?.position)?.act);
-        self.omits_streams && matches!(act(), Some(Act::Operate(Operation::Feed { feed, .. })) if feed.is_endless)
+        self.omits_streams && matches!(act(), Some(StepInput::Operate(Operation::Feed { feed, .. })) if feed.is_endless)
     }
 
     fn find(&self, id: RecordId) -> Option<Origin<'a>> {

@@ -20,7 +20,7 @@ use replication::message::produce::ProduceRequest;
 use replication::message::{Request, Response};
 use scenario::printed::topics::{DescribeOptions, describe};
 use serde_json::{Value, json};
-use simulation::act::{Act as Choice, ClientKind, Operation};
+use simulation::act::{ClientKind, Operation, StepInput};
 
 use super::{Replay, ReplayResult, Unsupported};
 use crate::act::{Act, FIRST_CONTROLLER, Numbered};
@@ -178,7 +178,7 @@ impl Replay {
     pub(super) fn send(&mut self, client: ClientId, to: NodeId, request: Request) -> u32 {
         self.next_tag += 1;
         let command = Command::Request { to, request: Box::new(request), tag: self.next_tag };
-        let step = self.runner.history.advance(&Choice::Operate(Operation::Command { client, command }));
+        let step = self.runner.history.advance(&StepInput::Operate(Operation::Command { client, command }));
         self.collect_answers(&step.completed);
         self.next_tag
     }

@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, TopicPartition};
 use scenario::free_play::is_free_play;
 use scenario::language::command::Command;
 use scenario::runner::ExecutedLine;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::event::Step;
 use simulation::ground_truth::BatchTruth;
 use simulation::ledger::{Fate, Ledger};
@@ -107,14 +107,14 @@ fn crash_with_loss(situation: &Situation<'_>, steady: SteadySender) -> Option<Su
     };
     let mut world = situation.world().clone();
     let (leader, batch) = (0..SEARCHED_STEPS).find_map(|_| {
-        world.act(&Act::Due);
+        world.act(&StepInput::Due);
         let (ledger, batches) = (Ledger::new(&world, track), &world.truth.senders.get(&steady.producer)?.batches);
         let mut newest = batches.range(batches.len().saturating_sub(SEARCHED_BATCHES)..batches.len());
         newest.find_map(|batch| Some((only_holder(&ledger, &batch)?, batch.into_owned())))
     })?;
     let found_at = world.cluster.now.0;
     let copied_at = (0..SEARCHED_STEPS).find_map(|_| {
-        world.act(&Act::Due);
+        world.act(&StepInput::Due);
         only_holder(&Ledger::new(&world, track), &batch).is_none().then_some(world.cluster.now.0)
     });
     let crash_at = copied_at.map_or(found_at, |at| found_at.max(at - 1));

@@ -11,7 +11,7 @@ use explain::{Arg, Message};
 use replication::base::id::{NodeId, RecordId};
 use replication::base::time::Micros;
 use replication::log::log::Log;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::ground_truth::Outcome;
 use simulation::world::World;
 use view::name;
@@ -107,7 +107,7 @@ impl Futures<'_> {
             let mut world = view.session().history().world().clone();
             let end = world.cluster.now + AFTERMATH;
             while world.cluster.next_due_at().is_some_and(|due| due <= end) {
-                world.act(&Act::Due);
+                world.act(&StepInput::Due);
             }
             world
         })

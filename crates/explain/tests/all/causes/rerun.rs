@@ -11,7 +11,7 @@ use replication::base::time::SimTime;
 use replication::base::why::Why;
 use replication::client::producer::config_rules::settle;
 use replication::quorum::image::MetadataImage;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::chooser::{Question, by_seed};
 use simulation::history::{History, Position};
 use simulation::recorder::StepNotes;
@@ -58,12 +58,12 @@ impl Original {
             let events_before = if same_time.0 == at { same_time.1 } else { 0 };
             let choice = choices.get(&(position - 1));
             same_time = match choice.map(|choice| (&choice.act, &choice.answers)) {
-                Some((Act::Operate(operation), draws)) => {
+                Some((StepInput::Operate(operation), draws)) => {
                     let (operation, draws) = (operation.clone(), draws.clone());
                     operations.push(Operated { position: position - 1, at, operation, events_before, draws });
                     (at, 0)
                 }
-                Some((Act::Wait(_), _)) => (at, events_before),
+                Some((StepInput::Wait(_), _)) => (at, events_before),
                 _ => (at, events_before + 1),
             };
             reported.extend(step.explained.iter().map(|why| (position, why.clone())));
@@ -127,13 +127,13 @@ impl Rerun {
             self.run_events_before(next.at);
             for _ in 0..next.events_before {
                 if self.world.cluster.next_due_at() == Some(next.at) {
-                    self.world.act(&Act::Due);
+                    self.world.act(&StepInput::Due);
                 }
             }
-            self.world.act(&Act::Wait(next.at));
+            self.world.act(&StepInput::Wait(next.at));
             let (mut draws, mut seeded) = (next.draws.into_iter(), by_seed(self.world.cluster.seed));
             let mut chooser = |question: &Question| draws.next().unwrap_or_else(|| seeded(question));
-            self.world.apply(&Act::Operate(next.operation), &mut chooser, &mut StepNotes::default());
+            self.world.apply(&StepInput::Operate(next.operation), &mut chooser, &mut StepNotes::default());
         }
         self.run_events_before(SimTime(end.0 + 1));
         &self.world
@@ -141,7 +141,7 @@ impl Rerun {
 
     fn run_events_before(&mut self, time: SimTime) {
         while self.world.cluster.next_due_at().is_some_and(|due| due < time) {
-            self.world.act(&Act::Due);
+            self.world.act(&StepInput::Due);
         }
     }
 }

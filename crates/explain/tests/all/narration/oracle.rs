@@ -13,7 +13,7 @@ use simulation::act::DirectoryAct;
 
 use replication::message::Api;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
-use simulation::act::{Act, Direction, Operation};
+use simulation::act::{Direction, Operation, StepInput};
 use simulation::cluster::{Cluster, End};
 use simulation::event::StepKind;
 use simulation::history::{History, ObservedStep};
@@ -96,7 +96,7 @@ impl Oracle {
         {
             self.heartbeats.extend(connection.from.broker().map(|broker| (broker, step.at.0)));
         }
-        if let Act::Operate(Operation::Stop(node)) = act {
+        if let StepInput::Operate(Operation::Stop(node)) = act {
             // In a combined node, stopping the controller stops the broker.
             self.told_to_stop.extend(node.broker().or(node.controller().map(|id| BrokerId(id.0))));
         }
@@ -105,7 +105,7 @@ impl Oracle {
                 self.expired.insert(*broker);
             }
         }
-        if let Act::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = act {
+        if let StepInput::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = act {
             self.requests.push(request.api());
             (self.open_request, self.unanswered_at) = (Some(*tag), None);
         }
@@ -282,7 +282,7 @@ impl Oracle {
             for (id, log) in slot.disk.logs.keys().map(|id| (*id, before.log(broker, *id).unwrap())) {
                 let is_disk_lost = matches!(
                     observed.act,
-                    Act::Operate(
+                    StepInput::Operate(
                         Operation::LoseDisk(_)
                             | Operation::ControllerDisk { .. }
                             | Operation::Directory { act: DirectoryAct::Replace, .. }
@@ -298,8 +298,8 @@ impl Oracle {
                 let first = end.max(log.log_start_offset().0);
                 if first < log.log_end_offset().0 {
                     let reason = match observed.act {
-                        Act::Operate(Operation::PowerLoss(_)) => "power-loss",
-                        Act::Operate(_) => "disk-loss",
+                        StepInput::Operate(Operation::PowerLoss(_)) => "power-loss",
+                        StepInput::Operate(_) => "disk-loss",
                         _ => "truncation",
                     };
                     let fact = self.add(after, "truncated", Some(NodeId::Broker(broker)), Some(id));

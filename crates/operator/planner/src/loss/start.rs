@@ -16,7 +16,7 @@ use scenario::editing::{is_imported, is_plain_story};
 use scenario::language::command::{Command, Group};
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::act::Act;
+use simulation::act::StepInput;
 use simulation::cluster::Cluster;
 use simulation::world::World;
 
@@ -163,7 +163,7 @@ fn run_to(text: &str, position: u64) -> Result<World, String> {
 fn is_idle_enough(world: &World) -> bool {
     let mut probe = world.clone();
     let end = probe.cluster.now + Micros(1_000_000);
-    (0..MAX_IDLE_STEPS).any(|_| probe.act(&Act::Due).at >= end || probe.cluster.next_due().is_none())
+    (0..MAX_IDLE_STEPS).any(|_| probe.act(&StepInput::Due).at >= end || probe.cluster.next_due().is_none())
 }
 
 /// The partitions with their topic names, except those of Kafka's internal topics.

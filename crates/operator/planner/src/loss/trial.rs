@@ -15,7 +15,7 @@ use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use replication::message::{Connection, Purpose};
 use scenario::unclean_election::time_to_unclean_election;
-use simulation::act::{Act, Direction, LinkSelector, Operation};
+use simulation::act::{Direction, LinkSelector, Operation, StepInput};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
 use simulation::ground_truth::BatchTruth;
@@ -622,17 +622,17 @@ impl Trial {
         let end = self.world.cluster.now + time;
         self.run_until(end, |_| false);
         // The clock stands at the last event that was due. This moves it on to `end`.
-        self.world.act(&Act::Wait(end));
+        self.world.act(&StepInput::Wait(end));
     }
 
     fn run_until(&mut self, end: SimTime, is_done: impl Fn(&World) -> bool) {
         let (mut decide, mut notes) = (by_seed(self.world.cluster.seed), StepNotes::default());
         while !is_done(&self.world) && self.world.cluster.next_due_at().is_some_and(|due| due <= end) {
-            self.world.apply(&Act::Due, &mut decide, &mut notes);
+            self.world.apply(&StepInput::Due, &mut decide, &mut notes);
         }
     }
 
     fn operate(&mut self, operation: Operation) {
-        self.world.act(&Act::Operate(operation));
+        self.world.act(&StepInput::Operate(operation));
     }
 }

@@ -6,7 +6,7 @@ use replication::base::id::NodeId;
 use replication::base::time::Micros;
 use replication::message::Request;
 use replication::message::application::{Answer, Command, Completion};
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::chooser::by_seed;
 use simulation::cluster::Cluster;
 use simulation::event::Step;
@@ -34,20 +34,20 @@ impl EngineRun {
         &self.0.cluster
     }
 
-    fn act(&mut self, act: &Act) -> Step {
-        self.0.cluster.apply(act, &mut by_seed(SEED))
+    fn act(&mut self, input: &StepInput) -> Step {
+        self.0.cluster.apply(input, &mut by_seed(SEED))
     }
 
     pub fn operate(&mut self, operation: Operation) {
-        self.act(&Act::Operate(operation));
+        self.act(&StepInput::Operate(operation));
     }
 
     pub fn run_for(&mut self, duration: Micros) {
         let end = self.0.cluster.now + duration;
         while self.0.cluster.next_due_at().is_some_and(|due| due <= end) {
-            self.act(&Act::Due);
+            self.act(&StepInput::Due);
         }
-        self.act(&Act::Wait(end));
+        self.act(&StepInput::Wait(end));
     }
 
     /// Runs until the cluster has settled, that is, finished reacting to what was done to it. Fails after
@@ -72,7 +72,7 @@ impl EngineRun {
         self.operate(Operation::Command { client, command });
         // The admin client answers by its time-out at the latest.
         loop {
-            let Some(Completion::Answered { answer, .. }) = self.act(&Act::Due).completed.pop() else { continue };
+            let Some(Completion::Answered { answer, .. }) = self.act(&StepInput::Due).completed.pop() else { continue };
             let Answer::Response(response) = answer else { return Err("No controller responded.".into()) };
             let mut errors = response.errors().into_iter();
             return match errors.find(|(error, _)| error.is_error() && *error != ErrorCode::ElectionNotNeeded) {

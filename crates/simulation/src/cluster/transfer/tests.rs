@@ -7,7 +7,7 @@ use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 
 use super::*;
-use crate::act::{Act, LinkSelector, Operation};
+use crate::act::{LinkSelector, Operation, StepInput};
 use crate::bandwidth::{Resource, TransferKind};
 use crate::workload::{TOPIC, Workload, WorkloadConfig};
 use crate::world::World;
@@ -118,7 +118,7 @@ fn followers_share_their_leaders_network_and_the_run_can_be_replayed() {
         assert_eq!((transfer.kind, transfer.rate), (TransferKind::Replication, MEGABYTE / 2));
         assert_eq!(transfer.bottleneck, Some((upload.leader, Resource::NetworkOut)));
         assert!((500_000..502_000).contains(&transfer.bytes_left), "{transfer:?}");
-        assert!(!before.cluster.enabled().contains(&Act::Deliver(transfer.connection, transfer.direction)));
+        assert!(!before.cluster.enabled().contains(&StepInput::Deliver(transfer.connection, transfer.direction)));
     }
     upload.expect_after(3_000, |world| world.truth.senders[&ClientId(1)].acknowledged == 1);
     upload.run.history.seek(middle);

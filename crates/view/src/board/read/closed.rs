@@ -1,7 +1,7 @@
 //! Removes closed clients from the board, the snapshot of the cluster that the page draws. A client that crashed stays,
 //! so that the user can start it again.
 
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::history::History;
 
 use crate::board::{Board, ProcessState};
@@ -15,7 +15,7 @@ pub fn remove_closed_clients(board: &mut Board, history: &History) {
             return false;
         }
         for (_, choice) in history.choices().range(..board.position).rev() {
-            if let Act::Operate(end @ (Operation::Stop(id) | Operation::Crash(id))) = &choice.act
+            if let StepInput::Operate(end @ (Operation::Stop(id) | Operation::Crash(id))) = &choice.act
                 && name::node(&history.world().cluster, *id) == node
             {
                 return matches!(end, Operation::Stop(_));

@@ -7,7 +7,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
 use replication::base::why::{ElectionGround, NotElected, Why};
 use replication::controller::why_leader;
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::ground_truth::{Election, GroundTruth, Leadership};
 use simulation::history::History;
 use simulation::queries::Role;
@@ -57,7 +57,7 @@ fn election_reason(history: &mut History, id: TopicPartition, term: &Leadership)
     }
     let (observed, world) = history.step_at(term.step)?;
     // A story can also declare a partition with any leader.
-    let is_declared = matches!(observed.act, Act::Operate(Operation::WriteMetadata(_)));
+    let is_declared = matches!(observed.act, StepInput::Operate(Operation::WriteMetadata(_)));
     let is_created = !is_declared && world.truth.partitions.get(&id)?.leaderships.first()?.epoch == term.epoch;
     let recorded = observed.step.explained.iter().find_map(|why| match why {
         Why::Leadership { partition, ground, .. } if *partition == id => Some(*ground),

@@ -7,7 +7,7 @@ use replication::base::rule::Rule;
 use replication::message::Request;
 use replication::message::admin::Placement;
 use replication::message::application::{Answer, Command};
-use simulation::act::{Act, Operation};
+use simulation::act::{Operation, StepInput};
 use simulation::cluster::Cluster;
 use simulation::history::History;
 
@@ -56,7 +56,7 @@ fn origin(history: &mut History, id: TopicPartition) -> Option<PlacementFact> {
     // Requests for more partitions come newest first, and the oldest one that reaches this partition created it.
     let (mut added, mut reassigned_at) = (None, None);
     for (position, choice) in history.choices().range(..now).rev() {
-        let Act::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = &choice.act
+        let StepInput::Operate(Operation::Command { command: Command::Request { tag, request, .. }, .. }) = &choice.act
         else {
             continue;
         };

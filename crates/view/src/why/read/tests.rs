@@ -7,7 +7,7 @@ use replication::base::time::{Micros, SimTime};
 use replication::base::why::NotElected as Obstacle;
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
-use simulation::act::{Act, ClientKind, Device, LinkSelector, Operation};
+use simulation::act::{ClientKind, Device, LinkSelector, Operation, StepInput};
 use simulation::history::History;
 use simulation::workload::{TOPIC, Workload, WorkloadConfig};
 
@@ -173,7 +173,7 @@ impl Run {
     }
 
     fn operate(&mut self, operation: Operation) {
-        self.history.advance(&Act::Operate(operation));
+        self.history.advance(&StepInput::Operate(operation));
     }
 
     fn send(&mut self) {
@@ -241,7 +241,7 @@ impl Run {
             };
             let end = SimTime(self.history.world().cluster.now.0 + turn_micros);
             while self.history.world().cluster.next_due_at().is_some_and(|at| at <= end) {
-                self.history.advance(&Act::Due);
+                self.history.advance(&StepInput::Due);
             }
         }
     }
