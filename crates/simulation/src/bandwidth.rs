@@ -1,7 +1,7 @@
 //! Bandwidth: a broker's network and disk can have a rate, so that messages with records take time.
 //!
-//! A *lane* is one direction of a connection, with its queue of packets.
-//! The first message of a lane becomes a *transfer* if it carries records and needs a resource that has a rate. It is
+//! A *pipe* is one direction of a connection, with its queue of packets.
+//! The first message of a pipe becomes a *transfer* if it carries records and needs a resource that has a rate. It is
 //! delivered one latency after its last byte. Transfers progress at constant rates (`share.rs`), which are computed again
 //! whenever one starts, ends or stalls, and when a limit changes. Only the earliest end is on the schedule.
 //!

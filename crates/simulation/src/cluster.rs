@@ -4,7 +4,7 @@
 //! in insertion order. A process handles its input with an empty outbox, whose effects are then applied in order.
 //! Processes sit behind `Arc`, so a clone of the cluster shares everything that neither side has changed.
 //!
-//! A *link* holds the state of one connection, and a *lane* is one direction of it: a queue of packets. The *chooser*
+//! A *link* holds the state of one connection, and a *pipe* is one direction of it: a queue of packets. The *chooser*
 //! supplies random numbers. The *ground truth* is what the simulation records about a run beyond what any process
 //! knows.
 
@@ -75,7 +75,7 @@ pub struct ScheduledTimer {
 /// An input that a paused process handles once it is resumed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Waiting {
-    /// The first packet of this lane waits in the socket buffer.
+    /// The first packet of this pipe waits in the socket buffer.
     InSocket(LinkId, Direction),
     Deferred(Deferred),
 }
@@ -207,7 +207,7 @@ impl Cluster {
             for direction in [Direction::Request, Direction::Response] {
                 let is_running = self.slots.get(&link.receiver(direction)).is_some_and(|slot| !slot.paused);
                 let may_arrive = link.head_arrives_at(direction).is_some()
-                    || link.lane(direction).condition.held && link.head_arrives_if_let_through(direction);
+                    || link.pipe(direction).condition.held && link.head_arrives_if_let_through(direction);
                 if is_running && may_arrive {
                     acts.push(StepInput::Deliver(link.connection, direction));
                 }
@@ -271,7 +271,7 @@ impl Cluster {
         self.now = self.now.max(at);
         match event {
             Event::Arrival(link, direction) => {
-                self.network.link_mut(link).lane_mut(direction).due = None;
+                self.network.link_mut(link).pipe_mut(direction).due = None;
                 self.arrive(link, direction, context)
             }
             Event::Timer(node, timer) => self.fire_timer(node, timer, context),
@@ -288,7 +288,7 @@ impl Cluster {
         }
     }
 
-    /// Delivers the first packet of a lane now, before it is due.
+    /// Delivers the first packet of a pipe now, before it is due.
     fn deliver<W: Observer>(
         &mut self,
         connection: Connection,
@@ -303,15 +303,15 @@ impl Cluster {
         if link.head_arrives_at(direction).is_none() && !link.head_arrives_if_let_through(direction) {
             return nothing;
         }
-        let lane = self.network.link_mut(id).lane_mut(direction);
-        if let Some(key) = lane.due.take() {
+        let pipe = self.network.link_mut(id).pipe_mut(direction);
+        if let Some(key) = pipe.due.take() {
             self.queue.remove(key);
         }
         self.arrive(id, direction, context)
     }
 
-    /// The first packet of a lane reaches its receiver. If the receiver is paused it waits in the socket; otherwise it is lost or
-    /// received.
+    /// The first packet of a pipe reaches its receiver. If the receiver is paused it waits in the socket; otherwise it
+    /// is lost or received.
     fn arrive<W: Observer>(
         &mut self,
         id: LinkId,
@@ -325,7 +325,7 @@ impl Cluster {
         {
             let slot = Arc::make_mut(slot);
             slot.waiting.push_back(Waiting::InSocket(id, direction));
-            link.lane_mut(direction).in_socket = true;
+            link.pipe_mut(direction).in_socket = true;
             // The kernel of a paused process still accepts connections.
             if direction == Direction::Request
                 && link.completes_handshake()
@@ -335,13 +335,13 @@ impl Cluster {
             }
             return StepKind::InSocket { connection, direction };
         }
-        let lane = link.lane_mut(direction);
-        (lane.in_socket, lane.transfer) = (false, TransferState::NotStarted);
-        lane.let_through = lane.let_through.saturating_sub(1);
-        let Some(packet) = lane.packets.pop_front() else {
+        let pipe = link.pipe_mut(direction);
+        (pipe.in_socket, pipe.transfer) = (false, TransferState::NotStarted);
+        pipe.let_through = pipe.let_through.saturating_sub(1);
+        let Some(packet) = pipe.packets.pop_front() else {
             return StepKind::Rejected(Rejected::NothingDue);
         };
-        let kind = if lane.condition.lose {
+        let kind = if pipe.condition.lose {
             self.lose(id, direction, packet)
         } else {
             self.receive(id, direction, receiver, packet, context)
@@ -350,7 +350,7 @@ impl Cluster {
         kind
     }
 
-    /// Passes a packet to the process at the end of its lane.
+    /// Passes a packet to the process at the end of its pipe.
     fn receive<W: Observer>(
         &mut self,
         id: LinkId,
@@ -577,24 +577,24 @@ impl Cluster {
         self.next_seq
     }
 
-    /// Updates the scheduled arrival of a lane after its first packet or its faults have changed.
+    /// Updates the scheduled arrival of a pipe after its first packet or its faults have changed.
     pub(crate) fn reschedule(&mut self, id: LinkId, direction: Direction) {
         if self.bandwidth.is_some() {
             self.update_transfer(id, direction);
         }
         let link = self.network.link_mut(id);
         let arrives_at = link.head_arrives_at(direction).map(|at| at.max(self.now));
-        let lane = link.lane_mut(direction);
-        if lane.due.map(|(at, _)| at) == arrives_at {
+        let pipe = link.pipe_mut(direction);
+        if pipe.due.map(|(at, _)| at) == arrives_at {
             return;
         }
-        if let Some(key) = lane.due.take() {
+        if let Some(key) = pipe.due.take() {
             self.queue.remove(key);
         }
         if let Some(at) = arrives_at {
             self.next_seq += 1;
             let key = (at, self.next_seq);
-            lane.due = Some(key);
+            pipe.due = Some(key);
             self.queue.insert(key, Event::Arrival(id, direction));
         }
     }
@@ -644,14 +644,14 @@ impl Cluster {
     /// The oldest packet in flight in one direction of a connection.
     pub fn head(&self, connection: Connection, direction: Direction) -> Option<&Packet> {
         let id = self.network.find(connection)?;
-        self.network.link(id).lane(direction).packets.front()
+        self.network.link(id).pipe(direction).packets.front()
     }
 
     /// Finds a request or response in flight.
     pub fn packet(&self, connection: Connection, direction: Direction, correlation: CorrelationId) -> Option<&Packet> {
         let id = self.network.find(connection)?;
         let carries = |packet: &&Packet| matches!(&packet.content, Content::Message(m) if m.correlation == correlation);
-        self.network.link(id).lane(direction).packets.iter().find(carries)
+        self.network.link(id).pipe(direction).packets.iter().find(carries)
     }
 }
 

@@ -94,8 +94,8 @@ fn scope_of_next_event(world: &World) -> Option<Scope> {
         Event::Arrival(link, direction) => {
             let link = network.link(link);
             // Losing a message also clears that fault, which only the full comparison would notice.
-            let lane = Some(link.lane(direction)).filter(|lane| !lane.condition.lose)?;
-            let input = match &lane.packets.front()?.content {
+            let pipe = Some(link.pipe(direction)).filter(|pipe| !pipe.condition.lose)?;
+            let input = match &pipe.packets.front()?.content {
                 Content::Message(envelope) => Input::Message(envelope),
                 Content::Closed => Input::Disconnected(link.connection),
             };

@@ -1,6 +1,6 @@
 //! Scheduled events, and the report of one step.
 //!
-//! A *lane* is one direction of a connection: a queue of packets. A *feed* is an application that sends records at a
+//! A *pipe* is one direction of a connection: a queue of packets. A *feed* is an application that sends records at a
 //! rate. `caused_by_step` is the number of the step that sent the packet or set the timer.
 
 use std::sync::Arc;
@@ -20,14 +20,14 @@ use crate::network::LinkId;
 /// An entry of the schedule.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Event {
-    /// The first packet of a lane arrives.
+    /// The first packet of a pipe arrives.
     Arrival(LinkId, Direction),
     Timer(NodeId, Timer),
     /// A call or signal that had to wait until the process was resumed.
     Deferred(NodeId, Deferred),
     /// The application sends the next record of the feed with this id.
     Feed(u64),
-    /// The last byte of a lane's first packet is sent, at the rate of a broker's network or disk.
+    /// The last byte of a pipe's first packet is sent, at the rate of a broker's network or disk.
     Transfer(LinkId, Direction),
 }
 

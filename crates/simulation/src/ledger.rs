@@ -285,7 +285,7 @@ fn in_flight(world: &World) -> Set<RecordId> {
         }
     };
     for link in world.cluster.network.links() {
-        for packet in &link.lane(Direction::Request).packets {
+        for packet in &link.pipe(Direction::Request).packets {
             if let Content::Message(Envelope { body: Body::Request(request), .. }) = &packet.content {
                 add(request);
             }

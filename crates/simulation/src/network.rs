@@ -1,7 +1,7 @@
 //! The network: TCP-like connections that are ordered, delayed, and lose nothing while they are open. It knows no Kafka
 //! rule beyond which requests get a response, and changes no process.
 //!
-//! A connection has two *lanes*, one for requests and one for responses. A message takes the one-way latency of its
+//! A connection has two *pipes*, one for requests and one for responses. A message takes the one-way latency of its
 //! pair of processes (drawn once per pair), and a request also the receiver's service time. So two followers never act
 //! in the same microsecond.
 //!
@@ -14,7 +14,7 @@
 //! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused. Bandwidth
 //! is limited only where a broker has been given a rate (see `bandwidth`).
 //!
-//! A *link* is the state of one connection. A *held* lane keeps its packets until they are released or let through one
+//! A *link* is the state of one connection. A *held* pipe keeps its packets until they are released or let through one
 //! by one. A *raw* request is sent exactly as a story or tool gives it.
 
 use std::collections::VecDeque;
@@ -49,7 +49,7 @@ pub struct Network {
     links: Vec<Arc<Link>>,
     /// The link of each connection, keyed by `packed(connection)`.
     index: Arc<Map<(u64, u64), LinkId>>,
-    /// Injected faults by path. Each lane caches those that apply to it.
+    /// Injected faults by path. Each pipe caches those that apply to it.
     conditions: Map<Path, Condition>,
 }
 
@@ -96,8 +96,8 @@ pub struct Link {
     pub connection: Connection,
     /// Whether the process that opened the connection considers it open.
     pub open: bool,
-    pub requests: Lane,
-    pub responses: Lane,
+    pub requests: Pipe,
+    pub responses: Pipe,
     /// Unanswered requests, oldest first. A response to any other is dropped.
     pub unanswered: Vec<Unanswered>,
     /// The receiver answers one request before it reads the next.
@@ -117,11 +117,11 @@ pub struct Unanswered {
 
 /// One direction of a link.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Lane {
+pub struct Pipe {
     /// Oldest first; only the first may arrive.
     pub packets: VecDeque<Packet>,
     pub condition: Condition,
-    /// How many packets may be delivered although the lane is held.
+    /// How many packets may be delivered although the pipe is held.
     pub let_through: u32,
     /// The schedule entry of the first packet's arrival.
     pub due: Option<(SimTime, u64)>,
@@ -132,7 +132,7 @@ pub struct Lane {
     last_arrival: SimTime,
 }
 
-/// How far the first packet of a lane has got through a limited network or disk.
+/// How far the first packet of a pipe has got through a limited network or disk.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) enum TransferState {
     /// It has not begun, or needs no transfer.
@@ -159,7 +159,7 @@ pub enum Content {
     Closed,
 }
 
-impl Lane {
+impl Pipe {
     /// Whether a cut or a hold blocks the first packet.
     pub fn is_blocked(&self) -> bool {
         self.condition.cut || (self.condition.held && self.let_through == 0)
@@ -183,21 +183,21 @@ impl Lane {
 }
 
 impl Link {
-    pub fn lane(&self, direction: Direction) -> &Lane {
+    pub fn pipe(&self, direction: Direction) -> &Pipe {
         match direction {
             Direction::Request => &self.requests,
             Direction::Response => &self.responses,
         }
     }
 
-    pub fn lane_mut(&mut self, direction: Direction) -> &mut Lane {
+    pub fn pipe_mut(&mut self, direction: Direction) -> &mut Pipe {
         match direction {
             Direction::Request => &mut self.requests,
             Direction::Response => &mut self.responses,
         }
     }
 
-    /// The process at the end of a lane.
+    /// The process at the end of a pipe.
     pub fn receiver(&self, direction: Direction) -> NodeId {
         match direction {
             Direction::Request => self.connection.to,
@@ -227,21 +227,21 @@ impl Link {
             && matches!(first, Some(Content::Message(Envelope { body: Body::Request(Request::ApiVersions(_)), .. })))
     }
 
-    /// When the first packet of a lane arrives; `None` if there is none or it is blocked.
+    /// When the first packet of a pipe arrives; `None` if there is none or it is blocked.
     pub fn head_arrives_at(&self, direction: Direction) -> Option<SimTime> {
-        let lane = self.lane(direction);
-        let head = lane.packets.front()?;
-        let can_arrive = !lane.is_blocked() && lane.is_ready() && !self.is_muted_request(head);
+        let pipe = self.pipe(direction);
+        let head = pipe.packets.front()?;
+        let can_arrive = !pipe.is_blocked() && pipe.is_ready() && !self.is_muted_request(head);
         can_arrive.then_some(head.arrives_at)
     }
 
     fn delay(&self, direction: Direction) -> Micros {
-        self.latency + self.lane(direction).condition.slow.unwrap_or(Micros(0))
+        self.latency + self.pipe(direction).condition.slow.unwrap_or(Micros(0))
     }
 
     fn push(&mut self, direction: Direction, content: Content, now: SimTime, service: Micros, sent_in_step: u64) {
         let delay = self.delay(direction);
-        self.lane_mut(direction).push(content, now, delay, service, sent_in_step);
+        self.pipe_mut(direction).push(content, now, delay, service, sent_in_step);
     }
 
     /// Queues a message, or drops it if its connection is gone. `disk_delay` is the latency that slow disks add.
@@ -295,7 +295,7 @@ impl Link {
             self.clear(outgoing);
         }
         self.unanswered.clear();
-        if self.open && !self.lane(outgoing).ends_closed() {
+        if self.open && !self.pipe(outgoing).ends_closed() {
             self.push(outgoing, Content::Closed, now, Micros(0), sent_in_step);
         }
         if by_client {
@@ -315,19 +315,19 @@ impl Link {
     /// Retransmits what a cut held back.
     pub(crate) fn retransmit(&mut self, direction: Direction, now: SimTime) {
         let delay = self.delay(direction);
-        let lane = self.lane_mut(direction);
-        if lane.condition.cut {
-            for packet in &mut lane.packets {
+        let pipe = self.pipe_mut(direction);
+        if pipe.condition.cut {
+            for packet in &mut pipe.packets {
                 packet.arrives_at = packet.arrives_at.max(now + delay);
             }
-            lane.last_arrival = lane.last_arrival.max(now + delay);
+            pipe.last_arrival = pipe.last_arrival.max(now + delay);
         }
     }
 
-    /// Whether the first packet could be delivered if the lane were not held.
+    /// Whether the first packet could be delivered if the pipe were not held.
     pub fn head_arrives_if_let_through(&self, direction: Direction) -> bool {
-        let lane = self.lane(direction);
-        !lane.condition.cut && lane.is_ready() && lane.packets.front().is_some_and(|head| !self.is_muted_request(head))
+        let pipe = self.pipe(direction);
+        !pipe.condition.cut && pipe.is_ready() && pipe.packets.front().is_some_and(|head| !self.is_muted_request(head))
     }
 
     /// Whether the packet is a request on a muted connection.
@@ -345,15 +345,15 @@ impl Link {
     }
 
     fn clear(&mut self, direction: Direction) {
-        let lane = self.lane_mut(direction);
-        lane.packets.clear();
-        lane.transfer = TransferState::NotStarted;
-        lane.in_socket = false;
-        lane.last_arrival = SimTime::ZERO;
+        let pipe = self.pipe_mut(direction);
+        pipe.packets.clear();
+        pipe.transfer = TransferState::NotStarted;
+        pipe.in_socket = false;
+        pipe.last_arrival = SimTime::ZERO;
     }
 }
 
-/// Which lane a message takes.
+/// Which pipe a message takes.
 pub fn direction_of(envelope: &Envelope) -> Direction {
     match envelope.body {
         Body::Request(_) => Direction::Request,
@@ -426,22 +426,22 @@ impl Network {
         let mut link = Link {
             connection,
             open: false,
-            requests: Lane::default(),
-            responses: Lane::default(),
+            requests: Pipe::default(),
+            responses: Pipe::default(),
             unanswered: Vec::new(),
             one_at_a_time,
             latency: Micros(draw(self.seed, &(low, high), MIN_LATENCY_MICROS, MAX_LATENCY_MICROS)),
             service: Micros(draw(self.seed, &(connection.to, connection.from), MIN_SERVICE_MICROS, MAX_SERVICE_MICROS)),
         };
         for direction in [Direction::Request, Direction::Response] {
-            link.lane_mut(direction).condition = self.condition_of_lane(&link, direction);
+            link.pipe_mut(direction).condition = self.condition_of_pipe(&link, direction);
         }
         self.links.push(Arc::new(link));
         Arc::make_mut(&mut self.index).insert(packed(connection), id);
         id
     }
 
-    fn condition_of_lane(&self, link: &Link, direction: Direction) -> Condition {
+    fn condition_of_pipe(&self, link: &Link, direction: Direction) -> Condition {
         let faults = self.condition_of(link.path(direction));
         Condition { held: faults.held && !(faults.responses_pass && direction == Direction::Response), ..faults }
     }
@@ -461,7 +461,7 @@ impl Network {
         }
     }
 
-    /// Changes the faults on these paths, for future links too, and returns the affected lanes. A change to all
+    /// Changes the faults on these paths, for future links too, and returns the affected pipes. A change to all
     /// purposes of a pair also applies to each purpose with its own entry.
     pub(crate) fn change(&mut self, links: LinkSelector, change: &dyn Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
         for (from, to) in directions(links) {
@@ -474,17 +474,17 @@ impl Network {
             }
         }
         self.conditions.retain(|_, condition| *condition != Condition::default());
-        let lanes = self.lanes_of(links);
-        for (id, direction) in &lanes {
-            let condition = self.condition_of_lane(self.link(*id), *direction);
-            self.link_mut(*id).lane_mut(*direction).condition = condition;
+        let pipes = self.pipes_of(links);
+        for (id, direction) in &pipes {
+            let condition = self.condition_of_pipe(self.link(*id), *direction);
+            self.link_mut(*id).pipe_mut(*direction).condition = condition;
         }
-        lanes
+        pipes
     }
 
-    /// The existing lanes on these paths.
-    pub(crate) fn lanes_of(&self, links: LinkSelector) -> Vec<(LinkId, Direction)> {
-        let mut lanes = Vec::new();
+    /// The existing pipes on these paths.
+    pub(crate) fn pipes_of(&self, links: LinkSelector) -> Vec<(LinkId, Direction)> {
+        let mut pipes = Vec::new();
         for (n, link) in self.links.iter().enumerate() {
             if links.purpose.is_some_and(|purpose| purpose != link.connection.purpose) {
                 continue;
@@ -492,11 +492,11 @@ impl Network {
             for direction in [Direction::Request, Direction::Response] {
                 let path = link.path(direction);
                 if directions(links).any(|pair| pair == (path.from, path.to)) {
-                    lanes.push((LinkId(n as u32), direction));
+                    pipes.push((LinkId(n as u32), direction));
                 }
             }
         }
-        lanes
+        pipes
     }
 }
 

@@ -36,7 +36,7 @@ impl Cluster {
             bandwidth.transfers.iter().filter(|transfer| transfer.is_stalled || transfer.bottleneck.is_some())
         {
             let link = self.network.link(transfer.link);
-            let first = link.lane(transfer.direction).packets.front().map(|packet| &packet.content);
+            let first = link.pipe(transfer.direction).packets.front().map(|packet| &packet.content);
             let Some(Content::Message(envelope)) = first else { continue };
             let Route { from, to, is_catch_up } = transfer.route;
             all.push(TransferStatus {

@@ -1,6 +1,6 @@
 //! Operations on a cluster from outside: adding, starting and stopping processes, injecting and healing faults.
 //!
-//! A *lane* is one direction of a connection. A *slot* is a process with its disk and configuration. A *combined node*
+//! A *pipe* is one direction of a connection. A *slot* is a process with its disk and configuration. A *combined node*
 //! runs a broker and a controller in one process.
 
 use std::sync::Arc;
@@ -182,10 +182,10 @@ impl Cluster {
             Operation::Lose(links) => self.change_links(*links, &|condition| condition.lose = true),
             Operation::StepLink(links) => self.step_links(*links),
             Operation::Reset(links) => {
-                // Both lanes of a connection may be listed, and it is reset only once.
-                let mut lanes = self.network.lanes_of(*links);
-                lanes.dedup_by_key(|(link, _)| *link);
-                for (link, _) in lanes {
+                // Both pipes of a connection may be listed, and it is reset only once.
+                let mut pipes = self.network.pipes_of(*links);
+                pipes.dedup_by_key(|(link, _)| *link);
+                for (link, _) in pipes {
                     self.reset(link);
                 }
                 Ok(())
@@ -310,7 +310,7 @@ impl Cluster {
         for waited in waiting {
             match waited {
                 Waiting::InSocket(link, direction) => {
-                    self.network.link_mut(link).lane_mut(direction).in_socket = false;
+                    self.network.link_mut(link).pipe_mut(direction).in_socket = false;
                     self.reschedule(link, direction);
                 }
                 Waiting::Deferred(deferred) => {
@@ -395,7 +395,7 @@ impl Cluster {
     /// Removes cuts and added latency. TCP retransmits what a cut has blocked.
     fn heal(&mut self, links: LinkSelector) -> Outcome {
         let now = self.now;
-        for (id, direction) in self.network.lanes_of(links) {
+        for (id, direction) in self.network.pipes_of(links) {
             self.network.link_mut(id).retransmit(direction, now);
         }
         self.change_links(links, &|condition| {
@@ -404,13 +404,13 @@ impl Cluster {
         })
     }
 
-    /// Lets one more packet through on each held lane. Rejected if none has a packet waiting.
+    /// Lets one more packet through on each held pipe. Rejected if none has a packet waiting.
     fn step_links(&mut self, links: LinkSelector) -> Outcome {
         let mut has_stepped = false;
-        for (id, direction) in self.network.lanes_of(links) {
-            let lane = self.network.link_mut(id).lane_mut(direction);
-            if lane.condition.held && lane.let_through < lane.packets.len() as u32 {
-                lane.let_through += 1;
+        for (id, direction) in self.network.pipes_of(links) {
+            let pipe = self.network.link_mut(id).pipe_mut(direction);
+            if pipe.condition.held && pipe.let_through < pipe.packets.len() as u32 {
+                pipe.let_through += 1;
                 has_stepped = true;
                 self.reschedule(id, direction);
             }

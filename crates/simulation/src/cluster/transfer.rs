@@ -66,21 +66,21 @@ impl Cluster {
         }
     }
 
-    /// Makes the transfer of a lane match the lane's first packet and faults.
+    /// Makes the transfer of a pipe match the pipe's first packet and faults.
     pub(crate) fn update_transfer(&mut self, id: LinkId, direction: Direction) {
         let Some(bandwidth) = &self.bandwidth else { return };
         let link = self.network.link(id);
-        let lane = link.lane(direction);
+        let pipe = link.pipe(direction);
         let is_paused = |node| self.slot(node).is_some_and(|slot| slot.paused);
-        let is_stalled = || lane.condition.cut || is_paused(link.connection.from) || is_paused(link.connection.to);
-        match (bandwidth.index_of(id, direction), lane.transfer) {
+        let is_stalled = || pipe.condition.cut || is_paused(link.connection.from) || is_paused(link.connection.to);
+        match (bandwidth.index_of(id, direction), pipe.transfer) {
             (Some(index), TransferState::Running) => {
                 let is_stalled = is_stalled();
                 if bandwidth.transfers[index].is_stalled != is_stalled {
                     self.change_transfers(&|transfers| transfers[index].is_stalled = is_stalled);
                 }
             }
-            // It has finished, or its connection was closed and the lane may hold a packet of the next one.
+            // It has finished, or its connection was closed and the pipe may hold a packet of the next one.
             (Some(index), _) => {
                 self.change_transfers(&|transfers| _ = transfers.remove(index));
                 self.update_transfer(id, direction);
@@ -88,18 +88,18 @@ impl Cluster {
             (None, TransferState::NotStarted) => {
                 let Some(transfer) = self.new_transfer(bandwidth, id, direction) else { return };
                 let transfer = Transfer { is_stalled: is_stalled(), ..transfer };
-                self.network.link_mut(id).lane_mut(direction).transfer = TransferState::Running;
+                self.network.link_mut(id).pipe_mut(direction).transfer = TransferState::Running;
                 self.change_transfers(&|transfers| transfers.push(transfer));
             }
             (None, _) => {}
         }
     }
 
-    /// The transfer that the first packet of a lane needs now, if any.
+    /// The transfer that the first packet of a pipe needs now, if any.
     fn new_transfer(&self, bandwidth: &Bandwidth, id: LinkId, direction: Direction) -> Option<Transfer> {
         let link = self.network.link(id);
-        let lane = link.lane(direction);
-        let packet = lane.packets.front().filter(|packet| !lane.in_socket && !link.is_muted_request(packet))?;
+        let pipe = link.pipe(direction);
+        let packet = pipe.packets.front().filter(|packet| !pipe.in_socket && !link.is_muted_request(packet))?;
         let Content::Message(envelope) = &packet.content else { return None };
         let (bytes, is_catch_up) = (envelope.body.record_bytes(), is_catch_up(&envelope.body));
         let route = Route { from: envelope.sender(), to: envelope.receiver(), is_catch_up };
@@ -120,7 +120,7 @@ impl Cluster {
 
     /// The last byte of a transfer has been sent, so its packet is scheduled for delivery.
     pub(crate) fn finish_transfer(&mut self, id: LinkId, direction: Direction) -> StepKind {
-        self.network.link_mut(id).lane_mut(direction).transfer = TransferState::Finished;
+        self.network.link_mut(id).pipe_mut(direction).transfer = TransferState::Finished;
         self.reschedule(id, direction);
         StepKind::Transferred { connection: self.network.link(id).connection, direction }
     }
@@ -142,9 +142,9 @@ impl Cluster {
         let mut first: Option<(SimTime, &Transfer)> = None;
         for transfer in &bandwidth.transfers {
             let Some(ends_at) = transfer.time_left().map(|left| now + left) else { continue };
-            let lane = self.network.link_mut(transfer.link).lane_mut(transfer.direction);
-            // The other lane of a connection that was just closed is not updated yet, and may hold another packet.
-            if let Some(packet) = lane.packets.front_mut().filter(|_| lane.transfer == TransferState::Running) {
+            let pipe = self.network.link_mut(transfer.link).pipe_mut(transfer.direction);
+            // The other pipe of a connection that was just closed is not updated yet, and may hold another packet.
+            if let Some(packet) = pipe.packets.front_mut().filter(|_| pipe.transfer == TransferState::Running) {
                 packet.arrives_at = ends_at + transfer.latency;
             }
             if first.is_none_or(|(earliest, _)| ends_at < earliest) {

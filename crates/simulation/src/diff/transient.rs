@@ -108,8 +108,8 @@ pub(super) fn completion_changes(step: &Step, changes: &mut Vec<Change>) {
 
 /// Adds the changes for the messages that this step sent on a connection, in either direction.
 pub(super) fn sent_changes(link: &Link, step: &Step, changes: &mut Vec<Change>) {
-    for lane in [&link.requests, &link.responses] {
-        for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step.number) {
+    for pipe in [&link.requests, &link.responses] {
+        for packet in pipe.packets.iter().rev().take_while(|packet| packet.sent_in_step == step.number) {
             if let Content::Message(envelope) = &packet.content {
                 message_changes(envelope, changes);
             }

@@ -1,6 +1,6 @@
 //! Decodes the messages in flight for the board (the snapshot that the page draws): their kind, their content per
 //! partition, and their fields under Kafka's names. The viewport says which of them the page wants.
-//! A link is a connection, and a lane is one direction of it. A message's "part" is its content for one partition.
+//! A link is a connection, and a pipe is one direction of it. A message's "part" is its content for one partition.
 
 mod group;
 mod group_heartbeat;
@@ -20,7 +20,7 @@ use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
 use replication::quorum::image::MetadataImage;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
-use simulation::network::{Content, Lane, Link, Packet};
+use simulation::network::{Content, Link, Packet, Pipe};
 
 use crate::board::backlog::transfer_bottleneck;
 use crate::board::viewport::{Viewport, VisiblePartitions};
@@ -56,9 +56,9 @@ pub fn messages_on(
 ) -> Vec<MessageView> {
     let mut views = Vec::new();
     for direction in [Direction::Request, Direction::Response] {
-        let lane = link.lane(direction);
-        for packet in &lane.packets {
-            if let Some(view) = message(cluster, clock, link, lane, packet, viewport, visible) {
+        let pipe = link.pipe(direction);
+        for packet in &pipe.packets {
+            if let Some(view) = message(cluster, clock, link, pipe, packet, viewport, visible) {
                 views.push(view);
             }
         }
@@ -71,7 +71,7 @@ fn message(
     cluster: &Cluster,
     clock: Clock,
     link: &Link,
-    lane: &Lane,
+    pipe: &Pipe,
     packet: &Packet,
     viewport: &Viewport,
     visible: &VisiblePartitions<'_>,
@@ -94,7 +94,7 @@ fn message(
     if parts.is_empty() && has_hidden_parts && !is_selected {
         return None;
     }
-    let held = lane.is_blocked();
+    let held = pipe.is_blocked();
     let (transfer, is_stalled) = transfer(cluster, link, packet, envelope);
     let bytes = (transfer.is_some() || has_sized_record(&envelope.body)).then(|| envelope.body.record_bytes());
     let (sender, receiver) = (envelope.sender(), envelope.receiver());
@@ -126,7 +126,7 @@ fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope
     let direction = if matches!(envelope.body, Body::Request(_)) { Direction::Request } else { Direction::Response };
     let (bytes, current) = (envelope.body.record_bytes(), cluster.transfer(link.connection, direction));
     let is_first =
-        link.lane(direction).packets.front().is_some_and(
+        link.pipe(direction).packets.front().is_some_and(
             |first| matches!(&first.content, Content::Message(it) if it.correlation == envelope.correlation),
         );
     // A link is muted while the receiver reads no further request, because it has yet to answer one.
@@ -170,7 +170,7 @@ fn has_sized_record(body: &Body) -> bool {
 pub fn find<'a>(cluster: &'a Cluster, sought_key: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
     for link in cluster.network.links() {
         for direction in [Direction::Request, Direction::Response] {
-            for packet in &link.lane(direction).packets {
+            for packet in &link.pipe(direction).packets {
                 if let Content::Message(envelope) = &packet.content
                     && key(cluster, link, envelope) == sought_key
                 {

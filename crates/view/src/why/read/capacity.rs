@@ -142,7 +142,7 @@ impl WhyContext<'_> {
     /// The partitions for which a Fetch response has records, and whose ISR its receiver is not in.
     fn catch_up_partitions(&self, status: &TransferStatus) -> Option<Vec<String>> {
         let (network, follower) = (&self.cluster.network, status.to.broker()?);
-        let packet = network.link(network.find(status.connection)?).lane(status.direction).packets.front()?;
+        let packet = network.link(network.find(status.connection)?).pipe(status.direction).packets.front()?;
         let Content::Message(Envelope { body: Body::Response(Response::Fetch(fetch)), .. }) = &packet.content else {
             return None;
         };

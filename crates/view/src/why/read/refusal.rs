@@ -123,7 +123,7 @@ fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
         };
         epoch(&before.fetched_partitions(*connection, fetch))
     };
-    let arriving = links.find_map(|link| link.lane(Direction::Request).packets.iter().find_map(epoch_in_packet));
+    let arriving = links.find_map(|link| link.pipe(Direction::Request).packets.iter().find_map(epoch_in_packet));
     parked.find_map(|(_, fetch)| epoch(&process.awaited_by(fetch))).or(arriving).map(|epoch| epoch.0)
 }
 

@@ -1,6 +1,6 @@
 //! Explains where an unanswered request is: in flight, unread at its receiver, parked in a purgatory, or answered with
 //! the response in flight.
-//! A link is a connection, and a lane is one direction of it. A chain is a list of facts in which each explains the one
+//! A link is a connection, and a pipe is one direction of it. A chain is a list of facts in which each explains the one
 //! before it. The board is the snapshot of the cluster that the page draws.
 
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
@@ -50,22 +50,22 @@ impl WhyContext<'_> {
 
     /// Explains a message that is in flight in this direction. `None` if it is not.
     fn message_in_flight(&self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
-        let lane = link.lane(direction);
+        let pipe = link.pipe(direction);
         let sought =
             |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
-        let queue_index = lane.packets.iter().position(|packet| sought(&packet.content))?;
-        let packet = &lane.packets[queue_index];
+        let queue_index = pipe.packets.iter().position(|packet| sought(&packet.content))?;
+        let packet = &pipe.packets[queue_index];
         let Content::Message(envelope) = &packet.content else {
             return None;
         };
         let api = envelope.body.api().name().to_string();
         let path = link.path(direction);
         let mut chain = Chain::new();
-        if queue_index > 0 && !lane.is_blocked() {
+        if queue_index > 0 && !pipe.is_blocked() {
             chain.add(Fact::Behind { api: api.clone(), before: queue_index as u32 });
         }
         let receiver = link.receiver(direction);
-        if lane.is_blocked() {
+        if pipe.is_blocked() {
             chain.add(Fact::NotArrived {
                 api,
                 answer: direction == Direction::Response,
@@ -75,7 +75,7 @@ impl WhyContext<'_> {
             });
             chain.add(self.link_fault(path)?);
             chain.add_some(self.request_timeout(link.connection, correlation));
-        } else if lane.in_socket {
+        } else if pipe.in_socket {
             chain.add(Fact::WaitsInSocket { api, node: self.node_name(receiver) });
             chain.add_some(self.process_obstacle(receiver));
         } else if let Some(busy_with) = blocking_request(link, direction) {
@@ -368,8 +368,8 @@ impl WhyContext<'_> {
 
     /// The fact that the end of a connection is on its way to the process that opened it, if it is.
     fn closed(&self, connection: Connection) -> Option<Fact> {
-        let lane = &self.cluster.network.link(self.cluster.network.find(connection)?).responses;
-        let end = lane.packets.iter().find(|packet| matches!(packet.content, Content::Closed) && !lane.is_blocked())?;
+        let pipe = &self.cluster.network.link(self.cluster.network.find(connection)?).responses;
+        let end = pipe.packets.iter().find(|packet| matches!(packet.content, Content::Closed) && !pipe.is_blocked())?;
         let (from, to) = (self.node_name(connection.from), self.node_name(connection.to));
         Some(Fact::ConnectionClosed { from, to, arrives_in: self.time_until(end.arrives_at) })
     }
